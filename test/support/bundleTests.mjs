@@ -33,9 +33,10 @@ export async function bundleTests(files, folder) {
     logLevel: 'warning',
     plugins: [keepPlaces],
   });
+  // What is imported while a test runs has a bundle of its own, too.
   return new Map(
     Object.entries(metafile.outputs).flatMap(([output, { entryPoint }]) =>
-      entryPoint ? [[path.join(root, output), entryPoint]] : [],
+      files.includes(entryPoint) ? [[path.join(root, output), entryPoint]] : [],
     ),
   );
 }
