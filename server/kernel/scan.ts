@@ -8,7 +8,7 @@ import { gather, markAt } from './marks';
 export { askOutside, keepBeginning } from './alike';
 export { beginIds, takeIdBytes } from './ids';
 export { find } from './find';
-export { jumpSearch } from './jump';
+export { findMany } from './many';
 export { keepMarks } from './marks';
 
 /** Bytes of one row of fences: the byte and line where the block begins, its least and greatest stamp, its dated heads. */

@@ -107,17 +107,21 @@ const idle: Kernel[] = [];
 const MOST_IDLE = 2;
 
 /** In less than so much, a search is over before it pays to fit it to what is searched. */
-const SMALL_BYTES = 32 << 10;
-/** The last search that was made: the same is looked for in one small log after the other. */
-let last:
-  { readonly needles: readonly Uint8Array[]; readonly search: ManyTexts | readonly Group[] } | undefined;
+const SMALL_BYTES = CHUNK_BYTES;
+/** The last searches, the newest first: the same few are made in one small log after the other. */
+let last: readonly {
+  readonly needles: readonly Uint8Array[];
+  readonly search: ManyTexts | readonly Group[];
+}[] = [];
+const MOST_KEPT = 4;
 
-/** Many needles are quicker to find by jumps, a few by two bytes of each. */
+/** Many needles are quicker to find by hashes, a few by two bytes of each. */
 function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyTexts | readonly Group[] {
-  if (last && sample.length < SMALL_BYTES && areEqual(needles, last.needles)) return last.search;
+  const known = last.find((one) => areEqual(needles, one.needles));
+  if (known && sample.length < SMALL_BYTES) return known.search;
   const many = needles.length > MOST_NEEDLES ? manyTexts(needles, sample) : undefined;
   const search = many ?? groupsOf(needles, sample);
-  last = { needles, search };
+  last = [{ needles, search }, ...last.filter((one) => one !== known)].slice(0, MOST_KEPT);
   return search;
 }
 
@@ -128,10 +132,10 @@ const areEqual = (some: readonly Uint8Array[], others: readonly Uint8Array[]): b
 /** Finds the needles that begin among the chunk's first `length` bytes, in order. */
 function placesIn(kernel: Kernel, search: ManyTexts | readonly Group[], length: number): number[] {
   const places =
-    'jumps' in search
+    'table' in search
       ? kernel.findMany(search, 0, length)
-      : search.flatMap((group) => placesOf(group, kernel, length));
-  return places.length > 1 ? [...new Set(places)].sort((a, b) => a - b) : places;
+      : search.flatMap((group) => placesOf(group, kernel, length)).sort((a, b) => a - b);
+  return places.filter((place, index) => index === 0 || place !== places[index - 1]);
 }
 
 function placesOf({ needles, offsets, distance }: Group, kernel: Kernel, length: number): number[] {
@@ -168,8 +172,8 @@ class LineCounter {
     this.#needles = needles;
     this.#isBare = isBare;
     this.#offset = offset;
-    const beginning: number[][] = Array.from({ length: 256 }, () => []);
-    for (const [index, needle] of needles.entries()) beginning[needle[0] ?? 0]?.push(index);
+    const beginning: number[][] = new Array<number[]>(256);
+    for (const [index, needle] of needles.entries()) (beginning[needle[0] ?? 0] ??= []).push(index);
     this.#beginning = beginning;
   }
 

@@ -1,7 +1,7 @@
 import type { HeadFinder, HeadShape } from '../log/format.ts';
 import { beginningOf, LONGEST_BEGINNING } from './headBeginning.ts';
 import { type Exports, kernelCode, kernelMemory } from './kernelCode.ts';
-import { type ManyTexts, MOST_TEXT_BYTES, NEAR } from './manyTexts.ts';
+import { HASHES, type ManyTexts, MOST_PIECES, MOST_TEXT_BYTES } from './manyTexts.ts';
 
 /** Bytes read at once. */
 export const CHUNK_BYTES = 1 << 19;
@@ -35,14 +35,14 @@ const ROWS_BYTES = 1 << 13;
 const OUT_BYTES = 1 << 16;
 /** Places that one call may find; also the bytes that it may search. */
 export const MOST_FOUND = OUT_BYTES / 4;
-/** Where the kernel keeps what it found in 8 KiB that it reads twice. */
+/** Where the kernel keeps what it found in 8 KiB that it reads twice, or where one of many texts may be. */
 const MARKS = OUT + OUT_BYTES;
 const MARKS_BYTES = 2 * 8192 + 64;
-/** Tables to search for many texts: jumps, a row of numbers for each text, and their bytes. */
-const JUMPS = MARKS + MARKS_BYTES;
-const TEXT_ROWS = JUMPS + (1 << 16);
-const TEXT_NUMBERS = 4;
-const TEXTS = TEXT_ROWS + NEAR * TEXT_NUMBERS * 4;
+/** Tables to search for many texts: hashes, a row of numbers for each piece, and the texts. */
+const HASH_TABLE = MARKS + MARKS_BYTES;
+const PIECES = HASH_TABLE + 2 * HASHES;
+const PIECE_NUMBERS = 4;
+const TEXTS = PIECES + MOST_PIECES * PIECE_NUMBERS * 4;
 const CHUNK = TEXTS + MOST_TEXT_BYTES + BEHIND_BYTES;
 const PAGE = 65_536;
 
@@ -215,37 +215,45 @@ export class Kernel {
   }
 
   /**
-   * Finds where one of many texts begins in the chunk's bytes `[from, to)`, in no order, and some places twice. The bytes behind must be in the
+   * Finds where one of many texts begins in the chunk's bytes `[from, to)`, in order; a place comes once for each text. The bytes behind must be in the
    * chunk, or NUL at the end of the file.
    */
   findMany(many: ManyTexts, from: number, to: number): number[] {
     if (this.#many !== many) this.#putMany(many);
-    const [least, greatest] = [Math.min(...many.rarest), Math.max(...many.rarest)];
-    const count = this.#exports.jumpSearch(
+    const { step, farthest } = many;
+    const count = this.#exports.findMany(
       CHUNK + from,
       to - from,
-      JUMPS,
-      TEXT_ROWS,
-      least,
-      greatest,
+      HASH_TABLE,
+      PIECES,
+      step,
+      farthest,
+      MARKS,
       OUT,
       MOST_FOUND,
     );
-    if (count <= MOST_FOUND) return Array.from(this.#places.subarray(0, count), (place) => from + place);
+    if (count <= MOST_FOUND) return [...this.#places.subarray(0, count).sort()].map((place) => from + place);
     const middle = (from + to) >> 1;
     return [...this.findMany(many, from, middle), ...this.findMany(many, middle, to)];
   }
 
   #putMany(many: ManyTexts): void {
     this.#many = many;
-    this.#memory.set(many.jumps, JUMPS);
-    let place = TEXTS;
-    const rows = many.texts.flatMap((text, index) => {
-      this.#memory.set(text, place);
-      place += text.length;
-      return [place - text.length, text.length, many.rarest[index] ?? 0, many.next[index] ?? NEAR];
-    });
-    new Uint32Array(this.#memory.buffer, TEXT_ROWS, rows.length).set(rows);
+    new Uint16Array(this.#memory.buffer, HASH_TABLE, HASHES).set(many.table);
+    const rows = new Uint32Array(this.#memory.buffer, PIECES, many.pieces.length * PIECE_NUMBERS);
+    const starts = [TEXTS];
+    for (const text of many.texts) {
+      const start = starts.at(-1) ?? 0;
+      this.#memory.set(text, start);
+      starts.push(start + text.length);
+    }
+    let at = 0;
+    for (const { text, offset, next } of many.pieces) {
+      rows[at++] = starts[text] ?? 0;
+      rows[at++] = many.texts[text]?.length ?? 0;
+      rows[at++] = offset;
+      rows[at++] = next;
+    }
   }
 
   /** Reads the stamp of the line at a place for the kernel, and tells it how that line begins. */

@@ -51,13 +51,14 @@ export interface Exports {
     out: number,
     most: number,
   ): number;
-  jumpSearch(
+  findMany(
     place: number,
     length: number,
-    jumps: number,
-    texts: number,
-    least: number,
-    greatest: number,
+    table: number,
+    rows: number,
+    step: number,
+    farthest: number,
+    near: number,
     out: number,
     most: number,
   ): number;

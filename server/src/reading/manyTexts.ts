@@ -1,68 +1,72 @@
-/** Texts that are searched together, as server/kernel/jump.ts reads them. */
+/** Texts that are searched together, as server/kernel/many.ts reads them. */
 export interface ManyTexts {
   readonly texts: readonly Uint8Array[];
-  /** For any two bytes, how far the next text is at least; {@link NEAR} and the index of a text where they are the rarest two of it. */
-  readonly jumps: Uint8Array;
-  /** How far behind the beginning of each text its two rarest bytes stand. */
-  readonly rarest: readonly number[];
-  /** The next text with the same two; {@link NEAR} behind the last. */
-  readonly next: readonly number[];
+  /** Bytes from one look to the next. Each text has as many pieces of four bytes in a row, so one look meets one of them. */
+  readonly step: number;
+  readonly pieces: readonly Piece[];
+  /** The greatest offset of a piece. */
+  readonly farthest: number;
+  /** For each hash the number of a piece that has it, from 1; else 0. */
+  readonly table: Uint16Array;
 }
 
-/** Set in a jump where a text may be near: there are fewer texts. */
-export const NEAR = 128;
-/** Shorter texts allow only short jumps. */
-const SHORTEST = 6;
-/** Bytes of a text that jumps are made from, at most. */
-const WIDEST = 64;
-/** Bytes that are counted to know which two are rare. */
-const SAMPLE_BYTES = 64 << 10;
+interface Piece {
+  /** The index of its text, and how far behind the beginning of that it stands. */
+  readonly text: number;
+  readonly offset: number;
+  /** The number of the next piece with the same hash; 0 behind the last. */
+  readonly next: number;
+}
+
+export const HASHES = 1 << 14;
+export const MOST_PIECES = 1 << 10;
 /** Bytes of all texts together, at most. */
 export const MOST_TEXT_BYTES = 1 << 14;
+/** Shorter texts allow only short steps. */
+const SHORTEST = 6;
+const LONGEST_STEP = 8;
+/** Bytes that are counted to know which pieces are rare. */
+const SAMPLE_BYTES = 16 << 10;
 
 /**
  * Makes tables to search for many texts at once; undefined where these are too many or too short. `sample` is some of what will be
  * searched.
  */
 export function manyTexts(texts: readonly Uint8Array[], sample: Uint8Array): ManyTexts | undefined {
-  const width = Math.min(WIDEST, ...texts.map(({ length }) => length));
+  const shortest = Math.min(...texts.map(({ length }) => length));
   const bytes = texts.reduce((sum, { length }) => sum + length, 0);
-  if (width < SHORTEST || texts.length >= NEAR || bytes > MOST_TEXT_BYTES) return undefined;
-  const often = countPairs(sample.subarray(0, SAMPLE_BYTES));
-  const jumps = new Uint8Array(1 << 16).fill(width - 1);
-  const rarest = texts.map((text) => rarestPair(text, width, often));
-  for (const [index, text] of texts.entries()) {
-    const last = rarest[index] ?? 0;
-    for (let jump = 1; jump < width - 1; jump++) {
-      const pair = pairAt(text, last - jump);
-      jumps[pair] = Math.min(jumps[pair] ?? 0, jump);
-    }
+  const step = Math.min(LONGEST_STEP, shortest - 3);
+  if (shortest < SHORTEST || texts.length * step > MOST_PIECES || bytes > MOST_TEXT_BYTES) return undefined;
+  const often = new Uint16Array(HASHES);
+  for (const hash of hashesOf(sample.subarray(0, SAMPLE_BYTES))) often[hash] = (often[hash] ?? 0) + 1;
+  const table = new Uint16Array(HASHES);
+  const pieces: Piece[] = [];
+  for (const [text, letters] of texts.entries()) {
+    const hashes = hashesOf(letters);
+    const first = rarestRun(
+      hashes.map((hash) => often[hash] ?? 0),
+      step,
+    );
+    hashes.subarray(first, first + step).forEach((hash, at) => {
+      table[hash] = pieces.push({ text, offset: first + at, next: table[hash] ?? 0 });
+    });
   }
-  const next = texts.map(() => NEAR);
-  for (const [index, text] of texts.entries()) {
-    const pair = pairAt(text, rarest[index] ?? 0);
-    const other = jumps[pair] ?? 0;
-    if (other >= NEAR) next[index] = other - NEAR;
-    jumps[pair] = NEAR + index;
-  }
-  return { texts, jumps, rarest, next };
+  return { texts, step, pieces, farthest: Math.max(...pieces.map(({ offset }) => offset)), table };
 }
 
-const pairAt = (bytes: Uint8Array, at: number): number => (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8);
-
-function countPairs(sample: Uint8Array): Uint32Array {
-  const often = new Uint32Array(1 << 16);
-  for (let at = 0; at + 1 < sample.length; at++) {
-    const pair = pairAt(sample, at);
-    often[pair] = (often[pair] ?? 0) + 1;
-  }
-  return often;
+/** The hash of the piece at every byte, as the kernel computes it. */
+function hashesOf({ buffer, byteOffset, length }: Uint8Array): Uint16Array {
+  const view = new DataView(buffer, byteOffset, length);
+  const hashes = new Uint16Array(Math.max(0, length - 3));
+  for (let at = 0; at < hashes.length; at++)
+    hashes[at] = Math.imul(view.getInt32(at, true), 0x9e3779b1) >>> 18;
+  return hashes;
 }
 
-/** Finds the rarest two bytes of a text that have enough others before them. */
-function rarestPair(text: Uint8Array, width: number, often: Uint32Array): number {
-  let best = width - 2;
-  for (let at = best + 1; at + 1 < text.length; at++)
-    if ((often[pairAt(text, at)] ?? 0) < (often[pairAt(text, best)] ?? 0)) best = at;
-  return best;
+/** Finds where so many counts in a row have the least sum. */
+function rarestRun(counts: Uint16Array, length: number): number {
+  const sums = Array.from({ length: counts.length - length + 1 }, (_, at) =>
+    counts.subarray(at, at + length).reduce((a, b) => a + b),
+  );
+  return sums.indexOf(Math.min(...sums));
 }
