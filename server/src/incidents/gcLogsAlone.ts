@@ -36,9 +36,10 @@ export async function withGcLogsAlone(
 function serversWithoutOtherLogs({ ensemble, logs, servers }: Cluster): Server[] {
   const { timeoutMs = USUAL_TIMEOUT_MS, pingMs = 0 } = servers[0] ?? {};
   return ensemble.members.flatMap(({ node, periods }) => {
+    if (periods.length > 0) return [];
     const uris = new Set(node.logs.map(({ uri }) => uri));
     const own = logs.filter(({ log }) => uris.has(log.uri));
-    const isAlone = periods.length === 0 && !own.some(({ log }) => log.dialect.troubles);
+    const isAlone = !own.some(({ log }) => log.dialect.troubles);
     const gcLogs = isAlone ? byProcess(own).own : [];
     if (gcLogs.length === 0) return [];
     const { name, myid } = node;

@@ -107,9 +107,10 @@ const MOST_COUNTED = 100;
 
 /** Adds who wrote most just before. */
 async function withWriters(found: readonly FoundIncident[], { logs }: Cluster): Promise<FoundIncident[]> {
+  const ofTransactions = logs.filter(({ log }) => log.dialect.sessions?.isOfTransactions);
   const all: FoundIncident[] = [];
   for (const [index, one] of found.entries()) {
-    const writer = index < MOST_COUNTED ? await writerBefore(one.from, logs) : undefined;
+    const writer = index < MOST_COUNTED ? await writerBefore(one.from, ofTransactions) : undefined;
     all.push(writer ? { ...one, writer } : one);
   }
   return all;

@@ -38,7 +38,8 @@ export async function readCluster(
         notes.push(t('{0}: cannot be read: {1}.', nameOf(one.log.uri), readingProblem(error)));
       }
     }
-    const troubles = withoutCopies(read.sort((a, b) => a.at - b.at));
+    read.sort((a, b) => a.at - b.at);
+    const troubles = own.length > 1 ? withoutCopies(read) : read;
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
     const tick = tickTime?.value ?? USUAL.tickTime;
     return {

@@ -55,12 +55,15 @@ export async function silencesIn(
     return blocks.flatMap((index) => instantsIn.get(index) ?? []).sort((a, b) => a - b);
   };
   const near = await instantsBetween(span.from, span.to);
+  const isAll = instantsIn.size === fences.count;
   const silences: Silence[] = [];
   for (let at = 1; at < near.length; at++) {
     const [from, to] = [near[at - 1] ?? 0, near[at] ?? 0];
     if (to - from < LEAST_MS || to < span.from || from > span.to) continue;
     const reach = REACH * (to - from);
-    const around = await instantsBetween(shift(instant(from), -reach), shift(instant(to), reach));
+    const around = isAll
+      ? near
+      : await instantsBetween(shift(instant(from), -reach), shift(instant(to), reach));
     const usualMs = usualIn(around, from, to, reach);
     const isUnusual = usualMs !== undefined && to - from >= TIMES_LONGER * usualMs;
     silences.push({ from: instant(from), to: instant(to), isUnusual, usualMs: usualMs ?? 0 });

@@ -3,6 +3,8 @@ import { findPauses } from '../correlation/pauses/findPauses.ts';
 import { type Instant, instant, type Interval, shift } from '../log/instant.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
+import { Yielder } from '../reading/yielder.ts';
+import { listsBy } from '../workspace/nodes/listsBy.ts';
 import {
   type Cluster,
   type DatedTrouble,
@@ -40,7 +42,9 @@ export async function standstillsIn(
 ): Promise<FoundStandstill[]> {
   const found: FoundStandstill[] = [];
   const silent = new Map<Server, readonly Silence[]>();
+  const yielder = new Yielder(pace);
   for (const server of cluster.servers) {
+    await yielder.yieldIfDue();
     found.push(...(await longPauses(server, span)), ...toldPauses(server, span));
     const silences = await silencesOf(server, span, pace);
     silent.set(server, silences);
@@ -62,7 +66,10 @@ export async function standstillsIn(
             formatSpan(silence.usualMs),
           ),
         });
-  return distinct(found).sort((a, b) => b.to - b.from - (a.to - a.from));
+  await yielder.yieldIfDue();
+  return [...listsBy(found, ({ server }) => server.node).values()]
+    .flatMap(distinct)
+    .sort((a, b) => b.to - b.from - (a.to - a.from));
 }
 
 /** Collections that stopped the JVM for long. */
@@ -127,15 +134,9 @@ function lastHeard(
   server: Server,
   silence: Silence,
 ): Pick<FoundStandstill, 'from' | 'how' | 'isLeast'> | undefined {
-  const heardIn = { from: silence.from, to: shift(silence.to, SLACK_MS) };
-  const witness = cluster.servers
-    .filter((other) => other !== server)
-    .flatMap((other) => troublesBetween(other, heardIn).map((trouble) => ({ other, trouble })))
-    // Who gave it up as the silence began had waited before that.
-    .filter(({ trouble: { at } }) => at >= silence.from + LEAST_MS)
-    .filter(({ other, trouble }) => isAbout(other, trouble, server))
-    .sort((a, b) => a.trouble.at - b.trouble.at)[0];
-  if (!witness) return wasLeft(cluster, server, silence);
+  // Who gave it up as the silence began had waited before that.
+  const witness = witnessesOf(server, cluster).find(({ trouble }) => trouble.at >= silence.from + LEAST_MS);
+  if (!witness || witness.trouble.at > silence.to + SLACK_MS) return wasLeft(cluster, server, silence);
   const { other, trouble } = witness;
   // Who lives but is cut off gives up as well, at about the same time.
   if (silence.to - trouble.at <= other.pingMs * 2 && wasCutOff(server, silence.to)) return undefined;
@@ -144,6 +145,25 @@ function lastHeard(
     from: instant(Math.max(silence.from, heard)),
     how: t('its log is silent, and {0} heard nothing of it', nameOf(other)),
   };
+}
+
+/** Another server, and where it says that it heard nothing. */
+interface Witness {
+  readonly other: Server;
+  readonly trouble: DatedTrouble;
+}
+
+const witnesses = new WeakMap<Server, readonly Witness[]>();
+
+/** Finds all who gave up a server, in time order; once, since each of its silences asks. */
+function witnessesOf(server: Server, { servers }: Cluster): readonly Witness[] {
+  const about = (other: Server): Witness[] =>
+    other.troubles
+      .filter((trouble) => other !== server && isAbout(other, trouble, server))
+      .map((trouble) => ({ other, trouble }));
+  const all = witnesses.get(server) ?? servers.flatMap(about).sort((a, b) => a.trouble.at - b.trouble.at);
+  witnesses.set(server, all);
+  return all;
 }
 
 /** A silent leader without logs of the others: when it writes again, it reads that most of them look for a new one. */

@@ -11,6 +11,9 @@ const AT_ONCE = 2;
 /** How long an idle thread waits for the next job: it takes some 20 MB meanwhile, and some 20 ms to start again. */
 const IDLE_MS = 300;
 
+/** Memory of a thread for new objects, of which a pass keeps few: V8 would take four times as much. */
+const YOUNG_MB = 12;
+
 const ORDER: readonly Urgency[] = ['search', 'index', 'soon', 'later', 'background'];
 
 /** Makes threads that run a bundle of worker.ts; undefined where the bundle does not exist. */
@@ -128,7 +131,11 @@ export class Threads {
 
   #startThread(): Worker {
     const shared: Shared = { kernel: kernelCode(), givesWay: this.#givesWay };
-    const worker = new Worker(this.#script, { execArgv: [], workerData: shared });
+    const worker = new Worker(this.#script, {
+      execArgv: [],
+      workerData: shared,
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
+    });
     return worker.on('error', () => this.#end(worker)).on('exit', () => this.#end(worker));
   }
 

@@ -3,6 +3,9 @@ import { yieldToOthers } from './yieldToOthers.ts';
 
 /** Longest stretch of work without a break, in ms. */
 const STRETCH_MS = 8;
+/** After so long a stretch, a request that waits gets all the turns that it needs to be read, answered and written. */
+const LONG_MS = 25;
+const TURNS_OF_REQUEST = 8;
 
 /** Lets the event loop run other work during a long task. */
 export class Yielder {
@@ -18,11 +21,13 @@ export class Yielder {
     this.#signal?.throwIfAborted();
   }
 
-  /** Waits for one turn of the event loop, when the last one was 8 ms ago. Rejects with the signal's reason. */
+  /** Lets the event loop turn, when the last time was 8 ms ago. Rejects with the signal's reason. */
   async yieldIfDue(): Promise<void> {
-    if (performance.now() - this.#since <= STRETCH_MS) return;
+    const busyMs = performance.now() - this.#since;
+    if (busyMs <= STRETCH_MS) return;
     this.throwIfAborted();
-    await yieldToOthers();
+    const turns = busyMs > LONG_MS ? TURNS_OF_REQUEST : 1;
+    for (let turn = 0; turn < turns; turn++) await yieldToOthers();
     this.#since = performance.now();
   }
 }
