@@ -9,6 +9,7 @@ import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
 import { parseSize } from './folders.mjs';
 import { layouts } from './layouts.mjs';
+import { many } from './many.mjs';
 import { hover } from './hover.mjs';
 import { incidents } from './incidents.mjs';
 import { index } from './index.mjs';
@@ -26,6 +27,7 @@ const PARTS = {
   incidents,
   index,
   layouts,
+  many,
   references,
   raw,
   captures,

@@ -18,15 +18,18 @@ export async function startServer(program, { folder }, options) {
 }
 
 /** Returns a function that asks what all logs say around the next random moment, and says how many ms that took. */
-export function asker(server, { span }, seed) {
+export function asker(server, { span, format = 'zookeeper' }, seed) {
   const random = seeded(seed);
   return async () => {
     const time = new Date(span.from + random.next() * (span.to - span.from)).toISOString();
     const begun = performance.now();
     const answer = await server.execute('logLens.correlate', { time, scope: 'workspace' });
     const took = performance.now() - begun;
-    if (answer?.logs.length !== 5 || answer.logs.some(({ hits }) => hits.length === 0))
-      throw new Error(`five logs should answer: ${JSON.stringify(answer).slice(0, 400)}`);
+    if (
+      answer?.logs.length !== 5 ||
+      answer.logs.some((log) => log.hits.length === 0 || log.format !== format)
+    )
+      throw new Error(`five logs should answer as ${format}: ${JSON.stringify(answer).slice(0, 400)}`);
     return { took, isProvisional: answer.logs.some(({ provisional }) => provisional) };
   };
 }

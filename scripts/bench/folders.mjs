@@ -1,11 +1,20 @@
-import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  rmSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gcLog, tcpmonExport } from './otherLogs.mjs';
 import { zookeeperLog } from './zookeeperLog.mjs';
 
 /** Raised when the generators change, so that no run measures what an older one wrote. */
-const GENERATION = 4;
+const GENERATION = 5;
 const START = Date.UTC(2026, 10, 20, 2);
 /** Logs grow by as much an hour, whatever their size: larger ones are longer, not denser. */
 const HOURS_PER_GB = 72;
@@ -92,6 +101,28 @@ export function disorderedFolder(size, dir) {
     return path;
   });
   return { folder, logs, span: { from: START, to: START + hours * 3_600_000 } };
+}
+
+/** So many small ZooKeeper logs: a hundred servers, each with a rotated log of a minute a file. */
+export function manyLogsFolder(count, dir) {
+  const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${count}-logs`);
+  const logs = Array.from({ length: count }, (_, index) => {
+    const [node, age] = [1 + (index % 100), Math.floor(index / 100)];
+    const path = join(folder, `zk-${node}`, age === 0 ? 'zookeeper.log' : `zookeeper.log.${age}`);
+    if (existsSync(path)) return path;
+    mkdirSync(join(folder, `zk-${node}`), { recursive: true });
+    const made = {
+      node,
+      layout: 'log4j1',
+      size: 4_000,
+      hours: 1 / 60,
+      seed: index,
+      start: START - age * 60_000,
+    };
+    writeFileSync(path, [...zookeeperLog(made)].join(''));
+    return path;
+  });
+  return { folder, logs };
 }
 
 const HEAD = /^(\S+) (\S+) \[myid:\] - (\w+) +\[(.*):([\w.$]+)@\d+\] - (.*)$/;

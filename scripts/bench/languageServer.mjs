@@ -14,6 +14,9 @@ export class LanguageServer {
   #next = 1;
   #waiting = new Map();
   #bytes = Buffer.alloc(0);
+  /** The rest of a long message, and how many of its bytes are still to come. */
+  #chunks = [];
+  #missing = 0;
   /** Told of every notification: method and parameters. */
   heard = () => undefined;
 
@@ -94,13 +97,17 @@ export class LanguageServer {
   }
 
   #read(chunk) {
-    this.#bytes = Buffer.concat([this.#bytes, chunk]);
+    this.#chunks.push(chunk);
+    this.#missing -= chunk.length;
+    if (this.#missing > 0) return;
+    this.#bytes = Buffer.concat([this.#bytes, ...this.#chunks.splice(0)]);
     for (;;) {
       const header = this.#bytes.indexOf('\r\n\r\n');
       if (header < 0) return;
       const length = Number(/Content-Length: (\d+)/i.exec(this.#bytes.toString('latin1', 0, header))?.[1]);
       const end = header + 4 + length;
-      if (this.#bytes.length < end) return;
+      this.#missing = end - this.#bytes.length;
+      if (this.#missing > 0) return;
       const message = JSON.parse(this.#bytes.toString('utf8', header + 4, end));
       this.#bytes = this.#bytes.subarray(end);
       this.#take(message);

@@ -9,14 +9,16 @@ const LAYOUTS = [
   {
     name: "Kafka's layout",
     most: 2,
-    file: 'server.log',
+    file: 'zookeeper.log',
+    format: 'zookeeper',
     head: ({ date, time, level, className, message }) =>
-      `[${date} ${time}] ${level} ${message} (org.apache.zookeeper.${className})`,
+      `[${date} ${time}] ${level} ${message} (${className.replace(/^o\.a\.z\.s\./, 'org.apache.zookeeper.server.')})`,
   },
   {
     name: '`kubectl logs --timestamps`',
     most: 2,
     file: 'zookeeper.log',
+    format: 'zookeeper',
     head: ({ line, date, time }) => `${date}T${time.replace(',', '.')}118260Z ${line}`,
     behind: (line, { date, time }) => `${date}T${time.replace(',', '.')}118260Z ${line}`,
   },
@@ -24,15 +26,16 @@ const LAYOUTS = [
     name: 'logs of an application',
     most: 3,
     file: 'orders.log',
-    head: ({ date, time, level, thread, message }) =>
-      `${date} ${time} ${level} [${thread}] Orders - ${message}`,
+    format: 'other',
+    head: ({ date, time, level, message }) =>
+      `${date} ${time} ${level} [worker-1] com.example.Orders - ${message}`,
   },
 ];
 
 /** Reads five logs in each of some layouts, beside five in the shipped one, and asks for a first answer. */
 export async function layouts({ size, dir, server: program, rounds }) {
   const shipped = fiveLogs({ size, dir });
-  const others = LAYOUTS.map((layout) => restatedFolder(size, dir, layout));
+  const others = LAYOUTS.map((layout) => ({ ...restatedFolder(size, dir, layout), format: layout.format }));
   const runs = await inRounds(rounds, async (round) => {
     warm(shipped.logs);
     const usual = await readingTime(program, shipped, round);
