@@ -80,5 +80,5 @@ export function isPlausible(document: vscode.TextDocument): boolean {
 /** The name and first lines of a text, by which the server recognises it. */
 export function headOfDocument(document: vscode.TextDocument): RecogniseParams {
   const head = document.getText(new vscode.Range(0, 0, HEAD_LINES, 0)).slice(0, HEAD_CHARACTERS);
-  return { name: path.posix.basename(document.uri.path), head };
+  return { name: path.posix.basename(document.uri.path), head, uri: document.uri.toString() };
 }

@@ -230,3 +230,12 @@ describe('a server log in another layout', () => {
     }
   }
 });
+
+it('a line of blanks and brackets begins no record in a layout of many free parts', () => {
+  const text = EVENTS.map(
+    (e) => `2023-10-24 ${e.at} ${e.level} 47 [a] [b] [c] [d] ${PACKAGE}${e.class} - ${e.says}`,
+  ).join('\n');
+  const dialect = detect(headOf(text))?.dialect;
+  const endless = `2023-10-24 10:32:36,000 INFO ${`${' '.repeat(60)}[] `.repeat(10_000)}`;
+  assert.equal(dialect?.read(sectionOf(`${text}\n${endless}`)).length, EVENTS.length);
+});

@@ -25,7 +25,7 @@ const kept = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
   dialect: 'log4j 2 layout',
 });
 
-const asked = (path: string, beginning = 'b0b0') => ({ path, beginning });
+const asked = (path: string, beginning = 'b0b0') => ({ path, beginning, dialect: 'log4j 2 layout' });
 
 describe('fences kept on disk', () => {
   it('come back as they were, of their own log only, whatever its name is by now', async () => {

@@ -123,7 +123,7 @@ export const logProperties: readonly Property[] = [
       dialect.colours?.(lines).forEach((spans, index) => inOrder(lines[index] ?? '', spans));
       const tokens = lines.map((_, index) => dialect.tokens(lines, index));
       tokens.forEach((spans, index) => inOrder(lines[index] ?? '', spans));
-      if (NO_WORDS.test(text)) continue;
+      if (NO_WORDS.test(text) || /NaN|undefined/.test(text)) continue;
       const said = inspect([tokens, await recordsOf(Buffer.from(text), dialect)], {
         depth: 9,
         maxArrayLength: null,

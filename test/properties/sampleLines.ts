@@ -107,4 +107,21 @@ export const SAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
     '2023-10-24T02:32:25.118Z session 0x1 cxid 0x0 zxid 0x700000003 createSession, 36 bytes, timeout 4000 ms',
     '2023-10-24T02:32:26.118Z session 0x1 cxid 0x2 zxid 0x700000004 closeSession by the client, 32 bytes',
   ],
+  csv: [
+    '2023-10-24T10:32:31.666Z,zk-1,"2023-10-24 10:32:31,666 [myid:1] - INFO  [main:QuorumPeer@1400] - LOOKING"',
+    '2023-10-24T10:32:32.666Z,zk-2,"2023-10-24 10:32:32,666 [myid:2] - WARN  [main:ZooKeeperServer@14] - ""a"" session 0x80000af480856bb"',
+  ],
+  logfmt: [
+    'ts=2023-10-24T10:32:31.666Z level=info thread=main logger=QuorumPeer msg=LOOKING',
+    'ts=2023-10-24T10:32:32.666Z level=warn thread=main logger=ZooKeeperServer msg="Expiring session 0x80000af480856bb"',
+  ],
+  'dated by kubectl': [
+    '2023-10-24T10:32:31.666123456Z 18:32:31.666 [main] INFO  QuorumPeer - LOOKING',
+    '2023-10-24T10:32:32.666123456Z 18:32:32.666 [main] WARN  ZooKeeperServer - Expiring session 0x80000af480856bb',
+    '2023-10-24T10:32:32.666123456Z java.io.EOFException',
+  ],
+  'no class': [
+    '10/24/2023 10:32:31.666 PM WARN Exception when following the leader',
+    '10/24/2023 10:32:32.666 PM INFO Expiring session 0x80000af480856bb, timeout of 4000ms exceeded',
+  ],
 };

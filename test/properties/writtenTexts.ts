@@ -14,10 +14,11 @@ import {
 import { decodeLearnerPing } from '../../server/src/cluster/learnerPing.ts';
 import { parseZkList } from '../../server/src/cluster/zkList.ts';
 import { parseZooCfg } from '../../server/src/cluster/zooCfg.ts';
+import { layoutsIn } from '../../server/src/formats/layouts/configuration.ts';
 import { endpointsIn, parseEndpoint, showEndpoint } from '../../server/src/log/endpoint.ts';
 import { type Instant } from '../../server/src/log/instant.ts';
 import { formatIso, parseIso, parseLocalIso } from '../../server/src/log/zone.ts';
-import { damagedText } from './damagedLogs.ts';
+import { damagedLines, damagedText } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
 
 const CONFIGURATION = [
@@ -53,6 +54,13 @@ const ANSWERS = [
   '10.0.0.1  10.255.0.1:2181  leader  0x700000002',
 ];
 
+const LOGGER = [
+  'log4j.appender.F.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n',
+  'appender.console.layout.pattern = [%d] %p %m (%c)%n',
+  '<PatternLayout pattern="%d{UNIX_MILLIS} %-5p [%t] %c - %m%n"/>',
+  `<pattern>%date{"yyyy-MM-dd'T'hh:mm:ss,SSS aXXX", UTC} %msg &lt;%level&gt; %logger{36}%n</pattern>`,
+];
+
 const hosts = fc.stringMatching(/^[a-z][a-z\d.-]{0,12}$/);
 const ports = fc.integer({ min: 1, max: 65_535 });
 const ids64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
@@ -84,6 +92,14 @@ export const writtenTextProperties: readonly Property[] = [
         ]),
         servers.map(({ id, host, quorum, election }) => [id, host, quorum, election]),
       );
+    },
+  ),
+  property(
+    "a logger's configuration is read, however damaged",
+    fc.tuple(damagedText(LOGGER), damagedLines),
+    ([text, line]) => {
+      for (const layout of layoutsIn(text))
+        assert.equal(layout.partsOf(line)?.wall, layout.dateOn(line)?.wall);
     },
   ),
   property('notes tell changes at times that there are', damagedText(NOTES), (text) => {

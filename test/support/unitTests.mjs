@@ -8,6 +8,8 @@ import { root, unitTestFiles } from './testFiles.mjs';
 
 /** Behind the tests in an editor, before the threads that a server reads logs in. */
 const WAITING_PRIORITY = 5;
+/** A file that hangs is named, and does not hold up the run for ever. */
+const FILE_LIMIT_MS = 30 * 60_000;
 
 /**
  * Bundles the tests that need no editor, and runs each bundle in a process of its own.
@@ -21,7 +23,7 @@ export async function runUnitTests(files) {
   // The stages beside this one wait for an editor most of the time: these tests run in the gaps.
   if (!files) os.setPriority(WAITING_PRIORITY);
   const concurrency = os.availableParallelism();
-  return report(run({ files: [...bundles.keys()], concurrency }), bundles, files !== undefined);
+  return report(run({ files: [...bundles.keys()], concurrency, timeout: FILE_LIMIT_MS }), bundles, files !== undefined);
 }
 
 /** Prints what happens, and counts it. */

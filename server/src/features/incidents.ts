@@ -145,6 +145,11 @@ export function expiredIncident(one: ExpiredSessions): Incident {
 
 /** Over which servers the answer holds. */
 function coverage({ servers, withoutLogs, voters, span, ensemble }: Cluster, count: number): string[] {
+  const hasServerLogs = ensemble.members.some(({ node }) =>
+    node.logs.some(({ dialect }) => dialect.troubles),
+  );
+  if (!span && hasServerLogs)
+    return [t('No log here tells the roles of its server, so incidents may be missing.')];
   if (!span)
     return [
       count > 0

@@ -1,8 +1,22 @@
 import { t } from '@vscode/l10n';
 import { verdictOn } from '../formats/detect.ts';
 import type { RecogniseAnswer, RecogniseParams } from '../protocol/methods.ts';
+import type { Catalogue } from '../workspace/catalogue.ts';
+import { isLog } from '../workspace/logFile.ts';
 
-/** Answers `logLens/recognise`: the language of a text by its content, or why it has none of ours. */
+/** Answers `logLens/recognise` by a document's first lines, or else by its file. */
+export async function recogniseDocument(
+  catalogue: Catalogue,
+  params: RecogniseParams,
+): Promise<RecogniseAnswer> {
+  const answer = recognise(params);
+  if (answer.languageId !== undefined || params.uri === undefined) return answer;
+  const file = await catalogue.find(params.uri);
+  if (!isLog(file) || file.printed) return answer;
+  return { languageId: file.recognition.format.languageId, reason: file.recognition.reason };
+}
+
+/** Finds the language of a text by its content, or why it has none of ours. */
 export function recognise({ name, head }: RecogniseParams): RecogniseAnswer {
   const verdict = verdictOn({ name, lines: head.split(/\r?\n/) });
   if ('found' in verdict) {

@@ -5,8 +5,10 @@ import { NO_STAMP } from '../log/instant.ts';
 export function allOf(dialects: readonly Dialect[]): Dialect {
   const [first] = dialects;
   if (!first) throw new RangeError('allOf: there is no dialect');
+  const same = { ...first };
+  delete same.levelAt;
   return {
-    ...first,
+    ...same,
     heads: (firstLine) => firstOf(dialects.map((dialect) => dialect.heads(firstLine))),
     read: (section, memory, purpose) =>
       dialects.flatMap((dialect) => dialect.read(section, memory, purpose)).sort((a, b) => a.line - b.line),

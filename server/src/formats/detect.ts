@@ -8,6 +8,8 @@ import { recognisePasted } from './pasted.ts';
 export { layoutWords } from './layoutNames.ts';
 export { partsIn } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
+export { isChatter, marksOf, Sample } from './sample.ts';
+export { CONFIGURATION_FILES } from './layouts/configuration.ts';
 export { causeOf, refusalOf } from './refusal.ts';
 
 /** Asks every format about a file's head, and returns the answers, the most confident first. */
@@ -33,7 +35,7 @@ function recogniseBy(format: LogFormat, head: FileHead, own: FileHead | undefine
 const FENCE = /^\s*(?:```|~~~|\{(?:noformat|code)\b[^}]{0,40}\})/;
 
 /** The lines of a head outside all quotations; undefined when it quotes nothing, or is one quotation as a whole. */
-function withoutQuotes({ name, lines }: FileHead): FileHead | undefined {
+function withoutQuotes({ lines, ...rest }: FileHead): FileHead | undefined {
   let quoted = false;
   let fences = 0;
   const own = lines.filter((line) => {
@@ -41,7 +43,7 @@ function withoutQuotes({ name, lines }: FileHead): FileHead | undefined {
     if (isFence) quoted = ++fences % 2 === 1;
     return !isFence && !quoted;
   });
-  return fences > 0 && own.some((line) => line.trim() !== '') ? { name, lines: own } : undefined;
+  return fences > 0 && own.some((line) => line.trim() !== '') ? { ...rest, lines: own } : undefined;
 }
 
 /** What a file with this head is: of a format of ours, or else a log of another program whose lines have dates. */

@@ -24,7 +24,10 @@ export function mappedDialect(dialect: Dialect, { ofLine, ofBytes }: LineMapping
     ...same,
     heads(firstLine) {
       const finder = dialect.heads(firstLine);
-      return { stampAt: onBytes((bytes, start, end) => finder.stampAt(bytes, start, end)) };
+      return {
+        stampAt: onBytes(finder.stampAt.bind(finder)),
+        ...(finder.isOfOtherLog && { isOfOtherLog: onBytes(finder.isOfOtherLog.bind(finder)) }),
+      };
     },
     read: (section, memory, purpose) =>
       dialect.read({ ...section, lines: textsOf(section.lines.map(ofLine)) }, memory, purpose),

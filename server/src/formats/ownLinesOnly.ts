@@ -5,9 +5,12 @@ import type { LogRecord } from '../log/record.ts';
 /** Whether a line is of one of the logs that share a file. */
 type IsOwn = (line: string) => boolean;
 
+/** Lines of others that may stand between a head and its exception: servers that lose their leader all write at once. */
+const MOST_BETWEEN = 40;
+
 /** Reads only some lines of a file, as if there were no others. */
 export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
-  const { sessions } = dialect;
+  const { sessions, troubles } = dialect;
   const same = { ...dialect };
   // Lines of others may begin alike.
   delete same.headsAlike;
@@ -22,23 +25,21 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
     ...(sessions && {
       sessions: { ...sessions, on: (line) => (isOwn(line) ? sessions.on(line) : undefined) },
     }),
+    ...(troubles && { troubles: { ...troubles, linesBehind: troubles.linesBehind + MOST_BETWEEN } }),
     stepAt: (bytes, start, end) =>
       isOwn(textOf(bytes, start, end)) ? (dialect.stepAt?.(bytes, start, end) ?? 0) : 0,
   };
 }
 
 const ownHeads = (finder: HeadFinder, isOwn: IsOwn): HeadFinder => ({
-  stampAt(bytes, start, end) {
-    const stamp = finder.stampAt(bytes, start, end);
-    return Number.isNaN(stamp) || isOwn(textOf(bytes, start, end)) ? stamp : NO_STAMP;
-  },
+  stampAt: (bytes, start, end) =>
+    isOwn(textOf(bytes, start, end)) ? finder.stampAt(bytes, start, end) : NO_STAMP,
+  isOfOtherLog: (bytes, start, end) => !isOwn(textOf(bytes, start, end)),
 });
 
-/** Bytes of a line in which its prefix lies. */
-const PREFIX_BYTES = 4_000;
 const decoder = new TextDecoder();
 const textOf = (bytes: Uint8Array, start: number, end: number): string =>
-  decoder.decode(bytes.subarray(start, Math.min(end, start + PREFIX_BYTES)));
+  decoder.decode(bytes.subarray(start, end));
 
 function readOwn(
   dialect: Dialect,

@@ -1,17 +1,26 @@
 import type { Dialect, FileHead, HeadFinder, LogFormat, LogPart } from '../log/format.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { formats } from './index.ts';
+import { isOfSource } from './layouts/collector.ts';
+import { LEVEL } from './layouts/ownStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
+import { timed } from './timed/index.ts';
 
 /**
  * The logs that share a file of the format found: the sources that a collector put into one, or logs of several formats, as a server and its
  * JVM write them to the same output. Empty where it holds one.
  */
 export function partsIn(head: FileHead, found: Recognised, among = formats): readonly LogPart[] {
-  if (found.parts) return found.parts.flatMap((part) => partsOfSource(head, part, among));
+  if (found.parts)
+    return [
+      ...found.parts.flatMap((part) => partsOfSource(head, part, among)),
+      ...otherSources(head, found, among),
+    ];
   if (found.format.isOfAnyProgram) return [];
   const finder = found.dialect.heads();
-  const strange = head.lines.filter((line) => !OF_TRACE.test(line) && !begins(finder, line));
+  // A line with a level is the logger's, which is quicker to see than whether a record begins there.
+  const lines = found.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
+  const strange = lines.filter((line) => !OF_TRACE.test(line) && !begins(finder, line));
   const plain = strange.filter((line) => MAY_BEGIN.test(line));
   const others = plain.length > 0 ? plain : strange.filter((line) => MAY_BEGIN_BEHIND.test(line));
   if (others.length === 0) return [];
@@ -25,8 +34,43 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
     const neighbours = all.filter((one) => one !== recognition).map((one) => one.dialect);
     // Each line is judged by itself, whichever were asked about before.
     const isOwn = (line: string): boolean => !neighbours.some((one) => begins(one.heads(), line));
-    const dialect = datedBetween(ownLinesOnly(recognition.dialect, isOwn), neighbours);
-    return { name: recognition.format.id, recognition: { ...recognition, dialect }, isOwn };
+    const dialect = datedBetween(recognition.dialect, neighbours);
+    return partOf(recognition.format.id, { ...recognition, dialect }, isOwn);
+  });
+}
+
+/** Makes a log of some lines of a file. Its dialect has a name of its own, by which its index is kept. */
+function partOf(name: string, recognition: Recognised, isOwn: LogPart['isOwn']): LogPart {
+  const dialect = {
+    ...ownLinesOnly(recognition.dialect, isOwn),
+    name: `${recognition.dialect.name}, ${name}`,
+  };
+  return { name, recognition: { ...recognition, dialect }, isOwn };
+}
+
+/** More sources than these are the programs of a system log, which are read as one. */
+const MOST_OTHER_SOURCES = 8;
+
+/** The logs of the sources in a file that are not of its format: a broker or an application beside the servers. */
+function otherSources(
+  { name, lines }: FileHead,
+  { parts = [], sourceOf, format }: Recognised,
+  among: readonly LogFormat[],
+): LogPart[] {
+  if (!sourceOf) return [];
+  const isOfNone = (line: string): boolean => !parts.some(({ isOwn }) => isOwn(line));
+  const rest = lines.filter(isOfNone);
+  const sources = [...new Set(rest.map(sourceOf))];
+  const groups =
+    sources.length > MOST_OTHER_SOURCES
+      ? [{ source: '', isOwn: isOfNone }]
+      : sources.map((source) => ({ source, isOwn: isOfSource(sourceOf, source) }));
+  return groups.flatMap(({ source, isOwn }): LogPart[] => {
+    const own = { name, lines: rest.filter(isOwn) };
+    const found = [...among.filter((one) => one !== format), timed]
+      .map((one) => one.recognise(own))
+      .find(isRecognised);
+    return found ? [{ ...partOf(source || timed.id, found, isOwn), isOfOwnServer: true }] : [];
   });
 }
 
@@ -37,12 +81,8 @@ function partsOfSource(head: FileHead, part: LogPart, among: readonly LogFormat[
   if (within.length === 0) return [part];
   return within.map(({ name, recognition, isOwn }): LogPart => {
     const isMain = recognition.format === part.recognition.format;
-    return {
-      ...part,
-      name: isMain ? part.name : `${part.name}/${name}`,
-      recognition: { ...recognition, dialect: ownLinesOnly(recognition.dialect, part.isOwn) },
-      isOwn: (line) => part.isOwn(line) && isOwn(line),
-    };
+    const own = partOf(isMain ? part.name : `${part.name}/${name}`, recognition, part.isOwn);
+    return { ...part, ...own, isOwn: (line) => part.isOwn(line) && isOwn(line) };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../log/format.ts';
 import type { LogRecord } from '../log/record.ts';
 import { type LineMapping, mappedDialect } from './mappedDialect.ts';
-import { asWritten, bytesAsWritten } from './pastedLine.ts';
+import { asWritten, bytesAsWritten, mayBeChanged } from './pastedLine.ts';
 
 /** Lines that are compared. */
 const MOST_LINES = 200;
@@ -13,7 +13,7 @@ const MOST_LINES = 200;
 export function recognisePasted(format: LogFormat, head: FileHead): Recognition {
   const recognition = format.recognise(head);
   const { dialect } = recognition;
-  const changed = head.lines.filter((line) => {
+  const changed = head.lines.filter(mayBeChanged).filter((line) => {
     const { text } = asWritten(line);
     // Blanks at the end of a line may be its own.
     return text !== line && !(dialect && text === line.trimEnd());

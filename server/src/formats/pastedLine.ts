@@ -11,11 +11,17 @@ const CODES = new RegExp(CODE, 'g');
 /** No-break spaces, long dashes, {@link CODE}, and blanks at the end. */
 const CHANGED = new RegExp(`([\u00a0\u2007\u202f])|([\u2010-\u2015\u2212])|${CODE}|(?<![ \\t])[ \\t]+$`, 'g');
 
+/** A quick test that nearly all lines fail. */
+export const mayBeChanged = (line: string): boolean =>
+  line.endsWith(' ') || line.endsWith('\t') || /[^\t -~]/.test(line);
+
 /**
  * Undoes what chats, word processors and terminals make of a line: spaces that do not break, longer dashes, colours, blanks at the end.
  */
 export function asWritten(line: string): WrittenLine {
-  const text = line.replace(CHANGED, (_, space?: string, dash?: string) => (space ? ' ' : dash ? '-' : ''));
+  const text = !mayBeChanged(line)
+    ? line
+    : line.replace(CHANGED, (_, space?: string, dash?: string) => (space ? ' ' : dash ? '-' : ''));
   if (text === line) return { text, columnOf: (index) => index };
   let columns: number[] | undefined;
   return { text, columnOf: (index) => (columns ??= columnsWithoutCodes(line))[index] ?? line.length };

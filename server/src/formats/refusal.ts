@@ -9,7 +9,8 @@ export interface Refusal {
 }
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/;
-const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}\b/;
+const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}(?:\d{3})?\b/;
+const EITHER_ORDER = /^\W{0,2}((?:(?:0?\d|1[0-2])[/-]){2}\d{4}),? \d/;
 const TIME_FIRST = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
 
 /** Names the cause for which no format took a file: what is wrong with it, and not how one of its lines looks. */
@@ -36,6 +37,12 @@ function causeIn(written: readonly string[]): Refusal | undefined {
   const withLevel = written.filter((line) => LEVEL.test(line)).length;
   if (!written.some((line) => TIME.test(line)) && withLevel > 1 && withLevel >= written.length / 4)
     return { reason: t('its lines have no dates'), isLog: true };
+  const unclear = written.flatMap((line) => EITHER_ORDER.exec(line)?.[1] ?? []);
+  if (unclear.length > 1 && unclear.length >= written.length / 2)
+    return {
+      reason: t('its dates ({0}) do not show whether the day or the month stands first', unclear[0] ?? ''),
+      isLog: true,
+    };
   const timesOfDay = written.flatMap((line) => TIME_FIRST.exec(line)?.[1] ?? []);
   if (timesOfDay.length > 1 && timesOfDay.length >= written.length / 2)
     return { reason: t('its lines have a time of day ({0}) but no date', timesOfDay[0] ?? ''), isLog: true };

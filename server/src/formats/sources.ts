@@ -6,15 +6,20 @@ import { ownLinesOnly } from './ownLinesOnly.ts';
 export type SourceLog = Pick<LogPart, 'name' | 'recognition' | 'isOwn'>;
 
 /** Recognises a file by the logs of its sources, each another server's; undefined where there is none. */
-export function recogniseSources(logs: readonly SourceLog[]): Recognition | undefined {
+export function recogniseSources(
+  logs: readonly SourceLog[],
+  sourceOf: Recognition['sourceOf'],
+): Recognition | undefined {
   const [first, ...others] = logs;
-  if (!first || first.name === '') return first?.recognition;
+  if (!first) return undefined;
+  const recognition = { ...first.recognition, ...(sourceOf && { sourceOf }) };
+  if (first.name === '') return recognition;
   const parts = logs.map(({ name, recognition: own, isOwn }): LogPart => {
     const dialect = { ...ownLinesOnly(own.dialect, isOwn), name: `${own.dialect.name}, ${name}` };
     return { name, recognition: { ...own, dialect }, isOwn, isOfOwnServer: true };
   });
   const dialects = parts.map(({ recognition }) => recognition.dialect);
   // Whoever asks for no line in particular reads all of them as one log.
-  const dialect = others.length > 0 ? allOf(dialects) : dialects[0];
-  return { ...first.recognition, ...(dialect && { dialect }), parts };
+  const dialect = others.length > 0 ? { ...allOf(dialects), name: recognition.dialect.name } : dialects[0];
+  return { ...recognition, ...(dialect && { dialect }), parts };
 }

@@ -22,6 +22,8 @@ export interface FileHead {
   readonly name: string;
   /** Its first lines, without line ends; the last one may be cut. */
   readonly lines: readonly string[];
+  /** Texts of the logger's configurations that lie beside the file, such as `log4j.properties`. */
+  readonly configurations?: readonly string[];
 }
 
 /** Some whole lines of one file, beginning at any line. */
@@ -124,10 +126,10 @@ export interface Dialect {
   /** The shape of the heads that {@link heads} finds, where they have one and nothing else has it. */
   readonly headShape?: HeadShape;
   /**
-   * Reads the level of a record from the bytes of its head: its capitals, as {@link headShape} has them, begin at `at`, and the record ends at
-   * `end`. The loudest records are chosen by it before they are decoded. Only where no record is a detail, and none has `lasted`. Allocates nothing.
+   * Reads the level of a record from the bytes of its head: its capitals, as {@link headShape} has them, begin at `at`, without a shape its line does; the record ends at
+   * `end`. The loudest records are chosen by it before they are decoded. Only where no record is a detail, and none has `lasted`.
    */
-  levelAt?(bytes: Uint8Array, at: number, end: number): Level;
+  levelAt?(bytes: Uint8Array, at: number, end: number): Level | undefined;
   /**
    * Whether the record of a head line may be more than a detail, alone or beside others; false is certain. The rest is never
    * decoded. On a line with one `name=value` before its stamp only the name decides. Absent where every record may matter. Allocates nothing.
@@ -168,6 +170,8 @@ export interface HeadFinder {
    * record; UNDATED when it begins one without a time.
    */
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp;
+  /** Whether the line is of another log in the same file. Absent where the file holds one. */
+  isOfOtherLog?(bytes: Uint8Array, start: number, end: number): boolean;
 }
 
 /**
@@ -234,6 +238,10 @@ export interface Recognition {
   readonly isNear?: true;
   /** The logs that share the file, where it holds several: of servers whose lines a collector put into one, or of other formats. */
   readonly parts?: readonly LogPart[];
+  /** Reads the source of a line, where a collector names one on each: other sources may follow behind the head. */
+  readonly sourceOf?: (line: string) => string;
+  /** Set where the layout was learnt from the lines: the logger's configuration may know better. */
+  readonly isInferred?: true;
 }
 
 /** One of several logs in a file. */
@@ -259,5 +267,9 @@ export interface LogFormat {
   readonly isOfAnyProgram?: true;
   /** True where only binary files hold it, whose text we print: nobody expects a text to be one. */
   readonly isBinary?: true;
+  /** Texts of which every few lines have one, in any layout: by these the log is found behind other lines. */
+  readonly marks?: readonly string[];
+  /** Names of the files that its logger writes itself, unlike an output that others write to as well. */
+  readonly ownFiles?: RegExp;
   recognise(head: FileHead): Recognition;
 }

@@ -3,7 +3,7 @@ import { charts } from '../features/charts.ts';
 import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../features/bundle.ts';
 import { codeActions } from '../features/codeActions.ts';
 import { evidence } from '../features/evidence.ts';
-import { recognise } from '../features/recognise.ts';
+import { recogniseDocument } from '../features/recognise.ts';
 import { merged } from '../features/merged.ts';
 import { timeline, timelineLine } from '../features/timeline.ts';
 import { slice } from '../features/slices/slice.ts';
@@ -75,7 +75,10 @@ export const requests: Readonly<Record<string, Request>> = {
   ),
   'workspace/symbol': request(findSymbols, []),
 
-  [own.recognise]: request((_, params: RecogniseParams) => recognise(params), null),
+  [own.recognise]: request(
+    ({ editor }, params: RecogniseParams) => recogniseDocument(editor.workspace.catalogue, params),
+    null,
+  ),
   [own.detection]: request(detect, null),
   [own.cursor]: request(cursorAt, null),
   [own.inventory]: request(countLogs, null),

@@ -1,28 +1,40 @@
 import { basename } from 'node:path';
-import { detectAny, HEAD_BYTES, headOf } from '../formats/detect.ts';
+import { datedLog, HEAD_BYTES, partsIn } from '../formats/detect.ts';
 import type { Dialect } from '../log/format.ts';
 import type { ByteSource } from '../reading/byteSource.ts';
+import { recogniseFile } from './recogniseFile.ts';
 
 interface Recognised {
-  readonly name: string;
+  readonly path: string;
   readonly head: Buffer;
-  readonly isWhole: boolean;
-  readonly dialect: Dialect | undefined;
+  readonly size: number;
+  readonly dialects: readonly Dialect[];
 }
 
 /** The files recognised last, the newest first: large logs are read in many parts, those of several in turn. */
 let last: readonly Recognised[] = [];
 const MOST_KEPT = 16;
 
-/** Finds the dialect of the file at a path by its first lines; undefined where it is no log. Rejects with the system's error. */
-export async function dialectOf(path: string, source: ByteSource): Promise<Dialect | undefined> {
-  const bytes = Buffer.alloc(Math.min(HEAD_BYTES, source.size));
-  const filled = await source.read(bytes, 0);
-  const head = bytes.subarray(0, filled);
-  const name = basename(path);
-  const isWhole = filled === source.size;
-  const known = last.find((one) => one.name === name && one.isWhole === isWhole && one.head.equals(head));
-  const found = known ?? { name, head, isWhole, dialect: detectAny(headOf(name, head, isWhole))?.dialect };
+/**
+ * Finds the dialect of a file; with a `name`, that one among those of the logs in it. Undefined where there is none. Rejects with the system's
+ * error.
+ */
+export async function dialectOf(
+  path: string,
+  source: ByteSource,
+  name?: string,
+): Promise<Dialect | undefined> {
+  const { size } = source;
+  const bytes = Buffer.alloc(Math.min(HEAD_BYTES, size));
+  const head = bytes.subarray(0, await source.read(bytes, 0));
+  const known = last.find((one) => one.path === path && one.size === size && one.head.equals(head));
+  const found = known ?? { path, head, size, dialects: await dialectsIn(path, source) };
   last = [found, ...last.filter((one) => one !== found)].slice(0, MOST_KEPT);
-  return found.dialect;
+  return found.dialects.find((dialect) => name === undefined || dialect.name === name);
+}
+
+async function dialectsIn(path: string, source: ByteSource): Promise<Dialect[]> {
+  const { head, verdict } = await recogniseFile(basename(path), source, path);
+  const found = 'found' in verdict ? verdict.found : datedLog(head);
+  return found ? [found.dialect, ...partsIn(head, found).map(({ recognition }) => recognition.dialect)] : [];
 }

@@ -8,6 +8,10 @@ export interface KeptIndex extends LogIndex {
   readonly fingerprint: string;
 }
 
+/** Names one log: several in a file differ by their dialects. */
+export const keyOf = ({ path, dialect }: Pick<KeptIndex, 'path' | 'dialect'>): string =>
+  `${path}\n${dialect}`;
+
 /** Bytes of all indexes together; those used longest ago go first. */
 const MOST_BYTES = 128 << 20;
 /** Bytes of one block, and of an index beside its blocks. */
@@ -19,7 +23,7 @@ const INDEX_BYTES = 1000;
  * Its seal tells whether that index is right.
  */
 export class IndexCache {
-  /** By beginning, then by path; the least recently used beginnings first. */
+  /** By beginning, then by {@link keyOf}; the least recently used beginnings first. */
   readonly #indexes = new Map<string, Map<string, KeptIndex>>();
   #bytes = 0;
 
@@ -48,8 +52,8 @@ export class IndexCache {
 
   keep(index: KeptIndex): void {
     const alike = this.#indexes.get(index.beginning) ?? new Map<string, KeptIndex>();
-    this.#bytes += bytesOf(index) - bytesOf(alike.get(index.path));
-    alike.set(index.path, index);
+    this.#bytes += bytesOf(index) - bytesOf(alike.get(keyOf(index)));
+    alike.set(keyOf(index), index);
     this.#indexes.delete(index.beginning);
     this.#indexes.set(index.beginning, alike);
     for (const [beginning, some] of this.#indexes) {

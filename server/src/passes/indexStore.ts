@@ -3,7 +3,7 @@ import { readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/
 import { join } from 'node:path';
 import { type Fences, fencesOf } from '../reading/fences.ts';
 import { makeFolder } from './makeFolder.ts';
-import type { KeptIndex } from './indexCache.ts';
+import { type KeptIndex, keyOf } from './indexCache.ts';
 
 /** Bytes of all files together; those used longest ago go first. */
 export const MOST_STORED = 256 << 20;
@@ -20,12 +20,12 @@ export class IndexStore {
   }
 
   /** Loads the index of a log that begins alike: under the same path, else under another, as after a rotation. */
-  async load({ path, beginning }: Pick<KeptIndex, 'path' | 'beginning'>): Promise<KeptIndex | undefined> {
-    return (await this.#read(entryName(path, beginning))) ?? this.#readAlike(beginning);
+  async load(log: Entry): Promise<KeptIndex | undefined> {
+    return (await this.#read(entryName(log))) ?? this.#readAlike(log.beginning);
   }
 
   async save(index: KeptIndex): Promise<void> {
-    const entry = join(this.#folder, entryName(index.path, index.beginning));
+    const entry = join(this.#folder, entryName(index));
     // Another window may read the entry while it is written.
     const draft = `${entry}.${process.pid}`;
     try {
@@ -81,11 +81,13 @@ const ENDING = '.fences';
 /** A draft that is older was left by a process that ended while it wrote. */
 const LONGEST_WRITE_MS = 3_600_000;
 
-const entryName = (path: string, beginning: string): string =>
-  `${beginning}-${createHash('sha1').update(path).digest('hex')}${ENDING}`;
+type Entry = Pick<KeptIndex, 'path' | 'beginning' | 'dialect'>;
+
+const entryName = (log: Entry): string =>
+  `${log.beginning}-${createHash('sha1').update(keyOf(log)).digest('hex')}${ENDING}`;
 
 /** To be raised whenever the content of these files changes. */
-const VERSION = 5;
+const VERSION = 6;
 const ROW = 5;
 
 interface Heading extends Omit<KeptIndex, 'fences' | 'ids'> {

@@ -4,6 +4,7 @@ import type { LogRecord } from '../log/record.ts';
 import type { ServerFact } from '../log/server.ts';
 import { type ByteSource, subSource } from '../reading/byteSource.ts';
 import { chunksOf, eachRecord } from '../reading/eachRecord.ts';
+import { buildFences } from '../reading/fences.ts';
 import { headBefore, lineAfter } from '../reading/headsNear.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { Pass } from './pass.ts';
@@ -40,28 +41,45 @@ export const serverFacts: Pass<ServerFacts> = {
   read: async (source, dialect, pace = {}) => {
     const { size } = source;
     if (!dialect.servers) return { ...NO_FACTS, facts: await versionsIn(source, dialect) };
-    if (!statesRoles(dialect) || size <= 2 * END_BYTES) {
-      const to = statesRoles(dialect) ? size : Math.min(size, FIRST_BYTES);
-      const { spans, ...facts } = await readStretches(source, dialect, [{ from: 0, to, line: 0 }], pace);
-      return { ...facts, first: spans[0]?.first, last: spans[0]?.last, unread: undefined };
-    }
-    const head = await headBefore(source, dialect, END_BYTES);
-    const tail = await lineAfter(source, size - END_BYTES);
-    const ends = [
-      { from: 0, to: head, line: 0 },
-      { from: tail, to: size, line: undefined },
-    ];
-    const { spans, ...facts } = await readStretches(source, dialect, ends, pace);
-    const [start, end] = spans;
-    const [from, to] = [start?.last, end?.first];
-    return {
-      ...facts,
-      first: start?.first ?? end?.first,
-      last: end?.last ?? start?.last,
-      unread: from === undefined || to === undefined ? undefined : { from, to, bytes: tail - head },
-    };
+    const all = { from: 0, to: statesRoles(dialect) ? size : Math.min(size, FIRST_BYTES), line: 0 };
+    const facts = await readEnds(source, dialect, all, pace);
+    if (all.to <= 2 * END_BYTES || facts.unread) return facts;
+    // An end of the file holds something else: another server's log, or what a script said.
+    const { heads, offsets, lines } = await buildFences(source, dialect.heads(), pace);
+    const [first, last] = [heads.findIndex(Boolean), heads.findLastIndex(Boolean)];
+    if (first < 0) return facts;
+    const own = { from: offsets[first] ?? 0, to: offsets[last + 1] ?? size, line: lines[first] };
+    return readEnds(source, dialect, own, pace);
   },
 };
+
+/** Reads both ends of a part of a log, or all of a short one. */
+async function readEnds(
+  source: ByteSource,
+  dialect: Dialect,
+  part: WholeLines,
+  pace: Pace,
+): Promise<ServerFacts> {
+  if (part.to - part.from <= 2 * END_BYTES) {
+    const { spans, ...facts } = await readStretches(source, dialect, [part], pace);
+    return { ...facts, first: spans[0]?.first, last: spans[0]?.last, unread: undefined };
+  }
+  const head = await headBefore(source, dialect, part.from + END_BYTES);
+  const tail = await lineAfter(source, part.to - END_BYTES);
+  const ends = [
+    { ...part, to: head },
+    { from: tail, to: part.to, line: undefined },
+  ];
+  const { spans, ...facts } = await readStretches(source, dialect, ends, pace);
+  const [start, end] = spans;
+  const [from, to] = [start?.last, end?.first];
+  return {
+    ...facts,
+    first: start?.first ?? end?.first,
+    last: end?.last ?? start?.last,
+    unread: from === undefined || to === undefined ? undefined : { from, to, bytes: tail - head },
+  };
+}
 
 const statesRoles = ({ servers }: Dialect): boolean => (servers?.roleChangeTexts.length ?? 0) > 0;
 

@@ -142,8 +142,8 @@ const headsOf = async (path: string, source: ByteSource, name: string): Promise<
 async function dialectNamed(name: string, path: string, source: ByteSource): Promise<Dialect> {
   // All formats take as long to load as the rest of a thread to start: only what needs them waits for that.
   const { dialectOf } = await import('./dialectOf.ts');
-  const dialect = await dialectOf(path, source);
-  if (dialect?.name !== name) throw new Rewritten();
+  const dialect = await dialectOf(path, source, name);
+  if (!dialect) throw new Rewritten();
   return dialect;
 }
 

@@ -76,6 +76,8 @@ export interface RecogniseParams {
   name: string;
   /** Its first lines. */
   head: string;
+  /** Where it lies: a file may show what it is behind its first lines, or by what lies beside it. */
+  uri?: string;
 }
 
 export interface RecogniseAnswer {

@@ -4,6 +4,8 @@ import { yieldToOthers } from './yieldToOthers.ts';
 /** Bytes that can be read at any offset: a file on disk, or a text held in memory. */
 export interface ByteSource {
   readonly size: number;
+  /** Lends all bytes of a packed file, of which this source has the first only. */
+  readonly unpack?: <Result>(use: (whole: ByteSource) => Promise<Result>) => Promise<Result>;
   /**
    * Fills `into` with the bytes from `position` on and answers how many there were: fewer than asked for only at
    * the end. Rejects with the system's error when the file cannot be read.

@@ -10,7 +10,7 @@ import { eachLine, type Pace } from './lines.ts';
 export interface Fences {
   /** Blocks; the columns below have one more entry than that, for the end of the file. */
   readonly count: number;
-  /** Byte at which each block begins. The first begins at 0, the others at a head line. */
+  /** Byte at which each block begins. The first begins at 0, the others at a head line, or amid another log in the same file. */
   readonly offsets: Float64Array;
   /** 0-based line at which each block begins. */
   readonly lines: Float64Array;
@@ -30,6 +30,8 @@ export interface Fences {
 export const BLOCK_BYTES = 32 * 1024;
 /** Larger for a text that is printed as it is read, which is many times larger than its file. */
 export const PRINTED_BLOCK_BYTES = 64 * 1024;
+/** Bytes of other logs in the same file that a block holds at its end, at most. */
+const LONGEST_GAP = 4 * BLOCK_BYTES;
 
 /**
  * Builds the fences of a source, line by line. `from` is the byte and line at which a block begins: 0, or where reading goes on in a
@@ -51,6 +53,8 @@ export async function buildFences(
       if (!Number.isNaN(stamp)) {
         if (offset >= columns.nextBlock) columns.begin(offset, line);
         if (Number.isFinite(stamp)) columns.add(stamp);
+      } else if (offset >= columns.nextBlock + LONGEST_GAP && heads.isOfOtherLog?.(bytes, start, end)) {
+        columns.begin(offset, line);
       }
       line++;
     },
@@ -118,7 +122,10 @@ export const withRange = (columns: Omit<Fences, 'range'>): Fences => ({
 });
 
 function rangeOf({ least, greatest }: Pick<Fences, 'least' | 'greatest'>): Fences['range'] {
-  const from = least.reduce((a, b) => Math.min(a, b), Infinity);
-  const to = greatest.reduce((a, b) => Math.max(a, b), -Infinity);
+  let [from, to] = [Infinity, -Infinity];
+  for (let block = 0; block < least.length; block++) {
+    from = Math.min(from, least[block] ?? Infinity);
+    to = Math.max(to, greatest[block] ?? -Infinity);
+  }
   return from <= to ? { least: stamp(from), greatest: stamp(to) } : undefined;
 }

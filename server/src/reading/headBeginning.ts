@@ -23,10 +23,10 @@ export interface HeadBeginning {
 export const LONGEST_BEGINNING = 128;
 
 /** Minutes and seconds of a time, with their fraction. */
-const TIMES = /(?<=\d\d:)(\d\d):(\d\d)(?:[.,](\d{1,9}))?/g;
+const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
 
-/** What may stand behind a time and tell its zone. */
-const OFFSET = /^ ?(?:Z|UTC|[+-]\d\d:?\d\d)/;
+/** What may stand behind a time and tell its zone, or the half of the day. */
+const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d:?\d\d))?/;
 
 /** Finds how the head line `bytes[start, end)` begins; undefined where its date lies too far behind, or tells its stamp otherwise. */
 export function beginningOf(

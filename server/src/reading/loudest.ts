@@ -140,7 +140,7 @@ export function weighHeads(
       const distance = Math.abs(written - stamp);
       if (written <= stamp) before = Math.min(before, distance);
       else after = Math.min(after, distance);
-      const at = capitals?.[head];
+      const at = (capitals ?? starts)[head];
       const level =
         at === undefined ? undefined : dialect.levelAt?.(bytes, at, starts[head + 1] ?? bytes.length);
       inside.add(index, head, weightOf(level), distance);

@@ -111,10 +111,7 @@ const contextOf = ({ resolution }: Dialect): number => (resolution >= 1000 ? 2 *
 
 /** Whether records can be ranked by their level alone, before they are decoded. */
 export const isWeighedByLevel = (dialect: Dialect): boolean =>
-  dialect.levelAt !== undefined &&
-  dialect.headShape !== undefined &&
-  !dialect.mayMatter &&
-  contextOf(dialect) === 0;
+  dialect.levelAt !== undefined && !dialect.mayMatter && contextOf(dialect) === 0;
 
 /** Ranks records by their level, and decodes only those that are shown. */
 async function loudestIn(blocks: Blocks, around: Around): Promise<RecordsIn> {

@@ -12,11 +12,13 @@ import {
   recogniseAll,
 } from '../formats/detect.ts';
 import type { Clock } from '../log/clock.ts';
+import type { FileHead } from '../log/format.ts';
+import { type ByteSource, bytesSource } from '../reading/byteSource.ts';
 import { withLog } from '../reading/hole.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { headAsUtf8 } from '../reading/utf16.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
-import { isLog, type LogFile, readingProblem } from '../workspace/logFile.ts';
+import { isLog, type LogFile, readingProblem, recogniseFile } from '../workspace/logFile.ts';
 import { openLogFile } from '../workspace/openLogFile.ts';
 import type { Settings } from '../workspace/settings.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -48,10 +50,9 @@ async function detectPath(path: string, settings: Settings): Promise<Detection[]
 async function detectFile(file: string, settings: Settings): Promise<Detection> {
   const data = isStream(file) ? undefined : await detectData(file);
   if (data) return data;
-  const { bytes, whole } = await headBytes(file).catch((error: unknown) => {
+  const { first, head, whole } = await headsOf(file).catch((error: unknown) => {
     throw new Misuse(`${file}: ${readingProblem(error)}`);
   });
-  const head = headOf(basename(file), bytes, whole);
   const [best, ...others] = recogniseAll(head);
   const own = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
   const accepted = own ?? datedLog(head);
@@ -70,7 +71,7 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
     ...(parts.length > 1 && {
       logs: parts.map(({ name, recognition }) => ({ name, format: recognition.format.id })),
     }),
-    clues: (accepted?.dialect?.clues?.(head.lines) ?? []).map((clue) => ({ ...clue, line: clue.line + 1 })),
+    clues: (accepted?.dialect?.clues?.(first.lines) ?? []).map((clue) => ({ ...clue, line: clue.line + 1 })),
     ...(whole && { lines: head.lines.length - (head.lines.at(-1) === '' ? 1 : 0) }),
   };
 }
@@ -105,16 +106,19 @@ async function detectData(file: string): Promise<Detection | undefined> {
   return { file, format: format.id, confidence, dialect: dialect.name, reason, refusals: [], notes };
 }
 
-async function headBytes(file: string): Promise<{ bytes: Uint8Array; whole: boolean }> {
-  if (isStream(file)) {
-    const all = readFileSync(file === '-' ? process.stdin.fd : file);
-    return { bytes: headAsUtf8(all.subarray(0, HEAD_BYTES)), whole: all.length <= HEAD_BYTES };
-  }
-  return withLog(file, async (source) => {
-    const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
-    const head = bytes.subarray(0, await source.read(bytes, 0));
-    return { bytes: headAsUtf8(head), whole: source.size <= HEAD_BYTES };
-  });
+/** Reads the first lines of a file, those by which it is recognised, and whether these are all. */
+async function headsOf(file: string): Promise<{ first: FileHead; head: FileHead; whole: boolean }> {
+  const read = async (source: ByteSource): ReturnType<typeof headsOf> => {
+    const whole = source.size <= HEAD_BYTES;
+    const room = new Uint8Array(Math.min(HEAD_BYTES, source.size));
+    const bytes = room.subarray(0, await source.read(room, 0));
+    const first = headOf(basename(file), headAsUtf8(bytes), whole);
+    const isAsRead = headAsUtf8(bytes) === bytes;
+    return { first, head: isAsRead ? (await recogniseFile(first.name, source, file)).head : first, whole };
+  };
+  return isStream(file)
+    ? read(bytesSource(readFileSync(file === '-' ? process.stdin.fd : file)))
+    : withLog(file, read);
 }
 
 function asText(detection: Detection): string {

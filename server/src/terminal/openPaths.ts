@@ -8,7 +8,7 @@ import type { UnreadFile } from '../protocol/unread.ts';
 import { Catalogue } from '../workspace/catalogue.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { discoverBeside, MOST_FILES } from '../workspace/discover.ts';
-import type { LogFile, Unusable } from '../workspace/logFile.ts';
+import { isOfOtherProgram, type LogFile, type Unusable } from '../workspace/logFile.ts';
 import { LogReader } from '../workspace/logReader.ts';
 import type { EnsembleLimits } from '../workspace/nodes/ensemble.ts';
 import { nodeNames } from '../workspace/nodes/nodeNames.ts';
@@ -76,25 +76,26 @@ export async function openPaths(
   // Beside logs, other files are named for what they tell of the servers.
   const named = all.length === 0 ? unusable : unusable.filter(({ problem }) => problem === 'unreadable');
   const unread = unreadAmong([...foreign, ...named], leftOut, named);
-  const others = foreign.flatMap(({ dated }) => dated ?? []);
+  const parts = all.flatMap((log) => log.parts ?? [log]);
+  const others = [...parts.filter(isOfOtherProgram), ...foreign.flatMap(({ dated }) => dated ?? [])];
   const around = await catalogue.findAll([...new Set(beside)].filter((uri) => !logs.has(uri)));
   foreign.push(...around.unusable.filter(({ problem }) => problem === 'foreign'));
   const snapshot = new Snapshot(
     { logs: [...all, ...around.logs], unusable: foreign, notes },
     { settings, bundles: catalogue.bundles, nameOf: shownPath, limits },
   );
-  return { snapshot, logs: all.flatMap((log) => log.parts ?? [log]), others, unusable, unread };
+  return { snapshot, logs: parts.filter((log) => !isOfOtherProgram(log)), others, unusable, unread };
 }
 
 /** The same with logs of other programs, for a question about a moment. */
 export const withOthers = (opened: OpenedPaths): OpenedPaths => withAlso(opened, opened.others);
 
-/** The same with those logs of other programs that were named, and not found in a folder. */
+/** The same with those logs of other programs that were named, or share a file with ours. */
 export function withNamedOthers(opened: OpenedPaths): OpenedPaths {
   const named = new Set(opened.unusable.map(({ uri }) => uri));
   return withAlso(
     opened,
-    opened.others.filter(({ uri }) => named.has(uri)),
+    opened.others.filter(({ uri, isOwn }) => named.has(uri) || isOwn !== undefined),
   );
 }
 

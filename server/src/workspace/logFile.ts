@@ -1,14 +1,6 @@
 import { t } from '@vscode/l10n';
 import { basename, join } from 'node:path';
-import {
-  datedLog,
-  HEAD_BYTES,
-  headOf,
-  partsIn,
-  type Recognised,
-  refusalOf,
-  verdictOn,
-} from '../formats/detect.ts';
+import { datedLog, partsIn, type Recognised, refusalOf } from '../formats/detect.ts';
 import type { ZoneSource } from '../log/clock.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { Dialect, LogPart } from '../log/format.ts';
@@ -18,12 +10,15 @@ import type { OnLines } from '../reading/findText.ts';
 import type { IdFilters } from '../reading/idFilters.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
+import { recogniseFile } from '../passes/recogniseFile.ts';
 import { isRewritten } from '../passes/rewritten.ts';
-import { isUnread, packingOf, unpackByProgram } from '../unpack/packing.ts';
+import { isUnread, MAGIC_BYTES, packingOf, unpackByProgram } from '../unpack/packing.ts';
 import type { Decoded } from './binary/binaryKind.ts';
 import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
 import { runOnce } from './runOnce.ts';
+
+export { recogniseFile };
 
 /** A log as known at one moment; replaced, never changed, when the file behind it changes. */
 export interface LogFile {
@@ -82,7 +77,7 @@ export interface LargeSearch {
 export interface PackedLog {
   /** Whether it has been unpacked. */
   isUnpacked(): boolean;
-  /** Of its first dated record; undefined when its first {@link HEAD_BYTES} have none. */
+  /** Of its first dated record; undefined when its head has none. */
   readonly firstStamp: Stamp | undefined;
   /** Why not all of it is read, in words that follow its name; undefined when all is, and as long as nobody has read it. */
   problem(): string | undefined;
@@ -104,6 +99,10 @@ export interface Unusable {
 }
 
 export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' in found;
+
+/** Whether a log has dates, and nothing else is known of the program that wrote it. */
+export const isOfOtherProgram = ({ recognition }: LogFile): boolean =>
+  recognition.format.isOfAnyProgram === true;
 
 /** The same file as a log of another program, where it is one; else as it is. */
 export const orDated = (file: LogFile | Unusable): LogFile | Unusable =>
@@ -127,7 +126,7 @@ export function openLogText(uri: string, version: number, text: string): Promise
 /** How the bytes of a log are lent. */
 type Lending = Pick<LogFile, 'read'>;
 
-/** The log whose first bytes `source` tells; `path` is undefined, too, where it is no file's own. `place` names its server all the same. */
+/** Recognises the log in `source`; `path` is undefined, too, where it is no file's own. `place` names its server all the same. */
 export async function logOf(
   uri: string,
   path: string | undefined,
@@ -138,9 +137,8 @@ export async function logOf(
   reader: LogReader,
   place = path,
 ): Promise<LogFile | Unusable> {
-  const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
-  const filled = await source.read(bytes, 0);
-  const head = headOf(name, bytes.subarray(0, filled), filled === source.size);
+  const bytes = new Uint8Array(Math.min(MAGIC_BYTES, source.size));
+  await source.read(bytes, 0);
   const packing = packingOf(bytes);
   if (packing) {
     const reason = isUnread(packing)
@@ -148,6 +146,7 @@ export async function logOf(
       : t('it is packed ({0} data): open it as a log bundle', packing);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
+  const { head, verdict } = await recogniseFile(name, source, path);
   const logAs = (recognition: Recognised): LogFile => {
     const { dialect } = recognition;
     const file = { path, fingerprint, dialect, size: source.size, ...lending };
@@ -162,7 +161,6 @@ export async function logOf(
     };
     return reader.isLarge(file) ? { ...log, search: searchOf(file, reader) } : log;
   };
-  const verdict = verdictOn(head);
   if ('found' in verdict) return logAs(verdict.found);
   const { refusals } = verdict;
   const { reason, isLog: isLogOf } = refusalOf(head, refusals);
@@ -191,8 +189,8 @@ function partsOf(
   return {
     parts: parts.map(({ name, recognition, isOwn, isOfOwnServer }): LogFile => {
       const { dialect } = recognition;
-      // Its index is not that of the file.
-      const fences = runOnce((pace) => reader.fencesOf({ ...file, path: undefined, dialect }, pace));
+      const own = { ...file, dialect };
+      const fences = runOnce((pace) => reader.fencesOf(own, pace));
       const path = place === undefined || !isOfOwnServer ? place : join(`${place}!`, name, 'zookeeper.log');
       return {
         ...file,
@@ -203,6 +201,7 @@ function partsOf(
         fences,
         settled: fences.done,
         isOwn,
+        ...(reader.isLarge(own) && { search: searchOf(own, reader) }),
       };
     }),
   };

@@ -6,7 +6,7 @@ import { IndexStore } from '../passes/indexStore.ts';
 import { joinFences, joinIds, resumeAt } from '../passes/growth.ts';
 import { fencesIn, idsFrom, indexLog, type LogIndex, type Scanner, scannerOf } from '../passes/indexLog.ts';
 import { findInThreads, threadScanner } from '../passes/inThreads.ts';
-import { type KeptIndex, IndexCache } from '../passes/indexCache.ts';
+import { type KeptIndex, IndexCache, keyOf } from '../passes/indexCache.ts';
 import type { Urgency } from '../passes/pass.ts';
 import { PassRunner } from '../passes/passRunner.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
@@ -50,7 +50,7 @@ export class LogReader {
   readonly #cache = new IndexCache();
   /** By how logs begin: one that grows or is rotated while it is indexed waits, and goes on from there. */
   readonly #queue = new KeyedQueue();
-  /** Bytes that the stored index of each path covers. */
+  /** Bytes that the stored index of each log covers. */
   readonly #saved = new Map<string, number>();
 
   /** `script` is the bundle that reads in a thread; without one, logs are read where they are asked for. Options as of {@link Threads}. */
@@ -117,7 +117,7 @@ export class LogReader {
       const complete = latest && !latest.ids && (await withIds(latest, index, ids, log.dialect));
       if (!complete) return;
       this.#cache.keep(complete);
-      this.#saved.delete(complete.path);
+      this.#saved.delete(keyOf(complete));
       await this.#save(complete);
     });
   }
@@ -177,8 +177,7 @@ export class LogReader {
             indexLog(source, dialect, { resume, ids }, scanner),
           );
         return await log.read(async (source) => {
-          if (attempt > 1 && (await dialectOf(log.path ?? '', source))?.name !== dialect.name)
-            throw new Rewritten();
+          if (attempt > 1 && !(await dialectOf(log.path ?? '', source, dialect.name))) throw new Rewritten();
           return indexLog(source, dialect, { resume, ids }, scannerOf(source, dialect, pace));
         });
       } catch (error) {
@@ -212,16 +211,16 @@ export class LogReader {
     const index = await this.#store?.load(identity);
     if (index?.dialect !== identity.dialect) return undefined;
     this.#cache.keep(index);
-    if (index.path === identity.path) this.#saved.set(index.path, resumeAt(index.fences).byte);
+    if (index.path === identity.path) this.#saved.set(keyOf(index), resumeAt(index.fences).byte);
     return index;
   }
 
   /** Stores an index, but not for every few lines that a log gains: they are soon read again. */
   async #save(index: KeptIndex): Promise<void> {
     const { byte } = resumeAt(index.fences);
-    const gained = byte - (this.#saved.get(index.path) ?? -Infinity);
+    const gained = byte - (this.#saved.get(keyOf(index)) ?? -Infinity);
     if (!this.#store || byte < SMALL_BYTES || (gained >= 0 && gained < SMALL_BYTES)) return;
-    this.#saved.set(index.path, byte);
+    this.#saved.set(keyOf(index), byte);
     await this.#store.save(index);
   }
 }

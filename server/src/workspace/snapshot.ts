@@ -3,7 +3,7 @@ import { type DatedLog, datedLogs } from './clocks/datedLogs.ts';
 import type { ServerOfLog } from './clocks/zones.ts';
 import type { Pace } from '../reading/lines.ts';
 import { datedOthers } from './clocks/datedOthers.ts';
-import type { LogFile, Unusable } from './logFile.ts';
+import { isOfOtherProgram, type LogFile, type Unusable } from './logFile.ts';
 import { dateLogs } from './dating/dating.ts';
 import { type Ensemble, ensembleOf, type EnsembleLimits } from './nodes/ensemble.ts';
 import { isReadWhole } from './nodes/logFacts.ts';
@@ -86,13 +86,13 @@ export class Snapshot {
   ) {
     const parts = logs.flatMap((log) => log.parts ?? []);
     this.#files = new Map([...logs, ...parts, ...unusable].map((file) => [file.uri, file]));
-    const isOther = ({ recognition }: LogFile): boolean => recognition.format.isOfAnyProgram === true;
-    this.logs = logs.filter((log) => !isOther(log)).flatMap((log) => log.parts ?? [log]);
+    const all = logs.flatMap((log) => log.parts ?? [log]);
+    this.logs = all.filter((log) => !isOfOtherProgram(log));
     this.unreadable = unusable.filter(({ problem, uri }) => problem === 'unreadable' && isOnDisk(uri));
     this.notes = notes;
     this.isCut = isCut;
     this.foreign = unusable.filter(({ problem }) => problem === 'foreign');
-    const others = [...logs.filter(isOther), ...this.foreign.flatMap(({ dated }) => dated ?? [])];
+    const others = [...all.filter(isOfOtherProgram), ...this.foreign.flatMap(({ dated }) => dated ?? [])];
     this.others = context.settings.otherLogs ? others : [];
     this.left = left;
     this.leftOut = leftOut;

@@ -3,7 +3,7 @@ import { stamp } from '../../log/instant.ts';
 import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import type { Collector } from '../layouts/collector.ts';
 import { learnCollector } from '../layouts/learnCollector.ts';
-import { jsonStart } from '../layouts/prefix.ts';
+import { jsonStart } from '../layouts/ownStart.ts';
 import { FOREIGN } from './evidence.ts';
 import { prefixBefore } from './legacy/prefix.ts';
 
@@ -20,7 +20,7 @@ const LEGACY =
 /** The column at which the JVM's own part of a GC line begins; undefined where nothing shows it. */
 export function gcStart(line: string): number | undefined {
   const reach = line.slice(0, REACH);
-  if (FOREIGN.test(reach)) return undefined;
+  if (!/GC|\[gc|\[safepoint|stopped: |time: /.test(reach) || FOREIGN.test(reach)) return undefined;
   const unified = UNIFIED.exec(reach)?.index;
   const event = unified === undefined ? LEGACY.exec(reach)?.index : undefined;
   const start = unified ?? (event === undefined ? undefined : prefixBefore(reach, event).start);

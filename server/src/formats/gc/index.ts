@@ -1,5 +1,5 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import type { Collector } from '../layouts/collector.ts';
+import { type Collector, isOfSource } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { collectedDialect, collectorOf, gcStart } from './collected.ts';
@@ -12,6 +12,8 @@ export const gc: LogFormat = {
   id: 'gc',
   languageId: 'gc-log',
   title: 'JVM GC log',
+  marks: ['] GC(', '[GC ', '[Full GC'],
+  ownFiles: /gc/i,
   recognise(head) {
     const collector = collectorOf(head.lines);
     return (collector && behind(collector, head)) ?? recogniseOwn(head);
@@ -33,15 +35,17 @@ function behind(collector: Collector, { name, lines }: FileHead): Recognition | 
   // A text of another kind that quotes some lines.
   if (written.filter(({ source }) => marks.includes(source)).length * 2 < written.length) return undefined;
   const names = marks.length > 1 ? distinctNames(marks) : [''];
+  const sourceOf = (line: string): string => collector(line).source;
   return recogniseSources(
     marks.flatMap((mark, index): SourceLog[] => {
       const own = all.filter(({ source }) => source === mark).map(({ text }) => text);
       const recognition = recogniseOwn({ name, lines: own });
       if (!isKnown(recognition)) return [];
       const dialect = collectedDialect(recognition.dialect, collector);
-      const isOwn = (line: string): boolean => collector(line).source === mark;
+      const isOwn = isOfSource(sourceOf, mark);
       return [{ name: names[index] ?? mark, recognition: { ...recognition, dialect }, isOwn }];
     }),
+    marks.some(Boolean) ? sourceOf : undefined,
   );
 }
 

@@ -33,3 +33,21 @@ export const nested =
       taken: own.taken ?? out.taken,
     };
   };
+
+/** Makes a test of whether a line is of one source. */
+export function isOfSource(sourceOf: (line: string) => string, source: string): (line: string) => boolean {
+  // Most lines of others lack one of its words, which shows without taking them apart.
+  const words = source.match(/[\w.-]+/g) ?? [];
+  return (line) => words.every((word) => line.includes(word)) && sourceOf(line) === source;
+}
+
+/** Counts the places that lie before an index; they are in order. */
+export function countBefore(places: readonly number[], index: number): number {
+  let [low, high] = [0, places.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((places[middle] ?? 0) < index) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

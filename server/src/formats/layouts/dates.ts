@@ -15,15 +15,17 @@ export interface WrittenDate {
   readonly offset?: number | undefined;
 }
 
-const TIME = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
-const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b| UTC\b)?`;
-const CLOCK = /(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC)| ?([+-])(\d\d):?(\d\d))?/;
+const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
+const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b| (?:UTC|GMT)(?![\w+-]))?`;
+const CLOCK =
+  /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d))?/;
 
 /** Names of months as the JVM prints them: English ones, numbers in other scripts, and the first letters of others. */
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const CHINESE = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
 
-function monthOf(text: string): number {
+/** The number of a month by its name or digits; 0 for none. */
+export function monthOf(text: string): number {
   const chinese = CHINESE.indexOf(text);
   if (chinese >= 0) return chinese + 1;
   const number = /^(\d{1,2})月?$/.exec(text);
@@ -62,7 +64,8 @@ interface WrittenDay {
 
 const NO_DATE: WrittenDate = { wall: NaN };
 
-const dated = (year: number, month: number, day: number, clock: string): WrittenDate =>
+/** Reads a time of this day. */
+export const dated = (year: number, month: number, day: number, clock: string): WrittenDate =>
   timeOf(dayOf(year, month, day), clock);
 
 /** When a day began on the wall clock; NaN where there is no such day. */
@@ -74,7 +77,7 @@ function dayOf(year: number, month: number, day: number): number {
 
 /** Reads the time of a day, with its offset where one is written. */
 function timeOf(day: number, clock: string): WrittenDate {
-  const [, hour, minute, second, fraction = '', utc, sign, hours, minutes] = CLOCK.exec(clock) ?? [];
+  const [, hour, minute, second, fraction = '', half, utc, sign, hours, minutes] = CLOCK.exec(clock) ?? [];
   if (
     hour === undefined ||
     Number.isNaN(day) ||
@@ -83,7 +86,8 @@ function timeOf(day: number, clock: string): WrittenDate {
     Number(second) > 60
   )
     return NO_DATE;
-  const seconds = Number(hour) * 3600 + Number(minute) * 60 + Number(second);
+  const ofDay = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === 'P' ? 12 : 0);
+  const seconds = ofDay * 3600 + Number(minute) * 60 + Number(second);
   const wall = day + seconds * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
   if (utc) return { wall, offset: 0 };
   if (!sign) return { wall };
@@ -124,6 +128,21 @@ function yearless(source: string, split: RegExp): DateStyle {
   };
 }
 
+const YEAR_THIRD = String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4})`;
+const ORDERS = [style(YEAR_THIRD, 'mdy', ',? '), style(YEAR_THIRD, 'dmy', ',? ')] as const;
+
+/** `05/06/2023`, of which nobody knows yet whether the day or the month stands first. */
+const EITHER_ORDER: DateStyle = { ...ORDERS[0], read: () => NO_DATE };
+
+/** Decides by a log's dates whether day or month stands first, where their style leaves that open; undefined where both would do. */
+export function decideOrder(found: DateStyle, texts: readonly string[]): DateStyle | undefined {
+  if (found !== EITHER_ORDER) return found;
+  const [first = 0, second = 0] = ORDERS.map(
+    (one) => texts.filter((text) => !Number.isNaN(one.read(text).wall)).length,
+  );
+  return first === second ? undefined : ORDERS[first > second ? 0 : 1];
+}
+
 /** The ways in which logs write dates that have a day, a month and a year; those that begin another come after it. */
 export const DATE_STYLES: readonly DateStyle[] = [
   // 2023-05-17T03:14:02.118260371Z, 2023-05-17 03:14:02,118+0000, 2023/05/17 03:14:02
@@ -134,6 +153,11 @@ export const DATE_STYLES: readonly DateStyle[] = [
   style(String.raw`([A-Z][a-z]{2,8}) (\d{1,2}),? (\d{4})`, 'mdy', ',? '),
   // 23/05/17 03:14:02
   style(String.raw`(\d\d)/(\d\d)/(\d\d)`, 'ymd', ' '),
+  // 17.05.2023 03:14:02,118
+  style(String.raw`(\d\d)\.(\d\d)\.(\d{4})`, 'dmy', ',? '),
+  // 20230517 03:14:02.118, 2023.05.17 03:14:02
+  style(String.raw`(20\d\d)\.?(\d\d)\.?(\d\d)`, 'ymd', '[T _-]'),
+  EITHER_ORDER,
   yearLast,
 ];
 

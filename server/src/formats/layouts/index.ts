@@ -1,12 +1,17 @@
-import type { FileHead } from '../../log/format.ts';
-import type { Collector, OwnLine } from './collector.ts';
-import { learnLayout } from './layout.ts';
-import { learnCollector } from './learnCollector.ts';
-import { jsonStart, ownStart } from './prefix.ts';
-import { offsetBetween, type Restating, restating } from './restate.ts';
+import type { FileHead, Recognition } from '../../log/format.ts';
+import { type Collector, isOfSource, type OwnLine, plainLine } from './collector.ts';
+import { layoutsIn } from './configuration.ts';
+import type { Layout } from './layout.ts';
+import { firstOf, learnCollector } from './learnCollector.ts';
+import { learnLayout } from './learnLayout.ts';
+import { dateStart, jsonStart, LEVEL, ownStart } from './ownStart.ts';
+import { offsetBetween, type Restating, restating, type UsualLevel } from './restate.ts';
+import { withTakenDates } from './takenDates.ts';
 
 /** Head lines from which a layout is learnt. */
-const MOST_HEADS = 100;
+const MOST_HEADS = 40;
+/** Head lines that a source needs where most lines of its file are of other programs. */
+const LEAST_AMONG_OTHERS = 20;
 /** Lines that show what a source is a log of. */
 const MOST_TEXTS = 100;
 
@@ -20,49 +25,99 @@ export interface Source {
   readonly isOwn: (line: string) => boolean;
 }
 
-/** Learns how the lines of each source in a file are laid out. Leaves out sources whose lines have no layout in common. */
-export function learnSources({ lines }: FileHead): Source[] {
-  const collector = learnCollector(lines);
-  if (!collector) return [];
-  const isJson = lines.some((line) => jsonStart(line) !== undefined);
-  const all = lines.map(collector);
-  const heads = all.filter(isHead);
-  const marks = [...new Set(heads.map(({ source }) => source))];
-  // What stands between lines of no source is a text that quotes them, or a record of another kind around them.
-  const strange = all
-    .slice(all.findIndex(isHead))
-    .filter(({ text, source }) => /\S/.test(text) && !marks.includes(source));
-  if (strange.length * 2 > heads.length) return [];
-  const names = distinctNames(marks);
-  return marks.flatMap((mark, index) => {
-    const ofSource = heads.filter(({ source }) => source === mark).slice(0, MOST_HEADS);
-    const restating = learnRestating(ofSource, collector, isJson);
-    if (!restating) return [];
-    const isOwn = (line: string): boolean => collector(line).source === mark;
-    const own = lines.filter((_, line) => all[line]?.source === mark).slice(0, MOST_TEXTS);
-    const texts = own.map((line) => restating.restate(line).text);
-    return [{ name: marks.length > 1 ? (names[index] ?? mark) : '', lines: restating, texts, isOwn }];
-  });
+/** One way to read a file: its sources, without those whose lines have no layout in common. */
+export interface Reading {
+  readonly sources: readonly Source[];
+  readonly sourceOf: Recognition['sourceOf'];
 }
 
-const isHead = ({ text }: OwnLine): boolean => ownStart(text) === 0;
+/** What a reading takes for given. */
+interface Guess {
+  readonly collector: Collector;
+  readonly isHead: (text: string) => boolean;
+  readonly layoutOf: (heads: readonly string[]) => Layout | undefined;
+  readonly needsWholeLines?: true;
+}
 
-/** Learns how head lines are laid out, and how to put them into ZooKeeper's own layout; undefined where they have none in common. */
-function learnRestating(
-  heads: readonly OwnLine[],
-  collector: Collector,
-  isJson: boolean,
-): Restating | undefined {
-  const layout = learnLayout(heads.map(({ text }) => text));
-  if (!layout) return undefined;
+/** Learns ways to read the lines of a file, one after the other, the most trustworthy first. */
+export function* readingsOf(head: FileHead, usualLevel: UsualLevel): Generator<Reading> {
+  for (const guess of guessesAt(head)) {
+    const reading = readingBy(guess, head.lines, usualLevel);
+    if (reading) yield reading;
+  }
+}
+
+function* guessesAt({ lines, configurations = [] }: FileHead): Generator<Guess> {
+  const collector = learnCollector(lines);
+  const collectors = collector ? [collector, plainLine] : [plainLine];
+  const datedLines =
+    configurations.length > 0 ? lines.filter((line) => ownStart(line) !== undefined).length : 0;
+  for (const layout of configurations.flatMap(layoutsIn)) {
+    const isHead = (text: string): boolean => layout.dateOn(text) !== undefined;
+    // A configuration has patterns for other logs too, and may be newer than this one.
+    const fitting = collectors.find(
+      (one) => lines.filter((line) => isHead(one(line).text)).length >= Math.max(1, datedLines),
+    );
+    if (fitting) yield { collector: fitting, isHead, layoutOf: () => layout };
+  }
+  if (!collector) return;
+  const inferred = { isHead: (text: string) => ownStart(text) === 0, layoutOf: learnLayout };
+  yield { ...inferred, collector };
+  if (lines.slice(0, MOST_HEADS).some((line) => collector(line).taken !== undefined))
+    yield { ...inferred, collector: withTakenDates(collector), needsWholeLines: true };
+  const hasLevels = lines.filter((line) => LEVEL.test(line)).length * 10 > lines.length;
+  const withoutLevels = hasLevels ? undefined : learnCollector(lines, dateStart);
+  if (withoutLevels) yield { ...inferred, collector: withoutLevels, isHead: (text) => dateStart(text) === 0 };
+}
+
+function readingBy(guess: Guess, lines: readonly string[], usualLevel: UsualLevel): Reading | undefined {
+  const { collector, layoutOf } = guess;
+  const isHead = ({ text }: OwnLine): boolean => guess.isHead(text);
+  const all = lines.map(collector);
+  const first = all.findIndex(isHead);
+  if (first < 0) return undefined;
+  const written = all.slice(first).filter(({ text }) => /\S/.test(text));
+  const headsBySource = [...new Set(written.map(({ source }) => source))]
+    .map((mark) => ({
+      mark,
+      heads: firstOf(written, MOST_HEADS, (line) => line.source === mark && isHead(line)),
+    }))
+    .filter(({ heads }) => heads.length > 0);
+  const marks = headsBySource.map(({ mark }) => mark);
+  const strange = written.filter(({ source }) => !marks.includes(source));
+  const isMuch = (some: readonly OwnLine[]): boolean =>
+    firstOf(written, 2 * some.length, isHead).length < 2 * some.length;
+  const isShared = isMuch(strange);
+  // A few lines in a system log are no log of their own.
+  if (isShared && headsBySource.every(({ heads }) => heads.length < LEAST_AMONG_OTHERS)) return undefined;
+  // What stands between lines of no source is a text that quotes them, or a record of another kind around them.
+  if (isMuch(strange.filter(({ source }) => source === ''))) return undefined;
+  const names = marks.length > 1 || isShared ? distinctNames(marks) : [];
+  const needsWholeLines = guess.needsWholeLines ?? lines.some((line) => jsonStart(line) !== undefined);
+  const sourceOf = (line: string): string => collector(line).source;
+  const sources = headsBySource.flatMap(({ mark, heads }, index): Source[] => {
+    const layout = layoutOf(heads.map(({ text }) => text));
+    if (!layout) return [];
+    const restated = restating(collector, layout, usualOffset(heads, layout), {
+      needsWholeLines,
+      usualLevel,
+    });
+    const from = all.findIndex((line) => line === heads[0]);
+    const own = lines.filter((_, line) => line >= from && all[line]?.source === mark).slice(0, MOST_TEXTS);
+    const texts = own.map((line) => restated.restate(line).text);
+    return [{ name: names[index] ?? '', lines: restated, texts, isOwn: isOfSource(sourceOf, mark) }];
+  });
+  return { sources, sourceOf: marks.some(Boolean) ? sourceOf : undefined };
+}
+
+/** The offset that head lines write, or that their collector's dates tell, in minutes; undefined where neither does. */
+function usualOffset(heads: readonly OwnLine[], layout: Layout): number | undefined {
   const offsets = heads.flatMap(({ text, taken }) => {
     const date = layout.dateOn(text);
-    return date ? [date.offset ?? (taken === undefined ? undefined : offsetBetween(date.wall, taken))] : [];
+    return date?.offset ?? (date && taken !== undefined ? offsetBetween(date.wall, taken) : []);
   });
-  if (offsets.length === 0) return undefined;
-  const known = offsets.filter((offset) => offset !== undefined);
   // A line may have waited for its collector: the one that waited least tells the zone.
-  return restating(collector, layout, known.length === 0 ? undefined : Math.max(...known), isJson);
+  return offsets.length === 0 ? undefined : Math.max(...offsets);
 }
 
 /** The words in which names differ: `zk-1` and `zk-2` for `pod/zk-1/server` and `pod/zk-2/server`. */

@@ -1,13 +1,16 @@
 import type { Collector, OwnLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
+import { ownStart } from './ownStart.ts';
 
 /** Names under which loggers and collectors write the parts of a record; the last part of a nested name counts. */
 const NAMES = {
-  time: /^@?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant)$/i,
+  time: /^@?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|__realtime_timestamp)$/i,
   level: /^(?:(?:log)?_?level|levelname|severity|lvl)$/i,
   className: /^(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
   thread: /^(?:thread(?:_?name)?|process\.thread\.name)$/i,
-  message: /^(?:message|msg|log|text|line|body)$/i,
+  message: /^(?:message|msg|log|text|line|body|textpayload)$/i,
+  nanos: /^nanoofsecond$/i,
+  source: /^(?:pod(?:_?name)?|_?host(?:_?name)?)$/i,
   trace: /^(?:stack_?trace|extendedstacktrace|throwable|exception)$/i,
 } as const;
 
@@ -29,23 +32,25 @@ export const jsonLine: Collector = (line) => {
   if (!values || !message) return { text: line, columnOf: (index) => index, source: '' };
   const level = valueOf(values, 'level');
   const time = valueOf(values, 'time');
-  const date = time && dateOf(time.text);
-  if (!level || date === undefined) {
+  const date = time && dateOf(time.text, Number(valueOf(values, 'nanos')?.text ?? 0));
+  const className = valueOf(values, 'className');
+  const source = valueOf(values, 'source')?.text ?? '';
+  // A collector may add a level of its own to every line.
+  const isWrapped = !className && (message.name === 'textPayload' || ownStart(message.text) === 0);
+  if (!level || date === undefined || isWrapped) {
     const taken = date === undefined ? NaN : Date.parse(date);
     const text = message.text.replace(/\r?\n$/, '');
-    return { text, columnOf: message.columnOf, source: '', ...(Number.isNaN(taken) ? {} : { taken }) };
+    return { text, columnOf: message.columnOf, source, ...(Number.isNaN(taken) ? {} : { taken }) };
   }
-  const [className, thread, trace] = (['className', 'thread', 'trace'] as const).map((name) =>
-    valueOf(values, name),
-  );
-  return assembled([
+  const [thread, trace] = [valueOf(values, 'thread'), valueOf(values, 'trace')];
+  return assembled(source, [
     { text: date, value: time },
     { text: ' ' },
     { text: level.text.toUpperCase(), value: level },
     { text: ' [' },
     { text: thread?.text ?? '', value: thread },
     { text: '] ' },
-    { text: className?.text ?? 'Unknown', value: className },
+    { text: className?.text ?? '?', value: className },
     { text: ' - ' },
     { text: message.text, value: message },
     ...(trace && /\S/.test(trace.text) ? [{ text: '\n' }, { text: trace.text.trimEnd(), value: trace }] : []),
@@ -53,20 +58,18 @@ export const jsonLine: Collector = (line) => {
 };
 
 /** A date as text; a number counts seconds, or parts of one, since the epoch. */
-function dateOf(text: string): string | undefined {
-  const number = /^\d{10}(?:\.\d+)?$/.test(text)
-    ? Number(text) * 1000
-    : /^\d{13}$/.test(text)
-      ? Number(text)
-      : /^\d{19}$/.test(text)
-        ? Number(text) / 1e6
-        : NaN;
-  if (!Number.isNaN(number)) return new Date(number).toISOString();
+function dateOf(text: string, nanos: number): string | undefined {
+  const [, seconds, fraction = '0'] = /^(\d{10})(?:\.?(\d{1,9}))?$/.exec(text) ?? [];
+  if (seconds !== undefined) {
+    const ms = Number(fraction.padEnd(3, '0').slice(0, 3)) + (nanos > 0 && nanos < 1e9 ? nanos / 1e6 : 0);
+    return new Date(Number(seconds) * 1000 + ms).toISOString();
+  }
   return /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d/.test(text) ? text : undefined;
 }
 
 /** Puts a line together from values; what stands between them is written nowhere. */
 function assembled(
+  source: string,
   parts: readonly { readonly text: string; readonly value?: JsonValue | undefined }[],
 ): OwnLine {
   const starts: number[] = [];
@@ -77,7 +80,7 @@ function assembled(
   }
   return {
     text,
-    source: '',
+    source,
     columnOf(index) {
       const at = starts.findLastIndex((start) => start <= index);
       const part = parts[at];

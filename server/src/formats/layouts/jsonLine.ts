@@ -1,3 +1,5 @@
+import { countBefore } from './collector.ts';
+
 /** A scalar value in a line of JSON. */
 export interface JsonValue {
   /** Names from the outermost object on, joined with dots: `error.stack_trace`. */
@@ -11,9 +13,9 @@ const TOKEN = /\s*(?:"((?:[^"\\]|\\.)*)"|(-?\d[\d.eE+-]*|true|false|null)|([{}[\
 const ESCAPE = /\\(?:u([0-9a-fA-F]{4})|(.))/g;
 const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
-/** Reads the values in a line that is one JSON object; undefined for any other line. */
+/** Reads the values in a line that is one JSON object, or `name=value` pairs with a message; undefined for any other line. */
 export function jsonValuesIn(line: string): JsonValue[] | undefined {
-  if (!/^\s*\{\s*"/.test(line) || !/\}\s*$/.test(line)) return undefined;
+  if (!/^\s*\{\s*"/.test(line) || !/\}\s*$/.test(line)) return pairsIn(line);
   const values: JsonValue[] = [];
   const names: string[] = [];
   let name = '';
@@ -40,6 +42,25 @@ export function jsonValuesIn(line: string): JsonValue[] | undefined {
   return names.length === 0 && values.length > 0 ? values : undefined;
 }
 
+const PAIR = /([\w.@]+)=(?:"((?:[^"\\]|\\.)*)"|([^\s"]*))(?: |$)/y;
+
+/** Reads a line in logfmt: `level=INFO msg="Shutting down"`. */
+function pairsIn(line: string): JsonValue[] | undefined {
+  const values: JsonValue[] = [];
+  for (PAIR.lastIndex = 0; PAIR.lastIndex < line.length;) {
+    const match = PAIR.exec(line);
+    if (!match) return undefined;
+    const [, name = '', quoted, bare = ''] = match;
+    const start = match.index + name.length + 1;
+    values.push(
+      quoted === undefined
+        ? plain(name, bare, start + bare.length)
+        : decoded(name, quoted, start + 1 + quoted.length),
+    );
+  }
+  return values.some(({ name }) => name === 'msg' || name === 'message') ? values : undefined;
+}
+
 const plain = (name: string, text: string, end: number): JsonValue => ({
   name,
   text,
@@ -51,20 +72,22 @@ function decoded(name: string, quoted: string, end: number): JsonValue {
   if (!quoted.includes('\\')) return plain(name, quoted, end);
   const start = end - quoted.length;
   /** Places in the text behind an escape, and how many columns the escapes up to there take more than the text. */
-  const places: { readonly at: number; readonly more: number }[] = [];
+  const places: number[] = [];
+  const shifts = [0];
   let more = 0;
   const text = quoted.replace(
     ESCAPE,
     (written: string, code: string | undefined, letter: string, at: number) => {
       const place = at - more + 1;
       more += written.length - 1;
-      places.push({ at: place, more });
+      places.push(place);
+      shifts.push(more);
       return code === undefined ? (LETTERS[letter] ?? letter) : String.fromCharCode(parseInt(code, 16));
     },
   );
   return {
     name,
     text,
-    columnOf: (index) => start + index + (places.findLast(({ at }) => at <= index)?.more ?? 0),
+    columnOf: (index) => start + index + (shifts[countBefore(places, index + 1)] ?? 0),
   };
 }

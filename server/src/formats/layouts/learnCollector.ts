@@ -1,11 +1,12 @@
 import { asWritten } from '../pastedLine.ts';
-import { type Collector, nested, plainLine } from './collector.ts';
+import { type Collector, countBefore, nested, plainLine } from './collector.ts';
 import { jsonLine } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
-import { learnPrefix, ownStart, type Prefix } from './prefix.ts';
+import { ownStart } from './ownStart.ts';
+import { learnPrefix, type Prefix } from './prefix.ts';
 
 /** Head lines from which a prefix is learnt. */
-const MOST_HEADS = 150;
+const MOST_HEADS = 40;
 /** What one collector puts around what another did, at most. */
 const MOST_COLLECTORS = 4;
 
@@ -17,11 +18,11 @@ export function learnCollector(lines: readonly string[], startOf = ownStart): Co
   let collector = plainLine;
   let own = lines.map((line) => plainLine(line).text);
   for (let count = 0; count < MOST_COLLECTORS; count++) {
-    const heads = firstOf(own, MOST_HEADS, (line) => startOf(line) !== undefined);
+    const heads = firstOf(spread(own), MOST_HEADS, (line) => startOf(line) !== undefined);
     const isJson = heads.length > 0 && heads.filter((line) => jsonValuesIn(line)).length * 2 > heads.length;
     const prefix = isJson ? undefined : learnPrefix(heads, startOf);
     if (prefix && isQuoted(own, prefix)) return undefined;
-    const next = isJson ? jsonLine : prefix?.takeOff;
+    const next = isJson ? jsonLine : prefix?.opensCell ? nested(prefix.takeOff, restOfCell) : prefix?.takeOff;
     if (!next) break;
     collector = nested(collector, next);
     own = own.map((line) => next(line).text);
@@ -35,6 +36,16 @@ const withoutColours: Collector = (line) =>
     ? { ...asWritten(line), source: '' }
     : { text: line, columnOf: (index) => index, source: '' };
 
+/** Takes the text of a cell in CSV, from behind its opening quotation mark up to the closing one. */
+const restOfCell: Collector = (line) => {
+  const doubled: number[] = [];
+  let end = line.indexOf('"');
+  for (; end >= 0 && line[end + 1] === '"'; end = line.indexOf('"', end + 2))
+    doubled.push(end - doubled.length);
+  const text = (end < 0 ? line : line.slice(0, end)).replaceAll('""', '"');
+  return { text, columnOf: (index) => index + countBefore(doubled, index), source: '' };
+};
+
 /** Whether lines with a prefix stand among others, as in a text that quotes them. */
 function isQuoted(lines: readonly string[], prefix: Prefix): boolean {
   const first = lines.findIndex((line) => prefix.isOn(line));
@@ -42,6 +53,12 @@ function isQuoted(lines: readonly string[], prefix: Prefix): boolean {
   const others = written.filter((line) => !prefix.isOn(line));
   return others.length * 3 > written.length;
 }
+
+/** Every seventh line, then the others: the first of these come from all over the head. */
+const spread = (lines: readonly string[]): string[] => [
+  ...lines.filter((_, at) => at % 7 === 0),
+  ...lines.filter((_, at) => at % 7 !== 0),
+];
 
 /** The first elements that pass a test, without testing those behind them. */
 export function firstOf<Item>(all: readonly Item[], most: number, passes: (item: Item) => boolean): Item[] {

@@ -1,41 +1,6 @@
 import type { Collector } from './collector.ts';
 import { ANY_DATE, type DateStyle, styleOf } from './dates.ts';
-import { jsonValuesIn } from './jsonLine.ts';
-
-const LEVEL = /(?<![\w-])(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE)(?![\w-])/;
-/** Columns in which a prefix may lie. */
-const REACH = 400;
-/** Columns after the date in which a line must name its level. */
-const NEAR = 120;
-
-/** A date that follows a level, at most four columns behind it. */
-const DATE_BEHIND = new RegExp(`^(.{0,4}?)${ANY_DATE.source}`, 'u');
-
-/** The column at which JSON begins that reaches to the end of a line. */
-export function jsonStart(line: string): number | undefined {
-  const start = line.endsWith('}') ? line.search(/\{\s*"/) : -1;
-  return start >= 0 && start < REACH && jsonValuesIn(line.slice(start)) ? start : undefined;
-}
-
-/** The column at which the logger's own part of a head line begins: its date, or what stands right before that. */
-export function ownStart(line: string): number | undefined {
-  const json = jsonStart(line);
-  if (json !== undefined) return json;
-  const reach = line.slice(0, REACH);
-  const found = LEVEL.exec(reach);
-  if (!found) return undefined;
-  const { index: level } = found;
-  const end = level + found[0].length;
-  const between = DATE_BEHIND.exec(reach.slice(end))?.[1];
-  const date =
-    between === undefined
-      ? [...reach.slice(0, level).matchAll(ANY_DATE)].at(-1)
-      : { index: end + between.length };
-  if (!date || Math.abs(level - date.index) > NEAR) return undefined;
-  // A bracket around the date is the logger's; so is a level before it.
-  const opening = /(?:[[(<]|(?:[[(]?[A-Z]{4,7}[\])]?[ :]+)[[(]?)$/.exec(reach.slice(0, date.index));
-  return date.index - (opening?.[0].length ?? 0);
-}
+import { ownStart } from './ownStart.ts';
 
 type Part = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'mark';
 
@@ -109,6 +74,9 @@ export class Prefix {
   /** Of each group of the pattern the style of its date; undefined for a word. */
   readonly #groups: readonly (DateStyle | 'syslog' | undefined)[];
 
+  /** Whether it ends with the quotation mark of a cell in a table. */
+  readonly opensCell: boolean;
+
   constructor(examples: readonly (readonly Piece[])[]) {
     const [first = []] = examples;
     const groups: (DateStyle | 'syslog' | undefined)[] = [];
@@ -136,7 +104,14 @@ export class Prefix {
       }
     });
     this.#groups = groups;
-    this.#pattern = new RegExp(`^${COLOUR}*${sources.map((source) => `${source}${COLOUR}*`).join('')}`, 'u');
+    this.opensCell = first.at(-1)?.text === '"';
+    const steps = sources.map((source) => `${source}${COLOUR}*`);
+    // In a system log, some programs have no process id.
+    const pid = first.findIndex(
+      ({ text }, at) => text === '[' && first[at + 1]?.part === 'number' && first[at + 2]?.text === ']',
+    );
+    if (pid > 0) steps.splice(pid, 3, `(?:${steps.slice(pid, pid + 3).join('')})?`);
+    this.#pattern = new RegExp(`^${COLOUR}*${steps.join('')}`, 'u');
   }
 
   isOn(line: string): boolean {
@@ -167,7 +142,7 @@ function wordSource(texts: ReadonlySet<string>): string {
   return [
     ...known,
     ...[...ends].map((end) => String.raw`[^\s:]*?/${end}`),
-    String.raw`[^\s:|]+(?=[:|\]])`,
+    String.raw`[^\s:|[]+(?=[:|\]])`,
     String.raw`[^\s:]+?`,
   ].join('|');
 }

@@ -1,4 +1,6 @@
+import type { Level } from '../../log/record.ts';
 import { formatOffset } from '../../log/zone.ts';
+import { lookUp } from '../lookUp.ts';
 import type { Collector, OwnLine } from './collector.ts';
 import type { WrittenDate } from './dates.ts';
 import type { Layout, Parts, Span } from './layout.ts';
@@ -27,23 +29,28 @@ export interface Restating {
   readonly restate: (line: string) => RestatedLine;
   /** Only the stamp of that. */
   readonly stampOn: (line: string) => number;
+  /** Only the level of a head line. */
+  readonly levelOn: (line: string) => Level;
   /** The offset that stamps are written with, or that a collector's dates tell; stamps are true time then. */
   readonly writtenOffset: string | undefined;
-  /** Whether some lines are JSON, which can only be read whole. */
-  readonly isJson: boolean;
+  /** Whether only a whole line tells its stamp, as in JSON. */
+  readonly needsWholeLines: boolean;
 }
+
+/** Finds the level at which a class prints a message, for layouts that leave it out. */
+export type UsualLevel = (className: string, message: string) => Level;
 
 export const restating = (
   collector: Collector,
   layout: Layout,
   usualOffset: number | undefined,
-  isJson = false,
+  { needsWholeLines, usualLevel }: { readonly needsWholeLines: boolean; readonly usualLevel: UsualLevel },
 ): Restating => {
   const stampOf = ({ wall, offset }: WrittenDate, taken: number | undefined): number =>
     usualOffset === undefined ? wall : wall - (offset ?? offsetNear(wall, taken, usualOffset) ?? 0) * 60_000;
   return {
     words: layout.words,
-    isJson,
+    needsWholeLines: needsWholeLines || layout.needsWholeLines,
     writtenOffset: usualOffset === undefined ? undefined : formatOffset(usualOffset),
     restate(line) {
       const own = collector(line);
@@ -52,7 +59,12 @@ export const restating = (
       if (!parts)
         return { text, stamp: NaN, pieces: piecesOf(own, { start: 0, end: text.length }, 0), source };
       const stamp = stampOf(parts, taken);
-      return { ...restated(own, parts, stamp), stamp, source };
+      return restated(own, parts, stamp, usualLevel);
+    },
+    levelOn(line) {
+      const { text } = collector(line);
+      const word = layout.levelOn(text);
+      return word === undefined ? levelOf(text, layout.partsOf(text), usualLevel) : levelIn(word);
     },
     stampOn(line) {
       const { text, taken } = collector(line);
@@ -99,7 +111,7 @@ function offsetNear(wall: number, taken: number | undefined, usual: number | und
 }
 
 /** Writes a head line anew: `2023-05-17 03:14:02,118 [myid:2] - INFO  [main:QuorumPeer@1281] - LOOKING`. */
-function restated(own: OwnLine, parts: Parts, stamp: number): Pick<RestatedLine, 'text' | 'pieces'> {
+function restated(own: OwnLine, parts: Parts, stamp: number, usualLevel: UsualLevel): RestatedLine {
   const line = own.text;
   const pieces: Piece[] = [];
   let text = '';
@@ -122,22 +134,37 @@ function restated(own: OwnLine, parts: Parts, stamp: number): Pick<RestatedLine,
     add(myid);
   }
   text += ' - ';
-  add(level, level ? levelIn(line.slice(level.start, level.end)) : 'INFO');
-  text += ' ';
-  if (className) {
-    text += '[';
-    add(thread);
-    text += ':';
-    add(className);
-    text += '@';
-    add(sourceLine, sourceLine ? undefined : '?');
-    text += '] - ';
-  }
+  add(level, levelOf(line, parts, usualLevel));
+  text += ' [';
+  add(thread);
+  text += ':';
+  add(className, className ? undefined : '?');
+  text += '@';
+  add(sourceLine, sourceLine ? undefined : '?');
+  text += '] - ';
   add(message);
-  return { text, pieces };
+  return { text, stamp, pieces, source: own.source };
 }
 
-const levelIn = (word: string): string => (word === 'WARNING' ? 'WARN' : word === 'SEVERE' ? 'ERROR' : word);
+/** The level that a line has, or else that of its message. */
+function levelOf(line: string, parts: Parts | undefined, usualLevel: UsualLevel): Level {
+  const textOf = (span: Span | undefined): string => (span ? line.slice(span.start, span.end) : '?');
+  return parts?.level
+    ? levelIn(textOf(parts.level))
+    : usualLevel(textOf(parts?.className), textOf(parts?.message));
+}
+
+const LEVELS: Readonly<Record<string, Level>> = {
+  FATAL: 'FATAL',
+  SEVERE: 'ERROR',
+  ERROR: 'ERROR',
+  WARNING: 'WARN',
+  WARN: 'WARN',
+  DEBUG: 'DEBUG',
+  TRACE: 'TRACE',
+};
+
+const levelIn = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? 'INFO';
 
 /** Where a stretch of a restated line is written; undefined for what only the restated line has. */
 export function writtenAt({ pieces }: RestatedLine, start: number, end: number): Span | undefined {

@@ -6,22 +6,26 @@ import { type RestatedLine, type Restating, writtenAt } from './restate.ts';
 
 /** Bytes of a line in which its head lies. */
 const HEAD_BYTES = 600;
+const LF = 0x0a;
 
 /** Reads lines in another layout as `dialect` reads those in its own. Columns are those of the lines as they are written. */
 export function restatedDialect(dialect: Dialect, name: string, lines: Restating): Dialect {
   const restate = (line: string): RestatedLine => lines.restate(line);
   const { writtenOffset } = lines;
   const same = { ...dialect };
-  // These look for heads of the other layout.
   delete same.headShape;
-  delete same.levelAt;
   const { sessions, servers, messages, troubles } = dialect;
   return {
     ...same,
     name,
     ...(writtenOffset === undefined ? {} : { face: 'utc', writtenOffset }),
     heads: () => headsOf(lines),
-    ...(lines.isJson ? {} : { headsAlike: true }),
+    ...(lines.needsWholeLines ? {} : { headsAlike: true }),
+    levelAt(bytes, start, end) {
+      const feed = bytes.indexOf(LF, start);
+      const line = textOf(bytes, start, Math.min(feed < 0 ? end : feed, start + headBytes(lines)));
+      return lines.levelOn(line.endsWith('\r') ? line.slice(0, -1) : line);
+    },
     read: (section, memory, purpose) => readRestated(dialect, restate, section, memory, purpose),
     tokens: (written, index, firstLine) => {
       const all = written.map(restate);
@@ -111,7 +115,7 @@ function readRestated(
     .map((record) => ({ ...record, line: lineOf(record.line), endLine: lineOf(record.endLine) }));
 }
 
-const headBytes = ({ isJson }: Restating): number => (isJson ? Infinity : HEAD_BYTES);
+const headBytes = ({ needsWholeLines }: Restating): number => (needsWholeLines ? Infinity : HEAD_BYTES);
 
 function headsOf(lines: Restating): HeadFinder {
   const most = headBytes(lines);

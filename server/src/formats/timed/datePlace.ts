@@ -1,5 +1,5 @@
 import { type Stamp, stamp } from '../../log/instant.ts';
-import { ANY_DATE, type DateStyle, styleOf, YEARLESS_STYLES } from '../layouts/dates.ts';
+import { ANY_DATE, type DateStyle, decideOrder, styleOf, YEARLESS_STYLES } from '../layouts/dates.ts';
 
 /** Where the dates of a log stand on its lines. */
 export interface DatePlace {
@@ -42,17 +42,18 @@ interface Seen {
 export function learnDatePlace(lines: readonly string[]): DatePlace | undefined {
   const written = lines.filter((line) => /^\S/.test(line)).map((line) => line.slice(0, REACH + LONGEST_DATE));
   const least = Math.max(2, written.length * LEAST_SHARE);
-  const seen = written.flatMap((line) => firstDate(line, ANY_DATE, styleOf));
+  const seen = written.flatMap((line) => firstDate(line, FIRST_DATE, styleOf));
   if (seen.length >= least) return placeOf(commonest(seen), least);
   return placeOf(commonest(written.flatMap((line) => firstDate(line, ANY_YEARLESS, yearlessStyleOf))), least);
 }
 
-const ANY_YEARLESS = new RegExp(YEARLESS_STYLES.map(({ source }) => source).join('|'), 'g');
+const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
+const ANY_YEARLESS = new RegExp(YEARLESS_STYLES.map(({ source }) => source).join('|'));
 const yearlessStyleOf = (text: string): DateStyle | undefined =>
   YEARLESS_STYLES.find((style) => style.isStyleOf(text));
 
 function firstDate(line: string, any: RegExp, styleIn: (text: string) => DateStyle | undefined): Seen[] {
-  const [found] = line.matchAll(any);
+  const found = any.exec(line);
   const style = found && styleIn(found[0]);
   return style && found.index <= REACH
     ? [{ start: found.index, before: line[found.index - 1]?.replace(/\w/, '') ?? '', text: found[0], style }]
@@ -75,7 +76,12 @@ function placeOf(group: readonly Seen[], least: number): DatePlace | undefined {
   if (!first || group.length < least) return undefined;
   // The answer to a query begins each row with the query's own time.
   if (group.length >= MOST_AT_ONCE && group.every(({ text }) => text === first.text)) return undefined;
-  const { style, before, start, text: example } = first;
+  const { before, start, text: example } = first;
+  const style = decideOrder(
+    first.style,
+    group.map(({ text }) => text),
+  );
+  if (!style) return undefined;
   const offsets = group.map(({ text }) => style.read(text).offset);
   const offset = offsets.includes(undefined) ? undefined : offsets[0];
   const skipped = group.every((one) => one.start === start)
@@ -86,7 +92,7 @@ function placeOf(group: readonly Seen[], least: number): DatePlace | undefined {
     example,
     isYearless: YEARLESS_STYLES.includes(style),
     offset,
-    hasFractions: group.some(({ text }) => /:\d\d[.,]\d/.test(text)),
+    hasFractions: group.some(({ text }) => /:\d\d(?:[.,]\d|:\d{3})/.test(text)),
     find(line) {
       const [, ahead = '', text] = expression.exec(line) ?? [];
       if (text === undefined) return undefined;

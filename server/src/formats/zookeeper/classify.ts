@@ -3,7 +3,7 @@ import { catalogue } from './catalogue/index.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
 import { type CompiledTemplate, compileTemplate, matchTemplate } from './catalogue/template.ts';
 import type { FieldList } from './fieldList.ts';
-import { detach, simpleClass } from './header.ts';
+import { detach, NO_CLASS, simpleClass } from './header.ts';
 import { tellsOfServers } from './serverKinds.ts';
 
 /** A message that the catalogue knows. */
@@ -119,7 +119,11 @@ const BLANK = 0x20;
 
 /** Templates of rows that are recognised by their text alone, and those of each class. */
 const distinctive = new Templates(catalogue.filter((row) => row.distinctive));
-const byClass = new Map<string, Templates>();
+// Where a layout writes no class, all rows count whose wordings begin with words of their own.
+const worded = catalogue.filter(
+  (row) => row.distinctive ?? (!row.atItsLevels && row.templates.every((one) => !/^[{…]/.test(one))),
+);
+const byClass = new Map([[NO_CLASS, new Templates(worded)]]);
 for (const row of catalogue) {
   for (const className of row.classes) {
     const templates = byClass.get(className);

@@ -22,7 +22,10 @@ export interface Header {
  * Thread names hold brackets, colons and parentheses, some of them unbalanced, so the class anchors the split.
  */
 const HEADER =
-  /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3}(?: \[myid:([^\]]*)\])? - ([A-Z]+) *\[(.*?):([\w.$/]+)@(\d+|\?)\](?:\[[^\]]*\])? - /;
+  /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3}(?: \[myid:([^\]]*)\])? - ([A-Z]+) *\[(.*?):([\w.$/]+|\?)@(\d+|\?)\](?:\[[^\]]*\])? -(?: |$)/;
+
+/** Stands for the class where a layout has none, and where log4j could not find it. */
+export const NO_CLASS = '?';
 
 const LEVELS: ReadonlySet<string> = new Set(['FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE']);
 

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { learnSources } from '../layouts/index.ts';
-import type { Restating } from '../layouts/restate.ts';
+import { readingsOf } from '../layouts/index.ts';
+import type { Restating, UsualLevel } from '../layouts/restate.ts';
 import { restatedDialect } from '../layouts/restatedDialect.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { auditDialect, auditShare } from './audit.ts';
+import { classify } from './classify.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
@@ -23,16 +24,24 @@ import { tokensOf } from './tokens.ts';
 /** Least share of the dated lines that make an audit log. */
 const LEAST_AUDIT_SHARE = 0.5;
 
+const MARKS = ['[myid', 'zookeeper.server.', 'o.a.z.s', 'QuorumPeer', 'ZooKeeperServer', 'ServerCnxn'];
+
 /** Logs of ZooKeeper servers, 3.3 to 3.9, written by log4j 1.2, log4j 2 or logback, and their audit logs. */
 export const zookeeper: LogFormat = {
   id: 'zookeeper',
   languageId: 'zookeeper-log',
   title: 'ZooKeeper server log',
+  marks: MARKS,
+  ownFiles: /^zookeeper(?:-[^.]{0,80}-server-.{1,200})?\.log/,
   recognise(head: FileHead): Recognition {
-    const { confidence, reason, name } = recogniseLayout(head);
+    const { confidence, reason, name, isNear } = recogniseLayout(head);
     if (name !== undefined) return { format: zookeeper, confidence, reason, dialect: dialect(name) };
     const share = auditShare(head);
-    if (share < LEAST_AUDIT_SHARE) return inOtherLayout(head) ?? { format: zookeeper, confidence, reason };
+    if (share < LEAST_AUDIT_SHARE)
+      return (
+        inOtherLayout(head) ??
+        (isNear ? undefined : notUnderstood(head)) ?? { format: zookeeper, confidence, reason }
+      );
     return {
       format: zookeeper,
       confidence: 0.6 + 0.4 * share,
@@ -44,13 +53,32 @@ export const zookeeper: LogFormat = {
 
 /** Recognises a log whose lines another program laid out, or has put something in front of; of several sources each by itself. */
 function inOtherLayout(head: FileHead): Recognition | undefined {
-  return recogniseSources(
-    learnSources(head).flatMap(({ name, lines, texts, isOwn }): SourceLog[] => {
+  for (const { sources, sourceOf } of readingsOf(head, usualLevel)) {
+    const logs = sources.flatMap(({ name, lines, texts, isOwn }): SourceLog[] => {
       const recognition = recogniseRestated(texts, lines);
       return recognition ? [{ name, recognition, isOwn }] : [];
-    }),
-  );
+    });
+    const found = recogniseSources(logs, sourceOf);
+    if (found) return { ...found, isInferred: true };
+  }
+  return undefined;
 }
+
+const usualLevel: UsualLevel = (className, message) =>
+  classify(className, message.trimEnd())?.row.levels[0] ?? 'INFO';
+
+/** Says so where a third of the lines are a server's all the same, so that the file is named among those not read. */
+function notUnderstood({ lines }: FileHead): Recognition | undefined {
+  const written = lines.filter((line) => /\d/.test(line) && !/\sat [\w.$/]+\(/.test(line));
+  const marked = written.filter((line) => MARKS.some((mark) => line.includes(mark))).length;
+  if (marked < LEAST_MARKED || marked * 3 < written.length) return undefined;
+  const reason = t(
+    "its lines are a ZooKeeper server's, in a layout that is not understood: put its log4j.properties or logback.xml beside it",
+  );
+  return { format: zookeeper, confidence: 0, reason, isNear: true };
+}
+
+const LEAST_MARKED = 3;
 
 function recogniseRestated(
   texts: readonly string[],

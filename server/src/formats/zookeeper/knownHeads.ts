@@ -1,6 +1,6 @@
 import type { LogRecord } from '../../log/record.ts';
 import { FieldList } from './fieldList.ts';
-import { detach, type Header, parseHead, simpleClass, STAMP_COLUMNS } from './header.ts';
+import { detach, type Header, NO_CLASS, parseHead, simpleClass, STAMP_COLUMNS } from './header.ts';
 import { peerOfThread, serverOfThread } from './threadNames.ts';
 
 /** The head of a line, and the fields of its record that come from it alone. */
@@ -61,7 +61,7 @@ function fieldsOfHead({ thread, className, sourceLine, myid }: Header): FieldLis
   const server = serverOfThread(thread) ?? wholeNumber(myid);
   if (server !== undefined) fields.add('myid', server);
   if (thread) fields.add('thread', thread);
-  if (className) fields.add('class', simpleClass(className));
+  if (className && className !== NO_CLASS) fields.add('class', simpleClass(className));
   if (sourceLine !== undefined) fields.add('sourceLine', sourceLine);
   return fields;
 }

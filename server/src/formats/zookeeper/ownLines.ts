@@ -1,4 +1,5 @@
-import { detach, type Header, simpleClass } from './header.ts';
+import { classify } from './classify.ts';
+import { detach, type Header, NO_CLASS, simpleClass } from './header.ts';
 import { isServerThread } from './threadNames.ts';
 
 /**
@@ -75,6 +76,18 @@ export function ownerOf({ className, thread, myid }: Header): Owner {
   if (byClass === 'server' || /^\d+$/.test(myid ?? '') || isServerThread(thread)) return 'server';
   return byClass === 'other' && myid !== undefined && !className.includes('.') ? 'kin' : byClass;
 }
+
+/** The same for a whole head line. Where it names no class, its message has to be one that the catalogue knows. */
+export function ownerOfLine(line: string, header: Header): Owner {
+  if (header.className !== NO_CLASS) return ownerOf(header);
+  const row = classify(NO_CLASS, line.slice(header.messageStart).trimEnd(), header.level)?.row;
+  if (!row) return 'kin';
+  // Any program may say "Shutting down".
+  const isTelling = row.distinctive ?? line.length - header.messageStart > LONGEST_PHRASE;
+  return isTelling && row.classes.some((name) => ownerOfClass(name) === 'server') ? 'server' : 'kin';
+}
+
+const LONGEST_PHRASE = 24;
 
 /** A log has some dozens. */
 const MOST_KEPT = 1_000;

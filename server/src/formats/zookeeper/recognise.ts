@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { FileHead } from '../../log/format.ts';
 import { layoutWords } from '../layoutNames.ts';
-import { type Header, nulsBefore, parseHeader } from './header.ts';
-import { ownerOf } from './ownLines.ts';
+import { type Header, NO_CLASS, nulsBefore, parseHeader } from './header.ts';
+import { type Owner, ownerOfLine } from './ownLines.ts';
 
 /** What the first lines of a ZooKeeper log reveal. */
 export interface Layout {
@@ -20,17 +20,27 @@ const LEAST_OF_KIN = 0.9;
 
 const DATED = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/;
 
+/** Splits the head lines among these, and finds out who wrote each. */
+const headsAmong = (lines: readonly string[]): { readonly header: Header; readonly owner: Owner }[] =>
+  lines.flatMap((line) => {
+    const header = parseHeader(line);
+    return header ? { header, owner: ownerOfLine(line, header) } : [];
+  });
+
 /** Whether most of these head lines are of a server itself: other programs share its layout then, clients of it among them. */
-export const isMostlyServer = (lines: readonly string[]): boolean => {
-  const owners = lines.flatMap((line) => parseHeader(line) ?? []).map(ownerOf);
-  return owners.filter((owner) => owner === 'server').length > owners.length / 2;
-};
+export function isMostlyServer(lines: readonly string[]): boolean {
+  const heads = headsAmong(lines);
+  const count = (wanted: Owner): number => heads.filter(({ owner }) => owner === wanted).length;
+  // The banner of a server comes from classes that clients have too.
+  return count('server') > count('other') && count('server') * 4 > count('kin');
+}
 
 /** Looks at the file's first lines; a name alone never makes a ZooKeeper log. */
 export function recogniseLayout(head: FileHead): Layout {
   const lines = head.lines.map((line) => line.slice(nulsBefore(line)));
   const dated = lines.filter((line) => DATED.test(line));
-  const headers = dated.flatMap((line) => parseHeader(line) ?? []);
+  const heads = headsAmong(dated);
+  const headers = heads.map(({ header }) => header);
   if (headers.length === 0) return { confidence: 0, reason: noHeader(dated[0] ?? firstText(head)) };
   const share = headers.length / dated.length;
   if (share < 0.5) {
@@ -38,9 +48,9 @@ export function recogniseLayout(head: FileHead): Layout {
       t('only {0} of {1} dated lines have the layout of a ZooKeeper log', headers.length, dated.length),
     );
   }
-  const owners = headers.map(ownerOf);
+  const owners = heads.map(({ owner }) => owner);
   const own = owners.filter((owner) => owner !== 'other').length;
-  if (own === 0) {
+  if (own === 0 || (!owners.includes('server') && headers.every(({ className }) => className === NO_CLASS))) {
     return near(t('the layout fits, but no line comes from a class of ZooKeeper'));
   }
   if (own < headers.length * (owners.includes('server') ? LEAST_OF_SERVER : LEAST_OF_KIN)) {

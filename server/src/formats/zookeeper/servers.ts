@@ -60,14 +60,14 @@ const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<string, RoleChange
 
 function roleChangeOf({ kind = '', message, fields }: LogRecord): RoleChange | undefined {
   if (kind === 'learner-lost-leader') {
-    const was: Role = fields['class'] === 'Observer' ? 'observing' : 'following';
+    const was: Role = message.includes('observing') ? 'observing' : 'following';
     return { is: 'lost', was };
   }
   if (kind === 'election-decided')
     return { is: 'has-role', role: message.startsWith('OBSERVING') ? 'observing' : 'following' };
   if (kind === 'epoch-began' || kind === 'epoch-accepted') return epochChange(fields['epoch']);
   // Follower and Observer print it of the leader's own first proposal, Learner of a diff, which may be of the epoch before.
-  if (kind === 'zxid-expected-after-joining' && fields['class'] !== 'Learner')
+  if (kind === 'zxid-expected-after-joining' && (fields['class'] ?? 'Learner') !== 'Learner')
     return epochChange(epochOf(fields['zxid']));
   if (kind === 'peer-connection-broken') {
     const of = fields['peerMyid'];

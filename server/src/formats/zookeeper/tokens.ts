@@ -3,7 +3,7 @@ import type { Explanation, Token } from '../../log/token.ts';
 import { type Classified, classifyNext, outerClass } from './classify.ts';
 import { exceptionOn, linesBehind } from './exceptions.ts';
 import { explainAudit, explainClass, explainLevel, explainMessage, explainMyid } from './explain.ts';
-import { type Header, levelOf, nulsBefore, parseHead, STAMP_COLUMNS, stampOf } from './header.ts';
+import { type Header, levelOf, NO_CLASS, nulsBefore, parseHead, STAMP_COLUMNS, stampOf } from './header.ts';
 import { classifiedOn, idsIn, shifted } from './ids.ts';
 import { withFields } from './knownHeads.ts';
 import { fieldsOf } from './records.ts';
@@ -57,7 +57,9 @@ function origin(line: string, { thread, className, sourceLine }: Header): Token[
   const classStart = start + thread.length + 1;
   return [
     ...shifted(threadTokens(thread, className), start),
-    fact(classStart, line.indexOf(']', classStart), explainClass(className, sourceLine)),
+    ...(className === NO_CLASS
+      ? []
+      : [fact(classStart, line.indexOf(']', classStart), explainClass(className, sourceLine))]),
   ];
 }
 

@@ -26,6 +26,7 @@ export function unfoldedDialect(dialect: Dialect, clock: Clock, turnings: readon
   // What looks at a part of the file would not know its lines, and tell the stamps as they are written.
   const finding = { ...dialect };
   delete finding.headShape;
+  delete finding.levelAt;
   delete finding.headsAlike;
   delete finding.isInOrder;
   return {

@@ -1,4 +1,3 @@
-import { t } from '@vscode/l10n';
 import type { Clock } from '../../log/clock.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import type { Pace } from '../../reading/lines.ts';
@@ -6,8 +5,8 @@ import { Yielder } from '../../reading/yielder.ts';
 import { clockedLogs } from '../clocks/datedLogs.ts';
 import type { LogFile } from '../logFile.ts';
 import { AddressBook } from './addressBook.ts';
-import type { LogFacts } from './logFacts.ts';
-import { type Chapter, type RolePeriod, rolePeriods, stoppedTogether, withDeaths } from './roles.ts';
+import { chaptersOf } from './chapters.ts';
+import { type RolePeriod, rolePeriods, stoppedTogether, withDeaths } from './roles.ts';
 import { type Roster, type RosterNode, rosterOf, type RosterSources } from './roster.ts';
 import type { Settings } from '../settings.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
@@ -125,81 +124,6 @@ function connectionsLost(
   }
   for (const instants of lost.values()) instants.sort((a, b) => a - b);
   return lost;
-}
-
-/** Takes the logs of a server with role changes, in time order; of several that cover the same time, one. */
-function chaptersOf(
-  node: RosterNode,
-  factsByLog: ReadonlyMap<string, LogFacts>,
-  clocks: ReadonlyMap<string, Clock>,
-  nameOf: (uri: string) => string,
-): { chapters: Chapter[]; notes: string[] } {
-  const all = node.logs.flatMap((log) => {
-    const [facts, clock] = [factsByLog.get(log.uri), clocks.get(log.uri)];
-    const hasRoles = (log.dialect.servers?.roleChangeTexts.length ?? 0) > 0;
-    return hasRoles && facts && clock ? (chapterOf(log, facts, clock, nameOf(log.uri)) ?? []) : [];
-  });
-  all.sort((a, b) => a.chapter.from - b.chapter.from || b.chapter.to - a.chapter.to);
-  const chapters: Chapter[] = [];
-  /** Logs that cover the time of one that is read. */
-  const passedOver = new Map<LogFile, number>();
-  let reached = -Infinity;
-  let last: LogFile | undefined;
-  for (const { chapter, log } of all) {
-    if (last && chapter.from < reached - OVERLAP_MS) {
-      passedOver.set(last, (passedOver.get(last) ?? 0) + 1);
-      continue;
-    }
-    chapters.push(chapter);
-    if (chapter.to > reached) [reached, last] = [chapter.to, log];
-  }
-  const notes = [...passedOver].map(([log, count]) =>
-    t(
-      '{0} has {1} logs of the same time: only {2} tells when it led or followed.',
-      node.name,
-      count + 1,
-      nameOf(log.uri),
-    ),
-  );
-  return { chapters, notes };
-}
-
-/** Threads print past each other where a log is cut in two. */
-const OVERLAP_MS = 5_000;
-
-function chapterOf(
-  log: LogFile,
-  facts: LogFacts,
-  clock: Clock,
-  name: string,
-): { chapter: Chapter; log: LogFile } | undefined {
-  const { first, last, roleChanges, unread } = facts;
-  if (first === undefined || last === undefined) return undefined;
-  const dated = roleChanges.flatMap(({ change, stamp, at, after }) =>
-    Number.isFinite(stamp)
-      ? [
-          {
-            change,
-            at: clock.toInstant(stamp),
-            after: after === undefined ? undefined : clock.toInstant(after),
-            place: at,
-          },
-        ]
-      : [],
-  );
-  const note = unread && t('{0} MiB of {1} are not read', Math.round(unread.bytes / 2 ** 20), name);
-  const skipped = unread && {
-    from: clock.toInstant(unread.from),
-    to: clock.toInstant(unread.to),
-    note: note ?? '',
-  };
-  const chapter = {
-    from: clock.toInstant(first),
-    to: clock.toInstant(last),
-    roleChanges: dated,
-    ...(skipped ? { unread: skipped } : {}),
-  };
-  return { chapter, log };
 }
 
 /** Clocks of two servers may differ by this, in ms, and a learner still be told from the leader's log. */

@@ -41,7 +41,7 @@ export async function openPackedLog(
     });
   const isWhole = bytes.length < HEAD_BYTES;
   const size = isWhole ? bytes.length : Math.max(content.size, bytes.length + 1);
-  const head = { ...bytesSource(bytes), size };
+  const head = { ...bytesSource(bytes), size, unpack: read };
   const lending = { read };
   const log = await logOf(uri, undefined, basename(path), fingerprint, head, lending, new LogReader(), path);
   // Without `settled`: a probe would have to unpack it as well.

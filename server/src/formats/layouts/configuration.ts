@@ -1,0 +1,78 @@
+import { datePattern } from './datePattern.ts';
+import { type Expression, type Layout, MatchedLayout } from './layout.ts';
+
+/** What log4j, log4j 2 and logback are configured by. */
+export const CONFIGURATION_FILES = ['log4j.properties', 'log4j2.properties', 'log4j2.xml', 'logback.xml'];
+
+/** A pattern as the value of a property, of an attribute, or as the text of an element. */
+const PATTERNS =
+  /^[ \t]{0,80}[\w.-]{1,200} {0,9}[=:] {0,9}(?![" ])(.{1,400})$|="([^"\n]{1,400})"|>([^<>]{1,400})</gm;
+const ENTITIES = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&apos;': "'", '&amp;': '&' };
+const MOST_PATTERNS = 16;
+
+/** Reads the layouts that a logger's configuration names; those without a date or a message are left out. */
+export function layoutsIn(configuration: string): Layout[] {
+  const values = [...configuration.matchAll(PATTERNS)].map(([, property, attribute, text]) =>
+    Object.entries(ENTITIES).reduce(
+      (all, [entity, mark]) => all.replaceAll(entity, mark),
+      property ?? attribute ?? text ?? '',
+    ),
+  );
+  return [...new Set(values.filter((value) => value.includes('%d')))]
+    .slice(0, MOST_PATTERNS)
+    .flatMap((pattern) => {
+      const expression = expressionOf(pattern.trim());
+      return expression ? [new MatchedLayout(expression)] : [];
+    });
+}
+
+/** A conversion such as `%-5p` or `%d{ISO8601}{UTC}`; `[myid:…]` counts as one. */
+const CONVERSION = /(\[myid:%X\{myid\}\]|%[-.\d]{0,9}[a-zA-Z]{1,20}(?:\{[^{}]{0,80}\}){0,2})/;
+
+const CLASS = String.raw`[\w.$?]{1,200}`;
+
+/** What conversions print: their names, the part of a record, and an expression for it. */
+const PRINTED: readonly (readonly [names: RegExp, part: string, source?: string])[] = [
+  [/^(?:p|le|level)$/, 'level', '[A-Z]{4,7}'],
+  [/^(?:[cC]|lo|logger|class)$/, 'className', CLASS],
+  [/^(?:L|line)$/, 'sourceLine', String.raw`\d{1,9}|\?`],
+  [/^(?:t|tn|thread|threadName)$/, 'thread'],
+  [/^myid$/, 'myid', String.raw`\[myid:[^\]]{0,100}\]`],
+  [/^(?:m|msg|message)$/, 'message'],
+];
+
+/** Makes an expression for the first line that a pattern prints. */
+function expressionOf(pattern: string): Expression | undefined {
+  const [firstLine = ''] = pattern.replaceAll('\\t', '\t').split(/%(?:n|ex|xEx|throwable)/);
+  const [opening = '', ...rest] = firstLine.split(CONVERSION);
+  const names: string[] = [];
+  let source = literal(opening);
+  let date: ReturnType<typeof datePattern>;
+  for (let at = 0; at < rest.length; at += 2) {
+    const [conversion = '', behind = ''] = rest.slice(at);
+    const word = /[a-zA-Z]+/.exec(conversion)?.[0] ?? '';
+    const isDate = !date && /^d(?:ate)?$/.test(word);
+    if (isDate) date = datePattern(conversion.split(/[{}]+/).slice(1, -1));
+    const [, part = 'other', own] = isDate
+      ? [word, 'date', date?.source]
+      : (PRINTED.find(([one]) => one.test(word)) ?? []);
+    const isLast = at + 2 === rest.length;
+    const isMessage = part === 'message';
+    if (isMessage && isLast && behind === '')
+      return date && { source, names, date, needsWholeLines: names[1] !== 'date' || !date.endsWithSeconds };
+    const padding = /^%-?\d/.test(conversion) ? ' {0,80}' : '';
+    const follows = isLast
+      ? '$'
+      : /^%[cC]/.test(rest[at + 2] ?? '')
+        ? `(?=${CLASS} {0,80}${literal(rest[at + 3] ?? '')})`
+        : '';
+    const step = `${padding}(${own ?? (isMessage ? '.{0,4000}' : '.{0,200}?')})${padding}${literal(behind)}${follows}`;
+    // What a step has matched is never given back, so that no pattern can make a line take long.
+    source += `(?=(${step}))\\${names.length + 1}(?:)`;
+    names.push('step', part);
+  }
+  return date && names.includes('message') ? { source, names, date, needsWholeLines: true } : undefined;
+}
+
+const literal = (text: string): string =>
+  text.replace(/\\([()])/g, '$1').replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');

@@ -1,0 +1,56 @@
+import { lookUp } from '../lookUp.ts';
+import { dated, type DateStyle, monthOf, type WrittenDate } from './dates.ts';
+
+/** The dates that `%d` prints with some options. */
+export interface DatePattern extends Pick<DateStyle, 'source' | 'read'> {
+  /** Whether nothing but a fraction follows minutes and seconds. */
+  readonly endsWithSeconds: boolean;
+}
+
+const NAMED = {
+  ISO8601: "yyyy-MM-dd'T'HH:mm:ss,SSS",
+  DEFAULT: 'yyyy-MM-dd HH:mm:ss,SSS',
+  ISO8601_BASIC: "yyyyMMdd'T'HHmmss,SSS",
+  COMPACT: 'yyyyMMddHHmmssSSS',
+  DATE: 'dd MMM yyyy HH:mm:ss,SSS',
+};
+
+const sinceEpoch = (digits: number, unitMs: number): DatePattern => ({
+  source: `\\d{${digits}}`,
+  read: (text) => ({ wall: Number(text) * unitMs, offset: 0 }),
+  endsWithSeconds: false,
+});
+
+/** Letters and marks of a date format, at most: real ones have fewer than twenty. */
+const MOST_PIECES = 24;
+
+/** Reads the options of `%d`: a format of Java's, and a zone. Undefined for one that leaves out the year or the day. */
+export function datePattern([option = 'DEFAULT', second]: readonly string[]): DatePattern | undefined {
+  if (option === 'UNIX_MILLIS') return sinceEpoch(13, 1);
+  if (option === 'UNIX') return sinceEpoch(10, 1000);
+  const [name = '', zone = second] = option.replaceAll('"', '').split(/, ?(?=UTC|GMT|[A-Z][a-z]{2,9}\/)/);
+  const format = lookUp(NAMED, name) ?? name;
+  const pieces: string[] = format.match(/'[^']{0,20}'|([a-zA-Z])\1*|./g) ?? [];
+  const placeOf = (letters: string): number => pieces.findIndex((piece) => letters.includes(piece.charAt(0)));
+  if (pieces.length > MOST_PIECES || ['y', 'M', 'd', 'Hh', 'm'].some((letters) => placeOf(letters) < 0))
+    return undefined;
+  const sources = pieces.map(sourceOf);
+  const split = new RegExp(`^${sources.map((source) => `(${source})`).join('')}`, 'u');
+  const read = (text: string): WrittenDate => {
+    const values = split.exec(text)?.slice(1) ?? [];
+    const of = (letters: string, absent = ''): string => values[placeOf(letters)] ?? absent;
+    const offset = of('ZXx', /^(?:UTC|GMT)$/.test(zone ?? '') ? 'Z' : '').replace(/^[+-]\d\d$/, '$&00');
+    const time = `${of('Hh')}:${of('m').padStart(2, '0')}:${of('s').padStart(2, '0')}.${of('Sn', '0')}`;
+    return dated(Number(of('y')), monthOf(of('M')), Number(of('d')), `${time} ${of('a')}${offset}`);
+  };
+  return { source: sources.join(''), read, endsWithSeconds: /HH:mm:ss(?:[.,]S{1,9})?$/.test(format) };
+}
+
+function sourceOf(piece: string): string {
+  // log4j 2 puts a T into ISO8601, the others a blank.
+  if (piece === "'T'") return '[T ]';
+  if (/^(?:MMM|[Eaz])/.test(piece)) return String.raw`\d{0,2}\p{L}{1,9}(?!\p{L})`;
+  if (/^[ZXx]/.test(piece)) return String.raw`(?:Z|[+-]\d\d(?::?\d\d)?)`;
+  if (/^[a-zA-Z]/.test(piece)) return piece.length === 1 ? String.raw`\d{1,4}(?!\d)` : `\\d{${piece.length}}`;
+  return piece.replaceAll("'", '').replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+}

@@ -1,0 +1,249 @@
+import { ANY_DATE, type DateStyle, decideOrder, styleOf } from './dates.ts';
+import { type Expression, type Layout, MatchedLayout } from './layout.ts';
+
+/** What a part in front of the message may be. `origin` is a thread and a class in one: `main:QuorumPeer@1281`. */
+type Kind = 'date' | 'level' | 'class' | 'origin' | 'bracket' | 'word';
+
+interface Element {
+  readonly kind: Kind;
+  /** Marks around it, such as brackets. */
+  readonly open: string;
+  readonly close: string;
+  /** What stands behind it, up to the next part. */
+  readonly then: string;
+  readonly text: string;
+  /** True where `[myid:2]` may stand behind it. */
+  readonly isBeforeMyid?: true;
+}
+
+const LEVEL = String.raw`(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE|(?<![^[])(?:fatal|error|warn|info|debug|trace)(?![^\] ]))`;
+const PACKAGE = String.raw`(?:[a-z][\w-]*[./])`;
+const CLASS = String.raw`(?:${PACKAGE}*[A-Z][\w$]*|\?)`;
+/** The same where a column of one width has cut its beginning off. */
+const CUT_CLASS = String.raw`${CLASS}|\.${CLASS}|[a-z$][\w$]*`;
+/** Behind a class: its method and line, as in `Follower.followLeader:96`, `Follower@96` or `Follower(96)`. */
+const PLACE = String.raw`(?:\.(?:[a-z][\w$]*|<\w+>))?(?:[:@(](?:[\w$]+\.java:)?(\d+|\?)\)?)?`;
+
+const AS_LEVEL = new RegExp(`^${LEVEL}$`);
+const AS_CLASS = new RegExp(`^${CLASS}${PLACE}$`);
+const AS_ORIGIN = new RegExp(String.raw`^.*:[\w.$/?]+@(?:\d+|\?)$`);
+const BRACKETS: Readonly<Record<string, string>> = { '[': ']', '(': ')', '<': '>', '{': '}' };
+
+const NEXT_LEVEL = new RegExp(`${LEVEL}(?![\\w-])`, 'y');
+/** A class without brackets is told by its package, or by what stands behind it. */
+const NEXT_CLASS = new RegExp(
+  String.raw`(?:${PACKAGE}+[A-Z][\w$]*|[A-Z][\w$]*(?=(?:\.\w+)?[@:(](?:[\w$]+\.java:)?\d| *: | +- |@\?)|\?(?= ))${PLACE}`,
+  'y',
+);
+const SEPARATOR = /[\s|,;:–—-]{0,100}/y;
+/** What has no marks of its own, up to a level, a class with its package or a bracket. */
+const BARE = new RegExp(
+  String.raw`^([^\s[(|][^|]*?)(?:\s{0,80}\||\s)[\s|-]{0,80}(?=${LEVEL}(?![\w-])|${PACKAGE}+[A-Z][\w$]*[\s:@(|]|\[)`,
+);
+/** What stands between two bars or tabs. */
+const COLUMN = /^([^|\t]*[^\s|]) *[|\t]/;
+const FARTHEST = 160;
+/** Parts in front of a message, at most. */
+const MOST_PARTS = 8;
+
+/** Splits what may be the head of a line into its parts; stops where the message begins at the latest. */
+function elementsOf(line: string): Element[] {
+  const elements: Element[] = [];
+  let at = 0;
+  const take = (kind: Kind, end: number, open = '', close = ''): void => {
+    SEPARATOR.lastIndex = end;
+    const then = SEPARATOR.exec(line)?.[0] ?? '';
+    elements.push({ kind, open, close, then, text: line.slice(at + open.length, end - close.length) });
+    at = end + then.length;
+  };
+  const skipMyid = (end: number): void => {
+    SEPARATOR.lastIndex = end;
+    at = end + (SEPARATOR.exec(line)?.[0] ?? '').length;
+    const last = elements.pop();
+    if (last) elements.push({ ...last, isBeforeMyid: true });
+  };
+  while (at < line.length && elements.length < MOST_PARTS) {
+    const mark = line[at] ?? '';
+    const close = BRACKETS[mark];
+    if (close !== undefined) {
+      const end = closingOf(line, at, mark, close);
+      if (end < 0) break;
+      if (line.startsWith('myid:', at + 1) && elements.length > 0) skipMyid(end + 1);
+      else take(kindOf(line.slice(at + 1, end)), end + 1, mark, close);
+      continue;
+    }
+    const date = dateAt(line, at);
+    const found = date ?? wordAt(NEXT_LEVEL, line, at) ?? wordAt(NEXT_CLASS, line, at);
+    if (found === undefined) {
+      // A thread without brackets, or a number: only where another part follows.
+      const rest = line.slice(at, at + FARTHEST);
+      const bare = (/[|\t]/.test(elements.at(-1)?.then ?? '') ? COLUMN.exec(rest) : null) ?? BARE.exec(rest);
+      if (!bare) break;
+      take('word', at + (bare[1] ?? '').length);
+      continue;
+    }
+    take(date ? 'date' : AS_LEVEL.test(found) ? 'level' : 'class', at + found.length);
+  }
+  return elements;
+}
+
+/** The column of the bracket that closes the one at `at`, others inside counted; -1 where none does. */
+function closingOf(line: string, at: number, open: string, close: string): number {
+  let depth = 0;
+  for (let index = at; index < line.length; index++) {
+    if (line[index] === open) depth++;
+    else if (line[index] === close && --depth === 0) return index;
+  }
+  return line.indexOf(close, at);
+}
+
+function kindOf(text: string): Kind {
+  if (dateAt(text, 0) === text) return 'date';
+  if (AS_LEVEL.test(text.trim())) return 'level';
+  if (AS_ORIGIN.test(text)) return 'origin';
+  return AS_CLASS.test(text.trim()) && /[.@:]/.test(text) ? 'class' : 'bracket';
+}
+
+function dateAt(line: string, at: number): string | undefined {
+  return wordAt(NEXT_DATE, line, at);
+}
+
+const NEXT_DATE = new RegExp(ANY_DATE.source, 'uy');
+
+function wordAt(pattern: RegExp, line: string, at: number): string | undefined {
+  pattern.lastIndex = at;
+  return pattern.exec(line)?.[0];
+}
+
+/** Of lines that begin records, the share that must have a part for it to belong to the layout. */
+const SHARE = 0.8;
+
+/** Learns the layout of the lines that begin with a date or a level; undefined where they have none in common. */
+export function learnLayout(lines: readonly string[]): Layout | undefined {
+  const tail = TAILS.find((one) => lines.filter((line) => one.test(line)).length > SHARE * lines.length);
+  let alike = lines
+    // A line without a message may have lost the blank before that.
+    .map((line) => elementsOf(`${tail ? line.replace(tail, '') : line} `))
+    .filter((elements) => elements.some(({ kind }) => kind === 'date'));
+  const heads = alike.length;
+  const parts: Element[] = [];
+  for (let index = 0; index < MOST_PARTS; index++) {
+    const byKind = new Map<string, Element[][]>();
+    for (const elements of alike) {
+      const element = elements[index];
+      const key = element ? keyOf(element) : '';
+      if (!byKind.get(key)?.push(elements)) byKind.set(key, [elements]);
+    }
+    const [key = '', most = []] = [...byKind].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
+    const typical = most[0]?.[index];
+    if (key === '' || !typical || most.length < SHARE * heads) break;
+    parts.push(commonOf(most.map((elements) => elements[index] ?? typical)));
+    alike = most;
+  }
+  const textsAt = (index: number): string[] => alike.map((elements) => elements[index]?.text ?? '');
+  const dates = textsAt(parts.findIndex(({ kind }) => kind === 'date'));
+  const written = styleOf(dates[0] ?? '');
+  const date = written && decideOrder(written, dates);
+  if (!date) return undefined;
+  // A class without its package looks like a thread, but some threads of every log have other names.
+  const hasClass = tail !== undefined || parts.some(({ kind }) => kind === 'class' || kind === 'origin');
+  const classAt = parts.findLastIndex(
+    ({ kind }, index) =>
+      !hasClass &&
+      (kind === 'bracket' || kind === 'word') &&
+      textsAt(index).every((text) => AS_CLASS.test(text.trim())),
+  );
+  const known = parts.map((part, index): Element => (index === classAt ? { ...part, kind: 'class' } : part));
+  return new MatchedLayout({ ...expressionOf(known, date), date, tail });
+}
+
+/** Equal for parts that may be the same: a thread in brackets, such as `CommitProcessor:2`, may look like a class. */
+const keyOf = ({ kind, open }: Element): string =>
+  open !== '' && kind === 'class' ? `bracket ${open}` : `${kind} ${open}`;
+
+/** One part as nearly all lines have it, with the shortest text behind it, since levels are padded. */
+function commonOf(elements: readonly Element[]): Element {
+  const classes = elements.filter(({ kind }) => kind === 'class');
+  const ofMost =
+    classes.length >= SHARE * elements.length ? classes : elements.filter((one) => !classes.includes(one));
+  const [first] = ofMost;
+  const then = elements.reduce(
+    (least, one) => (one.then.length < least.length ? one.then : least),
+    first?.then ?? '',
+  );
+  const isBeforeMyid = elements.some((one) => one.isBeforeMyid);
+  return { ...(first as Element), then, ...(isBeforeMyid ? { isBeforeMyid } : {}) };
+}
+
+/** Class and thread behind a message: `(org.apache.zookeeper.server.quorum.Follower) [main]`, or the class behind a mark. */
+const TAILS = [
+  String.raw` \((${CLASS})${PLACE}\)(?: \[(.*)\])?\s*$`,
+  String.raw` (?:[|-] |\[)(${CLASS})${PLACE}\]?(?: \[(.*)\])?\s*$`,
+].map((source) => new RegExp(source, 'd'));
+
+/** Writes the expression that matches these parts, and names its groups. */
+function expressionOf(parts: readonly Element[], date: DateStyle): Pick<Expression, 'source' | 'names'> {
+  const names: string[] = [];
+  const hasOrigin = parts.some(({ kind }) => kind === 'origin');
+  const thread = hasOrigin ? undefined : parts.find((part) => isFree(part) && /[a-z]/.test(part.text));
+  const sources = parts.map((part, index) => {
+    const next = parts[index + 1];
+    const source =
+      sourceOf(part, date) + (part.isBeforeMyid ? MYID : separator(part.then, next === undefined));
+    const own = [
+      ...(part === thread ? ['thread'] : GROUPS[part.kind]),
+      ...(part.isBeforeMyid ? ['myid'] : []),
+    ];
+    const group = isFree(part) ? names.push('step') : undefined;
+    names.push(...own);
+    if (group === undefined) return source;
+    // Free text ends where the next part begins, and is never given back: several would try all their lengths against each other.
+    const follows = !next || isFree(next) ? literal(next?.open ?? '') : withoutGroups(sourceOf(next, date));
+    return `(?=(${source})${follows})\\${group}`;
+  });
+  return { source: sources.join(''), names };
+}
+
+const isFree = ({ kind }: Element): boolean => kind === 'bracket' || kind === 'word' || kind === 'origin';
+
+/** The names of the groups in {@link sourceOf}. */
+const GROUPS: Readonly<Record<Kind, readonly string[]>> = {
+  date: ['date'],
+  level: ['level'],
+  class: ['className', 'sourceLine'],
+  origin: ['thread', 'className', 'sourceLine'],
+  bracket: ['other'],
+  word: ['other'],
+};
+
+/** Writes the expression for one part, which may be padded between its marks. */
+function sourceOf({ kind, open, close }: Element, date: DateStyle): string {
+  const inner = {
+    date: `(${date.source})`,
+    level: `(${LEVEL}) {0,9}`,
+    class: `(${CUT_CLASS})${PLACE}`,
+    origin: String.raw`(.{0,300}?):([\w.$/]{1,200}|\?)@(\d{1,9}|\?)`,
+    bracket: '(.{0,300}?)',
+    word: '(.{0,300}?)',
+  }[kind];
+  return `${literal(open)}${PADDING}${inner}${close === '' ? '' : PADDING}${literal(close)}`;
+}
+
+const PADDING = ' {0,80}(?! )';
+const BLANKS = String.raw`\s{1,80}(?!\s)`;
+
+const withoutGroups = (source: string): string =>
+  source.replace(/\\.|\[[^\]]{0,40}\]|\((?!\?)/g, (one) => (one === '(' ? '(?:' : one));
+
+const literal = (text: string): string => text.replace(/[[\](){}<>]/g, '\\$&');
+
+/** `[myid:2]` and what stands around it; some lines of a log may lack it. */
+const MYID = String.raw`[\s|:–—-]{0,9}(?:(\[myid:[^\]]{0,120}\])[\s|:–—-]{0,9})?(?![\s|:–—-])`;
+
+/** What stands between two parts: the same marks, with blanks of any kind and number. Blanks before the message are its own, but for the first. */
+const separator = (text: string, isLast: boolean): string =>
+  text.replace(/\s+|[-–—|]/g, (one, at: number) => {
+    if (/\S/.test(one)) return one === '|' ? '\\|' : '[-–—]';
+    if (one.includes('\t')) return `${PADDING}\\t`;
+    return isLast && at + one.length === text.length ? String.raw`(?:\s|$)` : BLANKS;
+  });

@@ -1,0 +1,123 @@
+import { t } from '@vscode/l10n';
+import { createReadStream } from 'node:fs';
+import type { RecordSource } from '../features/records.ts';
+import { datedLog, detect, HEAD_BYTES, headOf, partsIn, type Recognised } from '../formats/detect.ts';
+import { type Clock, localClock, writtenClock } from '../log/clock.ts';
+import type { Dialect } from '../log/format.ts';
+import { systemZone } from '../log/zone.ts';
+import { sectionOf } from '../reading/block.ts';
+import { bytesSource } from '../reading/byteSource.ts';
+import { chunksOf } from '../reading/eachRecord.ts';
+import { within } from '../reading/promises.ts';
+import { headAsUtf8, utf16In, utf8Of } from '../reading/utf16.ts';
+import { inNearestYear } from '../workspace/clocks/datedOthers.ts';
+import { recogniseFile } from '../workspace/logFile.ts';
+import { settingFor } from '../workspace/settings.ts';
+import { type Arguments, Misuse } from './arguments.ts';
+import { warn } from './shown.ts';
+
+/** The path that means standard input. */
+export const INPUT = '-';
+
+/** A log, and the bytes of its file. */
+export interface Input {
+  readonly source: RecordSource;
+  readonly chunks: AsyncIterable<Uint8Array>;
+}
+
+/** Bytes that are held back to find all sources in a stream that names them. */
+const MOST_HELD = 64 << 20;
+/** A stream that is silent for as long follows a live log. */
+const PAUSE_MS = 2_000;
+
+/** Recognises the logs that come through standard input or a pipe, which can be read only once. */
+export async function openStream(path: string, args: Arguments): Promise<Input[]> {
+  const stream = new HeldStream(path === INPUT ? process.stdin : createReadStream(path));
+  let held = await stream.hold(HEAD_BYTES);
+  const first = headAsUtf8(held.subarray(0, HEAD_BYTES));
+  if (detect(headOf('', first, false))?.sourceOf) held = await stream.hold(MOST_HELD, PAUSE_MS);
+  const text = bytesSource(headAsUtf8(held));
+  const { head, verdict } = await recogniseFile('', text);
+  const found = 'found' in verdict ? verdict.found : datedLog(head);
+  const what = path === INPUT ? 'standard input' : 'what comes through this pipe';
+  if (!found) throw new Misuse(`${path}: ${what} is not a log that we read`);
+  const sourceOf = (recognition: Recognised, node?: string): RecordSource => {
+    const { dialect } = recognition;
+    return { file: path, log: { dialect, recognition }, clock: clockOf(dialect, first, path, args), node };
+  };
+  const source = sourceOf(found);
+  const { zone } = source.clock;
+  if (zone.assumed) warn(t('{0}: read in zone {1}, {2}', path, zone.name, zone.reason));
+  if (found.parts && stream.hasEnded)
+    return partsIn(head, found).map(({ name, recognition }) => ({
+      source: sourceOf(recognition, name),
+      chunks: chunksOf(text),
+    }));
+  if (found.parts) warn(t('{0}: sources that begin later are left out: save it to a file to read all', path));
+  const encoding = utf16In(held);
+  return [{ source, chunks: encoding ? utf8Of(stream.all(), encoding) : stream.all() }];
+}
+
+/** A stream whose beginning can be looked at before it is read. */
+class HeldStream {
+  hasEnded = false;
+  readonly #chunks: AsyncIterator<Buffer, undefined>;
+  readonly #held: Buffer[] = [];
+  #size = 0;
+  #next: Promise<IteratorResult<Buffer, undefined>> | undefined;
+
+  constructor(stream: AsyncIterable<Buffer, undefined>) {
+    this.#chunks = stream[Symbol.asyncIterator]();
+  }
+
+  /** Reads on until so many bytes are held, the stream ends, or it pauses; returns all that is held. */
+  async hold(bytes: number, pauseMs?: number): Promise<Buffer> {
+    while (this.#size < bytes && !this.hasEnded) {
+      this.#next ??= this.#chunks.next();
+      const next = await (pauseMs === undefined ? this.#next : within(pauseMs, this.#next));
+      if (!next) break;
+      this.#next = undefined;
+      if (next.done) this.hasEnded = true;
+      else this.#held.push(next.value);
+      this.#size += next.value?.length ?? 0;
+    }
+    return Buffer.concat(this.#held);
+  }
+
+  async *all(): AsyncGenerator<Uint8Array> {
+    try {
+      yield* this.#held.splice(0);
+      for (let next = await (this.#next ?? this.#chunks.next()); !next.done; next = await this.#chunks.next())
+        yield next.value;
+    } finally {
+      await this.#chunks.return?.();
+    }
+  }
+}
+
+/** The clock of a log that has no neighbours to tell it; `head` are its first bytes. */
+function clockOf(dialect: Dialect, head: Uint8Array, path: string, args: Arguments): Clock {
+  const set = args.settings.zones[0]?.value;
+  const zone = {
+    name: dialect.writtenOffset ?? set ?? (dialect.face === 'local' ? systemZone() : 'UTC'),
+    reason: t("assumed: nothing tells, so this machine's zone is taken"),
+    assumed: dialect.face === 'local' && set === undefined,
+  };
+  const offset = offsetOf(path, args);
+  const written = dialect.face === 'local' ? localClock(zone, offset) : writtenClock(zone, offset);
+  const [firstRecord] = dialect.writtenYear === undefined ? [] : dialect.read(sectionOf(head, 0, 0));
+  return firstRecord ? inNearestYear(written, dialect.writtenYear ?? 0, firstRecord.stamp) : written;
+}
+
+/**
+ * Milliseconds by which the clock of a stream is ahead. It has no node: `-` and `*` name standard input, and so does any other name when
+ * nothing else is read.
+ */
+function offsetOf(path: string, { paths, settings: { offsets } }: Arguments): number {
+  const offset = settingFor(offsets, path, undefined);
+  if (offset) return offset.value;
+  const [only, ...others] = offsets;
+  if (only === undefined || paths.some((one) => one !== path)) return 0;
+  if (others.length > 0) throw new Misuse('--offset: standard input is one log: give one --offset for it');
+  return only.value;
+}

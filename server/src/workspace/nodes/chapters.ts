@@ -1,0 +1,105 @@
+import { t } from '@vscode/l10n';
+import type { Clock } from '../../log/clock.ts';
+import type { LogFile } from '../logFile.ts';
+import type { LogFacts } from './logFacts.ts';
+import type { Chapter } from './roles.ts';
+import type { RosterNode } from './roster.ts';
+
+/** Takes the logs of a server with role changes, in time order; of several that cover the same time, one. */
+export function chaptersOf(
+  node: RosterNode,
+  factsByLog: ReadonlyMap<string, LogFacts>,
+  clocks: ReadonlyMap<string, Clock>,
+  nameOf: (uri: string) => string,
+): { chapters: Chapter[]; notes: string[] } {
+  const disorders: string[] = [];
+  const all = node.logs.flatMap((log) => {
+    const [facts, clock] = [factsByLog.get(log.uri), clocks.get(log.uri)];
+    const hasRoles = (log.dialect.servers?.roleChangeTexts.length ?? 0) > 0;
+    if (!hasRoles || !facts || !clock) return [];
+    const name = nameOf(log.uri);
+    const disorder = disorderOf(facts, name);
+    if (disorder === undefined) return chapterOf(log, facts, clock, name) ?? [];
+    disorders.push(disorder);
+    return [];
+  });
+  all.sort((a, b) => a.chapter.from - b.chapter.from || b.chapter.to - a.chapter.to);
+  const chapters: Chapter[] = [];
+  /** Logs that cover the time of one that is read. */
+  const passedOver = new Map<LogFile, number>();
+  let reached = -Infinity;
+  let last: LogFile | undefined;
+  for (const { chapter, log } of all) {
+    if (last && chapter.from < reached - OVERLAP_MS) {
+      passedOver.set(last, (passedOver.get(last) ?? 0) + 1);
+      continue;
+    }
+    chapters.push(chapter);
+    if (chapter.to > reached) [reached, last] = [chapter.to, log];
+  }
+  const notes = [...passedOver].map(([log, count]) =>
+    t(
+      '{0} has {1} logs of the same time: only {2} tells when it led or followed.',
+      node.name,
+      count + 1,
+      nameOf(log.uri),
+    ),
+  );
+  return { chapters, notes: [...disorders, ...notes] };
+}
+
+/** Threads print past each other where a log is cut in two. */
+const OVERLAP_MS = 5_000;
+
+function chapterOf(
+  log: LogFile,
+  facts: LogFacts,
+  clock: Clock,
+  name: string,
+): { chapter: Chapter; log: LogFile } | undefined {
+  const { first, last, roleChanges, unread } = facts;
+  if (first === undefined || last === undefined) return undefined;
+  const dated = roleChanges.flatMap(({ change, stamp, at, after }) =>
+    Number.isFinite(stamp)
+      ? [
+          {
+            change,
+            at: clock.toInstant(stamp),
+            after: after === undefined ? undefined : clock.toInstant(after),
+            place: at,
+          },
+        ]
+      : [],
+  );
+  const note = unread && t('{0} MiB of {1} are not read', Math.round(unread.bytes / 2 ** 20), name);
+  const skipped = unread && {
+    from: clock.toInstant(unread.from),
+    to: clock.toInstant(unread.to),
+    note: note ?? '',
+  };
+  const chapter = {
+    from: clock.toInstant(first),
+    to: clock.toInstant(last),
+    roleChanges: dated,
+    ...(skipped ? { unread: skipped } : {}),
+  };
+  return { chapter, log };
+}
+
+/** Says why the lines of a log are not one server's story in order; undefined where they are. */
+function disorderOf({ facts, roleChanges }: LogFacts, name: string): string | undefined {
+  const steps = roleChanges.slice(1).map(({ stamp }, index) => stamp - (roleChanges[index]?.stamp ?? NaN));
+  const back = steps.filter((ms) => ms < 0);
+  if (back.length > 1 && back.length > 2 * steps.filter((ms) => ms > 0).length)
+    return t(
+      '{0} has its newest lines first, so roles and incidents are not read from it: `tac` turns it around.',
+      name,
+    );
+  const ids = facts.filter(({ trait, of }) => trait === 'myid' && of === undefined).map(({ value }) => value);
+  if (ids.length < 2 || !back.some((ms) => ms < -OVERLAP_MS)) return undefined;
+  return t(
+    '{0} joins the logs of servers {1} without naming them on each line, so roles and incidents are not read from it: give each a file.',
+    name,
+    ids.join(t(', ')),
+  );
+}

@@ -1,0 +1,243 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { before, describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens, shell } from '../support/terminal.ts';
+
+const HEAD =
+  /^(?<day>\S+) (?<time>\S+),(?<ms>\d+) (?:\S+ )?- (?<level>\w+) +\[(?<thread>.*):(?<class>[\w$]+)@\d+\] - (?<message>.*)$/;
+
+/** The parts of a line by their names; a line of a stack trace has those of its head. */
+type Line = Readonly<Record<string, string>>;
+type Files = Record<string, string | Uint8Array>;
+
+/** The log of a real server, with a line without a message and so many that tell nothing behind its first. */
+function logOf(server: number, padding: number): Line[] {
+  const path = join(import.meta.dirname, `../fixtures/incidents/quorum-lost/zk-${server}/zookeeper.log`);
+  const [first = '', ...rest] = readFileSync(path, 'utf8').trimEnd().split('\n');
+  const saying = (message: string): string => first.replace(/Reading.*/, message);
+  const filler = Array.from({ length: padding }, () =>
+    saying(`metricsProvider.className is ${'M'.repeat(400)}`),
+  );
+  let head: Line = {};
+  return [first, saying(''), ...filler, ...rest].map((line) => {
+    head = HEAD.exec(line)?.groups ?? head;
+    const [year = '', month = '', date = ''] = head['day']!.split('-');
+    const iso = `${head['day']!}T${head['time']!}.${head['ms']!}`;
+    return {
+      ...head,
+      line,
+      year,
+      month,
+      date,
+      iso,
+      epoch: String(Date.parse(`${iso}Z`)),
+      server: String(server),
+    };
+  });
+}
+
+const logs = (padding = 0): Line[][] => [1, 2, 3, 4, 5].map((server) => logOf(server, padding));
+
+/** Writes lines behind a prefix, and their heads in a layout: both name the parts as `{level}`. */
+const written = (lines: readonly Line[], prefix: string, layout = '{line}'): string =>
+  lines
+    .map((line) =>
+      (prefix + (HEAD.test(line['line']!) ? layout : '{line}')).replace(
+        /\{(\w+)\}/g,
+        (_, name: string) => line[name]!,
+      ),
+    )
+    .map((text) => `${text.trimEnd()}\n`)
+    .join('');
+
+const eachServer = (name: string, write: (lines: Line[]) => string): Files =>
+  Object.fromEntries(logs().map((lines, index) => [`zk-${index + 1}/${name}`, write(lines)]));
+
+const inLayout = (layout: string, prefix = ''): Files =>
+  eachServer('zookeeper.log', (lines) => written(lines, prefix, layout));
+
+function folderOf(files: Files): string {
+  const folder = new LogFolder();
+  for (const [name, text] of Object.entries(files)) folder.write(name, text);
+  return folder.path;
+}
+
+const incidentsIn = async (files: Files): Promise<IncidentsAnswer> =>
+  JSON.parse((await lens(['incidents', folderOf(files), '--zone', 'UTC', '--json'])).out) as IncidentsAnswer;
+
+const storyOf = ({ servers, incidents }: IncidentsAnswer): unknown[] => [
+  servers,
+  ...incidents.map(({ from, to, words }) => [from, to, words]),
+];
+
+const COMPOSE = 'zoo{server}-1  | ';
+const REST = '{level} [{thread}] {class} - {message}';
+const BROKER = written(
+  logOf(1, 0),
+  'broker-1  | ',
+  '[{day} {time},{ms}] INFO Loaded the log of a partition (kafka.cluster.Partition)',
+).repeat(30);
+const byTime = (a: Line, b: Line): number => Number(a['epoch']) - Number(b['epoch']);
+
+const FORMS: Record<string, () => Files> = {
+  'one server after the other in a file': () => ({ 'all.log': written(logs(200).flat(), COMPOSE) }),
+  'the same, packed': () => ({ 'all.log.gz': gzipSync(written(logs(200).flat(), COMPOSE)) }),
+  'the same behind a broker': () => ({ 'all.log': BROKER + written(logs(200).flat(), COMPOSE) }),
+  'the same with colours': () => ({
+    'all.log': written(logs(200).flat(), '\x1b[3{server}mzoo{server}_1  |\x1b[0m '),
+  }),
+  'grep -H': () => ({ 'all.log': written(logs(200).flat(), 'zk-{server}/zookeeper.log:') }),
+  'a central syslog': () => ({
+    'all.log': written(logs(200).flat().sort(byTime), 'Dec {date} {time} zk{server} java[7{server}]: '),
+  }),
+  'JSON that names the pod': () => ({
+    'all.log': logs()
+      .flat()
+      .map(({ line, server }) => JSON.stringify({ log: line, kubernetes: { pod_name: `zk-${server!}` } }))
+      .join('\n'),
+  }),
+  CSV: () =>
+    eachServer(
+      'export.csv',
+      (lines) => `Date,Message\n${written(lines, '{iso}Z,"').replaceAll('\n', '"\n')}`,
+    ),
+  'behind 100 kB of what a script said': () =>
+    eachServer(
+      'zookeeper.log',
+      (lines) => '+ chown zookeeper /data/version-2\n'.repeat(3_000) + written(lines, ''),
+    ),
+  'level and thread first': () =>
+    inLayout('{level} [{thread}] {day} {time},{ms} {class}.java:12 - {message}'),
+  'thread first': () => inLayout('[{thread}] {day} {time},{ms} {level} {class} - {message}'),
+  'a padded class in brackets': () => inLayout('[{iso}][{level}][{thread}][{class}   ] {message}'),
+  'bars, the class last': () => inLayout('{iso} | {level} | {thread} | {message} | {class}.run(A.java:12)'),
+  tabs: () => inLayout('{iso}\t{level}\t{thread}\t{class}\t{message}'),
+  'no class': () => inLayout('{iso} {level} [{thread}] {message}'),
+  'classes that log4j did not find': () =>
+    inLayout('{day} {time},{ms} [myid:] - {level} [{thread}:?@?] - {message}'),
+  'no level': () => inLayout('{iso} [{thread}] {class} - {message}'),
+  'the day first': () => inLayout(`{date}.{month}.{year} {time},{ms} ${REST}`),
+  'the month first': () => inLayout(`{month}/{date}/{year} {time}:{ms} GMT ${REST}`),
+  'no date but that of the journal': () => inLayout(REST, '{iso}123+0000 zk{server} java[77]: '),
+  'no day but that of kubectl': () => inLayout(`{time}.{ms} ${REST}`, '{iso}123456Z '),
+  logfmt: () => inLayout('ts={iso}Z level={level} thread="{thread}" logger={class} msg="{message}"'),
+  'as log4j.properties says': () => ({
+    ...inLayout(
+      'zk prod {year}{date}{month}/{time}.{ms} sev={level} [{thread}:{class}@12] says {message} #end',
+    ),
+    ...eachServer(
+      'log4j.properties',
+      () =>
+        'log4j.appender.F.layout.ConversionPattern=zk %X{env} %d{yyyyddMM/HH:mm:ss.SSS} sev=%p [%t:%C{1}@%L] says %m #end%n',
+    ),
+  }),
+  'as log4j2.xml says': () => ({
+    ...inLayout(`{epoch} ${REST}`),
+    ...eachServer('log4j2.xml', () => '<PatternLayout pattern="%d{UNIX_MILLIS} %-5p [%t] %c - %m%n"/>'),
+  }),
+  'as logback.xml says': () => ({
+    ...inLayout('{iso} {message} <{level}> {class} on {thread}'),
+    ...eachServer(
+      'logback.xml',
+      () =>
+        `<pattern>\n  %date{"yyyy-MM-dd'T'HH:mm:ss.SSS", UTC} %msg &lt;%level&gt; %logger on %thread%n\n</pattern>`,
+    ),
+  }),
+  'not as the configuration says': () => ({
+    ...inLayout(`{iso} ${REST}`),
+    ...eachServer('logback.xml', () => '<pattern>%d{DATE} %p %m%n</pattern>'),
+  }),
+};
+
+describe('the incident of five servers is the same however their logs were written and collected', () => {
+  let story: unknown[];
+  before(async () => {
+    story = storyOf(await incidentsIn(inLayout('{line}')));
+    assert.match(story.join(), /^5,.*stood still/);
+  });
+
+  for (const [name, files] of Object.entries(FORMS))
+    it(name, async () => assert.deepEqual(storyOf(await incidentsIn(files())), story));
+
+  it('a short log between long ones, in a file that threads read', async () => {
+    const lines = [4_500, 10, 4_500, 300, 4_500].flatMap((padding, index) => logOf(index + 1, padding));
+    const { out } = await shell('log_lens incidents . --zone UTC --json', {
+      cwd: folderOf({ 'all.log': written(lines, COMPOSE) }),
+    });
+    assert.deepEqual(storyOf(JSON.parse(out) as IncidentsAnswer), story);
+  });
+});
+
+it('another program in the file of the servers answers after them', async () => {
+  const folder = folderOf({ 'all.log': BROKER + written(logs().flat(), COMPOSE) });
+  const { out } = await lens([
+    'correlate',
+    folder,
+    '--at',
+    `${logOf(1, 0)[0]!['iso']!}Z`,
+    '--zone',
+    'UTC',
+    '--json',
+  ]);
+  const answers = (JSON.parse(out) as Correlation).logs;
+  assert.equal(answers.length, 6);
+  assert.deepEqual(
+    [answers[5]?.format, answers[5]?.node, answers[5]?.nearest?.deltaMs],
+    ['other', 'broker-1', 0],
+  );
+});
+
+it('servers that come through a pipe one after the other are told apart', async () => {
+  const { out } = await lens(['records', '-'], { input: written(logs(200).flat(), COMPOSE) });
+  assert.deepEqual(
+    [...new Set(out.match(/(?<="node":")[^"]+/g))],
+    ['zoo1-1', 'zoo2-1', 'zoo3-1', 'zoo4-1', 'zoo5-1'],
+  );
+});
+
+it('a JVM that first collects long after the start of its server has a GC log', async () => {
+  const collection =
+    '2026-12-30T18:32:34.980+0800: 86400.228: [Full GC (Ergonomics) 701211K->688120K(1005056K), 3.8810200 secs]\n';
+  const { out } = await lens([
+    'records',
+    folderOf({ 'zookeeper.out': written(logOf(1, 300), '') + collection }),
+  ]);
+  assert.match(out.trimEnd().split('\n').at(-1)!, /"format":"gc".*"durationMs":3881/);
+});
+
+describe('no incident is made up, and the answer says why', () => {
+  const cases: [string, () => Files, RegExp][] = [
+    [
+      'logs joined by cat',
+      () => ({ 'all.log': written(logs().flat(), '') }),
+      /joins the logs of servers 1, 2, 3, 4, 5/,
+    ],
+    [
+      'the newest line first',
+      () => eachServer('zookeeper.log', (lines) => written(lines.reverse(), '')),
+      /newest lines first/,
+    ],
+    [
+      'day or month',
+      () => inLayout(`05/06/{year} {time},{ms} ${REST}`),
+      /whether the day or the month stands first/,
+    ],
+    ['a layout that is not understood', () => inLayout(`{epoch} ${REST}`), /put its log4j.properties/],
+  ];
+  for (const [name, files, why] of cases)
+    it(name, async () => {
+      const { incidents, notes, unread } = await incidentsIn(files());
+      assert.deepEqual(incidents, []);
+      assert.match([...notes, ...unread.map(({ reason }) => reason)].join('\n'), why);
+    });
+});
+
+it('an afternoon is no morning', async () => {
+  const text = 'Oct 24, 2023 12:05:00 AM INFO begins\nOct 24, 2023 03:14:02 PM INFO ends\n';
+  const { out } = await lens(['records', 'a.log', '--zone', 'UTC'], { cwd: folderOf({ 'a.log': text }) });
+  assert.deepEqual(out.match(/T\d\d:\d\d/g), ['T00:05', 'T15:14']);
+});
