@@ -12,6 +12,47 @@ java.lang.IllegalStateException: no lock
     `2023-10-25T14:17:47.301 ERROR [worker-1] c.e.Orders - order 2 failed
 2023-10-25T14:18:10.100 INFO [worker-1] c.e.Orders - order 3 accepted`,
   ],
+  'more lines of causes than records': [
+    ['46', '47']
+      .map(
+        (second) =>
+          `2023-10-25 14:17:${second},100 ERROR no lock\njava.io.IOException\nCaused by: a\nCaused by: b`,
+      )
+      .join('\n'),
+    '2023-10-25T14:17:46.100 ERROR no lock\n2023-10-25T14:17:47.100 ERROR no lock',
+  ],
+  'levels in angle brackets': [
+    '2023.10.25 14:17:46.123456 [ 12 ] {} <Error> Keeper: expired\n2023.10.25 14:17:47.123456 [ 12 ] {} <Debug> Keeper: again',
+    '2023-10-25T14:17:46.123 ERROR [ 12 ] {} <Error> Keeper: expired\n2023-10-25T14:17:47.123 DEBUG [ 12 ] {} <Debug> Keeper: again',
+  ],
+  'an offset in hours': [
+    '2023-10-25 14:17:46+08 WARN a\n2023-10-25 14:17:47+08 INFO b',
+    '2023-10-25T06:17:46.000 WARN a\n2023-10-25T06:17:47.000 INFO b',
+  ],
+  'journalctl -o export': [
+    ['6', '7']
+      .map(
+        (second) =>
+          `__CURSOR=s=1\n__REALTIME_TIMESTAMP=169824346${second}100999\nPRIORITY=3\nMESSAGE=link down\n`,
+      )
+      .join('\n'),
+    '2023-10-25T14:17:46.100 ERROR link down\n2023-10-25T14:17:47.100 ERROR link down',
+  ],
+  'JSON that counts from the epoch': [
+    `{"a":"${'x'.repeat(900)}","__REALTIME_TIMESTAMP":"1698243466100999","PRIORITY":"4","MESSAGE":"a"}\n{"level":50,"time":1698243467100,"msg":"b"}`,
+    '2023-10-25T14:17:46.100 WARN a\n2023-10-25T14:17:47.100 ERROR b',
+  ],
+  'ping -D': [
+    '[1698243466.1] 64 bytes\n[1698243467.123456] no answer',
+    '2023-10-25T14:17:46.100 - 64 bytes\n2023-10-25T14:17:47.123 - no answer',
+  ],
+  'blocks below their dates': [
+    Array.from(
+      { length: 10 },
+      (_, at) => `10/25/2023 02:17:4${at} PM disks\nDevice await\nsda 1\nsdb 2`,
+    ).join('\n'),
+    Array.from({ length: 10 }, (_, at) => `2023-10-25T14:17:4${at}.000 - disks`).join('\n'),
+  ],
   syslog: [
     `Oct  5 14:17:46 host8 kernel: eth0: link is down
 Oct  5 14:17:49 host8 kernel: eth0: link is up`,

@@ -107,6 +107,14 @@ export const SAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
     '2023-10-24T02:32:25.118Z session 0x1 cxid 0x0 zxid 0x700000003 createSession, 36 bytes, timeout 4000 ms',
     '2023-10-24T02:32:26.118Z session 0x1 cxid 0x2 zxid 0x700000004 closeSession by the client, 32 bytes',
   ],
+  epoch: [
+    '{"level":50,"time":1698243467100,"msg":"no lock"}',
+    '{"level":30,"time":1698243468100,"msg":"again"}',
+  ],
+  brackets: [
+    '2023.10.25 14:17:46.123 [ 12 ] {} (a) <INFO> QuorumPeer: LOOKING',
+    '2023.10.25 14:17:47.123 [ 12 ] {b} (a) <INFO> QuorumPeer: LEADING',
+  ],
   csv: [
     '2023-10-24T10:32:31.666Z,zk-1,"2023-10-24 10:32:31,666 [myid:1] - INFO  [main:QuorumPeer@1400] - LOOKING"',
     '2023-10-24T10:32:32.666Z,zk-2,"2023-10-24 10:32:32,666 [myid:2] - WARN  [main:ZooKeeperServer@14] - ""a"" session 0x80000af480856bb"',

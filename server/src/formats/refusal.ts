@@ -9,7 +9,7 @@ export interface Refusal {
 }
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/;
-const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}(?:\d{3})?\b/;
+const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}\b|^\W?1\d{12}\b|\b\d{6} \d{6}\b/;
 const EITHER_ORDER = /^\W{0,2}((?:(?:0?\d|1[0-2])[/-]){2}\d{4}),? \d/;
 const TIME_FIRST = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
 

@@ -26,7 +26,7 @@ export const LONGEST_BEGINNING = 128;
 const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
 
 /** What may stand behind a time and tell its zone, or the half of the day. */
-const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d:?\d\d))?/;
+const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?))?/;
 
 /** Finds how the head line `bytes[start, end)` begins; undefined where its date lies too far behind, or tells its stamp otherwise. */
 export function beginningOf(

@@ -16,9 +16,9 @@ export interface WrittenDate {
 }
 
 const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
-const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b| (?:UTC|GMT)(?![\w+-]))?`;
+const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b|[+-][01]\d(?![\w:.-])| (?:UTC|GMT)(?![\w+-]))?`;
 const CLOCK =
-  /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d))?/;
+  /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
 
 /** Names of months as the JVM prints them: English ones, numbers in other scripts, and the first letters of others. */
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
@@ -77,7 +77,8 @@ function dayOf(year: number, month: number, day: number): number {
 
 /** Reads the time of a day, with its offset where one is written. */
 function timeOf(day: number, clock: string): WrittenDate {
-  const [, hour, minute, second, fraction = '', half, utc, sign, hours, minutes] = CLOCK.exec(clock) ?? [];
+  const [, hour, minute, second, fraction = '', half, utc, sign, hours, minutes = '0'] =
+    CLOCK.exec(clock) ?? [];
   if (
     hour === undefined ||
     Number.isNaN(day) ||

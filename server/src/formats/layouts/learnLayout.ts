@@ -235,7 +235,7 @@ const BLANKS = String.raw`\s{1,80}(?!\s)`;
 const withoutGroups = (source: string): string =>
   source.replace(/\\.|\[[^\]]{0,40}\]|\((?!\?)/g, (one) => (one === '(' ? '(?:' : one));
 
-const literal = (text: string): string => text.replace(/[[\](){}<>]/g, '\\$&');
+const literal = (text: string): string => text.replace(/[[\](){}]/g, '\\$&');
 
 /** `[myid:2]` and what stands around it; some lines of a log may lack it. */
 const MYID = String.raw`[\s|:–—-]{0,9}(?:(\[myid:[^\]]{0,120}\])[\s|:–—-]{0,9})?(?![\s|:–—-])`;

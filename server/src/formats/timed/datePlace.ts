@@ -6,6 +6,8 @@ export interface DatePlace {
   /** The first date, as it is written. */
   readonly example: string;
   readonly isYearless: boolean;
+  /** Set where they are numbers that count from 1970, anywhere on their lines. */
+  readonly isEpoch?: true;
   /** The offset of the first date, in minutes east of Greenwich, where all have one. */
   readonly offset: number | undefined;
   readonly hasFractions: boolean;
@@ -40,11 +42,27 @@ interface Seen {
 
 /** Learns where the dates of a log stand; undefined where too few lines have one, or have it in places of their own. */
 export function learnDatePlace(lines: readonly string[]): DatePlace | undefined {
-  const written = lines.filter((line) => /^\S/.test(line)).map((line) => line.slice(0, REACH + LONGEST_DATE));
+  const written = lines
+    .map((line) => line.slice(0, REACH + LONGEST_DATE))
+    .filter((line) => /^(?:\S| {1,3}\d)/.test(line) && !OF_TRACE.test(line));
   const least = Math.max(2, written.length * LEAST_SHARE);
   const seen = written.flatMap((line) => firstDate(line, FIRST_DATE, styleOf));
   if (seen.length >= least) return placeOf(commonest(seen), least);
-  return placeOf(commonest(written.flatMap((line) => firstDate(line, ANY_YEARLESS, yearlessStyleOf))), least);
+  const yearless = written.flatMap((line) => firstDate(line, ANY_YEARLESS, yearlessStyleOf));
+  return placeOf(commonest(yearless), least) ?? placeOfHeadings(seen);
+}
+
+/** Lines of a stack trace that are not indented, or stand behind a prefix. */
+const OF_TRACE = /^(?:Caused by: |[\w$.]{1,200}(?:Exception|Error)\b)|\tat /;
+/** Dates that make a log where each has many lines below it. */
+const LEAST_HEADINGS = 10;
+
+/** The place of dates that head blocks of lines, as those of `iostat -t` do: first on their lines, and in order. */
+function placeOfHeadings(seen: readonly Seen[]): DatePlace | undefined {
+  const headings = commonest(seen.filter(({ start }) => start === 0));
+  const place = placeOf(headings, LEAST_HEADINGS);
+  const stamps = headings.map(({ text }) => place?.find(text)?.stamp ?? NaN);
+  return stamps.every((one, index) => one >= (stamps[index - 1] ?? one)) ? place : undefined;
 }
 
 const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');

@@ -6,7 +6,8 @@ import type { Token } from '../../log/token.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { NO_YEAR } from '../layouts/dates.ts';
 import { type DatePlace, learnDatePlace } from './datePlace.ts';
-import { readTimedLine } from './timedLine.ts';
+import { learnEpochPlace } from './epochPlace.ts';
+import { readJournalEntry, readTimedLine } from './timedLine.ts';
 
 /** Logs of any program whose lines have dates: they say what happened beside the servers. Asked where no other format fits. */
 export const timed: LogFormat = {
@@ -15,7 +16,7 @@ export const timed: LogFormat = {
   title: 'log of another program',
   isOfAnyProgram: true,
   recognise({ lines }: FileHead) {
-    const place = learnDatePlace(lines);
+    const place = learnEpochPlace(lines) ?? learnDatePlace(lines);
     if (!place) return { format: timed, confidence: 0, reason: t('too few lines have a date') };
     return {
       format: timed,
@@ -27,15 +28,15 @@ export const timed: LogFormat = {
 };
 
 function dialectOf(place: DatePlace): Dialect {
-  const { offset, isYearless, hasFractions } = place;
+  const { offset, isYearless, isEpoch, hasFractions } = place;
   return {
     name: 'lines with dates',
     face: offset === undefined ? 'local' : 'utc',
-    ...(offset === undefined ? {} : { writtenOffset: formatOffset(offset) }),
+    ...(offset === undefined || isEpoch ? {} : { writtenOffset: formatOffset(offset) }),
     ...(isYearless ? { writtenYear: NO_YEAR } : {}),
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
-    headsAlike: true,
+    ...(isEpoch ? {} : { headsAlike: true }),
     heads: () => headsOf(place),
     read: (section) => recordsOf(section, place),
     tokens(lines, index): Token[] {
@@ -51,7 +52,9 @@ const decoder = new TextDecoder();
 
 const headsOf = (place: DatePlace): HeadFinder => ({
   stampAt(bytes, start, end) {
-    const line = decoder.decode(bytes.subarray(start, Math.min(end, start + HEAD_BYTES)));
+    const line = decoder.decode(
+      bytes.subarray(start, place.isEpoch ? end : Math.min(end, start + HEAD_BYTES)),
+    );
     return place.find(line)?.stamp ?? NO_STAMP;
   },
 });
@@ -64,7 +67,9 @@ function recordsOf({ firstLine, lines, offsets }: Section, place: DatePlace): Lo
     const line = lines[index] ?? '';
     const date = place.find(line);
     if (!date) continue;
-    const { level, message } = readTimedLine(line, date.start, date.end);
+    const { level, message } = line.startsWith('__REALTIME_TIMESTAMP=')
+      ? readJournalEntry(lines.slice(index, end + 1))
+      : readTimedLine(line, date.start, date.end);
     records.push({
       line: firstLine + index,
       endLine: firstLine + end,

@@ -37,7 +37,7 @@ const WORDS = Object.keys(LEVELS).join('|');
 /** In capitals anywhere in the head; in any letters only in brackets, or as the value of a field. */
 const IN_CAPITALS = new RegExp(String.raw`(?<![\w.-])(${WORDS.toUpperCase()})(?![\w.=-])`);
 const MARKED = new RegExp(
-  String.raw`[[<](${WORDS})[\]>]|\b(?:level|lvl|severity)["']?[=:]\s*["']?(${WORDS})\b`,
+  String.raw`[[<:](${WORDS})[\]>]|\b(?:level|lvl|severity)["']?[=:]\s*["']?(${WORDS})\b`,
   'i',
 );
 /** The letter before the date of klog: `I1024 10:32:31`. */
@@ -50,7 +50,22 @@ const HEAD = 120;
 export function readTimedLine(line: string, start: number, end: number): TimedLine {
   const ahead = line.slice(0, start);
   const rest = line.slice(end);
-  return { level: levelIn(ahead, rest), message: fieldsOf(line) ?? (wordsOf(ahead, rest) || line) };
+  const fields = fieldsOf(line);
+  return {
+    level: fields?.level ?? levelIn(ahead, rest),
+    message: fields?.message ?? (wordsOf(ahead, rest) || line),
+  };
+}
+
+/** Levels by syslog's priorities, and by the tens in which pino and bunyan count. */
+const PRIORITIES: readonly Level[] = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
+const TENS: readonly Level[] = ['TRACE', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];
+
+/** Reads an entry of `journalctl -o export`, which has a line for each field. */
+export function readJournalEntry(lines: readonly string[]): TimedLine {
+  const field = (name: string): string | undefined =>
+    lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1);
+  return { level: PRIORITIES[Number(field('PRIORITY'))], message: field('MESSAGE') ?? '' };
 }
 
 function levelIn(ahead: string, rest: string): Level | undefined {
@@ -62,13 +77,22 @@ function levelIn(ahead: string, rest: string): Level | undefined {
   return word === undefined ? undefined : lookUp(LEVELS, word.toLowerCase());
 }
 
-/** The message of a line that is one JSON object, or all of the line where none of its fields is one. */
-function fieldsOf(line: string): string | undefined {
+/** Reads a line that is one JSON object; its message is all of the line where none of its fields is one. */
+function fieldsOf(line: string): TimedLine | undefined {
   if (!line.startsWith('{')) return undefined;
   try {
     const all = JSON.parse(line) as Record<string, unknown>;
     const message = all['message'] ?? all['msg'] ?? all['log'] ?? all['MESSAGE'];
-    return typeof message === 'string' && message !== '' ? message.trimEnd() : line;
+    const { level, PRIORITY: priority } = all;
+    return {
+      level:
+        typeof priority === 'string'
+          ? PRIORITIES[Number(priority)]
+          : typeof level === 'number'
+            ? TENS[level / 10]
+            : undefined,
+      message: typeof message === 'string' && message !== '' ? message.trimEnd() : line,
+    };
   } catch {
     return undefined;
   }

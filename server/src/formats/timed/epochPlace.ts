@@ -1,0 +1,40 @@
+import { stamp } from '../../log/instant.ts';
+import type { DatePlace } from './datePlace.ts';
+
+/** Seconds since 1970, with a fraction or in smaller units. */
+const NUMBER = String.raw`((1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?)\b`;
+
+/** What stands before such a number where it is the time of its record, and the least part of all lines that have one. */
+const PLACES = (
+  [
+    // `journalctl -o export` writes a line for each field.
+    ['^__REALTIME_TIMESTAMP=', 0.01],
+    [String.raw`"(?:ts|time|@?timestamp|timeMillis|__REALTIME_TIMESTAMP)" ?: ?"?`, 0.5],
+    [String.raw`\b(?:ts=|time=|audit\()`, 0.5],
+    [String.raw`^\[?(?=[\d.]{10,20}[\]:]? )`, 0.5],
+  ] as const
+).map(([before, share]) => ({ pattern: new RegExp(before + NUMBER), share }));
+
+/** Learns where the lines of a log count from the epoch, as the journal, auditd and many loggers of JSON do; undefined where they do not. */
+export function learnEpochPlace(lines: readonly string[]): DatePlace | undefined {
+  for (const { pattern, share } of PLACES) {
+    const seen = lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
+    if (seen.length < Math.max(2, share * lines.length)) continue;
+    return {
+      example: seen[0] ?? '',
+      isYearless: false,
+      isEpoch: true,
+      offset: 0,
+      hasFractions: seen.some(({ length }) => length > 10),
+      find(line) {
+        const found = pattern.exec(line);
+        if (!found) return undefined;
+        const [whole, text = '', seconds, behindPoint, smaller] = found;
+        const ms = (behindPoint ?? smaller ?? '').padEnd(3, '0').slice(0, 3);
+        const end = found.index + whole.length;
+        return { start: end - text.length, end, stamp: stamp(Number(seconds) * 1000 + Number(ms)) };
+      },
+    };
+  }
+  return undefined;
+}
