@@ -41,7 +41,10 @@ while (Date.now() < end) {
     tried.set(name, tried.get(name) + inputs);
     perTurn.set(name, Math.ceil(perTurn.get(name) * Math.min(10, TURN_MS / ms)));
     if (failure !== undefined) console.log(`\n✖ ${name}\n${failure}`);
-    if (slow) console.log(`\n✖ ${name}: ${Math.round(slow.ms)} ms for ${JSON.stringify(slow.input)}`);
+    if (slow)
+      console.log(
+        `\n✖ ${name}: ${Math.round(slow.ms)} ms for ${JSON.stringify(slow.input).slice(0, 600)}, seed ${seed}`,
+      );
     if (failure !== undefined || slow) failures++;
   }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { detect } from '../../server/src/formats/detect.ts';
+import { detect, partsIn } from '../../server/src/formats/detect.ts';
 import { headOf, sectionOf, stampsOf } from '../support/section.ts';
 
 /** What a server says in these tests, without its layout. */
@@ -238,4 +238,11 @@ it('a line of blanks and brackets begins no record in a layout of many free part
   const dialect = detect(headOf(text))?.dialect;
   const endless = `2023-10-24 10:32:36,000 INFO ${`${' '.repeat(60)}[] `.repeat(10_000)}`;
   assert.equal(dialect?.read(sectionOf(`${text}\n${endless}`)).length, EVENTS.length);
+});
+
+it('what looks like a printed transaction among the lines of a server is no log of its own', () => {
+  const transaction =
+    '2023-10-24T02:32:24.118Z session 0x1 cxid 0x1 zxid 0x700000002 setData /config, 43 bytes';
+  const head = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
+  assert.deepEqual(partsIn(head, detect(head)!), []);
 });

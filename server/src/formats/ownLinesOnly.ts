@@ -5,12 +5,9 @@ import type { LogRecord } from '../log/record.ts';
 /** Whether a line is of one of the logs that share a file. */
 type IsOwn = (line: string) => boolean;
 
-/** Lines of others that may stand between a head and its exception: servers that lose their leader all write at once. */
-const MOST_BETWEEN = 40;
-
 /** Reads only some lines of a file, as if there were no others. */
 export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
-  const { sessions, troubles } = dialect;
+  const { sessions } = dialect;
   const same = { ...dialect };
   // Lines of others may begin alike.
   delete same.headsAlike;
@@ -25,7 +22,6 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
     ...(sessions && {
       sessions: { ...sessions, on: (line) => (isOwn(line) ? sessions.on(line) : undefined) },
     }),
-    ...(troubles && { troubles: { ...troubles, linesBehind: troubles.linesBehind + MOST_BETWEEN } }),
     stepAt: (bytes, start, end) =>
       isOwn(textOf(bytes, start, end)) ? (dialect.stepAt?.(bytes, start, end) ?? 0) : 0,
   };

@@ -25,7 +25,7 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
   const others = plain.length > 0 ? plain : strange.filter((line) => MAY_BEGIN_BEHIND.test(line));
   if (others.length === 0) return [];
   const rest = among
-    .filter((format) => format !== found.format)
+    .filter((format) => format !== found.format && !format.isBinary)
     .map((format) => format.recognise({ name: head.name, lines: others }))
     .filter(isRecognised);
   if (rest.length === 0) return [];
@@ -67,7 +67,7 @@ function otherSources(
       : sources.map((source) => ({ source, isOwn: isOfSource(sourceOf, source) }));
   return groups.flatMap(({ source, isOwn }): LogPart[] => {
     const own = { name, lines: rest.filter(isOwn) };
-    const found = [...among.filter((one) => one !== format), timed]
+    const found = [...among.filter((one) => one !== format && !one.isBinary), timed]
       .map((one) => one.recognise(own))
       .find(isRecognised);
     return found ? [{ ...partOf(source || timed.id, found, isOwn), isOfOwnServer: true }] : [];

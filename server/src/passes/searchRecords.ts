@@ -159,14 +159,18 @@ export class FoundHead {
     const lines: string[] = [];
     const offsets: number[] = [];
     // A finder of bytes alone is quicker than the dialect, which finds stamps in text.
-    const finder = this.#dialect.headShape && this.#dialect.heads(line);
+    const heads = this.#dialect.heads(line);
+    const finder = this.#dialect.headShape && heads;
     const stamps: number[] | undefined = finder && [];
     const limit = Math.min(bytes.length, place + LONGEST_HEAD);
     let start = place;
-    while (start < limit && lines.length <= this.#linesBehind) {
+    for (let own = 0; start < limit && own <= this.#linesBehind;) {
       const feed = bytes.indexOf(LF, start);
       const next = feed < 0 || feed > limit ? limit : feed;
       const end = next > start && bytes[next - 1] === CR ? next - 1 : next;
+      // Servers that lose their leader all write at once, between each other's lines.
+      if (heads.isOfOtherLog?.(bytes, start, end) !== true) own++;
+      else if (own === 0) break;
       if (finder && stamps) {
         const at = finder.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
         const isNextRecord = stamps.length > 0 && !Number.isNaN(at);

@@ -111,7 +111,7 @@ export class LogReader {
     );
     if (!ids) return;
     const identity = await identityOf(log);
-    await this.#queue.run(identity.beginning, pace.signal, async () => {
+    await this.#queue.run(queueKeyOf(identity), pace.signal, async () => {
       // It may have grown meanwhile.
       const latest = this.#cache.find({ ...identity, size: Infinity });
       const complete = latest && !latest.ids && (await withIds(latest, index, ids, log.dialect));
@@ -137,7 +137,7 @@ export class LogReader {
     if (path === undefined || size < HEAD_BYTES || this.#cache.isEmpty) return;
     try {
       const identity = await identityOf({ ...log, path });
-      if (this.#queue.isTaken(identity.beginning)) return;
+      if (this.#queue.isTaken(queueKeyOf(identity))) return;
       const earlier = this.#cache.find(identity);
       if (earlier && size - resumeAt(earlier.fences).byte < SMALL_BYTES) await log.fences();
     } catch {
@@ -154,7 +154,7 @@ export class LogReader {
   async #indexOf(log: LogOnDisk, ids: boolean, pace: Pace): Promise<KeptIndex> {
     const { path, fingerprint } = log;
     const identity = await identityOf(log);
-    return this.#queue.run(identity.beginning, pace.signal, async () => {
+    return this.#queue.run(queueKeyOf(identity), pace.signal, async () => {
       const earlier = await this.#find(identity);
       if (earlier?.fingerprint === fingerprint) return earlier;
       const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, pace);
@@ -229,6 +229,8 @@ const noThreads = (): string => t('there are no threads to read in');
 
 /** By what the index of a log is found. */
 type Identity = Pick<KeptIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { readonly size: number };
+
+const queueKeyOf = ({ beginning, dialect }: Identity): string => `${beginning} ${dialect}`;
 
 /** Rejects with the system's error. */
 async function identityOf(log: LogOnDisk): Promise<Identity> {

@@ -177,8 +177,8 @@ function commonOf(elements: readonly Element[]): Element {
 
 /** Class and thread behind a message: `(org.apache.zookeeper.server.quorum.Follower) [main]`, or the class behind a mark. */
 const TAILS = [
-  String.raw` \((${CLASS})${PLACE}\)(?: \[(.*)\])?\s*$`,
-  String.raw` (?:[|-] |\[)(${CLASS})${PLACE}\]?(?: \[(.*)\])?\s*$`,
+  String.raw` \((${CLASS})${PLACE}\)(?: \[(.{0,300})\])?\s{0,80}$`,
+  String.raw` (?:[|-] |\[)(${CLASS})${PLACE}\]?(?: \[(.{0,300})\])?\s{0,80}$`,
 ].map((source) => new RegExp(source, 'd'));
 
 /** Writes the expression that matches these parts, and names its groups. */
