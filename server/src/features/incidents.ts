@@ -167,7 +167,15 @@ function coverage({ servers, withoutLogs, voters, span, ensemble }: Cluster, cou
             voters,
           ),
     );
-  if (count === 0) {
+  const terse = servers.filter(({ isAtLevelWarn }) => isAtLevelWarn);
+  if (terse.length > 0)
+    notes.push(
+      t(
+        'The logs of {0} have only warnings and errors: they show the loss of a leader, but no restart and no return.',
+        listed(terse),
+      ),
+    );
+  else if (count === 0) {
     const zone = zoneOfMost(ensemble);
     const [from, to] = [formatMoment(span.from, zone), formatMoment(span.to, zone)] as const;
     notes.push(

@@ -8,6 +8,8 @@ import type { Followed } from './followedLeaders.ts';
 
 /** A server of the cluster with everything that tells whether it served. */
 export interface Server {
+  /** True where its logs tell when it lost its leader, but not when it served again. */
+  readonly isAtLevelWarn?: boolean;
   /** As folders call it. */
   readonly node: string;
   readonly myid: number | undefined;

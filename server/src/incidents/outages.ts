@@ -1,4 +1,4 @@
-import type { Instant, Interval } from '../log/instant.ts';
+import { type Instant, type Interval, shift } from '../log/instant.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isServing, type Server } from './cluster.ts';
 
@@ -15,13 +15,18 @@ export interface ServerOutage extends Interval {
 
 /** The stretches in which a server served nobody after it had served. */
 export function outagesOf(server: Server): ServerOutage[] {
+  if (server.isAtLevelWarn) return lossesOfLeader(server);
   const outages: ServerOutage[] = [];
   let was: RolePeriod | undefined;
   let begun: { readonly from: Instant; readonly by: RolePeriod } | undefined;
-  for (const period of server.periods) {
+  for (const [index, period] of server.periods.entries()) {
     if (!isServing(period)) {
       // Nothing is known of a stretch that was not read.
-      if (period.role === 'unknown') [was, begun] = [undefined, undefined];
+      if (period.role === 'unknown')
+        [was, begun] = [
+          ranUntilDown(period, server.periods[index + 1], server) ? period : undefined,
+          undefined,
+        ];
       else if (was && !begun) begun = { from: period.from, by: period };
       continue;
     }
@@ -35,6 +40,27 @@ export function outagesOf(server: Server): ServerOutage[] {
     outages.push({ server, from: begun.from, to: last.to, was, by: begun.by, isOpen: true });
   return outages;
 }
+
+/** Whether a process ran for a while and then ended: a rotated log of a quiet server tells no role before that. */
+const ranUntilDown = (
+  { from, to, note }: RolePeriod,
+  next: RolePeriod | undefined,
+  server: Server,
+): boolean => next?.role === 'down' && note === undefined && to - from >= server.timeoutMs;
+
+/** The outages in logs at level WARN. Nothing tells their ends: each lasts a tick, in which the others notice the same. */
+const lossesOfLeader = (server: Server): ServerOutage[] =>
+  server.troubles
+    .filter(({ is }) => is === 'leader-silence' || is === 'leader-hung-up')
+    .map(({ at: from, uri, line, byteOffset }) => {
+      const to = shift(from, 2 * server.pingMs);
+      const by: RolePeriod = { role: 'looking', from, to, at: { uri, line, byteOffset } };
+      return { server, from, to, was: { role: 'following', from, to: from, beganBefore: true }, by };
+    });
+
+/** Whether logs at level WARN leave open how long some of these lasted. */
+export const isLengthUntold = (outages: readonly ServerOutage[]): boolean =>
+  outages.some(({ server }) => server.isAtLevelWarn);
 
 /**
  * Leaves out what is only the end of the logs: where all servers stop at once and none comes back, they were stopped, or the

@@ -7,6 +7,7 @@ import { mapConcurrently } from '../reading/promises.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { readingProblem } from '../workspace/logFile.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
+import { isAtLevelWarn } from '../workspace/nodes/logFacts.ts';
 import { readOnce } from '../workspace/perLog.ts';
 import type { Cluster, DatedTrouble, Server } from './cluster.ts';
 import { toldByOthers } from './toldByOthers.ts';
@@ -41,12 +42,14 @@ export async function readCluster(
     read.sort((a, b) => a.at - b.at);
     const troubles = own.length > 1 ? withoutCopies(read) : read;
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
+    const facts = own.flatMap(({ log }) => ensemble.roster.factsByLog.get(log.uri) ?? []);
     const tick = tickTime?.value ?? USUAL.tickTime;
     return {
       node: node.name,
       myid: node.myid,
       periods,
       logs: own,
+      isAtLevelWarn: facts.some(isAtLevelWarn) && facts.every(({ hasOnlyWarnings }) => hasOnlyWarnings),
       gcLogs: byProcess(logs).own,
       troubles,
       pauses: troubles.filter(({ is }) => is === 'paused'),

@@ -5,6 +5,7 @@ import type { ExplainedOutage } from './causes.ts';
 import type { Cluster, Server } from './cluster.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
 import { listed, nameOf } from './names.ts';
+import { isLengthUntold } from './outages.ts';
 import type { FoundIncident } from './patterns.ts';
 import { writerWords } from './writers.ts';
 import { didInTitle, didInWords, lasted } from './outageWords.ts';
@@ -19,8 +20,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
   const names = capitalised(listed([first.server, ...distinctServers(alike)]));
   const who = alike.length > 0 ? names : names + roleInTitle(first);
   const isOpen = outages.some((one) => one.isOpen);
-  const effect = [
-    t('{0} of {1} out', out.length, cluster.voters),
+  const length = [
     found.areOthersUntold
       ? t('nothing tells of the others')
       : noWritesMs >= LEAST_MS
@@ -33,6 +33,10 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
       : to - from < LEAST_MS
         ? t('all back at once')
         : t('all back after {0}', backAfter(found)),
+  ];
+  const effect = [
+    t('{0} of {1} out', out.length, cluster.voters),
+    ...(isLengthUntold(outages) ? [t('nothing tells for how long')] : length),
   ];
   const missing = whoKnowsMore(found, cluster);
   const words = [
@@ -100,6 +104,7 @@ function effectOn(servers: readonly Server[], hadNoLeader: boolean): string {
 
 /** Adds to what happened whether anybody could write, and when it was over. */
 function withEnd(happened: string, found: FoundIncident, isOne: boolean, isOpen: boolean): string {
+  if (isLengthUntold(found.outages)) return t('{0}. Logs at level WARN do not tell for how long.', happened);
   return t('{0}. {1}, and {2}.', happened, couldWrite(found), wasOver(found, isOne, isOpen));
 }
 

@@ -1,6 +1,6 @@
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
-import type { LogRecord } from '../log/record.ts';
+import { type LogRecord, weightOf } from '../log/record.ts';
 import type { ServerFact } from '../log/server.ts';
 import { type ByteSource, subSource } from '../reading/byteSource.ts';
 import { chunksOf, eachRecord } from '../reading/eachRecord.ts';
@@ -22,6 +22,8 @@ export interface FoundFact extends ServerFact {
 /** What a log states of servers: all of a small one, the first and last MiB of a larger one. */
 export interface ServerFacts extends CollectedRoleChanges {
   readonly facts: readonly FoundFact[];
+  /** Whether no record that was read is below WARN: such a log tells when a role is lost, but not when one is taken. */
+  readonly hasOnlyWarnings: boolean;
   /** First and last stamp; undefined where there is none. */
   readonly first: Stamp | undefined;
   readonly last: Stamp | undefined;
@@ -86,6 +88,7 @@ const statesRoles = ({ servers }: Dialect): boolean => (servers?.roleChangeTexts
 const NO_FACTS: ServerFacts = {
   ...new RoleChangeCollector().finish(),
   facts: [],
+  hasOnlyWarnings: false,
   first: undefined,
   last: undefined,
   unread: undefined,
@@ -112,8 +115,7 @@ interface WholeLines {
   readonly line: number | undefined;
 }
 
-interface StretchFacts extends CollectedRoleChanges {
-  readonly facts: readonly FoundFact[];
+interface StretchFacts extends CollectedRoleChanges, Pick<ServerFacts, 'facts' | 'hasOnlyWarnings'> {
   /** First and last stamp of each stretch; undefined where it has none. */
   readonly spans: readonly { readonly first: Stamp | undefined; readonly last: Stamp | undefined }[];
 }
@@ -155,6 +157,7 @@ class FactCollector {
   readonly #facts = new Map<string, FoundFact & { count: number }>();
   readonly #changes = new RoleChangeCollector();
   readonly #spans: { first: Stamp | undefined; last: Stamp | undefined }[] = [];
+  #hasOnlyWarnings = true;
 
   constructor({ servers }: Dialect) {
     this.#servers = servers;
@@ -167,6 +170,7 @@ class FactCollector {
   }
 
   add(record: LogRecord, line: number, offset: number): void {
+    this.#hasOnlyWarnings &&= weightOf(record.level) >= weightOf('WARN');
     const span = this.#spans.at(-1);
     for (const fact of this.#servers?.facts(record) ?? []) this.#addFact(fact, line, offset);
     const change = this.#servers?.roleChange(record);
@@ -185,7 +189,12 @@ class FactCollector {
   }
 
   finish(): StretchFacts {
-    return { ...this.#changes.finish(), facts: [...this.#facts.values()], spans: this.#spans };
+    return {
+      ...this.#changes.finish(),
+      facts: [...this.#facts.values()],
+      spans: this.#spans,
+      hasOnlyWarnings: this.#hasOnlyWarnings,
+    };
   }
 }
 

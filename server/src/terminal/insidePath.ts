@@ -59,7 +59,7 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
   const place = bundleOf(uri);
   if (place && place.inside.join('') !== '')
     return { uris: [uri], unusable: [], notes: [], cut: false, leftOut: [] };
-  const { uris, cut, packed, notes, closed } = await expandPath(
+  const { uris, cut, packed, notes, closed, links } = await expandPath(
     place ? fileURLToPath(place.file) : path,
   ).catch((error: unknown) => {
     throw new Misuse(`${path}: ${readingProblem(error)}`);
@@ -73,6 +73,6 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     unusable: [...inside.unusable, ...closed.map(closedFolder)],
     notes,
     cut,
-    leftOut: leftOut(inside),
+    leftOut: [...leftOut(inside), ...links],
   };
 }

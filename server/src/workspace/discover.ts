@@ -1,7 +1,9 @@
+import { t } from '@vscode/l10n';
 import { type Dirent, readdirSync, type Stats } from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { dirname, extname, join } from 'node:path';
+import { readdir, realpath } from 'node:fs/promises';
+import { basename, dirname, extname, join, sep } from 'node:path';
 import { BUNDLE_ENDING } from '../protocol/documentUris.ts';
+import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { SmallCalls, statOf } from '../reading/smallCalls.ts';
 import { uriOfFile } from './fileUris.ts';
@@ -46,6 +48,8 @@ export interface Discovery {
   readonly notes: readonly string[];
   /** `file:` uris of folders that may not be listed. */
   readonly closed: readonly string[];
+  /** Links to logs and folders outside the tree: they are not followed, since it may come from anybody. */
+  readonly links: readonly UnreadFile[];
 }
 
 /** True for the name of a packed file. */
@@ -59,6 +63,7 @@ export interface Listing {
   readonly packed: readonly string[];
   readonly notes: readonly string[];
   readonly folders: readonly string[];
+  readonly links: readonly string[];
   /** Set where the system refuses to list it. */
   readonly isClosed?: true;
 }
@@ -70,6 +75,7 @@ const unlisted = (folder: string, error: unknown): Listing => ({
   packed: [],
   notes: [],
   folders: [],
+  links: [],
   ...(/^E(?:ACCES|PERM)$/.test(String((error as NodeJS.ErrnoException).code)) ? { isClosed: true } : {}),
 });
 
@@ -117,10 +123,40 @@ export async function discover(
       files += listing.files.length;
     }
   }
-  return together(found);
+  return {
+    ...together(found),
+    links: await leadingOutOf(
+      folder,
+      found.flatMap(({ links }) => links),
+    ),
+  };
 }
 
 const FOLDERS_AT_ONCE = 16;
+const MOST_LINKS = 100;
+
+/** Those links that lead out of a folder, to another one or to what is called like a log. */
+async function leadingOutOf(folder: string, links: readonly string[]): Promise<UnreadFile[]> {
+  if (links.length === 0) return [];
+  const home = await realpath(folder).catch(() => folder);
+  const named = await mapConcurrently(links.slice(0, MOST_LINKS), FOLDERS_AT_ONCE, async (link) => {
+    const target = await realpath(link).catch(() => home);
+    if ((target + sep).startsWith(home + sep)) return [];
+    const matters =
+      /\.(?:log|out)\b/.test(basename(link)) ||
+      isPacked(basename(link)) ||
+      (await statOrNone(target))?.isDirectory();
+    return matters
+      ? [
+          {
+            uri: uriOfFile(link),
+            reason: t('it is a link that leads out of the folder: open or name it by itself'),
+          },
+        ]
+      : [];
+  });
+  return named.flat();
+}
 
 /**
  * The files around a file that may be logs of the same node, itself among them: those in its folder, and in the folders
@@ -146,6 +182,7 @@ function together(listings: readonly Listing[]): Discovery {
       .sort()
       .map(uriOfFile),
     closed: listings.flatMap(({ folder, isClosed }) => (isClosed ? [uriOfFile(folder)] : [])),
+    links: [],
   };
 }
 
@@ -153,7 +190,7 @@ function together(listings: readonly Listing[]): Discovery {
 export async function expandPath(path: string, signal?: AbortSignal): Promise<Discovery> {
   const found = await statOf(path);
   if (found.isDirectory()) return discover(path, signal);
-  return { uris: [uriOfFile(path)], cut: false, packed: [], notes: [], closed: [] };
+  return { uris: [uriOfFile(path)], cut: false, packed: [], notes: [], closed: [], links: [] };
 }
 
 /** Undefined when nobody can tell; `mtimeMs` is when something was last added to the folder, renamed in it or taken away. */
@@ -185,13 +222,15 @@ function sorted(folder: string, entries: readonly Dirent[]): Listing {
   const packed: string[] = [];
   const notes: string[] = [];
   const folders: string[] = [];
+  const links: string[] = [];
   for (const entry of entries) {
     const path = join(folder, entry.name);
     if (entry.isDirectory() && !SKIPPED_FOLDERS.has(entry.name)) folders.push(path);
+    if (entry.isSymbolicLink() && !SKIPPED_FOLDERS.has(entry.name)) links.push(path);
     if (!entry.isFile()) continue;
     if (mayBeLog(entry.name)) files.push(path);
     else if (isPacked(entry.name)) packed.push(path);
     else if (isNote(entry.name)) notes.push(path);
   }
-  return { folder, files, packed, notes, folders };
+  return { folder, files, packed, notes, folders, links };
 }

@@ -22,7 +22,7 @@ export interface FilesSeen {
   readonly isCut?: boolean;
   /** What was not looked at, in words; '' where that is nothing. */
   readonly left?: string;
-  /** The same for each packed file. */
+  /** The same for each packed file, and each link. */
   readonly leftOut?: readonly LeftOut[];
 }
 
@@ -122,6 +122,7 @@ export class Snapshot {
       this.settings === other.settings &&
       this.isCut === other.isCut &&
       this.left === other.left &&
+      this.leftOut.length === other.leftOut.length &&
       this.notes.join('\n') === other.notes.join('\n') &&
       this.logs.length === other.logs.length &&
       other.logs.every(isKnown) &&

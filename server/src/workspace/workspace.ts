@@ -11,7 +11,7 @@ import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
 import { type FilesSeen, Snapshot } from './snapshot.ts';
 import { within } from '../reading/promises.ts';
 
-const NOTHING: Omit<Discovery, 'cut'> = { uris: [], packed: [], notes: [], closed: [] };
+const NOTHING: Omit<Discovery, 'cut'> = { uris: [], packed: [], notes: [], closed: [], links: [] };
 
 /** How long an answer that cannot wait waits for a first look at all files. */
 const PATIENCE_MS = 500;
@@ -52,7 +52,7 @@ export class Workspace {
   async snapshot(own: string | LogFile = '', signal?: AbortSignal): Promise<Snapshot> {
     await this.configured;
     const [uri, known] = typeof own === 'string' ? [own, undefined] : [own.uri, own];
-    const { uris: walked, cut, packed, notes, closed } = await this.#walked();
+    const { uris: walked, cut, packed, notes, closed, links } = await this.#walked();
     const file = bundleOf(uri)?.file ?? uri;
     const beside = this.#isInFolders(file) ? NOTHING : await discoverBeside(placeOf(file), this.#listings);
     signal?.throwIfAborted();
@@ -72,7 +72,7 @@ export class Workspace {
       notes: distinct(notes, beside.notes),
       isCut: cut,
       left: inside ? this.#leftIn(inside) : '',
-      leftOut: inside ? leftOut(inside) : [],
+      leftOut: [...(inside ? leftOut(inside) : []), ...links.filter((link) => !uris.includes(link.uri))],
     });
   }
 
@@ -148,6 +148,7 @@ export class Workspace {
       packed: found.flatMap(({ packed }) => packed),
       notes: found.flatMap(({ notes }) => notes),
       closed: found.flatMap(({ closed }) => closed),
+      links: found.flatMap(({ links }) => links),
     };
   }
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Clock } from '../../log/clock.ts';
 import type { LogFile } from '../logFile.ts';
-import type { LogFacts } from './logFacts.ts';
+import { isAtLevelWarn, type LogFacts } from './logFacts.ts';
 import type { Chapter } from './roles.ts';
 import type { RosterNode } from './roster.ts';
 
@@ -81,6 +81,7 @@ function chapterOf(
     from: clock.toInstant(first),
     to: clock.toInstant(last),
     roleChanges: dated,
+    isAtLevelWarn: isAtLevelWarn(facts),
     ...(skipped ? { unread: skipped } : {}),
   };
   return { chapter, log };

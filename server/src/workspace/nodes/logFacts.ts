@@ -24,7 +24,7 @@ export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stam
 }
 
 /** What one log states of servers. */
-export interface LogFacts extends Pick<ServerFacts, 'first' | 'last' | 'unread'> {
+export interface LogFacts extends Pick<ServerFacts, 'first' | 'last' | 'unread' | 'hasOnlyWarnings'> {
   readonly facts: readonly PlacedFact[];
   /** In file order, without lost peers and without those that say nothing new. */
   readonly roleChanges: readonly PlacedRoleChange[];
@@ -39,6 +39,13 @@ export interface LogFacts extends Pick<ServerFacts, 'first' | 'last' | 'unread'>
  */
 export const factsAtEnds = (log: LogFile, pace?: Pace): Promise<LogFacts> =>
   isReadWhole(log) ? factsInAll(log, pace) : readEnds(log, pace);
+
+/** A shorter log of warnings is an excerpt, in ms. */
+const LONGEST_EXCERPT_MS = 60_000;
+
+/** Whether a log was written at level WARN, or filtered to that. */
+export const isAtLevelWarn = ({ hasOnlyWarnings, first, last }: LogFacts): boolean =>
+  hasOnlyWarnings && (last ?? 0) - (first ?? 0) > LONGEST_EXCERPT_MS;
 
 /** Whether all of a large log has been read for its facts. */
 export const isReadWhole = (log: LogFile): boolean => alreadyRead(log, 'serverEvents') !== undefined;

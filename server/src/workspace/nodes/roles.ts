@@ -35,6 +35,8 @@ export interface Chapter {
   readonly from: Instant;
   readonly to: Instant;
   readonly roleChanges: readonly DatedRoleChange[];
+  /** True where it does not tell what follows on the loss of a role. */
+  readonly isAtLevelWarn?: boolean;
   /** A stretch that was not read. */
   readonly unread?: { readonly from: Instant; readonly to: Instant; readonly note: string };
 }
@@ -64,6 +66,7 @@ export function rolePeriods(chapters: readonly Chapter[]): RolePeriod[] {
         unread = undefined;
       }
       story.take(change);
+      if (chapter.isAtLevelWarn && change.change.is === 'lost') story.loseTrack(change.at);
     }
     if (unread) story.skip(unread);
     story.close(chapter.to);
@@ -94,6 +97,10 @@ class Story {
   close(at: Instant): void {
     const now = this.#now;
     if (now && at > now.to) now.to = at;
+  }
+
+  loseTrack(at: Instant): void {
+    this.#begin('unknown', at);
   }
 
   skip({ from, to, note }: NonNullable<Chapter['unread']>): void {
@@ -247,7 +254,9 @@ const STOPPING_MS = 5_000;
 export function lastRole(periods: readonly RolePeriod[]): LastRole | undefined {
   let at = periods.findLastIndex(({ role }) => role !== 'unknown');
   const last = periods[at];
-  if (!last) return undefined;
+  // A log at level WARN does not tell what followed on a loss.
+  if (!last || (last.role === 'looking' && last.from === last.to && at < periods.length - 1))
+    return undefined;
   const before = periods[at - 1];
   if (last.role === 'down' && before) at--;
   const looking = periods[at];
