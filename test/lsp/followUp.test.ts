@@ -112,6 +112,8 @@ describe('a large log that was never read', () => {
     assert.deepEqual(told, [awaitedUris(answer)]);
     await followUp.readAwaited(answer, snapshot, false);
     assert.equal(told.length, 2, 'who asks later is told as well');
+    await Promise.all(Array.from({ length: 20 }, () => followUp.findServers(snapshot)));
+    assert.equal(told.length, 3, 'of the servers, too, the client is told once');
   });
 
   it('answers for good at once to who wants that', async () => {

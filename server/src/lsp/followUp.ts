@@ -20,6 +20,14 @@ import { ReadProgress } from './readProgress.ts';
 /** Bytes of logs that are read unasked to find out what happened; who opens the incidents asks. */
 const MOST_UNASKED = 1 << 30;
 
+/** What is kept of a correlation while logs are read: whole answers would pile up behind a cursor that others follow. */
+interface LeftOpen {
+  readonly at: Instant;
+  readonly lacksRoles: boolean;
+  /** Uris of logs whose clocks it has a note on. */
+  readonly noted: ReadonlySet<string>;
+}
+
 /** Finds out in the background what answers left open, and tells the client when to ask again. Never rejects. */
 export class FollowUp {
   readonly #connection: Connection;
@@ -41,21 +49,26 @@ export class FollowUp {
    * Follows a correlation: reads the logs that it waits for, finds out the servers, and when nobody asks reads on for roles that are
    * not known and measures the servers' clocks. `ids` are filed in the same pass where the client will ask for references.
    */
-  async after(answer: Correlation, snapshot: Snapshot, ids: boolean): Promise<void> {
+  after(answer: Correlation, snapshot: Snapshot, ids: boolean): Promise<void> {
     const { pivot, logs, membersPending } = answer;
-    const reads = this.readAwaited(answer, snapshot, ids);
+    return this.#follow(snapshot, this.readAwaited(answer, snapshot, ids), {
+      at: pivot.instant as Instant,
+      lacksRoles: membersPending ?? [pivot, ...logs].some(({ member }) => member && isUnread(member)),
+      noted: new Set(logs.filter(({ clockNote }) => clockNote !== undefined).map(({ uri }) => uri)),
+    });
+  }
+
+  async #follow(snapshot: Snapshot, reads: Promise<void>, { at, lacksRoles, noted }: LeftOpen): Promise<void> {
     const ensemble = await this.findServers(snapshot);
     await reads;
-    const isUnknown = [pivot, ...logs].some(({ member }) => member && isUnread(member));
-    if (ensemble && (membersPending ?? isUnknown)) {
+    if (ensemble && lacksRoles) {
       const unread = ensemble.pending.filter((log) => {
         const member = ensemble.memberOf(log.uri);
-        return member && isUnread(memberAt(member, pivot.instant as Instant));
+        return member && isUnread(memberAt(member, at));
       });
       if (unread.length > 0) this.#background.whenIdle('roles', () => this.readForRoles(unread, snapshot));
     }
     this.findIncidentsSoon(snapshot);
-    const noted = new Set(logs.flatMap(({ uri, clockNote }) => (clockNote === undefined ? [] : [uri])));
     this.#background.whenIdle('clocks', async () => {
       const uris = (await logsWithWrongClock(snapshot)).filter((uri) => !noted.has(uri));
       if (uris.length > 0) await this.#tell({ uris, clocks: true });
@@ -79,8 +92,9 @@ export class FollowUp {
   async findServers(snapshot: Snapshot): Promise<Ensemble | undefined> {
     try {
       const ensemble = await this.#background.afterAnswer(() => snapshot.ensemble());
-      if (!this.#told.has(ensemble)) await this.#tell({ uris: [], members: true });
+      if (this.#told.has(ensemble)) return ensemble;
       this.#told.add(ensemble);
+      await this.#tell({ uris: [], members: true });
       return ensemble;
     } catch {
       return undefined;
