@@ -23,7 +23,11 @@ export async function runUnitTests(files) {
   // The stages beside this one wait for an editor most of the time: these tests run in the gaps.
   if (!files) os.setPriority(WAITING_PRIORITY);
   const concurrency = os.availableParallelism();
-  return report(run({ files: [...bundles.keys()], concurrency, timeout: FILE_LIMIT_MS }), bundles, files !== undefined);
+  return report(
+    run({ files: [...bundles.keys()], concurrency, timeout: FILE_LIMIT_MS }),
+    bundles,
+    files !== undefined,
+  );
 }
 
 /** Prints what happens, and counts it. */

@@ -11,6 +11,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { shifted } from '../support/shiftedLog.ts';
+import { lens } from '../support/terminal.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const SHANGHAI = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
@@ -47,6 +48,21 @@ describe('the clock of a server', () => {
     assert.match(words, /^3\.002 s ahead of zk-1 ± 4\.5 ms/);
     assert.deepEqual(skew?.messages, { transaction: 2 });
   });
+});
+
+it('the zone of a log is told by transactions that are far younger than its beginning', async () => {
+  const old = Array.from(
+    { length: 9_000 },
+    (_, at) => ['09:00:00,000', `Committing global session 0x1${at}`] as const,
+  );
+  const folder = new LogFolder({
+    'zk-2/zookeeper.log': server(2, [...old, ['10:32:20,004', 'Creating new log file: log.100000001']]),
+  });
+  folder.write(
+    'zk-2/version-2/log.100000001',
+    transactionLog('2023-10-24T02:32:20.000Z 0x4 0x1 0x100000001 setData /a', 100),
+  );
+  assert.match((await lens(['nodes', folder.path])).out, /\+08:00 from its transaction log, .* 4 ms apart/);
 });
 
 const CORPUS = join(import.meta.dirname, '../../../shared/corpus/capture/run1b');

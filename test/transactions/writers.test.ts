@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { charts } from '../../server/src/features/charts.ts';
 import { incidents } from '../../server/src/features/incidents.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
@@ -34,5 +36,53 @@ describe('who wrote most before an incident', () => {
     );
     write(writes('0x2001776d0d90000', 50, before.from));
     assert.equal((await look()).incidents[0]?.words, before.words);
+  });
+});
+
+describe('a burst of writes', () => {
+  const at = Date.parse('2023-10-24T10:32:31Z');
+  const folder = new LogFolder({
+    'zk-2/zookeeper.log': [
+      '10:31:00,000 [myid:2] - INFO  [main:ZooKeeperServer@7] - Established session 0x2001776d0d90000 with negotiated timeout 6000 for client /10.9.0.7:41168',
+      '10:32:31,000 [myid:2] - WARN  [main:Follower@7] - Exception when following the leader',
+      '10:32:32,000 [myid:2] - INFO  [main:QuorumPeer@7] - FOLLOWING',
+      '10:32:33,000 [myid:2] - INFO  [main:Learner@7] - Learner received UPTODATE message',
+    ]
+      .map((line) => `2023-10-24 ${line}\n`)
+      .join(''),
+  });
+  const transactions = [
+    ...writes('0x4', 20, at - 35_000),
+    ...writes('0x4', 20, at - 800),
+    ...writes('0x2001776d0d90000', 150, at),
+  ];
+  folder.write('zk-2/version-2/log.100000001', transactionLog(transactions.join('\n'), 1000));
+  const ask = async (...args: readonly string[]): Promise<string> =>
+    (await lens([...args, folder.path, '--zone', 'UTC'])).out;
+
+  it('is told around its moment, with its client and its paths', async () => {
+    assert.match(
+      await ask('correlate', '--at', '2023-10-24T10:32:30.500Z', '--window', '500ms'),
+      /session 0x2001776d0d90000 \(10\.9\.0\.7\) wrote 150 of 170 transactions, 6 KB: \/app\n.*log\.100000001:41/,
+    );
+  });
+
+  it('is the cause where nothing tells another', async () => {
+    assert.match(await ask('incidents'), /Server 2 dropped out: it lost its leader, under a burst of writes/);
+  });
+
+  it('is drawn with its session', async () => {
+    const { snapshot } = await openPaths([folder.path], {
+      ...settings,
+      zones: [{ pattern: '*', value: 'UTC' }],
+    });
+    const [line] = (await charts(snapshot)).find(({ name }) => name === 'busiest-session')!.lines;
+    assert.deepEqual(
+      [line?.values, line?.names],
+      [
+        [20, 150],
+        ['0x4', '0x2001776d0d90000'],
+      ],
+    );
   });
 });

@@ -6,6 +6,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
 
 const line = (time: string, myid: number, level: string, place: string, says: string): string =>
   `2023-10-24 ${time} [myid:${myid}] - ${level} [${place}] - ${says}`;
@@ -103,7 +104,10 @@ describe('a JVM that writes its uptimes between the lines of its server', () => 
   ];
   const startsOf = async (text: string): Promise<(number | undefined)[]> => {
     const folder = new LogFolder({ 'zk-5/console.txt': text });
-    const opened = await openPaths([folder.path], DEFAULT_SETTINGS);
+    const opened = await openPaths([folder.path], {
+      ...DEFAULT_SETTINGS,
+      zones: [{ pattern: '*', value: 'UTC' }],
+    });
     const dated = (await opened.snapshot.dated()).filter(({ log }) => log.dialect.hasPauses);
     assert.equal(dated.length, 1);
     return dated.map(({ log }) => log.dialect.restamp?.(0 as never, 0));
@@ -149,4 +153,12 @@ it('gives each of several containers its GC log', async () => {
       ['zoo2', 'paused', [3]],
     ],
   );
+});
+
+it('GC lines without stamps take no line from the server', async () => {
+  const [first = '', , last = ''] = OUTPUT.split('\n');
+  const collection = 'GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms';
+  const folder = new LogFolder({ 'zookeeper.out': [first, `[info][gc] ${collection}`, last].join('\n') });
+  const { out } = await lens(['records', folder.path]);
+  assert.deepEqual(out.match(/(?<="format":")\w+/g), ['zookeeper', 'gc', 'zookeeper']);
 });

@@ -133,11 +133,23 @@ export function valueAt(
   return rises.length === 0 ? undefined : rises.reduce((sum, one) => sum + one, 0);
 }
 
+/** Whose values lie within reach of a moment, in a chart that names them: the first few. */
+export function namesAt({ lines }: ChartModel, node: string, at: number, reach: number): string[] {
+  const line = lines.find((one) => one.node === node);
+  return [...new Set(line?.names?.slice(rank(line.times, at - reach), rank(line.times, at + reach)))].slice(
+    0,
+    MOST_NAMES,
+  );
+}
+
+const MOST_NAMES = 3;
+
 /** `Heap after GC`, or the name of a field. */
 export const titleOf = ({ name }: Pick<ChartModel, 'name'>): string =>
   ({
     'heap-after-gc': t('Heap after GC'),
     transactions: t('Transactions'),
+    'busiest-session': t('Busiest session'),
     'sent-again': t('Sent again'),
     silent: t('No quorum data seen'),
   })[name] ?? name;

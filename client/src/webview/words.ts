@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { formatSpan, roleWord, type RoleStretch, type TimelineLine, visibleText } from '#protocol';
-import { titleOf, valueAt, valueWords } from './charts.ts';
+import { namesAt, titleOf, valueAt, valueWords } from './charts.ts';
 import { rank } from './counts.ts';
 import { type LaneModel, type Model, nameOf } from './model.ts';
 import { rounded } from './span.ts';
@@ -33,7 +33,11 @@ export function momentWords(
   const [errors, warnings] = [count(lane.errors), count(lane.warnings)];
   const values = model.charts.flatMap((chart) => {
     const value = valueAt(chart, lane.node, at, reach);
-    return value === undefined ? [] : [`${titleOf(chart)}: ${valueWords(value, chart.unit)}`];
+    if (value === undefined) return [];
+    return [
+      `${titleOf(chart)}: ${valueWords(value, chart.unit)}`,
+      ...namesAt(chart, lane.node, at, reach),
+    ].join(' · ');
   });
   return [
     `${time} · ${nameOf(lane)}${role ? `, ${roleWords(role)}` : ''}`,

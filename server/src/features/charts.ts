@@ -1,6 +1,6 @@
 import type { Cluster, Server } from '../incidents/cluster.ts';
 import { findIncidents } from '../incidents/incidents.ts';
-import { HEAP_AFTER_GC, SENT_AGAIN, TRANSACTIONS } from '../log/measure.ts';
+import { BUSIEST_SESSION, HEAP_AFTER_GC, SENT_AGAIN, TRANSACTIONS } from '../log/measure.ts';
 import type { Chart } from '../protocol/charts.ts';
 import { packTimes } from '../protocol/packedTimes.ts';
 import type { Pace } from '../reading/lines.ts';
@@ -13,7 +13,13 @@ import { silenceChart } from './silenceChart.ts';
 export async function charts(snapshot: Snapshot, pace: Pace = {}): Promise<Chart[]> {
   const { cluster } = await findIncidents(snapshot, pace);
   const found: Chart[] = [];
-  for (const name of new Set([HEAP_AFTER_GC, TRANSACTIONS, SENT_AGAIN, ...snapshot.settings.charted])) {
+  for (const name of new Set([
+    HEAP_AFTER_GC,
+    TRANSACTIONS,
+    BUSIEST_SESSION,
+    SENT_AGAIN,
+    ...snapshot.settings.charted,
+  ])) {
     const chart = await chartOf(name, cluster, pace);
     if (chart.lines.length + chart.leftOut.length > 0) found.push(chart);
   }
@@ -27,7 +33,7 @@ async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Char
   const { servers, span } = cluster;
   if (!span) return chart;
   for (const server of servers) {
-    const values: { readonly at: number; readonly value: number }[] = [];
+    const values: { readonly at: number; readonly value: number; readonly of?: string }[] = [];
     for (const { log, clock } of logsOf(server, cluster)) {
       const measured = await measuredIn(log, name, pace);
       if (measured === 'too-large') {
@@ -35,7 +41,7 @@ async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Char
       } else if (measured) {
         chart.unit = measured.unit;
         chart.isSum = measured.kind !== 'level';
-        for (const { at, value } of measured.values) values.push({ at: clock.toInstant(at), value });
+        for (const one of measured.values) values.push({ ...one, at: clock.toInstant(one.at) });
       }
     }
     const shown = values.filter(({ at }) => at >= span.from && at <= span.to).sort((a, b) => a.at - b.at);
@@ -45,6 +51,7 @@ async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Char
       node: server.node,
       times: packTimes(times, span.from),
       values: shown.map(({ value }) => value),
+      ...(shown[0]?.of !== undefined && { names: shown.map(({ of = '' }) => of) }),
     });
   }
   return chart;

@@ -4,6 +4,8 @@ import { highlightsIn } from '../incidents/highlights.ts';
 import type { FoundIncident } from '../incidents/patterns.ts';
 import { nameOf } from '../incidents/names.ts';
 import { type FoundStandstill, standstillsIn } from '../incidents/standstills.ts';
+import { standstillBy } from '../incidents/toldByPackets.ts';
+import { isLoad, withClients, writerHighlight, writersIn } from '../incidents/writers.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import type { Correlation, GcVerdict, LogHits, PacketVerdict } from '../protocol/correlation.ts';
 import type { Highlight, LinePlace, Standstill } from '../protocol/incidents.ts';
@@ -37,7 +39,13 @@ export async function withWhatHappened(
     from: instant(Math.min(window.from - ahead, incident?.from ?? Infinity)),
     to: instant(Math.max(window.to - ahead, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),
   };
-  const standstills = await standstillsIn(cluster, span, pace);
+  const logged = await standstillsIn(cluster, span, pace);
+  const standstills = withCaptured(
+    logged,
+    (answer.packets ?? []).flatMap((verdict) => standstillBy(verdict, cluster) ?? []),
+  );
+  const around = { from: instant(window.from - ahead), to: instant(window.to - ahead) };
+  const writers = await withClients(await writersIn(around, cluster.logs), cluster);
   const asked = new Set([pivot.uri, ...answer.logs.map(({ uri }) => uri)]);
   const isAsked = ({ uri }: LinePlace): boolean => answer.scope.name !== 'open' || asked.has(uri);
   const place =
@@ -48,14 +56,30 @@ export async function withWhatHappened(
     logs: rankedByClock(answer.logs, aheadMs, ahead),
     ...(incident ? { incident } : {}),
     still: standstills.map(standstillOnWire),
+    ...(writers.length > 0 && { writers: [...writers] }),
     highlights: [
       ...(answer.packets ?? []).flatMap((verdict) => packetHighlights(verdict, pivot.instant)),
-      ...highlightsIn(cluster, span, { instant: at, at: place }, standstills).filter(
+      ...writers
+        .filter((writer) => isLoad(writer, around) && isAsked(writer.first))
+        .map((writer) => writerHighlight(writer, at)),
+      ...highlightsIn(cluster, span, { instant: at, at: place }, logged).filter(
         (one) => isAsked(one) && !isSameLine(one, incident?.cause.at),
       ),
     ],
     ...(answer.gc ? { gc: answer.gc.map((verdict) => withoutAllClear(verdict, standstills)) } : {}),
   };
+}
+
+/** Adds the standstills that only packets show; longest first. */
+function withCaptured(
+  logged: readonly FoundStandstill[],
+  captured: readonly FoundStandstill[],
+): FoundStandstill[] {
+  const all = [...logged];
+  for (const one of captured)
+    if (!all.some(({ server, from, to }) => server === one.server && from < one.to && one.from < to))
+      all.push(one);
+  return all.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
 
 /** The packets that prove a silence; the first says what happened. */

@@ -33,7 +33,12 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
   return all.map((recognition) => {
     const neighbours = all.filter((one) => one !== recognition).map((one) => one.dialect);
     // Each line is judged by itself, whichever were asked about before.
-    const isOwn = (line: string): boolean => !neighbours.some((one) => begins(one.heads(), line));
+    const isOwn = (line: string): boolean =>
+      // A GC log without stamps would take every line.
+      (recognition.dialect.levelAt !== undefined &&
+        LEVEL.test(line) &&
+        begins(recognition.dialect.heads(), line)) ||
+      !neighbours.some((one) => begins(one.heads(), line));
     const dialect = datedBetween(recognition.dialect, neighbours);
     return partOf(recognition.format.id, { ...recognition, dialect }, isOwn);
   });

@@ -16,7 +16,8 @@ import { explainNoticed } from './noticedOutage.ts';
 import { outagesOf, withoutTheEnd } from './outages.ts';
 import { type FoundIncident, incidentsFrom } from './patterns.ts';
 import { readCluster } from './readCluster.ts';
-import { writerBefore } from './writers.ts';
+import { withPackets } from './toldByPackets.ts';
+import { isBurst, writerBefore } from './writers.ts';
 
 /** What happened to a cluster, as its logs tell, and who its servers are. */
 export interface ClusterIncidents {
@@ -90,7 +91,7 @@ async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<C
     const noticed = outage.server.noticed?.get(outage.by);
     explained.push(noticed ? explainNoticed(outage, noticed) : await explainOutage(outage, cluster));
   }
-  const outages = await withGcLogsAlone(explained, cluster);
+  const outages = await withPackets(await withGcLogsAlone(explained, cluster), cluster);
   const losses = await withWriters(incidentsFrom(groupOutages(outages, cluster), cluster), cluster);
   const cut = all.length > MOST_OUTAGES ? [t('Only the first {0} outages are explained.', MOST_OUTAGES)] : [];
   return {
@@ -111,9 +112,23 @@ async function withWriters(found: readonly FoundIncident[], { logs }: Cluster): 
   const all: FoundIncident[] = [];
   for (const [index, one] of found.entries()) {
     const writer = index < MOST_COUNTED ? await writerBefore(one.from, ofTransactions) : undefined;
-    all.push(writer ? { ...one, writer } : one);
+    const isCause =
+      writer && one.first.cause.kind === 'unknown' && (await isBurst(writer, one.from, ofTransactions));
+    all.push(writer ? { ...(isCause ? causedByClients(one) : one), writer } : one);
   }
   return all;
+}
+
+/** Names a burst of writes as the cause of an incident for which nothing tells another. */
+function causedByClients(found: FoundIncident): FoundIncident {
+  const { cause, brief = cause.words } = found.first;
+  const words = t('{0}, under a burst of writes', brief);
+  const first: ExplainedOutage = {
+    ...found.first,
+    brief: words,
+    cause: { ...cause, kind: 'clients', words },
+  };
+  return { ...found, first, outages: found.outages.map((one) => (one === found.first ? first : one)) };
 }
 
 /** The servers of a snapshot with what they say of trouble. */

@@ -1,8 +1,8 @@
 import { instant, type Interval } from '../log/instant.ts';
+import type { Writer } from '../protocol/incidents.ts';
 import type { ExplainedOutage } from './causes.ts';
 import { type Cluster, type Server } from './cluster.ts';
 import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
-import type { Writer } from './writers.ts';
 
 /** One incident before it is put into words. */
 export interface FoundIncident extends Interval {

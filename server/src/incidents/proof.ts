@@ -26,6 +26,7 @@ export async function proofOf(
     if (at && places.length < MOST_LINES && !places.some((one) => isSame(one, at))) places.push(at);
   };
   add(first.cause.at);
+  if (found.writer) add({ uri: found.writer.first.uri, line: found.writer.first.line });
   for (const at of outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS)) add(at);
   for (const server of servers)
     for (const { is, of, uri, line } of troublesBetween(server, found))

@@ -96,6 +96,9 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
     .filter(({ is, at, by }) => is !== 'ended' || !(isNew(by, at) || isEnding(by, at)))
     .sort((a, b) => a.at - b.at);
   const votes = own.filter(({ is, at, by }) => is === 'looking' && !isNew(by, at));
+  // To find a leader is not to reach it: the leader's own log knows better.
+  const joinsLeader = (after: Instant): boolean =>
+    own.some(({ is, at, by }) => is === 'joined' && at >= after && periodAt(by, at) === periodAt(by, after));
   return own.flatMap((sign): Told[] => {
     const { is, at, by, uri, line } = sign;
     const told = { at, by, place: { uri, line } };
@@ -113,7 +116,8 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
       case 'looking': {
         const index = votes.indexOf(sign);
         const next = votes[index + 1];
-        const back = index >= 0 && next && next.at - at < SEARCH_MS ? undefined : servesFrom(by, at);
+        const asksAgain = index >= 0 && next !== undefined && next.at - at < SEARCH_MS;
+        const back = asksAgain || joinsLeader(at) ? undefined : servesFrom(by, at);
         return [
           ...(index < 0 ? [] : [{ ...told, role: 'looking' as const, noticed: 'looking' as const }]),
           // It asks on until it finds a leader.

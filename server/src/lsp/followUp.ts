@@ -58,7 +58,11 @@ export class FollowUp {
     });
   }
 
-  async #follow(snapshot: Snapshot, reads: Promise<void>, { at, lacksRoles, noted }: LeftOpen): Promise<void> {
+  async #follow(
+    snapshot: Snapshot,
+    reads: Promise<void>,
+    { at, lacksRoles, noted }: LeftOpen,
+  ): Promise<void> {
     const ensemble = await this.findServers(snapshot);
     await reads;
     if (ensemble && lacksRoles) {

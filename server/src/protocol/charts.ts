@@ -2,7 +2,7 @@ import type { PackedTimes } from './packedTimes.ts';
 
 /** Values that are drawn over time, with a line for each server. */
 export interface Chart {
-  /** `heap-after-gc`, `transactions`, `sent-again`, `silent`, or the name of a field. */
+  /** `heap-after-gc`, `transactions`, `busiest-session`, `sent-again`, `silent`, or the name of a field. */
   name: string;
   unit: string;
   /** True where each value says how much there was within a second: several seconds add up. */
@@ -18,4 +18,6 @@ export interface ChartLine {
   node: string;
   times: PackedTimes;
   values: number[];
+  /** Whose each value is, where that changes: a session. */
+  names?: string[];
 }

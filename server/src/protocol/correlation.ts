@@ -1,4 +1,4 @@
-import type { Highlight, Incident, LinePlace, Standstill } from './incidents.ts';
+import type { Highlight, Incident, LinePlace, Standstill, Writer } from './incidents.ts';
 import type { MemberAt } from './member.ts';
 import type { UnreadFile } from './unread.ts';
 
@@ -44,6 +44,8 @@ export interface Correlation {
   incident?: Incident;
   /** Every server that stood still in the window or over it, longest first. */
   still?: Standstill[];
+  /** The sessions that wrote most in the window, the busiest first; absent without transaction logs. */
+  writers?: Writer[];
   /** The lines that tell most of this moment and of the incident, the most telling first: few. */
   highlights?: Highlight[];
   /**

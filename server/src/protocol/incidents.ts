@@ -129,3 +129,19 @@ export interface Highlight extends LinePlace, Partial<ServerName> {
   /** How many lines alike it stands for, itself among them. */
   count: number;
 }
+
+/** What one session wrote in a span, as a transaction log tells. */
+export interface Writer {
+  session: string;
+  /** The address of its client, where a server's log names it. */
+  client?: string;
+  transactions: number;
+  bytes: number;
+  /** The same of all sessions; of more than 100,000 transactions, the first are counted. */
+  ofAll: number;
+  allBytes: number;
+  /** Where most of its bytes went; `*` stands for a number. */
+  paths: string[];
+  /** Its first transaction in the span. */
+  first: IncidentLine;
+}

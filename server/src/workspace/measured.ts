@@ -9,7 +9,14 @@ import { type RunOnce, runOnce } from './runOnce.ts';
 /** A value through all of a log, in order of time. */
 export interface Measured extends Pick<Measure, 'unit' | 'kind'> {
   /** One for each second with a value; see {@link Measure.kind}. */
-  readonly values: readonly { readonly at: Stamp; readonly value: number }[];
+  readonly values: readonly Value[];
+}
+
+interface Value {
+  readonly at: Stamp;
+  readonly value: number;
+  /** Who was the busiest. */
+  readonly of?: string;
 }
 
 /** Text printed from raw data that is read for a chart: some seconds of work. */
@@ -37,7 +44,7 @@ export function measuredIn(
 
 async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Measured | 'too-large'> {
   const { kind, unit, texts } = measure;
-  const seconds = new Map<number, { readonly at: Stamp; readonly value: number }>();
+  const seconds = new Map<number, Value>();
   const before = new Map<string, number>();
   const isRead = await log.read(async (source) => {
     if (log.printed && source.size > MOST_PRINTED) return false;
@@ -52,7 +59,12 @@ async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Me
         const { of, value } = measured;
         const second = Math.floor(record.stamp / 1000);
         const known = seconds.get(second);
-        if (kind !== 'level') {
+        if (kind === 'busiest') {
+          if (!known) before.clear();
+          const sum = (before.get(of) ?? 0) + value;
+          before.set(of, sum);
+          if (sum > (known?.value ?? 0)) seconds.set(second, { at: stamp(second * 1000), value: sum, of });
+        } else if (kind !== 'level') {
           // A count that fell began again.
           const rise = kind === 'events' ? value : value - (before.get(of) ?? value);
           if (kind === 'counter') before.set(of, value);

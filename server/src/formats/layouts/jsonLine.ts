@@ -14,12 +14,23 @@ const ESCAPE = /\\(?:u([0-9a-fA-F]{4})|(.))/g;
 const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
 /** Reads the values in a line that is one JSON object, or `name=value` pairs with a message; undefined for any other line. */
-export function jsonValuesIn(line: string): JsonValue[] | undefined {
+export function jsonValuesIn(line: string): readonly JsonValue[] | undefined {
+  // The same line is asked for its source, its stamp and its parts.
+  if (line !== last.line) last = { line, values: valuesIn(line) };
+  return last.values;
+}
+
+let last: { readonly line: string; readonly values: readonly JsonValue[] | undefined } = {
+  line: '',
+  values: undefined,
+};
+
+function valuesIn(line: string): JsonValue[] | undefined {
   if (!/^\s*\{\s*"/.test(line) || !/\}\s*$/.test(line)) return pairsIn(line);
   const values: JsonValue[] = [];
   const names: string[] = [];
   let name = '';
-  let last: string | undefined;
+  let word: string | undefined;
   TOKEN.lastIndex = 0;
   for (let match; (match = TOKEN.exec(line));) {
     const [whole, quoted, bare, mark] = match;
@@ -30,9 +41,9 @@ export function jsonValuesIn(line: string): JsonValue[] | undefined {
     } else if (mark === '}' || mark === ']') {
       names.pop();
     } else if (mark === ':') {
-      name = last ?? '';
+      name = word ?? '';
     } else if (mark === undefined) {
-      last = quoted ?? bare;
+      word = quoted ?? bare;
       const isName = quoted !== undefined && /^\s*:/.test(line.slice(end, end + 4));
       const path = [...names, name].filter(Boolean).join('.');
       if (isName) continue;

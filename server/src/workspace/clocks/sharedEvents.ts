@@ -1,3 +1,4 @@
+import { findText, type OnLines } from '../../reading/findText.ts';
 import { lineText } from '../../reading/lineText.ts';
 import type { Pace } from '../../reading/lines.ts';
 import type { LogFile } from '../logFile.ts';
@@ -54,6 +55,35 @@ async function readEvents(log: LogFile, pace: Pace): Promise<ReadonlyMap<string,
     pace,
   );
   return events;
+}
+
+/** Bytes at the end of a log in which its last events are looked for. */
+const LAST_BYTES = 16 << 20;
+const last = new WeakMap<LogFile, Promise<ReadonlyMap<string, number>>>();
+
+/** Finds the stamps of the events at the end of a log: it may go back for months, while a server keeps only its last transactions. Never rejects. */
+export function lastEvents(log: LogFile): Promise<ReadonlyMap<string, number>> {
+  const reading = last.get(log) ?? readLastEvents(log).catch(() => new Map<string, number>());
+  last.set(log, reading);
+  return reading;
+}
+
+async function readLastEvents(log: LogFile): Promise<ReadonlyMap<string, number>> {
+  const { sharedMoments } = log.dialect;
+  const needles = sharedMoments?.texts.map((text) => encoder.encode(text)) ?? [];
+  const heads = log.dialect.heads();
+  const events: [string, number][] = [];
+  const add: OnLines = (lines) => {
+    for (const bytes of lines.flatMap((line) => line.bytes ?? [])) {
+      const event = sharedMoments?.on(decoder.decode(bytes), false);
+      const stamp = heads.stampAt(bytes, 0, bytes.length);
+      if (event !== undefined && Number.isFinite(stamp)) events.push([event, stamp]);
+    }
+  };
+  await log.read((source) =>
+    findText(source, needles, add, {}, { from: Math.max(0, source.size - LAST_BYTES), to: source.size }),
+  );
+  return new Map(events);
 }
 
 const encoder = new TextEncoder();

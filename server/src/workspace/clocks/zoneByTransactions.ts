@@ -3,9 +3,9 @@ import { type Clock, localClock } from '../../log/clock.ts';
 import { formatOffset } from '../../log/zone.ts';
 import type { Pace } from '../../reading/lines.ts';
 import type { LogFile } from '../logFile.ts';
-import { listsBy } from '../nodes/listsBy.ts';
+import { addTo, listsBy } from '../nodes/listsBy.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
-import { sharedEvents } from './sharedEvents.ts';
+import { lastEvents, sharedEvents } from './sharedEvents.ts';
 
 const QUARTER_MS = 15 * 60_000;
 /** By how much a server may write of a transaction later than its leader made it, where only one event tells. */
@@ -55,14 +55,16 @@ async function zoneOf(
     for (const [event, { stamp }] of await sharedEvents(one, pace))
       if (!made.has(event)) made.set(event, stamp);
   if (made.size === 0) return undefined;
-  const apart = [...(await sharedEvents(log, pace))].flatMap(([event, { stamp }]) => {
+  const first = [...(await sharedEvents(log, pace))].map(([event, { stamp }]) => [event, stamp] as const);
+  const told = first.some(([event]) => made.has(event)) ? first : [...(await lastEvents(log))];
+  const apart = told.flatMap(([event, stamp]) => {
     const then = made.get(event);
     return then === undefined ? [] : [stamp - then];
   });
   const groups = new Map<number, number[]>();
   for (const ms of apart) {
     const quarters = Math.round(ms / QUARTER_MS);
-    groups.set(quarters, [...(groups.get(quarters) ?? []), ms - quarters * QUARTER_MS]);
+    addTo(groups, quarters, ms - quarters * QUARTER_MS);
   }
   // A server that was away writes of old transactions when it is back: most events decide.
   const [best] = [...groups].sort(([, a], [, b]) => b.length - a.length);

@@ -1,0 +1,85 @@
+import { t } from '@vscode/l10n';
+import { packetVerdicts } from '../correlation/packets/packetVerdicts.ts';
+import { instant, shift } from '../log/instant.ts';
+import type { PacketVerdict } from '../protocol/correlation.ts';
+import type { LinePlace } from '../protocol/incidents.ts';
+import { tooMuchPacked } from '../workspace/packed/packedLog.ts';
+import { causeOf, type ExplainedOutage } from './causes.ts';
+import type { Cluster, Server } from './cluster.ts';
+import { allServers } from './leaders.ts';
+import { nameOf } from './names.ts';
+import type { FoundStandstill } from './standstills.ts';
+
+/** Outages for which packets are read. */
+const MOST_OUTAGES = 100;
+
+/** Lets captures tell the causes that logs leave open, and prove those in the network. */
+export async function withPackets(
+  outages: readonly ExplainedOutage[],
+  cluster: Cluster,
+): Promise<readonly ExplainedOutage[]> {
+  const captures = cluster.logs.filter(({ log }) => log.dialect.connections?.segment);
+  if (captures.length === 0 || tooMuchPacked(captures.map(({ log }) => log))) return outages;
+  const open = outages.filter(
+    ({ cause, leader }) => cause.kind === 'network' || (cause.kind === 'unknown' && !leader),
+  );
+  const told = new Map<ExplainedOutage, ExplainedOutage | undefined>();
+  for (const outage of open.slice(0, MOST_OUTAGES)) {
+    const { timeoutMs, pingMs } = outage.server;
+    const verdicts = await packetVerdicts(captures, {
+      from: shift(outage.from, -timeoutMs),
+      to: shift(outage.from, timeoutMs / 2),
+    });
+    // A shorter silence drops nobody.
+    const long = verdicts.filter(({ from, to }) => to - from >= timeoutMs - pingMs);
+    told.set(outage, long.map((verdict) => explainedBy(verdict, outage, cluster)).find(Boolean));
+  }
+  return outages.map((outage) => told.get(outage) ?? outage);
+}
+
+/** An outage as a silence on the wire explains it; undefined where that is not of its server. */
+function explainedBy(
+  verdict: PacketVerdict,
+  outage: ExplainedOutage,
+  cluster: Cluster,
+): ExplainedOutage | undefined {
+  const { server, cause } = outage;
+  const standstill = standstillBy(verdict, cluster);
+  if (standstill?.server === server)
+    return { ...outage, isOwnFault: true, cause: causeOf(standstill), from: standstill.from, standstill };
+  if (verdict.kind === 'process-stopped') return undefined;
+  const [silent, other] = [serverAt(verdict.silent, cluster), serverAt(verdict.other, cluster)];
+  const isCut =
+    verdict.kind === 'link-cut' ||
+    cause.kind === 'network' ||
+    cluster.followed.get(outage.was)?.wentOn === true;
+  const peer = silent === server ? other : isCut && other === server ? silent : undefined;
+  if (!peer) return undefined;
+  const brief = isCut
+    ? t('packets between it and {0} were lost', nameOf(peer))
+    : t('no packet of it reached {0}, so its link or its host was gone', nameOf(peer));
+  const words = cluster.ensemble.addresses.named(verdict.words);
+  return {
+    ...outage,
+    isOwnFault: true,
+    brief,
+    cause: { ...cause, kind: 'network', words },
+    lostPackets: placesOf(verdict),
+  };
+}
+
+/** The standstill that packets prove; undefined for any other silence, and where the address is of no known server. */
+export function standstillBy(verdict: PacketVerdict, cluster: Cluster): FoundStandstill | undefined {
+  const server = serverAt(verdict.silent, cluster);
+  const [, at] = placesOf(verdict);
+  if (verdict.kind !== 'process-stopped' || !server || !at) return undefined;
+  const how = t('it sent no data, while its kernel went on answering');
+  return { server, from: instant(verdict.from), to: instant(verdict.to), cause: 'process', how, at };
+}
+
+const placesOf = ({ lines }: PacketVerdict): LinePlace[] => lines.map(({ uri, line }) => ({ uri, line }));
+
+function serverAt(address: string, cluster: Cluster): Server | undefined {
+  const found = cluster.ensemble.addresses.serverAt(address);
+  return found && allServers(cluster).find(({ myid }) => myid === found.myid);
+}

@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, it } from 'node:test';
+import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { lens } from '../support/terminal.ts';
+
+const RECORDED = join(import.meta.dirname, '../../recorded/incident');
+const CORPUS = join(import.meta.dirname, '../../../shared/corpus/capture');
+
+/** Who was at fault in each incident, why, and for how many seconds. */
+async function causesIn(cwd: string, ...paths: readonly string[]): Promise<string[]> {
+  const { incidents } = JSON.parse(
+    (await lens(['incidents', '--json', ...paths], { cwd })).out,
+  ) as IncidentsAnswer;
+  return incidents.map(
+    ({ first, cause, from, to }) => `${first.myid!} ${cause.kind} ${Math.round((to - from) / 1000)}`,
+  );
+}
+
+it("the leader's capture tells a cut link from a frozen process, without the logs of either server", async () => {
+  assert.deepEqual(await causesIn(RECORDED, 'zk-3'), ['1 network 17', '2 stood-still 14']);
+});
+
+it('a cut link is proven by its packets', async () => {
+  const { out } = await lens(['incidents', '.'], { cwd: RECORDED });
+  assert.match(out, /Server 1 was cut off: packets between it and server 3 were lost/);
+  assert.match(out, /quorum\.pcap:265 .* retransmission/);
+});
+
+it('a correlation names the server that only packets show to stand still', async () => {
+  const { out } = await lens(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
+  assert.match(out, /Stood still\n +server 2 stood still for 13\.5 s: it sent no data/);
+});
+
+describe('provoked incidents', { skip: existsSync(CORPUS) ? false : 'no corpus here' }, () => {
+  it('are told by the other nodes, up to the return of the server', async () => {
+    assert.deepEqual(await causesIn(join(CORPUS, 'run1b'), 'zk-1', 'zk-2'), [
+      '3 stood-still 12',
+      '1 network 5',
+      '3 network 9',
+    ]);
+  });
+});
