@@ -119,7 +119,7 @@ function restated(own: OwnLine, parts: Parts, stamp: number, usualLevel: UsualLe
     const start = text.length;
     text += words ?? (span ? line.slice(span.start, span.end) : '');
     if (!span) return;
-    if (words === undefined) pieces.push(...piecesOf(own, span, start));
+    if (words === undefined) for (const piece of piecesOf(own, span, start)) pieces.push(piece);
     else
       pieces.push({
         start,
