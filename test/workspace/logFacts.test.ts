@@ -106,6 +106,8 @@ describe('what a large log tells of its server', () => {
       assert.ok(grown < 4e6, `${grown} bytes`);
       renameSync(path, folder.at('zookeeper.log.1'));
       const rotated = folder.uri('zookeeper.log.1');
+      // A thread that starts anew reads its code as well: always count that, however long the last step took.
+      passes.dispose();
       const moved = await bytesRead(async () => factsInAll(await logAt(rotated, passes)));
       assert.ok(moved < 4e6, `${moved} bytes`);
       assert.deepEqual(await factsInAll(await logAt(rotated, passes)), await plainly(rotated));

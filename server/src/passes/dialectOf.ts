@@ -28,13 +28,13 @@ export async function dialectOf(
   const bytes = Buffer.alloc(Math.min(HEAD_BYTES, size));
   const head = bytes.subarray(0, await source.read(bytes, 0));
   const known = last.find((one) => one.path === path && one.size === size && one.head.equals(head));
-  const found = known ?? { path, head, size, dialects: await dialectsIn(path, source) };
+  const found = known ?? { path, head, size, dialects: await dialectsIn(path, source, head) };
   last = [found, ...last.filter((one) => one !== found)].slice(0, MOST_KEPT);
   return found.dialects.find((dialect) => name === undefined || dialect.name === name);
 }
 
-async function dialectsIn(path: string, source: ByteSource): Promise<Dialect[]> {
-  const { head, verdict } = await recogniseFile(basename(path), source, path);
+async function dialectsIn(path: string, source: ByteSource, headBytes: Buffer): Promise<Dialect[]> {
+  const { head, verdict } = await recogniseFile(basename(path), source, path, headBytes);
   const found = 'found' in verdict ? verdict.found : datedLog(head);
   return found ? [found.dialect, ...partsIn(head, found).map(({ recognition }) => recognition.dialect)] : [];
 }

@@ -35,14 +35,15 @@ const MOST_MARKED = 30;
 
 /**
  * Recognises a file by its head, and looks behind that for logs which begin later. Beside `path` the logger's configuration is looked for.
- * Rejects with the system's error.
+ * `headBytes` are its first bytes, where they were read already. Rejects with the system's error.
  */
 export async function recogniseFile(
   name: string,
   source: ByteSource,
   path?: string,
+  headBytes?: Buffer,
 ): Promise<RecognisedFile> {
-  const bytes = await bytesAt(source, 0, HEAD_BYTES);
+  const bytes = headBytes ?? (await bytesAt(source, 0, HEAD_BYTES));
   const isWhole = bytes.length === source.size;
   const first = await withConfiguration(judge(headOf(name, bytes, isWhole)), path);
   const found = foundIn(first);
