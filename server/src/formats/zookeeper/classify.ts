@@ -123,9 +123,17 @@ const distinctive = new Templates(catalogue.filter((row) => row.distinctive));
 const worded = catalogue.filter(
   (row) => row.distinctive ?? (!row.atItsLevels && row.templates.every((one) => !/^[{…]/.test(one))),
 );
+/** Classes that write through the logger of their superclass, whose name a layout with `%c` prints. */
+const LOGGERS: ReadonlyMap<string, string> = new Map([
+  ['Follower', 'Learner'],
+  ['Observer', 'Learner'],
+  ['QuorumZooKeeperServer', 'ZooKeeperServer'],
+  ['ReadOnlyZooKeeperServer', 'ZooKeeperServer'],
+  ['StatCommand', 'AbstractFourLetterCommand'],
+]);
 const byClass = new Map([[NO_CLASS, new Templates(worded)]]);
 for (const row of catalogue) {
-  for (const className of row.classes) {
+  for (const className of new Set(row.classes.flatMap((name) => [name, LOGGERS.get(name) ?? name]))) {
     const templates = byClass.get(className);
     if (templates) templates.rows.push(row);
     else byClass.set(className, new Templates([row]));
