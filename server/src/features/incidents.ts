@@ -144,7 +144,7 @@ export function expiredIncident(one: ExpiredSessions): Incident {
 }
 
 /** Over which servers the answer holds. */
-function coverage({ servers, withoutLogs, voters, span, ensemble }: Cluster, count: number): string[] {
+function coverage({ servers, withoutLogs, size, span, ensemble }: Cluster, count: number): string[] {
   const hasServerLogs = ensemble.members.some(({ node }) =>
     node.logs.some(({ dialect }) => dialect.troubles),
   );
@@ -157,14 +157,14 @@ function coverage({ servers, withoutLogs, voters, span, ensemble }: Cluster, cou
         : t('No log of a ZooKeeper server was found, so nothing tells of incidents.'),
     ];
   const notes: string[] = [];
-  if (voters > servers.length)
+  if (size > servers.length)
     notes.push(
       withoutLogs.length > 0
         ? t('There is no log of {0}: only what the others say is known, and rarely why.', listed(withoutLogs))
         : t(
             'The logs of {0} of {1} servers are missing: what happened to them shows only where others say so.',
-            voters - servers.length,
-            voters,
+            size - servers.length,
+            size,
           ),
     );
   const terse = servers.filter(({ isAtLevelWarn }) => isAtLevelWarn);

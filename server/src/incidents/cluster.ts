@@ -25,7 +25,7 @@ export interface Server {
   readonly timeoutMs: number;
   /** How often servers say that they live, in ms. */
   readonly pingMs: number;
-  /** Of a server without logs: how others noticed that it was out, by the period that they tell of. */
+  /** Where it has no log: how others noticed that it was out, by the period that they tell of. */
   readonly noticed?: ReadonlyMap<RolePeriod, Noticed>;
 }
 
@@ -54,6 +54,8 @@ export interface Cluster {
   readonly followed: ReadonlyMap<RolePeriod, Followed>;
   /** How many may vote, those without logs among them. */
   readonly voters: number;
+  /** How many servers there are, observers among them. */
+  readonly size: number;
   /** What all logs of servers cover together. */
   readonly span: Interval | undefined;
   readonly notes: readonly string[];
@@ -88,3 +90,6 @@ export const isServing = ({ role, serves, beganBefore }: RolePeriod): boolean =>
   role === 'standalone' ||
   ((role === 'following' || role === 'leading' || role === 'observing') &&
     (serves !== undefined || beganBefore === true));
+
+/** Whether a server counts for the quorum: an observer does not. */
+export const isVoter = ({ periods }: Server): boolean => !periods.some(({ role }) => role === 'observing');

@@ -1,6 +1,6 @@
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 import type { ExplainedOutage } from './causes.ts';
-import { type Cluster, isServing } from './cluster.ts';
+import { type Cluster, isServing, isVoter } from './cluster.ts';
 import { allServers, leadsAt } from './leaders.ts';
 
 /** Outages that belong together, in the order in which they began. */
@@ -41,6 +41,11 @@ function belongsTo(
   // Who stays with a leader that stands still notices only when that one wakes.
   if (leader && group.outages.some((one) => one.server === leader && one.isOwnFault && one.to >= from))
     return true;
+  // An observer takes no part in elections, so it may go back to the deposed leader and lose it again.
+  const isLeaderOut = group.outages.some(
+    (one) => one.was.role === 'leading' && one.standstill && one.to >= from,
+  );
+  if (!isOwnFault && !isVoter(server) && isLeaderOut) return true;
   return !isOwnFault && !leadsAt(cluster, from, group.outages);
 }
 
@@ -58,13 +63,14 @@ export function timeWithoutWrites(
   const edges = new Set<number>([from, to, ...leaderless.flatMap((one) => [one.from, one.to])]);
   for (const outage of outages) edges.add(outage.from).add(Math.min(outage.to, to));
   const sorted = [...edges].sort((a, b) => a - b);
+  const ofVoters = outages.filter(({ server }) => isVoter(server));
   let without = 0;
   for (let at = 1; at < sorted.length; at++) {
     const [start, end] = [sorted[at - 1] ?? 0, sorted[at] ?? 0];
     const middle = (start + end) / 2;
     const isIn = (one: { readonly from: number; readonly to: number }): boolean =>
       one.from <= middle && middle < one.to;
-    const out = new Set(outages.filter(isIn).map(({ server }) => server));
+    const out = new Set(ofVoters.filter(isIn).map(({ server }) => server));
     if (cluster.voters - out.size < majority || leaderless.some(isIn)) without += end - start;
   }
   return Math.round(without);

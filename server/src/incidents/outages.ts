@@ -72,10 +72,10 @@ export function withoutTheEnd(outages: readonly ServerOutage[], servers: readonl
       !outage.isOpen ||
       servers.some(
         (other) =>
-          other !== outage.server && (other.periods.at(-1)?.to ?? -Infinity) > outage.from + SLACK_MS,
+          other !== outage.server && (other.periods.at(-1)?.to ?? -Infinity) > outage.from + COLLECTING_MS,
       ),
   );
 }
 
 /** Logs that are collected one after the other end at different moments. */
-const SLACK_MS = 5_000;
+export const COLLECTING_MS = 5_000;

@@ -1,7 +1,7 @@
 import { instant, type Interval } from '../log/instant.ts';
 import type { Writer } from '../protocol/incidents.ts';
 import type { ExplainedOutage } from './causes.ts';
-import { type Cluster, type Server } from './cluster.ts';
+import { type Cluster, isVoter, type Server } from './cluster.ts';
 import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
 
 /** One incident before it is put into words. */
@@ -35,7 +35,10 @@ function incidentFrom({ outages, from, to }: OutageGroup, cluster: Cluster): Fou
   const areOthersUntold = isUntold(outages, cluster);
   const isHeld = outages.every(({ was }) => cluster.followed.get(was)?.wentOn === true);
   const noWritesMs = areOthersUntold || isHeld ? 0 : timeWithoutWrites({ from, to }, outages, cluster);
-  const atFaultTogether = outages.filter(({ isOwnFault }) => isOwnFault).map(({ server }) => server);
+  const atFaultTogether = outages
+    .filter(({ isOwnFault }) => isOwnFault)
+    .map(({ server }) => server)
+    .filter(isVoter);
   const majority = Math.floor(cluster.voters / 2) + 1;
   const kind =
     cluster.servers.length > 0 && cluster.voters - new Set(atFaultTogether).size < majority
@@ -47,9 +50,12 @@ function incidentFrom({ outages, from, to }: OutageGroup, cluster: Cluster): Fou
 }
 
 /** Whether others have no logs, and all who have were out so that they could tell nothing of them. */
-function isUntold(outages: readonly ExplainedOutage[], { servers, voters, followed }: Cluster): boolean {
+function isUntold(
+  outages: readonly ExplainedOutage[],
+  { servers, size, voters, followed }: Cluster,
+): boolean {
   const isAlone = servers.every(({ periods }) => periods.some(({ role }) => role === 'standalone'));
-  if (servers.length >= voters && (isAlone || voters > 1)) return false;
+  if (servers.length >= size && (isAlone || voters > 1)) return false;
   const isLeaderTold = outages.some(({ was, by }) => was.role === 'leading' && by.role === 'looking');
   return servers.every((server) =>
     outages.some(({ server: out, by, was, standstill }) => {

@@ -9,7 +9,7 @@ import { readingProblem } from '../workspace/logFile.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
 import { isAtLevelWarn } from '../workspace/nodes/logFacts.ts';
 import { readOnce } from '../workspace/perLog.ts';
-import type { Cluster, DatedTrouble, Server } from './cluster.ts';
+import { type Cluster, type DatedTrouble, isVoter, type Server } from './cluster.ts';
 import { toldByOthers } from './toldByOthers.ts';
 
 /** What ZooKeeper takes where no configuration says otherwise. */
@@ -58,16 +58,14 @@ export async function readCluster(
     };
   });
   const told = await toldByOthers(ensemble.members, servers, pace);
-  const observers = servers.filter(({ periods }) => periods.some(({ role }) => role === 'observing'));
+  const size = Math.max(
+    ensemble.members.filter((member) => servers.length === 0 || isServer(member)).length,
+    servers.length + told.withoutLogs.length,
+  );
   return {
-    servers,
-    withoutLogs: told.servers,
-    followed: told.followed,
-    voters:
-      Math.max(
-        ensemble.members.filter((member) => servers.length === 0 || isServer(member)).length,
-        servers.length + told.servers.length,
-      ) - observers.length,
+    ...told,
+    size,
+    voters: size - servers.filter((server) => !isVoter(server)).length,
     span: spanOf(servers),
     notes,
     ensemble,

@@ -5,8 +5,9 @@ import type { LinePlace } from '../protocol/incidents.ts';
 import type { Member } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { readOnce } from '../workspace/perLog.ts';
-import { isServing, type Noticed, periodAt, type Server } from './cluster.ts';
+import { type Cluster, isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
 import { type DatedPeerSign, type Followed, followedLeaders } from './followedLeaders.ts';
+import { COLLECTING_MS } from './outages.ts';
 
 /** Something that others tell of a server without a log. */
 interface Told {
@@ -24,33 +25,33 @@ interface Teller {
   readonly followed: readonly Followed[];
 }
 
-/** Servers without logs as others tell of them, and whom the others followed. */
-export interface ToldByOthers {
-  readonly servers: readonly Server[];
-  readonly followed: ReadonlyMap<RolePeriod, Followed>;
-}
-
 /** A cluster has as many, at least. */
 const LEAST_SERVERS = 3;
 /** What belongs to one event is printed within this time, in ms. */
 const TOGETHER_MS = 1_000;
 
-/** Finds out what others tell of the servers that have no log. Rejects with the signal's reason. */
+/** Finds out what others tell of the servers that have no log, or whose log has ended. Rejects with the signal's reason. */
 export async function toldByOthers(
   members: readonly Member[],
   servers: readonly Server[],
   pace: Pace,
-): Promise<ToldByOthers> {
+): Promise<Pick<Cluster, 'servers' | 'withoutLogs' | 'followed'>> {
   const untold = members.flatMap(({ node, periods }) =>
     node.myid !== undefined && periods.length === 0 ? [{ node: node.name, myid: node.myid }] : [],
   );
   // Of few logs, none may list the servers: then their votes do.
-  if (untold.length === 0 && servers.length >= LEAST_SERVERS) return { servers: [], followed: new Map() };
+  const haveAllLogs = untold.length === 0 && servers.length >= LEAST_SERVERS;
+  const ended = servers.filter((server) => endsBeforeLoss(server, servers));
+  if (haveAllLogs && ended.length === 0) return { servers, withoutLogs: [], followed: new Map() };
   const tellers: Teller[] = [];
   for (const server of servers) {
     const signs = await signsOf(server, pace);
     tellers.push({ server, signs, followed: followedLeaders(server.periods, signs, server.myid) });
   }
+  const continued = servers.map((server) =>
+    ended.includes(server) ? continueAfterLog(server, tellers) : server,
+  );
+  if (haveAllLogs) return { servers: continued, withoutLogs: [], followed: new Map() };
   const known = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the port for elections seem to have ids as well, but never vote.
   const voting = new Set(
@@ -59,9 +60,31 @@ export async function toldByOthers(
   for (const myid of [...voting].sort((a, b) => a - b))
     if (!known.has(myid)) untold.push({ node: t('server {0}', myid), myid });
   return {
-    servers: untold.map(({ node, myid }) => serverTold(node, myid, tellers)),
+    servers: continued,
+    withoutLogs: untold.map(({ node, myid }) => serverTold(node, myid, tellers)),
     followed: new Map(tellers.flatMap(({ followed }) => followed.map((one) => [one.period, one] as const))),
   };
+}
+
+const endOf = ({ periods }: Server): number => periods.at(-1)?.to ?? 0;
+
+/** Whether the log of a server ends while it serves, and another one then loses a peer and goes on. */
+function endsBeforeLoss(server: Server, all: readonly Server[]): boolean {
+  const last = server.periods.at(-1);
+  if (!last || !isServing(last)) return false;
+  const end = Math.max(...all.map(endOf));
+  const span = { from: last.to, to: instant(end - COLLECTING_MS) };
+  return all.some((other) => troublesBetween(other, span).some(({ is }) => /^(?:leader|learner)-/.test(is)));
+}
+
+/** Adds what others tell of a server after its last record: a process that is killed writes nothing of it. */
+function continueAfterLog(server: Server, tellers: readonly Teller[]): Server {
+  const last = server.periods.at(-1);
+  if (!last || server.myid === undefined) return server;
+  const others = tellers.filter((teller) => teller.server !== server);
+  const told = toldOf(server.myid, others).filter(({ at }) => at > last.to);
+  const { periods, noticed } = periodsFrom(told, others, { ...last });
+  return { ...server, periods: [...server.periods.slice(0, -1), ...periods], noticed };
 }
 
 async function signsOf({ logs }: Server, pace: Pace): Promise<DatedPeerSign[]> {
@@ -75,15 +98,16 @@ async function signsOf({ logs }: Server, pace: Pace): Promise<DatedPeerSign[]> {
   return all.sort((a, b) => a.at - b.at);
 }
 
-function serverTold(node: string, myid: number, tellers: readonly Teller[]): Server {
-  const told = [
+/** All that others tell of a server, in time order. */
+const toldOf = (myid: number, tellers: readonly Teller[]): Told[] =>
+  [
     ...toldByVotes(myid, tellers),
     ...tellers.flatMap((teller) => [...toldByLeader(myid, teller), ...toldByFollower(myid, teller)]),
-  ];
+  ].sort((a, b) => a.at - b.at);
+
+function serverTold(node: string, myid: number, tellers: readonly Teller[]): Server {
   const { timeoutMs = 0, pingMs = 0 } = tellers[0]?.server ?? {};
-  const { periods, noticed } = periodsFrom(told.sort((a, b) => a.at - b.at));
-  const last = periods.at(-1);
-  if (last) last.to = instant(Math.max(...tellers.map(({ server }) => server.periods.at(-1)?.to ?? 0)));
+  const { periods, noticed } = periodsFrom(toldOf(myid, tellers), tellers);
   return { node, myid, periods, noticed, logs: [], gcLogs: [], troubles: [], pauses: [], timeoutMs, pingMs };
 }
 
@@ -95,7 +119,9 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
     )
     .filter(({ is, at, by }) => is !== 'ended' || !(isNew(by, at) || isEnding(by, at)))
     .sort((a, b) => a.at - b.at);
-  const votes = own.filter(({ is, at, by }) => is === 'looking' && !isNew(by, at));
+  const votes = own.filter(
+    ({ is, at, by }) => is === 'looking' && !isNew(by, at) && !isDeposed(by, at, tellers),
+  );
   // To find a leader is not to reach it: the leader's own log knows better.
   const joinsLeader = (after: Instant): boolean =>
     own.some(({ is, at, by }) => is === 'joined' && at >= after && periodAt(by, at) === periodAt(by, after));
@@ -136,6 +162,18 @@ function isNew({ periods }: Server, at: Instant): boolean {
   const begun = periods.findLastIndex(({ role, from }) => role === 'starting' && from <= at);
   const serving = begun < 0 ? undefined : periods.slice(begun).find(isServing);
   return begun >= 0 && at < (serving?.serves ?? serving?.from ?? Infinity) + TOGETHER_MS;
+}
+
+/** Whether a server believes that it leads though another does by now: it then reads the votes that it slept through. */
+function isDeposed(server: Server, at: Instant, tellers: readonly Teller[]): boolean {
+  const own = periodAt(server, at);
+  return (
+    own?.role === 'leading' &&
+    tellers.some((teller) => {
+      const other = periodAt(teller.server, at);
+      return other?.role === 'leading' && isServing(other) && other.from > own.from;
+    })
+  );
 }
 
 /** Whether the process of a server is about to end: it then ends all its connections. */
@@ -186,14 +224,19 @@ function toldByFollower(myid: number, { server, followed }: Teller): Told[] {
 }
 
 /** Puts together what a server was, from what was told in time order. */
-function periodsFrom(told: readonly Told[]): {
+function periodsFrom(
+  told: readonly Told[],
+  tellers: readonly Teller[],
+  before?: Growing,
+): {
   periods: Growing[];
   noticed: ReadonlyMap<RolePeriod, Noticed>;
 } {
   const periods: Growing[] = [];
   const noticed = new Map<RolePeriod, Noticed>();
   const [first] = told;
-  if (first && servedBefore(first)) {
+  if (before) periods.push(before);
+  else if (first && servedBefore(first)) {
     const from = first.by.periods[0]?.from ?? first.at;
     periods.push({ role: 'following', from, to: first.at, beganBefore: true });
   }
@@ -213,6 +256,8 @@ function periodsFrom(told: readonly Told[]): {
     periods.push(period);
     if (how) noticed.set(period, { how, by, at: place });
   }
+  const last = periods.at(-1);
+  if (last && last !== before) last.to = instant(Math.max(...tellers.map(({ server }) => endOf(server))));
   return { periods, noticed };
 }
 

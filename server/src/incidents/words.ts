@@ -24,7 +24,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     found.areOthersUntold
       ? t('nothing tells of the others')
       : noWritesMs >= LEAST_MS
-        ? t('no writes for {0}', lasted(noWritesMs))
+        ? t('no writes for {0}', lengthIn(found, noWritesMs))
         : cluster.voters > 1
           ? t('quorum held')
           : '',
@@ -35,7 +35,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
         : t('all back after {0}', backAfter(found)),
   ];
   const effect = [
-    t('{0} of {1} out', out.length, cluster.voters),
+    t('{0} of {1} out', out.length, cluster.size),
     ...(isLengthUntold(outages) ? [t('nothing tells for how long')] : length),
   ];
   const missing = whoKnowsMore(found, cluster);
@@ -108,9 +108,12 @@ function withEnd(happened: string, found: FoundIncident, isOne: boolean, isOpen:
   return t('{0}. {1}, and {2}.', happened, couldWrite(found), wasOver(found, isOne, isOpen));
 }
 
-function couldWrite({ noWritesMs, areOthersUntold }: FoundIncident): string {
+function couldWrite(found: FoundIncident): string {
+  const { noWritesMs, areOthersUntold } = found;
   if (areOthersUntold) return t('No log here tells whether the others could write');
-  return noWritesMs < LEAST_MS ? t('The quorum held') : t('Nobody could write for {0}', lasted(noWritesMs));
+  return noWritesMs < LEAST_MS
+    ? t('The quorum held')
+    : t('Nobody could write for {0}', lengthIn(found, noWritesMs));
 }
 
 function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string {
@@ -121,9 +124,11 @@ function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string 
   return isOne ? t('it served again after {0}', span) : t('all served again after {0}', span);
 }
 
-/** How long it took until all served again; where a process died unseen, that is only known at most. */
-const backAfter = ({ first, from, to }: FoundIncident): string =>
-  first.by.isSilence ? t('at most {0}', lasted(to - from)) : lasted(to - from);
+/** A length of time in an incident; where a process died unseen, it is only known at most. */
+const lengthIn = ({ first }: FoundIncident, ms: number): string =>
+  first.by.isSilence ? t('at most {0}', lasted(ms)) : lasted(ms);
+
+const backAfter = (found: FoundIncident): string => lengthIn(found, found.to - found.from);
 
 /** `Server 4, the leader, and servers 1 and 2`. */
 function subject({ server, was }: ExplainedOutage, others: readonly Server[]): string {

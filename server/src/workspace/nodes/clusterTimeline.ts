@@ -84,6 +84,9 @@ function ledState(
   const following = stories.filter((story) => story === leader || isUnder(story.now, tenure, leader?.now));
   const untold = stories.filter((story) => story.isUntold && !following.includes(story));
   if (following.length + untold.length < majority) return undefined;
+  // Logs that have ended do not outvote those that go on.
+  const isSought = stories.some(({ isUntold, now }) => !isUntold && now?.role === 'looking');
+  if (isSought && following.every(({ isUntold }) => isUntold)) return undefined;
   const { epoch, at } = tenure;
   return {
     state: 'led',
