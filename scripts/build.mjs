@@ -43,6 +43,17 @@ const writeCommonJs = {
     }),
 };
 
+/** Leaves out the MCP library's schema validator. It only checks forms that a server has users fill in, and ours has none. */
+const withoutFormValidator = {
+  name: 'without-form-validator',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /@modelcontextprotocol.sdk.*ajv-provider\.js$/ }, () => ({
+      contents: `export class AjvJsonSchemaValidator {
+        getValidator() { throw new Error('scripts/build.mjs leaves out the validator of forms'); }
+      }`,
+    })),
+};
+
 /** Returns the names of the files that it wrote. */
 async function writeOne(name, module) {
   const { code, map } = await transform(module, {
@@ -98,7 +109,7 @@ const build = await context({
   write: false,
   metafile: true,
   logLevel: 'info',
-  plugins: [writeCommonJs],
+  plugins: [withoutFormValidator, writeCommonJs],
 });
 
 await mkdir(dist, { recursive: true });
