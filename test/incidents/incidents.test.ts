@@ -107,10 +107,10 @@ quorum-lost, stood-still, first 1: Servers 1, 2 and 4 stood still for up to 13.5
       join(FIXTURES, 'rolling-restart'),
       `
 rolling-restart, ended, first 1: Server 1 was stopped; restart 1 of 5, one after the other. The quorum held, and it served again after 1 min 33 s.
-rolling-restart, ended, first 2: Server 2 was stopped; restart 2 of 5, one after the other. The quorum held, and it served again after 9.7 s.
-rolling-restart, ended, first 3: Server 3, the leader, was stopped; servers 4, 2 and 5 lost their leader; restart 3 of 5, one after the other. Nobody could write for 1.3 s, and all served again after 4.9 s.
-rolling-restart, ended, first 4: Server 4 was stopped; restart 4 of 5, one after the other. The quorum held, and it served again after 7.9 s.
-rolling-restart, ended, first 5: Server 5, the leader, was stopped; servers 4, 3 and 2 lost their leader; restart 5 of 5, one after the other. Nobody could write for 2.8 s, and all served again after 8.3 s.
+rolling-restart, ended, first 2: Server 2 was stopped; server 1 was still out; restart 2 of 5, one after the other. The quorum held, and it was over after 9.7 s.
+rolling-restart, ended, first 3: Server 3, the leader, was stopped; servers 2, 4 and 5 lost their leader; server 1 was still out; restart 3 of 5, one after the other. Nobody could write for 1.3 s, and it was over after 4.9 s.
+rolling-restart, ended, first 4: Server 4 was stopped; server 1 was still out; restart 4 of 5, one after the other. The quorum held, and it was over after 7.9 s.
+rolling-restart, ended, first 5: Server 5, the leader, was stopped; servers 2, 3 and 4 lost their leader; server 1 was still out; restart 5 of 5, one after the other. Nobody could write for 2.8 s, and it was over after 8.3 s.
 `,
     ));
 
@@ -118,7 +118,7 @@ rolling-restart, ended, first 5: Server 5, the leader, was stopped; servers 4, 3
     checkIncidents(
       join(FIXTURES, 'full-disk'),
       `
-leader-lost, disk, first 2: Server 2, the leader, dropped out: No space left on device; servers 3 and 1 lost their leader. Nobody could write for 0.6 s, and all served again after 18.9 s.
+leader-lost, disk, first 2: Server 2, the leader, dropped out: No space left on device; servers 1 and 3 lost their leader. Nobody could write for 0.6 s, and all served again after 18.9 s.
 flapping, disk, first 2: Server 2 dropped out 3 times in 15 s: No space left on device. The quorum held, and it served again after 15 s.
 `,
     ));
@@ -127,7 +127,7 @@ flapping, disk, first 2: Server 2 dropped out 3 times in 15 s: No space left on 
     checkIncidents(
       join(FIXTURES, 'clocks-off'),
       `
-leader-lost, stood-still, first 3: Server 3, the leader, stood still for 15 s; servers 2, 4, 1 and 5 lost their leader. Nobody could write for 17.3 s, and all served again after 33.1 s.
+leader-lost, stood-still, first 3: Server 3, the leader, stood still for 15 s; servers 1, 2, 4 and 5 lost their leader. Nobody could write for 17.3 s, and all served again after 33.1 s.
 follower-lost, crashed, first 2: Server 2 was killed or crashed. The quorum held, and it served again after 17.9 s.
 The clock of zk-2 is 3.2 s ahead, as messages between the servers prove: its times are corrected here.
 The clock of zk-4 is 47.5 s behind, as messages between the servers prove: its times are corrected here.
@@ -194,7 +194,7 @@ describe('a leader that stands still', () => {
     await checkIncidents(
       folder.path,
       `
-leader-lost, stood-still, first 3: Server 3, the leader, stood still for 20.5 s; servers 2 and 1 lost their leader. Nobody could write for 13.5 s, and all served again after 22.5 s.
+leader-lost, stood-still, first 3: Server 3, the leader, stood still for 20.5 s; servers 1 and 2 lost their leader. Nobody could write for 13.5 s, and all served again after 22.5 s.
 `,
     );
   });

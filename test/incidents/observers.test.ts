@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import { LogFolder } from '../support/logFolder.ts';
@@ -17,7 +17,7 @@ it('each of eight faults is one incident', async () => {
 it('observers do not count for the quorum', async () => {
   assert.match(
     await told('incidents'),
-    /Servers 5 and 4 stopped or crashed. The quorum held.*\n +2 of 5 out/,
+    /Servers 4 and 5 stopped or crashed. The quorum held.*\n +2 of 5 out/,
   );
 });
 
@@ -43,4 +43,25 @@ it('a log that was only collected early is no death', async () => {
   writeFileSync(log, readFileSync(log, 'utf8').replace(/\[2026-12-25 01:43:.*/s, ''));
   const incidents = await told('incidents', folder.path);
   assert.deepEqual(incidents.match(/\d\d:\d\d:\d\d(?=\S* UTC +Server 1\b)/g), ['01:44:03']);
+});
+
+it('a server that is gone counts in later incidents', async () => {
+  assert.match(
+    await told('incidents'),
+    /Server 5 stood still for 8.2 s; server 1 was still out\..*\n +2 of 5 out/,
+  );
+});
+
+it('who led tells of servers that are gone, and of the quorum that they take along', async () => {
+  const nodes = await told('nodes');
+  assert.match(nodes, /epoch 3 · 2 to 3 of 3 served · until its process ended/);
+  assert.match(nodes, /01:44:34.* No quorum .* servers 1 and 3 were out/);
+  assert.match(nodes, /^1 · zk1 .* down since 2026-12-25 01:44:03/m);
+});
+
+it('observers without logs have no vote either', async () => {
+  const folder = new LogFolder({});
+  cpSync(LOGS, folder.path, { recursive: true });
+  for (const observer of ['zk4', 'zk5']) rmSync(folder.at(observer), { recursive: true });
+  assert.match(await told('nodes', folder.path), /epoch 1 · 3 of 3 served/);
 });

@@ -27,7 +27,7 @@ describe('a correlation in the midst of an incident', () => {
     );
     assert.equal(
       sections.get('What happened'),
-      '  Server 3, the leader, stood still for 15 s; servers 2, 4, 1 and 5 lost their leader. Nobody could write for 17.3 s, and all served again after 33.1 s.',
+      '  Server 3, the leader, stood still for 15 s; servers 1, 2, 4 and 5 lost their leader. Nobody could write for 17.3 s, and all served again after 33.1 s.',
     );
     assert.equal(
       sections.get('Clocks that are off'),

@@ -7,10 +7,11 @@ import type { ClusterStretch as Stretch, LeadershipEnd } from '../workspace/node
 import { clusterTimeline } from '../workspace/nodes/clusterTimeline.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
 import type { Place } from '../workspace/nodes/logFacts.ts';
+import type { Absences } from '../workspace/nodes/voterStory.ts';
 
 /** Words who led the cluster when. */
-export function clusterHistory(ensemble: Ensemble): ClusterHistory {
-  const { voters, stretches } = clusterTimeline(ensemble);
+export function clusterHistory(ensemble: Ensemble, absences?: Absences): ClusterHistory {
+  const { voters, stretches } = clusterTimeline(ensemble, absences);
   const zone = zoneOfMost({ members: voters, clocks: ensemble.clocks });
   const firstLed = stretches.findIndex(({ state }) => state === 'led');
   return {

@@ -1,48 +1,39 @@
 import { t } from '@vscode/l10n';
+import { findAbsences } from '../incidents/absences.ts';
 import type { Clock } from '../log/clock.ts';
 import { formatMoment, offsetMinutes } from '../log/zone.ts';
 import type { Node, NodesAnswer } from '../protocol/nodes.ts';
 import type { Pace } from '../reading/lines.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { LogFile } from '../workspace/logFile.ts';
-import type { Ensemble } from '../workspace/nodes/ensemble.ts';
+import type { Member } from '../workspace/nodes/ensemble.ts';
 import { type PlacedFact, factsInAll } from '../workspace/nodes/logFacts.ts';
 import { lastRole, type RolePeriod } from '../workspace/nodes/roles.ts';
-import type { RosterNode } from '../workspace/nodes/roster.ts';
 import { valuesOf } from '../workspace/nodes/rosterGroups.ts';
+import { type Absence, withAbsence } from '../workspace/nodes/voterStory.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { clusterHistory, placeOnWire } from './cluster.ts';
 import { unreadIn } from './unread.ts';
 
 /** Answers `logLens.nodes`: the servers among the logs in sight, and what each was when. Rejects with the signal's reason. */
 export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<NodesAnswer> {
-  const answer = { ...answerOf(await snapshot.ensemble(signal)), unread: unreadIn(snapshot) };
-  const { left } = snapshot;
-  return left === '' ? answer : { ...answer, notes: [...answer.notes, t('{0}.', left)] };
+  const ensemble = await snapshot.ensemble(signal);
+  const absences = await findAbsences(snapshot, ensemble, { signal });
+  const { members, roster, clocks, notes, pending } = ensemble;
+  return {
+    cluster: clusterHistory(ensemble, absences),
+    nodes: members.map((member) => nodeOnWire(member, clocks, absences.get(member.node.myid))),
+    others: roster.others.map(({ uri }) => uri),
+    notes: snapshot.left === '' ? [...notes] : [...notes, t('{0}.', snapshot.left)],
+    pending: pending.map(({ uri }) => uri),
+    unread: unreadIn(snapshot),
+  };
 }
 
-const answerOf = (ensemble: Ensemble): Omit<NodesAnswer, 'unread'> => ({
-  cluster: clusterHistory(ensemble),
-  ...serversOf(ensemble),
-});
-
-const serversOf = ({
-  members,
-  roster,
-  clocks,
-  notes,
-  pending,
-}: Ensemble): Omit<NodesAnswer, 'cluster' | 'unread'> => ({
-  nodes: members.map(({ node, periods }) => nodeOnWire(node, periods, clocks)),
-  others: roster.others.map(({ uri }) => uri),
-  notes: [...notes],
-  pending: pending.map(({ uri }) => uri),
-});
-
 function nodeOnWire(
-  node: RosterNode,
-  periods: readonly RolePeriod[],
+  { node, periods }: Member,
   clocks: ReadonlyMap<string, Clock>,
+  absence: Absence | undefined,
 ): Node {
   const own = node.facts.filter(({ of }) => of === undefined);
   const first = (trait: PlacedFact['trait']): string | undefined =>
@@ -74,7 +65,7 @@ function nodeOnWire(
       ...(at ? { at: placeOnWire(at) } : {}),
       ...(zone ? { zoneOffsetMinutes: offsetMinutes(zone.name, period.from) } : {}),
     })),
-    ...lastOnWire(periods, zone?.name ?? 'UTC'),
+    ...lastOnWire(absence?.hasEnded ? withAbsence(periods, absence) : periods, zone?.name ?? 'UTC'),
     conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(placeOnWire) })),
     evidence: node.facts.map(({ trait, value, count, at }) => ({
       what: trait,

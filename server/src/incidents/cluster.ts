@@ -10,6 +10,7 @@ import type { Followed } from './followedLeaders.ts';
 export interface Server {
   /** True where its logs tell when it lost its leader, but not when it served again. */
   readonly isAtLevelWarn?: boolean;
+  readonly isObserver?: boolean;
   /** As folders call it. */
   readonly node: string;
   readonly myid: number | undefined;
@@ -91,5 +92,5 @@ export const isServing = ({ role, serves, beganBefore }: RolePeriod): boolean =>
   ((role === 'following' || role === 'leading' || role === 'observing') &&
     (serves !== undefined || beganBefore === true));
 
-/** Whether a server counts for the quorum: an observer does not. */
-export const isVoter = ({ periods }: Server): boolean => !periods.some(({ role }) => role === 'observing');
+/** Whether a server counts for the quorum. */
+export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;

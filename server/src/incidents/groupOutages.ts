@@ -62,7 +62,7 @@ export function timeWithoutWrites(
     .map((lost) => ({ from: lost.from, to: Math.min(to, nextLeaderAt(cluster, lost)) }));
   const edges = new Set<number>([from, to, ...leaderless.flatMap((one) => [one.from, one.to])]);
   for (const outage of outages) edges.add(outage.from).add(Math.min(outage.to, to));
-  const sorted = [...edges].sort((a, b) => a - b);
+  const sorted = [...edges].filter((edge) => edge >= from).sort((a, b) => a - b);
   const ofVoters = outages.filter(({ server }) => isVoter(server));
   let without = 0;
   for (let at = 1; at < sorted.length; at++) {

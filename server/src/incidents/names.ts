@@ -14,7 +14,9 @@ export function listed(servers: readonly Server[]): string {
 
 /** `2, 3 and 9`. */
 function numbered(servers: readonly Server[]): string {
-  const names = servers.map(({ myid, node }) => String(myid ?? node));
+  const names = [...servers]
+    .sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity))
+    .map(({ myid, node }) => String(myid ?? node));
   const last = names.pop() ?? '';
   return names.length > 0 ? t('{0} and {1}', names.join(t(', ')), last) : last;
 }

@@ -10,6 +10,8 @@ export interface FoundIncident extends Interval {
   /** The outage at fault, or the first one. */
   readonly first: ExplainedOutage;
   readonly outages: readonly ExplainedOutage[];
+  /** Outages of earlier incidents that were not over when this one began. */
+  readonly stillOut: readonly ExplainedOutage[];
   readonly noWritesMs: number;
   /** Of a server that comes and goes: how often it was out. Of a rolling restart: its place and how many there are. */
   readonly times?: number;
@@ -22,7 +24,9 @@ export interface FoundIncident extends Interval {
 
 /** Turns groups of outages into incidents, in time order. */
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): FoundIncident[] {
-  const all = groups.filter(isTold).map((group) => incidentFrom(group, cluster));
+  const told = groups.filter(isTold);
+  const outages = told.flatMap((group) => group.outages);
+  const all = told.map((group) => incidentFrom(group, stillOutAt(group, outages), cluster));
   return withRollingRestarts(joinFlapping(all, cluster));
 }
 
@@ -30,12 +34,28 @@ export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster):
 const isTold = ({ outages }: OutageGroup): boolean =>
   outages.some(({ isOwnFault, server }) => isOwnFault || server.logs.length > 0);
 
-function incidentFrom({ outages, from, to }: OutageGroup, cluster: Cluster): FoundIncident {
+/** The outages that go on when a group begins. Of a server without a log, and of one that died unseen, that is not sure. */
+const stillOutAt = (group: OutageGroup, all: readonly ExplainedOutage[]): ExplainedOutage[] =>
+  all.filter(
+    ({ from, to, server, by }) =>
+      from < group.from &&
+      to > group.from &&
+      server.logs.length > 0 &&
+      !by.isSilence &&
+      !group.outages.some((one) => one.server === server),
+  );
+
+function incidentFrom(
+  { outages, from, to }: OutageGroup,
+  stillOut: readonly ExplainedOutage[],
+  cluster: Cluster,
+): FoundIncident {
   const first = atFault(outages);
   const areOthersUntold = isUntold(outages, cluster);
   const isHeld = outages.every(({ was }) => cluster.followed.get(was)?.wentOn === true);
-  const noWritesMs = areOthersUntold || isHeld ? 0 : timeWithoutWrites({ from, to }, outages, cluster);
-  const atFaultTogether = outages
+  const noWritesMs =
+    areOthersUntold || isHeld ? 0 : timeWithoutWrites({ from, to }, [...outages, ...stillOut], cluster);
+  const atFaultTogether = [...outages, ...stillOut]
     .filter(({ isOwnFault }) => isOwnFault)
     .map(({ server }) => server)
     .filter(isVoter);
@@ -46,7 +66,16 @@ function incidentFrom({ outages, from, to }: OutageGroup, cluster: Cluster): Fou
       : first.was.role === 'leading'
         ? 'leader-lost'
         : 'follower-lost';
-  return { kind, first, outages, from, to, noWritesMs, ...(areOthersUntold && { areOthersUntold }) };
+  return {
+    kind,
+    first,
+    outages,
+    stillOut,
+    from,
+    to,
+    noWritesMs,
+    ...(areOthersUntold && { areOthersUntold }),
+  };
 }
 
 /** Whether others have no logs, and all who have were out so that they could tell nothing of them. */
@@ -107,9 +136,10 @@ function flapping(parts: readonly FoundIncident[], cluster: Cluster): FoundIncid
     kind: 'flapping',
     first: start.first,
     outages,
+    stillOut: start.stillOut,
     from: start.from,
     to,
-    noWritesMs: timeWithoutWrites({ from: start.from, to }, outages, cluster),
+    noWritesMs: timeWithoutWrites({ from: start.from, to }, [...outages, ...start.stillOut], cluster),
     times: outages.filter(({ server }) => server === start.first.server).length,
   };
 }

@@ -6,7 +6,7 @@ import type { Pace } from '../reading/lines.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { readingProblem } from '../workspace/logFile.ts';
-import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
+import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { isAtLevelWarn } from '../workspace/nodes/logFacts.ts';
 import { readOnce } from '../workspace/perLog.ts';
 import { type Cluster, type DatedTrouble, isVoter, type Server } from './cluster.ts';
@@ -49,6 +49,7 @@ export async function readCluster(
       myid: node.myid,
       periods,
       logs: own,
+      isObserver: isObserver(member),
       isAtLevelWarn: facts.some(isAtLevelWarn) && facts.every(({ hasOnlyWarnings }) => hasOnlyWarnings),
       gcLogs: byProcess(logs).own,
       troubles,
@@ -65,7 +66,7 @@ export async function readCluster(
   return {
     ...told,
     size,
-    voters: size - servers.filter((server) => !isVoter(server)).length,
+    voters: size - [...servers, ...told.withoutLogs].filter((server) => !isVoter(server)).length,
     span: spanOf(servers),
     notes,
     ensemble,

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Instant, instant, shift } from '../log/instant.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
-import type { Member } from '../workspace/nodes/ensemble.ts';
+import { isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { readOnce } from '../workspace/perLog.ts';
 import { type Cluster, isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
@@ -59,9 +59,13 @@ export async function toldByOthers(
   );
   for (const myid of [...voting].sort((a, b) => a - b))
     if (!known.has(myid)) untold.push({ node: t('server {0}', myid), myid });
+  const observers = new Set(members.filter(isObserver).map(({ node }) => node.myid));
   return {
     servers: continued,
-    withoutLogs: untold.map(({ node, myid }) => serverTold(node, myid, tellers)),
+    withoutLogs: untold.map(({ node, myid }) => ({
+      ...serverTold(node, myid, tellers),
+      isObserver: observers.has(myid),
+    })),
     followed: new Map(tellers.flatMap(({ followed }) => followed.map((one) => [one.period, one] as const))),
   };
 }

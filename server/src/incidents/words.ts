@@ -30,12 +30,14 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
           : '',
     isOpen
       ? t('not back where the logs end')
-      : to - from < LEAST_MS
-        ? t('all back at once')
-        : t('all back after {0}', backAfter(found)),
+      : found.stillOut.length > 0
+        ? t('over after {0}', backAfter(found))
+        : to - from < LEAST_MS
+          ? t('all back at once')
+          : t('all back after {0}', backAfter(found)),
   ];
   const effect = [
-    t('{0} of {1} out', out.length, cluster.size),
+    t('{0} of {1} out', out.length + found.stillOut.length, cluster.size),
     ...(isLengthUntold(outages) ? [t('nothing tells for how long')] : length),
   ];
   const missing = whoKnowsMore(found, cluster);
@@ -89,6 +91,11 @@ function sentence(
   for (const one of unlike) parts.push(didInWords(nameOf(one.server), { first: one }));
   if (effects.length > 0)
     parts.push(effectOn(effects, first.was.role === 'leading' || kind === 'quorum-lost'));
+  const away = distinctServers(found.stillOut);
+  if (away.length > 0)
+    parts.push(
+      away.length === 1 ? t('{0} was still out', listed(away)) : t('{0} were still out', listed(away)),
+    );
   if (place !== undefined && times !== undefined)
     parts.push(t('restart {0} of {1}, one after the other', place, times));
   return withEnd(parts.join(t('; ')), found, out.length === 1, isOpen);
@@ -119,6 +126,7 @@ function couldWrite(found: FoundIncident): string {
 function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string {
   if (isOpen) return t('it was not over where the logs end');
   const span = backAfter(found);
+  if (found.stillOut.length > 0) return t('it was over after {0}', span);
   if (found.to - found.from < LEAST_MS)
     return isOne ? t('it served again at once') : t('all served again at once');
   return isOne ? t('it served again after {0}', span) : t('all served again after {0}', span);

@@ -65,7 +65,7 @@ function othersTimings(ensemble: Ensemble): Timings {
 }
 
 function othersTiming({ members }: Ensemble, name: PlacedFact['trait']): Timing | undefined {
-  const knowing = members.filter(({ node }) => valuesOf(node.facts, name).length > 0);
+  const knowing = members.filter(({ node }) => node.facts.some((fact) => isOwnTiming(fact, name)));
   const values = new Set(knowing.flatMap(({ node }) => valuesOf(node.facts, name)));
   const [value] = values;
   if (values.size !== 1 || value === undefined) return undefined;
@@ -73,13 +73,11 @@ function othersTiming({ members }: Ensemble, name: PlacedFact['trait']): Timing 
   return { value, notes: [t('{0} is assumed to be what it is on {1}', name, names)] };
 }
 
+const isOwnTiming = ({ trait, of, value }: PlacedFact, name: PlacedFact['trait']): boolean =>
+  trait === name && of === undefined && Number.isFinite(Number(value)) && Number(value) > 0;
+
 const valuesOf = (facts: readonly PlacedFact[], name: PlacedFact['trait']): number[] => [
-  ...new Set(
-    facts
-      .filter(({ trait, of }) => trait === name && of === undefined)
-      .map(({ value }) => Number(value))
-      .filter((value) => Number.isFinite(value) && value > 0),
-  ),
+  ...new Set(facts.filter((fact) => isOwnTiming(fact, name)).map(({ value }) => Number(value))),
 ];
 
 const LEARNING: ReadonlySet<Role | 'unknown'> = new Set<Role>(['following', 'observing']);

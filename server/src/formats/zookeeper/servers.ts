@@ -204,6 +204,7 @@ function addLearner(fields: Fields, add: AddFact): void {
     add('quorum', `${host}:${quorum}`, peer);
     add('election', `${host}:${election}`, peer);
   }
+  if (/:observer(?:;|$)/.test(String(fields['serverInfo']))) add('mode', 'observer', peer);
   const address = fields['address'];
   if (typeof address === 'string') add('seen', address.replace(/:\d+$/, ''), peer);
 }

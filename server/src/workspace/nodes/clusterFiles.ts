@@ -119,7 +119,8 @@ function factsInCfg(
   const [address, port] = [values.get('clientPortAddress'), values.get('clientPort')];
   if (address && port && !isWildcard(address.value))
     facts.push(place({ trait: 'client', value: endpoint(address.value, port.value) }, address.line));
-  for (const { id: of, host, quorumPort, electionPort, client, line } of servers) {
+  for (const { id: of, host, quorumPort, electionPort, isObserver, client, line } of servers) {
+    if (isObserver) facts.push(place({ of, trait: 'mode', value: 'observer' }, line));
     facts.push(place({ of, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
     if (electionPort !== undefined)
       facts.push(place({ of, trait: 'election', value: endpoint(host, electionPort) }, line));

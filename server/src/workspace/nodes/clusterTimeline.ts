@@ -1,8 +1,8 @@
 import { joinPieces, type Piece } from './clusterPieces.ts';
 import type { ClusterStretch, LeadershipEnd } from './clusterStretch.ts';
-import type { Ensemble, Member } from './ensemble.ts';
+import { type Ensemble, isObserver, type Member } from './ensemble.ts';
 import type { RolePeriod } from './roles.ts';
-import { APART_MS, VoterStory } from './voterStory.ts';
+import { type Absences, APART_MS, VoterStory } from './voterStory.ts';
 
 /** Who led the cluster when. */
 export interface ClusterTimeline {
@@ -16,11 +16,14 @@ export interface ClusterTimeline {
  * Finds who led the cluster when, from what each server was when. A leadership lasts as long as a majority follows its epoch, or until the
  * leader's own log ends it. Takes the clocks of the ensemble for right.
  */
-export function clusterTimeline({ members }: Pick<Ensemble, 'members'>): ClusterTimeline {
+export function clusterTimeline(
+  { members }: Pick<Ensemble, 'members'>,
+  absences?: Absences,
+): ClusterTimeline {
   const voters = members.filter(
     (member) => isVoter(member) && !members.some((one) => hidesTwin(one, member)),
   );
-  const stories = voters.map((voter) => new VoterStory(voter));
+  const stories = voters.map((voter) => new VoterStory(voter, absences?.get(voter.node.myid)));
   const bounds = [...new Set(stories.flatMap((story) => story.bounds()))].sort((a, b) => a - b);
   const epochsTold = new Set(
     voters.flatMap(({ periods }) => periods.flatMap((one) => (one.role === 'leading' ? one.epoch : []))),
@@ -39,8 +42,10 @@ export function clusterTimeline({ members }: Pick<Ensemble, 'members'>): Cluster
 }
 
 /** Whether a server has a vote: one with an id that never only observed, nor served by itself. */
-const isVoter = ({ node, periods }: Member): boolean =>
-  node.myid !== undefined && !periods.some(({ role }) => role === 'observing' || role === 'standalone');
+const isVoter = (member: Member): boolean =>
+  member.node.myid !== undefined &&
+  !isObserver(member) &&
+  !member.periods.some(({ role }) => role === 'standalone');
 
 /** Whether another server of the same id has the longer story: of two such, one is a copy, or a stranger. */
 function hidesTwin(one: Member, { node, periods }: Member): boolean {
@@ -126,6 +131,7 @@ function leaderlessState(stories: readonly VoterStory[], majority: number): Stat
 function endOf({ leader }: Piece, stories: readonly VoterStory[]): LeadershipEnd | undefined {
   const story = stories.find(({ voter }) => voter === leader);
   if (!story) return undefined;
+  if (story.isUnheard) return 'left';
   if (story.isEnding) return 'down';
   return story.now?.role === 'leading' && !story.canElect ? 'left' : 'gave-up';
 }

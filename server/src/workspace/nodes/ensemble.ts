@@ -75,13 +75,15 @@ export async function ensembleOf(
     members.push({ node, periods: withEpochs(stories[index] ?? [], told, leading) });
     await yielder.yieldIfDue();
   }
+  const addresses = new AddressBook(roster);
+  await yielder.yieldIfDue();
   const byUri = new Map(members.flatMap((member) => member.node.logs.map(({ uri }) => [uri, member])));
   return {
     members,
     roster,
     clocks,
     servers: serversOf(roster),
-    addresses: new AddressBook(roster),
+    addresses,
     notes: [...roster.notes, ...found.flatMap(({ notes }) => notes)],
     pending: logs.filter(({ uri }) => roster.factsByLog.get(uri)?.unread),
     memberOf: (uri) => byUri.get(uri),
@@ -100,6 +102,13 @@ function serversOf({ nodes }: Roster): Map<string, string> {
   return new Map(
     nodes.flatMap(({ name, myid, logs }) => logs.map(({ uri }) => [uri, `${myid ?? ''} ${name}`] as const)),
   );
+}
+
+/** Whether a server has no vote, as its log tells; where that tells no such role, a configuration or its leader. */
+export function isObserver({ node, periods }: Member): boolean {
+  if (periods.some(({ role }) => role === 'observing')) return true;
+  if (periods.some(({ role }) => role === 'following' || role === 'leading')) return false;
+  return node.facts.some(({ trait, value }) => trait === 'mode' && value === 'observer');
 }
 
 /** What a server was at an instant; undefined where no log covers it. */

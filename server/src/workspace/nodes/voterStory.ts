@@ -1,21 +1,45 @@
-import type { Instant } from '../../log/instant.ts';
+import type { Instant, Interval } from '../../log/instant.ts';
 import type { Member } from './ensemble.ts';
 import type { RolePeriod } from './roles.ts';
 
 /** Servers notice a loss, and their clocks differ, by this many ms at most. */
 export const APART_MS = 2_000;
 
+/** The time from when the others lost a server, after its last record, to the end of their logs. */
+export interface Absence extends Interval {
+  /** True where they saw its process end; else they only heard no more of it. */
+  readonly hasEnded: boolean;
+}
+
+/** By the id of the server. */
+export type Absences = ReadonlyMap<number | undefined, Absence>;
+
+/** The roles of a server, continued to where it was lost. */
+export function withAbsence(
+  periods: readonly RolePeriod[],
+  absence: Absence | undefined,
+): readonly RolePeriod[] {
+  const last = periods.at(-1);
+  if (!last || !absence || absence.from < last.to) return periods;
+  const { from, to } = absence;
+  return [...periods.slice(0, -1), { ...last, to: from }, { role: 'down', from, to }];
+}
+
 /** One voter's roles, read forwards: `moveTo` an instant, then ask. */
 export class VoterStory {
   readonly voter: Member;
+  readonly #periods: readonly RolePeriod[];
+  readonly #absence: Absence | undefined;
   #next = 0;
   #at = -Infinity;
   #now: RolePeriod | undefined;
   /** Whether the instant lies outside the log. */
   #isOutside = true;
 
-  constructor(voter: Member) {
+  constructor(voter: Member, absence?: Absence) {
     this.voter = voter;
+    this.#absence = absence;
+    this.#periods = withAbsence(voter.periods, absence);
     const [first] = voter.periods;
     if (first?.beganBefore) this.#now = first;
   }
@@ -32,7 +56,7 @@ export class VoterStory {
 
   /** All instants at which something changes. */
   bounds(): Instant[] {
-    return this.voter.periods.flatMap((period) => {
+    return this.#periods.flatMap((period) => {
       const begins = beginsToServe(period);
       return begins === undefined ? [period.from, period.to] : [period.from, begins, period.to];
     });
@@ -40,7 +64,7 @@ export class VoterStory {
 
   /** Goes to a later instant. */
   moveTo(at: Instant): void {
-    const { periods } = this.voter;
+    const periods = this.#periods;
     while ((periods[this.#next]?.from ?? Infinity) <= at) this.#now = periods[this.#next++];
     this.#at = at;
     this.#isOutside = this.#next === 0 || (this.#next === periods.length && at >= (this.#now?.to ?? 0));
@@ -62,6 +86,11 @@ export class VoterStory {
     return this.#at - began <= APART_MS || (to - this.#at <= APART_MS && this.#comes?.role === 'looking');
   }
 
+  /** Whether the others hear no more of it, and nothing tells why. */
+  get isUnheard(): boolean {
+    return this.#absence?.hasEnded === false && this.#at >= this.#absence.from;
+  }
+
   /** Whether its process ends now, or will in a moment. */
   get isEnding(): boolean {
     const soon = this.#now && this.#now.to - this.#at <= APART_MS ? this.#comes : undefined;
@@ -69,7 +98,7 @@ export class VoterStory {
   }
 
   get #comes(): RolePeriod | undefined {
-    return this.voter.periods[this.#next];
+    return this.#periods[this.#next];
   }
 }
 

@@ -1,0 +1,20 @@
+import type { Pace } from '../reading/lines.ts';
+import type { Ensemble } from '../workspace/nodes/ensemble.ts';
+import type { Absence, Absences } from '../workspace/nodes/voterStory.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
+import { COLLECTING_MS } from './outages.ts';
+import { readCluster } from './readCluster.ts';
+
+/** Finds the servers that others lost for good after their logs ended; none while logs are being read. Rejects with the signal's reason. */
+export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace: Pace): Promise<Absences> {
+  const absences = new Map<number | undefined, Absence>();
+  if (ensemble.pending.length > 0) return absences;
+  const { servers, span } = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
+  for (const { myid, periods, noticed } of servers) {
+    const last = periods.at(-1);
+    const how = last && noticed?.get(last)?.how;
+    if (last && span && span.to - last.from > COLLECTING_MS && (how === 'ended' || how === 'silence'))
+      absences.set(myid, { from: last.from, to: last.to, hasEnded: how === 'ended' });
+  }
+  return absences;
+}
