@@ -35,12 +35,24 @@ export default async () => {
     started = await npmStart(['--port', port]);
     await page.goto(started.address);
     await isAtReadTimeout(page);
+    await goesOnToPackets(page);
   } finally {
     await page?.context().browser().close();
     await started.stop();
     removeRunFolder(runFolder);
   }
 };
+
+async function goesOnToPackets(page) {
+  await page.getByText('Next: packets and transactions').click();
+  await page.getByText('Back: pauses and tcpmon').waitFor({ timeout: slowLimitMs });
+  const incidents = page.locator('[role="tree"][aria-label="Incidents"]');
+  await incidents
+    .locator('.monaco-list-row', { hasText: 'quorum.pcap' })
+    .first()
+    .waitFor({ timeout: slowLimitMs });
+  await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-recorded.png') });
+}
 
 async function refusesWhoeverGuesses(address) {
   const guessed = new URL(address);

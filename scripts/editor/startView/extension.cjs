@@ -20,7 +20,8 @@ exports.activate = (context) => {
 
 async function arrange({ workspaceState, globalState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
-  if (folder?.uri.fsPath === sample.folder && others.length === 0) return showSample(globalState);
+  const shown = [sample, sample.recorded].find((one) => one.folder === folder?.uri.fsPath);
+  if (shown && others.length === 0) return showSample(shown, globalState);
   // Who reloads the window goes on with what was open.
   const thisStart = process.env.LOG_LENS_START;
   if (thisStart !== undefined && workspaceState.get('lastStart') === thisStart) return;
@@ -28,10 +29,12 @@ async function arrange({ workspaceState, globalState }) {
   await showOwnLogs(globalState);
 }
 
-async function showSample(globalState) {
-  await closeTabs(sample.log);
-  const at = new vscode.Position(sample.line - 1, sample.column - 1);
-  const editor = await vscode.window.showTextDocument(vscode.Uri.file(sample.log), {
+async function showSample({ folder, log, line, column }, globalState) {
+  if (folder === sample.folder) offer('$(arrow-right) Next: packets and transactions', sample.recorded);
+  else offer('$(arrow-left) Back: pauses and tcpmon', sample);
+  await closeTabs(log);
+  const at = new vscode.Position(line - 1, column - 1);
+  const editor = await vscode.window.showTextDocument(vscode.Uri.file(log), {
     viewColumn: vscode.ViewColumn.One,
     preview: false,
     selection: new vscode.Range(at, at),
@@ -41,6 +44,15 @@ async function showSample(globalState) {
   await showIncidents(globalState);
   await run('workbench.action.focusFirstEditorGroup');
   editor.revealRange(new vscode.Range(at, at), vscode.TextEditorRevealType.InCenter);
+}
+
+/** Offers the other sample in the status bar. It takes the window, as two clusters in one would answer for each other. */
+function offer(text, { folder }) {
+  const item = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, -1);
+  item.text = text;
+  item.tooltip = 'Open the other sample incident';
+  item.command = { title: text, command: 'vscode.openFolder', arguments: [vscode.Uri.file(folder)] };
+  item.show();
 }
 
 async function showOwnLogs(globalState) {

@@ -3,12 +3,20 @@
 const fs = require('node:fs');
 const path = require('node:path');
 
-/** The folder of the sample incident. */
-exports.folder = path.resolve(module.path, '../../../samples/incident');
+const root = path.resolve(module.path, '../../..');
 
-/** The leader's log, and where it says that it heard nothing from a follower: line and column count from 1. */
-exports.log = path.join(exports.folder, 'zk-9-node-143/zookeeper.log');
-Object.assign(exports, placeOf(' Read timed out', fs.readFileSync(exports.log, 'utf8')));
+/** The sample incident, and the one that was recorded with its packets and transactions. */
+module.exports = {
+  ...sampleIn('samples/incident', 'zk-9-node-143/zookeeper.log'),
+  recorded: sampleIn('recorded/incident', 'zk-3/zookeeper.log'),
+};
+
+/** A folder, its leader's log, and where that says that it heard nothing from a follower: line and column count from 1. */
+function sampleIn(name, leaderLog) {
+  const folder = path.join(root, name);
+  const log = path.join(folder, leaderLog);
+  return { folder, log, ...placeOf(' Read timed out', fs.readFileSync(log, 'utf8')) };
+}
 
 function placeOf(words, text) {
   const before = text.slice(0, text.indexOf(words)).split('\n');
