@@ -71,18 +71,15 @@ describe('a burst of writes', () => {
     assert.match(await ask('incidents'), /Server 2 dropped out: it lost its leader, under a burst of writes/);
   });
 
-  it('is drawn with its session', async () => {
+  it('is drawn by client', async () => {
     const { snapshot } = await openPaths([folder.path], {
       ...settings,
       zones: [{ pattern: '*', value: 'UTC' }],
     });
-    const [line] = (await charts(snapshot)).find(({ name }) => name === 'busiest-session')!.lines;
-    assert.deepEqual(
-      [line?.values, line?.names],
-      [
-        [20, 150],
-        ['0x4', '0x2001776d0d90000'],
-      ],
-    );
+    const chart = (await charts(snapshot)).find(({ name }) => name === 'transactions');
+    assert.deepEqual(chart?.clients, ['0x2001776d0d90000 (10.9.0.7)', '0x4']);
+    const [line] = chart.lines;
+    assert.deepEqual(line?.values, [20, 170]);
+    assert.deepEqual(line.shares?.map(String), ['0,150', '20,20']);
   });
 });

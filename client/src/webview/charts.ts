@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { visibleText } from '#protocol';
 import { countEach, rank } from './counts.ts';
 import { CHART, CLUSTER_LANE, columnOf, type Frame, NAMES, plotWidth } from './layout.ts';
 import { type ChartLine, type ChartModel, type CountedModel, type LaneModel, nameOf } from './model.ts';
@@ -6,6 +7,7 @@ import type { Brush } from './paintLane.ts';
 
 const TOP = 6;
 const PLOT = CHART - 16;
+const LEGEND = 13;
 
 /** What happened in the whole cluster, as many bars as pixels. */
 export function paintCounted(
@@ -43,21 +45,73 @@ export function paintChart(brush: Brush, chart: ChartModel, chosen: LaneModel | 
   pen.fillStyle = theme.line;
   pen.fillRect(NAMES, y + TOP + PLOT, plotWidth(frame), 1);
   if (most <= 0) return;
-  const heightOf = (value: number): number => (value / most) * (PLOT - 2);
+  const heightOf = (value: number): number => (value / most) * (PLOT - (chart.clients ? LEGEND : 2));
   const isChosen = (index: number): boolean => chart.lines[index]?.node === chosen?.node;
   const order = [...columns.keys()].sort((a, b) => Number(isChosen(a)) - Number(isChosen(b)));
   for (const index of order) {
-    const colour = isChosen(index) ? theme.blue : theme.soft;
+    const colour = isChosen(index) && !chart.clients ? theme.blue : theme.soft;
     pen.globalAlpha = isChosen(index) ? 1 : 0.7;
     const line = columns[index] ?? [];
-    if (chart.isSum) paintBars(pen, line, colour, y + TOP + PLOT, heightOf);
+    if (chart.isSum) paintBars(brush, line, colour, y + TOP + PLOT, heightOf);
     else paintLine(pen, line, { colour, width: isChosen(index) ? 2 : 1 }, y + TOP + PLOT, heightOf);
   }
   pen.globalAlpha = 1;
+  if (!chart.clients) return;
+  const lines = order.flatMap((index) => chart.lines[index] ?? []);
+  const own = lines.filter(({ node }) => node === chosen?.node);
+  paintShares(brush, own.length > 0 ? own : lines, y + TOP + PLOT, heightOf);
+  paintLegend(brush, chart.clients, y + TOP + 4);
 }
 
+const clientColours = ({ blue, yellow, purple, green }: Brush['theme']): string[] => [
+  blue,
+  yellow,
+  purple,
+  green,
+];
+
+/** Stacks the shares of clients within the bars, the busiest at the bottom. */
+function paintShares(
+  { pen, theme, frame }: Brush,
+  lines: readonly ChartLine[],
+  bottom: number,
+  heightOf: (value: number) => number,
+): void {
+  const colours = clientColours(theme);
+  for (const line of lines) {
+    const stacked = new Map<number, number>();
+    for (const [client, values] of (line.shares ?? []).entries()) {
+      pen.fillStyle = colours[client] ?? theme.soft;
+      for (const { x, most } of columnsOfLine({ ...line, values }, true, frame)) {
+        const top = (stacked.get(x) ?? 0) + heightOf(most);
+        stacked.set(x, top);
+        pen.fillRect(x, bottom - top, barWidth(frame), heightOf(most));
+      }
+    }
+  }
+}
+
+/** Names the colours, as many as there is room for. */
+function paintLegend({ pen, theme, frame }: Brush, clients: readonly string[], y: number): void {
+  const colours = clientColours(theme).slice(0, clients.length);
+  let x = NAMES;
+  for (const [index, name] of [...clients.map(visibleText), t('other sessions')].entries()) {
+    const end = x + 12 + pen.measureText(name).width;
+    if (end > frame.width) return;
+    pen.fillStyle = colours[index] ?? theme.soft;
+    pen.fillRect(x, y - 4, 8, 8);
+    pen.fillStyle = theme.soft;
+    pen.fillText(name, x + 12, y);
+    x = end + 14;
+  }
+}
+
+/** A bar is as wide as its second, but for a gap. */
+const barWidth = (frame: Frame): number =>
+  Math.max(2, Math.floor(columnOf(frame, 1000) - columnOf(frame, 0)) - 1);
+
 function paintBars(
-  pen: CanvasRenderingContext2D,
+  { pen, frame }: Brush,
   line: readonly Column[],
   colour: string,
   bottom: number,
@@ -66,7 +120,7 @@ function paintBars(
   pen.fillStyle = colour;
   for (const { x, most } of line) {
     const height = Math.max(2, heightOf(most));
-    pen.fillRect(x, bottom - height, 2, height);
+    pen.fillRect(x, bottom - height, barWidth(frame), height);
   }
 }
 
@@ -129,27 +183,37 @@ export function valueAt(
   const end = rank(line.times, at + reach);
   const value = line.values[end - 1];
   if (!isSum) return name === 'silent' && value === 0 ? undefined : value;
-  const rises = line.values.slice(rank(line.times, at - reach), end);
+  const rises = line.values.slice(...secondsAt(line, at, reach));
   return rises.length === 0 ? undefined : rises.reduce((sum, one) => sum + one, 0);
 }
 
-/** Whose values lie within reach of a moment, in a chart that names them: the first few. */
-export function namesAt({ lines }: ChartModel, node: string, at: number, reach: number): string[] {
-  const line = lines.find((one) => one.node === node);
-  return [...new Set(line?.names?.slice(rank(line.times, at - reach), rank(line.times, at + reach)))].slice(
-    0,
-    MOST_NAMES,
-  );
-}
+/** From which index to which the seconds lie within reach of a moment, or hold it. */
+const secondsAt = ({ times }: ChartLine, at: number, reach: number): [number, number] => [
+  rank(times, at - Math.max(reach, 999)),
+  rank(times, at + reach),
+];
 
-const MOST_NAMES = 3;
+/** What each client did within reach of a moment: `0x2001776d0d90000 (10.9.0.7): 150`. */
+export function sharesAt(
+  { lines, clients = [] }: ChartModel,
+  node: string,
+  at: number,
+  reach: number,
+): string[] {
+  const line = lines.find((one) => one.node === node);
+  if (!line) return [];
+  const [begin, end] = secondsAt(line, at, reach);
+  return clients.flatMap((client, index) => {
+    const share = line.shares?.[index]?.slice(begin, end).reduce((sum, one) => sum + one, 0);
+    return share ? `${visibleText(client)}: ${share}` : [];
+  });
+}
 
 /** `Heap after GC`, or the name of a field. */
 export const titleOf = ({ name }: Pick<ChartModel, 'name'>): string =>
   ({
     'heap-after-gc': t('Heap after GC'),
     transactions: t('Transactions'),
-    'busiest-session': t('Busiest session'),
     'sent-again': t('Sent again'),
     silent: t('No quorum data seen'),
   })[name] ?? name;
@@ -158,6 +222,7 @@ const PREFIXES = ['', 'K', 'M', 'G', 'T'];
 
 /** `482 MB`, `3 segments`. */
 export function valueWords(value: number, unit: string): string {
+  if (value === 1) return `1 ${unit.replace(/(?<=^[a-z]{4,})s$/, '')}`;
   if (unit !== 'bytes') return `${Number(value.toPrecision(4))} ${unit}`;
   const step = Math.min(PREFIXES.length - 1, Math.max(0, Math.floor(Math.log2(Math.max(1, value)) / 10)));
   return `${Number((value / 1024 ** step).toPrecision(3))} ${PREFIXES[step] ?? ''}B`;

@@ -23,7 +23,7 @@ export interface ChartLine {
   readonly node: string;
   readonly times: Float64Array;
   readonly values: readonly number[];
-  readonly names?: readonly string[];
+  readonly shares?: readonly (readonly number[])[];
 }
 
 export interface LaneModel extends Omit<Lane, 'errors' | 'warnings' | 'pauses'> {

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { formatSpan, roleWord, type RoleStretch, type TimelineLine, visibleText } from '#protocol';
-import { namesAt, titleOf, valueAt, valueWords } from './charts.ts';
+import { sharesAt, titleOf, valueAt, valueWords } from './charts.ts';
 import { rank } from './counts.ts';
 import { type LaneModel, type Model, nameOf } from './model.ts';
 import { rounded } from './span.ts';
@@ -34,10 +34,7 @@ export function momentWords(
   const values = model.charts.flatMap((chart) => {
     const value = valueAt(chart, lane.node, at, reach);
     if (value === undefined) return [];
-    return [
-      `${titleOf(chart)}: ${valueWords(value, chart.unit)}`,
-      ...namesAt(chart, lane.node, at, reach),
-    ].join(' · ');
+    return [`${titleOf(chart)}: ${valueWords(value, chart.unit)}`, ...sharesAt(chart, lane.node, at, reach)];
   });
   return [
     `${time} · ${nameOf(lane)}${role ? `, ${roleWords(role)}` : ''}`,

@@ -1,6 +1,7 @@
 import type { Cluster, Server } from '../incidents/cluster.ts';
 import { findIncidents } from '../incidents/incidents.ts';
-import { BUSIEST_SESSION, HEAP_AFTER_GC, SENT_AGAIN, TRANSACTIONS } from '../log/measure.ts';
+import { clientWords, withClients } from '../incidents/writers.ts';
+import { HEAP_AFTER_GC, SENT_AGAIN, TRANSACTIONS } from '../log/measure.ts';
 import type { Chart } from '../protocol/charts.ts';
 import { packTimes } from '../protocol/packedTimes.ts';
 import type { Pace } from '../reading/lines.ts';
@@ -13,13 +14,7 @@ import { silenceChart } from './silenceChart.ts';
 export async function charts(snapshot: Snapshot, pace: Pace = {}): Promise<Chart[]> {
   const { cluster } = await findIncidents(snapshot, pace);
   const found: Chart[] = [];
-  for (const name of new Set([
-    HEAP_AFTER_GC,
-    TRANSACTIONS,
-    BUSIEST_SESSION,
-    SENT_AGAIN,
-    ...snapshot.settings.charted,
-  ])) {
+  for (const name of new Set([HEAP_AFTER_GC, TRANSACTIONS, SENT_AGAIN, ...snapshot.settings.charted])) {
     const chart = await chartOf(name, cluster, pace);
     if (chart.lines.length + chart.leftOut.length > 0) found.push(chart);
   }
@@ -27,13 +22,20 @@ export async function charts(snapshot: Snapshot, pace: Pace = {}): Promise<Chart
   return silence.lines.length + silence.leftOut.length > 0 ? [...found, silence] : found;
 }
 
+interface DatedValue {
+  readonly at: number;
+  readonly value: number;
+  readonly bySession?: ReadonlyMap<string, number>;
+}
+
 /** One value of all servers; without lines where no log reports it. */
 async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Chart> {
   const chart: Chart = { name, unit: '', isSum: true, lines: [], leftOut: [] };
   const { servers, span } = cluster;
   if (!span) return chart;
+  const lines: { readonly node: string; readonly values: readonly DatedValue[] }[] = [];
   for (const server of servers) {
-    const values: { readonly at: number; readonly value: number; readonly of?: string }[] = [];
+    const values: DatedValue[] = [];
     for (const { log, clock } of logsOf(server, cluster)) {
       const measured = await measuredIn(log, name, pace);
       if (measured === 'too-large') {
@@ -45,16 +47,36 @@ async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Char
       }
     }
     const shown = values.filter(({ at }) => at >= span.from && at <= span.to).sort((a, b) => a.at - b.at);
-    if (shown.length === 0) continue;
-    const times = shown.map(({ at }) => at);
-    chart.lines.push({
-      node: server.node,
-      times: packTimes(times, span.from),
-      values: shown.map(({ value }) => value),
-      ...(shown[0]?.of !== undefined && { names: shown.map(({ of = '' }) => of) }),
-    });
+    if (shown.length > 0) lines.push({ node: server.node, values: shown });
   }
+  const busiest = await withClients(busiestSessions(lines.flatMap(({ values }) => values)), cluster);
+  if (busiest.length > 0) chart.clients = busiest.map(clientWords);
+  chart.lines = lines.map(({ node, values }) => {
+    const times = values.map(({ at }) => at);
+    const shares = busiest.map(({ session }) => values.map(({ bySession }) => bySession?.get(session) ?? 0));
+    return {
+      node,
+      times: packTimes(times, span.from),
+      values: values.map(({ value }) => value),
+      ...(shares.length > 0 && { shares }),
+    };
+  });
   return chart;
+}
+
+/** Clients that get a colour of their own. */
+const MOST_CLIENTS = 4;
+
+/** The sessions that did most within one second: a short burst counts more than steady work. */
+function busiestSessions(values: readonly DatedValue[]): { readonly session: string }[] {
+  const peaks = new Map<string, number>();
+  for (const { bySession } of values)
+    for (const [session, share] of bySession ?? [])
+      peaks.set(session, Math.max(share, peaks.get(session) ?? 0));
+  return [...peaks]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, MOST_CLIENTS)
+    .map(([session]) => ({ session }));
 }
 
 /** The logs of a server that have dates; of GC logs only those of its own process. */

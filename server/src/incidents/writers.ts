@@ -116,10 +116,10 @@ export async function isBurst({ bytes }: Writer, at: Instant, logs: readonly Dat
 const MOST_SEARCHED = 64 << 20;
 
 /** Adds the addresses of clients, where the log of a server names them beside their sessions. Never rejects. */
-export async function withClients(
-  writers: readonly Writer[],
+export async function withClients<One extends Pick<Writer, 'session' | 'client'>>(
+  writers: readonly One[],
   { servers, ensemble }: Cluster,
-): Promise<readonly Writer[]> {
+): Promise<readonly One[]> {
   const logs = servers.flatMap((server) => server.logs.map(({ log }) => log));
   if (writers.length === 0 || logs.reduce((sum, { size }) => sum + size, 0) > MOST_SEARCHED) return writers;
   const needles = writers.map(({ session }) => Buffer.from(session));
@@ -144,12 +144,16 @@ export async function withClients(
   });
 }
 
+/** `0x2001776d0d90000 (10.9.0.7)`. */
+export const clientWords = ({ session, client }: Pick<Writer, 'session' | 'client'>): string =>
+  client === undefined ? session : `${session} (${client})`;
+
 /** `session 0x… wrote 811 of 846 transactions, 863 KB`. */
-function wroteWords({ session, client, transactions, ofAll, bytes }: Writer): string {
-  const who = client === undefined ? session : `${session} (${client})`;
+function wroteWords(writer: Writer): string {
+  const { transactions, ofAll, bytes } = writer;
   return t(
     'session {0} wrote {1} of {2} transactions, {3} KB',
-    who,
+    clientWords(writer),
     transactions,
     ofAll,
     Math.ceil(bytes / 1000),

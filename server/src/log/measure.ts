@@ -4,9 +4,11 @@ import type { LogRecord } from './record.ts';
 export interface Measure {
   readonly unit: 'bytes' | 'ms' | (string & {});
   /**
-   * What a second is told by: the greatest value of a `level`, by how much a `counter` that only grows rose, the sum of `events`, or those of whoever had most: the `busiest`.
+   * What a second is told by: the greatest value of a `level`, by how much a `counter` that only grows rose, or the sum of `events`.
    */
-  readonly kind: 'level' | 'counter' | 'events' | 'busiest';
+  readonly kind: 'level' | 'counter' | 'events';
+  /** True where it counts what sessions did, so that the share of each is kept. */
+  readonly isBySession?: true;
   /** ASCII texts to search for: each line with the value holds one. */
   readonly texts: readonly string[];
   /** Reads it from a record, with what it was measured of, such as a socket; undefined where the record has none. */
@@ -15,9 +17,6 @@ export interface Measure {
 
 /** How many transactions a server wrote to its log. */
 export const TRANSACTIONS = 'transactions';
-
-/** How many of these came from the session that wrote most in each second. */
-export const BUSIEST_SESSION = 'busiest-session';
 
 /** Packets that a capture shows to be sent again. */
 export const SENT_AGAIN = 'sent-again';

@@ -15,12 +15,15 @@ export interface Measured extends Pick<Measure, 'unit' | 'kind'> {
 interface Value {
   readonly at: Stamp;
   readonly value: number;
-  /** Who was the busiest. */
-  readonly of?: string;
+  /** The shares of the sessions that did most in this second. */
+  readonly bySession?: Map<string, number>;
 }
 
 /** Text printed from raw data that is read for a chart: some seconds of work. */
 const MOST_PRINTED = 256 << 20;
+
+/** Sessions whose shares of a second are kept. */
+const MOST_SESSIONS = 16;
 
 const begun = new WeakMap<LogFile, Map<string, RunOnce<Measured | 'too-large'>>>();
 
@@ -46,6 +49,7 @@ async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Me
   const { kind, unit, texts } = measure;
   const seconds = new Map<number, Value>();
   const before = new Map<string, number>();
+  let shares = new Map<string, number>();
   const isRead = await log.read(async (source) => {
     if (log.printed && source.size > MOST_PRINTED) return false;
     await searchRecords(
@@ -59,11 +63,15 @@ async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Me
         const { of, value } = measured;
         const second = Math.floor(record.stamp / 1000);
         const known = seconds.get(second);
-        if (kind === 'busiest') {
-          if (!known) before.clear();
-          const sum = (before.get(of) ?? 0) + value;
-          before.set(of, sum);
-          if (sum > (known?.value ?? 0)) seconds.set(second, { at: stamp(second * 1000), value: sum, of });
+        if (measure.isBySession) {
+          if (!known) keepBusiest(shares);
+          shares = known?.bySession ?? new Map<string, number>();
+          shares.set(of, (shares.get(of) ?? 0) + value);
+          seconds.set(second, {
+            at: stamp(second * 1000),
+            value: (known?.value ?? 0) + value,
+            bySession: shares,
+          });
         } else if (kind !== 'level') {
           // A count that fell began again.
           const rise = kind === 'events' ? value : value - (before.get(of) ?? value);
@@ -77,4 +85,9 @@ async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Me
   });
   if (!isRead) return 'too-large';
   return { kind, unit, values: [...seconds.values()].sort((a, b) => a.at - b.at) };
+}
+
+function keepBusiest(shares: Map<string, number>): void {
+  for (const [session] of [...shares].sort(([, a], [, b]) => b - a).slice(MOST_SESSIONS))
+    shares.delete(session);
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Colour } from '../../log/colour.ts';
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { BUSIEST_SESSION, type Measure, TRANSACTIONS } from '../../log/measure.ts';
+import { type Measure, TRANSACTIONS } from '../../log/measure.ts';
 import { coloursOn } from './colours.ts';
 import { transactionHeads } from './heads.ts';
 import { idsOn } from './ids.ts';
@@ -35,17 +35,13 @@ const dialect: Dialect = {
   sessions,
   sharedMoments,
   colours,
-  measure: (name) =>
-    name === TRANSACTIONS
-      ? transactionsASecond
-      : name === BUSIEST_SESSION
-        ? { ...transactionsASecond, kind: 'busiest' }
-        : undefined,
+  measure: (name) => (name === TRANSACTIONS ? transactionsASecond : undefined),
 };
 
 const transactionsASecond: Measure = {
   unit: 'transactions',
   kind: 'events',
+  isBySession: true,
   texts: [' zxid '],
   read: ({ kind, fields }) =>
     kind === 'transaction' ? { of: String(fields['sessionId']), value: 1 } : undefined,
