@@ -4,19 +4,26 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundleTests } from '../test/support/bundleTests.mjs';
 import { root } from '../test/support/testFiles.mjs';
+import { fuzzGuided } from './fuzzGuided.mjs';
 
-const USAGE = `npm run fuzz -- [--minutes N] [--only WORDS]
-Tries the properties of test/properties/ on new inputs, for N minutes (10 unless told).`;
+const USAGE = `npm run fuzz -- [--minutes N] [--only WORDS] [--guided]
+Tries the properties of test/properties/ on new inputs, for N minutes (10 unless told).
+With --guided, inputs are changed byte by byte, and kept where they reach new code.`;
 
 /** For how long one property is tried before the next has its turn. */
 const TURN_MS = 5_000;
 
 const { values } = parseArgs({
-  options: { minutes: { type: 'string', default: '10' }, only: { type: 'string', default: '' } },
+  options: {
+    minutes: { type: 'string', default: '10' },
+    only: { type: 'string', default: '' },
+    guided: { type: 'boolean' },
+  },
 });
 const minutes = Number(values.minutes);
 const folder = path.join(root, 'dist-test', `fuzz-${process.pid}`);
 process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
+if (values.guided && minutes > 0) process.exit(await fuzzGuided({ minutes, only: values.only, folder }));
 const [bundle] = (await bundleTests(['test/properties/all.ts'], folder)).keys();
 const { properties } = await import(bundle);
 const chosen = properties.filter(({ name }) => name.includes(values.only));

@@ -55,6 +55,14 @@ const ZIP = zipFile([
 ]);
 const STREAMS = { ...PACKED, gzip: gzipSync(LOG) };
 
+export const BINARY_SAMPLES: readonly Uint8Array[] = [
+  TRANSACTIONS,
+  SNAPSHOT,
+  ...Object.values(CAPTURES),
+  TAR,
+  ZIP,
+];
+
 const nameIn = <Files extends object>(files: Files): fc.Arbitrary<keyof Files> =>
   fc.constantFrom(...(Object.keys(files) as (keyof Files)[]));
 
@@ -105,40 +113,54 @@ async function untilDamage(work: () => Promise<unknown>): Promise<void> {
 
 const pieces = fc.integer({ min: 50, max: 5_000 });
 
+export async function checkTransactions(bytes: Buffer, most: number): Promise<void> {
+  if (fileKindOf(bytes) !== 'log') return;
+  const raw = new MemorySource(bytes);
+  const index = await indexTransactions(raw);
+  const text = (): TransactionText => new TransactionText(raw, new TransactionBlocks(index));
+  const whole = await allOf(text());
+  assert.match(whole.toString(), /\n$/);
+  assert.deepEqual(await allOf(text(), most), whole);
+}
+
+export async function checkSnapshot(bytes: Buffer): Promise<void> {
+  if (fileKindOf(bytes) !== 'snapshot') return;
+  const text = await joined(snapshotText(new MemorySource(bytes), 'snapshot.700000002'));
+  assert.match(text, /^snapshot of zxid 0x700000002, \d+ sessions\n/);
+}
+
+export async function checkCapture(bytes: Buffer, most: number): Promise<void> {
+  const first = firstSection(bytes);
+  if (!first || 'refusal' in first) return;
+  const index = await indexPackets(new MemorySource(bytes), first);
+  const layout = await layoutOf(new MemorySource(bytes), index);
+  const text = (): PacketText => new PacketText(new MemorySource(bytes), new PacketPrinter(index, layout));
+  assert.deepEqual(await allOf(text(), most), await allOf(text()));
+}
+
+export async function checkArchive(bytes: Buffer): Promise<void> {
+  const kind = packingOf(bytes);
+  if (kind !== 'tar' && kind !== 'zip') return;
+  const source = new MemorySource(bytes);
+  await untilDamage(async () => {
+    for await (const { name } of kind === 'tar' ? tarEntries(source) : zipEntries(source))
+      assert.equal(typeof name, 'string');
+  });
+}
+
 export const binaryProperties: readonly Property[] = [
   property(
     'a damaged transaction log is printed the same in pieces of any size',
     fc.tuple(damages, pieces),
-    async ([damage, most]) => {
-      const bytes = damaged(TRANSACTIONS, damage);
-      if (fileKindOf(bytes) !== 'log') return;
-      const raw = new MemorySource(bytes);
-      const index = await indexTransactions(raw);
-      const text = (): TransactionText => new TransactionText(raw, new TransactionBlocks(index));
-      const whole = await allOf(text());
-      assert.match(whole.toString(), /\n$/);
-      assert.deepEqual(await allOf(text(), most), whole);
-    },
+    ([damage, most]) => checkTransactions(damaged(TRANSACTIONS, damage), most),
   ),
-  property('a damaged snapshot is printed up to its end', damages, async (damage) => {
-    const bytes = damaged(SNAPSHOT, damage);
-    if (fileKindOf(bytes) !== 'snapshot') return;
-    const text = await joined(snapshotText(new MemorySource(bytes), 'snapshot.700000002'));
-    assert.match(text, /^snapshot of zxid 0x700000002, \d+ sessions\n/);
-  }),
+  property('a damaged snapshot is printed up to its end', damages, (damage) =>
+    checkSnapshot(damaged(SNAPSHOT, damage)),
+  ),
   property(
     'a damaged capture is printed the same in pieces of any size',
     fc.tuple(nameIn(CAPTURES), damages, pieces),
-    async ([kind, damage, most]) => {
-      const bytes = damaged(CAPTURES[kind], damage);
-      const first = firstSection(bytes);
-      if (!first || 'refusal' in first) return;
-      const index = await indexPackets(new MemorySource(bytes), first);
-      const layout = await layoutOf(new MemorySource(bytes), index);
-      const text = (): PacketText =>
-        new PacketText(new MemorySource(bytes), new PacketPrinter(index, layout));
-      assert.deepEqual(await allOf(text(), most), await allOf(text()));
-    },
+    ([kind, damage, most]) => checkCapture(damaged(CAPTURES[kind], damage), most),
   ),
   property(
     'damaged data of tcpmon is printed the same in pieces of any size',
@@ -165,15 +187,7 @@ export const binaryProperties: readonly Property[] = [
   property(
     'a damaged archive is listed up to the damage',
     fc.tuple(fc.constantFrom('tar', 'zip'), damages),
-    async ([kind, damage]) => {
-      const bytes = damaged(kind === 'tar' ? TAR : ZIP, damage);
-      if (packingOf(bytes) !== kind) return;
-      const source = new MemorySource(bytes);
-      await untilDamage(async () => {
-        for await (const { name } of kind === 'tar' ? tarEntries(source) : zipEntries(source))
-          assert.equal(typeof name, 'string');
-      });
-    },
+    ([kind, damage]) => checkArchive(damaged(kind === 'tar' ? TAR : ZIP, damage)),
   ),
   property('any bytes are asked how they are packed', fc.uint8Array({ maxLength: 300 }), (bytes) => {
     packingOf(bytes);

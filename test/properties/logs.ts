@@ -77,6 +77,43 @@ const exports = fc.array(fc.tuple(fc.nat(9), fc.nat(4)), { minLength: 1, maxLeng
     .join(''),
 );
 
+export async function checkRecords(text: string): Promise<void> {
+  const bytes = Buffer.from(text);
+  for (const dialect of dialectsOf(text, true)) {
+    const { headLines, stamps } = blockOf(bytes, dialect);
+    const finder = dialect.heads();
+    const found = text.split('\n').flatMap((line, index) => {
+      const one = Buffer.from(line.replace(/^\ufeff/, '').replace(/\r$/, ''));
+      const stamp = finder.stampAt(one, 0, one.length);
+      return Number.isNaN(stamp) ? [] : [[index, stamp]];
+    });
+    assert.deepEqual(
+      Array.from(headLines, (line, index) => [line, stamps[index]]),
+      found,
+    );
+    const lines = new Set((await recordsOf(bytes, dialect)).map(({ line }) => line));
+    for (const [index = 0] of found) assert.ok(lines.has(index), `no record begins on line ${index}`);
+  }
+}
+
+export async function checkEditorFeatures(text: string): Promise<void> {
+  const source = lineSource(text);
+  const lines = text.split('\n');
+  for (const dialect of dialectsOf(text)) {
+    await documentSymbols(source, dialect);
+    await foldingRanges(source, dialect);
+    dialect.colours?.(lines).forEach((spans, index) => inOrder(lines[index] ?? '', spans));
+    const tokens = lines.map((_, index) => dialect.tokens(lines, index));
+    tokens.forEach((spans, index) => inOrder(lines[index] ?? '', spans));
+    if (NO_WORDS.test(text) || /NaN|undefined/.test(text)) continue;
+    const said = inspect([tokens, await recordsOf(Buffer.from(text), dialect)], {
+      depth: 9,
+      maxArrayLength: null,
+    });
+    assert.doesNotMatch(said.replace(/(?:stamp|start|end|value|instant): -?(?:NaN|Infinity)/g, ''), NO_WORDS);
+  }
+}
+
 export const logProperties: readonly Property[] = [
   property(
     'a log is read the same in pieces of any size',
@@ -96,44 +133,8 @@ export const logProperties: readonly Property[] = [
         assert.deepEqual(await recordsOf(bytes, dialect, undefined, batch), await recordsOf(bytes, dialect));
     },
   ),
-  property('every dated line has a record', damagedLogs, async (text) => {
-    const bytes = Buffer.from(text);
-    for (const dialect of dialectsOf(text, true)) {
-      const { headLines, stamps } = blockOf(bytes, dialect);
-      const finder = dialect.heads();
-      const found = text.split('\n').flatMap((line, index) => {
-        const one = Buffer.from(line.replace(/^\ufeff/, '').replace(/\r$/, ''));
-        const stamp = finder.stampAt(one, 0, one.length);
-        return Number.isNaN(stamp) ? [] : [[index, stamp]];
-      });
-      assert.deepEqual(
-        Array.from(headLines, (line, index) => [line, stamps[index]]),
-        found,
-      );
-      const lines = new Set((await recordsOf(bytes, dialect)).map(({ line }) => line));
-      for (const [index = 0] of found) assert.ok(lines.has(index), `no record begins on line ${index}`);
-    }
-  }),
-  property('a log has an outline, folds, colours and tokens', damagedLogs, async (text) => {
-    const source = lineSource(text);
-    const lines = text.split('\n');
-    for (const dialect of dialectsOf(text)) {
-      await documentSymbols(source, dialect);
-      await foldingRanges(source, dialect);
-      dialect.colours?.(lines).forEach((spans, index) => inOrder(lines[index] ?? '', spans));
-      const tokens = lines.map((_, index) => dialect.tokens(lines, index));
-      tokens.forEach((spans, index) => inOrder(lines[index] ?? '', spans));
-      if (NO_WORDS.test(text) || /NaN|undefined/.test(text)) continue;
-      const said = inspect([tokens, await recordsOf(Buffer.from(text), dialect)], {
-        depth: 9,
-        maxArrayLength: null,
-      });
-      assert.doesNotMatch(
-        said.replace(/(?:stamp|start|end|value|instant): -?(?:NaN|Infinity)/g, ''),
-        NO_WORDS,
-      );
-    }
-  }),
+  property('every dated line has a record', damagedLogs, checkRecords),
+  property('a log has an outline, folds, colours and tokens', damagedLogs, checkEditorFeatures),
   property('a line is looked at without failing', damagedLines, lookAt, 300),
   property('a line of a million characters is looked at in no time', endlessLines, lookAt, 8),
 ];

@@ -1,0 +1,44 @@
+import { changesIn, changesInTranscript } from '../../server/src/changes/changesIn.ts';
+import { layoutsIn } from '../../server/src/formats/layouts/configuration.ts';
+import { clusterFile } from '../../server/src/workspace/nodes/clusterFiles.ts';
+import {
+  BINARY_SAMPLES,
+  checkArchive,
+  checkCapture,
+  checkSnapshot,
+  checkTransactions,
+} from './binaryFiles.ts';
+import { checkEditorFeatures, checkRecords } from './logs.ts';
+import { SAMPLE_LINES } from './sampleLines.ts';
+import { WRITTEN_SAMPLES } from './writtenTexts.ts';
+
+// Targets for fuzzing that is guided by coverage: each takes any bytes, and throws where a property does not hold.
+
+const fileOf = (lines: readonly string[]): Buffer => Buffer.from(`${lines.join('\n')}\n`);
+
+/** The files from which the fuzzer starts, by the name of the target. */
+export const seeds: Readonly<Record<string, readonly Uint8Array[]>> = {
+  logs: Object.values(SAMPLE_LINES).map(fileOf),
+  binaryFiles: BINARY_SAMPLES,
+  writtenTexts: WRITTEN_SAMPLES.map(fileOf),
+};
+
+export async function logs(bytes: Buffer): Promise<void> {
+  await checkRecords(bytes.toString());
+  await checkEditorFeatures(bytes.toString());
+}
+
+const PIECE_BYTES = 97;
+
+export async function binaryFiles(bytes: Buffer): Promise<void> {
+  for (const check of [checkTransactions, checkSnapshot, checkCapture, checkArchive])
+    await check(bytes, PIECE_BYTES);
+}
+
+export function writtenTexts(bytes: Buffer): void {
+  const text = bytes.toString();
+  clusterFile('file:///zoo.cfg', '/zoo.cfg', text);
+  changesIn(text);
+  changesInTranscript(text);
+  for (const layout of layoutsIn(text)) layout.partsOf(SAMPLE_LINES['zookeeper']?.[0] ?? '');
+}
