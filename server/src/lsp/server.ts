@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { t } from '@vscode/l10n';
 import {
   type CancellationToken,
@@ -58,7 +59,9 @@ async function answer(
   const subscription = token.onCancellationRequested(() => abort.abort());
   try {
     if (token.isCancellationRequested) return cancelled();
-    return await (handler as Handler<unknown>)(context, params, abort.signal);
+    // A handler that waits for a disk cannot look at its signal.
+    const givenUp = once(abort.signal, 'abort').then(cancelled);
+    return await Promise.race([(handler as Handler<unknown>)(context, params, abort.signal), givenUp]);
   } catch (error) {
     if (abort.signal.aborted) return cancelled();
     if (error instanceof CannotAnswer) {
