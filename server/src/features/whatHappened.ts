@@ -11,6 +11,8 @@ import type { Correlation, GcVerdict, LogHits, PacketVerdict } from '../protocol
 import type { Highlight, LinePlace, Standstill } from '../protocol/incidents.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
+import { mapConcurrently } from '../reading/promises.ts';
+import { Yielder } from '../reading/yielder.ts';
 import { expiredIncident, incidentOf } from './incidents.ts';
 
 /** Effects of an incident are still written for as long after it, in ms. */
@@ -44,18 +46,20 @@ export async function withWhatHappened(
     logged,
     (answer.packets ?? []).flatMap((verdict) => standstillBy(verdict, cluster) ?? []),
   );
+  const still = await mapConcurrently(standstills, 1, standstillOnWire);
+  const yielder = new Yielder(pace);
   const around = { from: instant(window.from - ahead), to: instant(window.to - ahead) };
   const writers = await withClients(await writersIn(around, cluster.logs), cluster);
   const asked = new Set([pivot.uri, ...answer.logs.map(({ uri }) => uri)]);
   const isAsked = ({ uri }: LinePlace): boolean => answer.scope.name !== 'open' || asked.has(uri);
   const place =
     pivot.uri === undefined || pivot.line === undefined ? undefined : { uri: pivot.uri, line: pivot.line };
-  return {
+  const whole: Correlation = {
     ...answer,
     ...(ahead === 0 ? {} : { pivot: { ...pivot, clockAheadMs: ahead } }),
     logs: rankedByClock(answer.logs, aheadMs, ahead),
     ...(incident ? { incident } : {}),
-    still: standstills.map(standstillOnWire),
+    still,
     ...(writers.length > 0 && { writers: [...writers] }),
     highlights: [
       ...(answer.packets ?? []).flatMap((verdict) => packetHighlights(verdict, pivot.instant)),
@@ -68,6 +72,9 @@ export async function withWhatHappened(
     ],
     ...(answer.gc ? { gc: answer.gc.map((verdict) => withoutAllClear(verdict, standstills)) } : {}),
   };
+  // Of thousands of logs, to send it takes as long again.
+  await yielder.yieldIfDue();
+  return whole;
 }
 
 /** Adds the standstills that only packets show; longest first. */

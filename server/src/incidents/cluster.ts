@@ -1,3 +1,4 @@
+import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { Trouble } from '../log/trouble.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
@@ -67,19 +68,10 @@ export interface Cluster {
 
 /** What a server says of trouble in a span, its ends among it. */
 export function troublesBetween({ troubles }: Server, { from, to }: Interval): readonly DatedTrouble[] {
-  return troubles.slice(firstFrom(troubles, from), firstFrom(troubles, to, true));
-}
-
-/** The index of the first one at or behind an instant; with `isBehind`, only behind it. */
-function firstFrom(sorted: readonly DatedTrouble[], instant: number, isBehind = false): number {
-  let [least, most] = [0, sorted.length];
-  while (least < most) {
-    const middle = (least + most) >> 1;
-    const at = sorted[middle]?.at ?? Infinity;
-    if (at < instant || (isBehind && at === instant)) least = middle + 1;
-    else most = middle;
-  }
-  return least;
+  const timeOf = (index: number): number => troubles[index]?.at ?? Infinity;
+  const begin = bisect(troubles.length, (index) => timeOf(index) >= from);
+  const end = bisect(troubles.length, (index) => timeOf(index) > to);
+  return troubles.slice(begin, end);
 }
 
 /** What a server was at a moment. */

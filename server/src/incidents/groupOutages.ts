@@ -1,7 +1,7 @@
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 import type { ExplainedOutage } from './causes.ts';
-import { type Cluster, isServing, isVoter } from './cluster.ts';
-import { allServers, leadsAt } from './leaders.ts';
+import { type Cluster, isVoter } from './cluster.ts';
+import { leadsAt, nextLeaderAt } from './leaders.ts';
 
 /** Outages that belong together, in the order in which they began. */
 export interface OutageGroup extends Interval {
@@ -59,7 +59,7 @@ export function timeWithoutWrites(
   const majority = Math.floor(cluster.voters / 2) + 1;
   const leaderless = outages
     .filter(({ was }) => was.role === 'leading')
-    .map((lost) => ({ from: lost.from, to: Math.min(to, nextLeaderAt(cluster, lost)) }));
+    .map((lost) => ({ from: lost.from, to: Math.min(to, nextLeaderAt(cluster, lost.from)) }));
   const edges = new Set<number>([from, to, ...leaderless.flatMap((one) => [one.from, one.to])]);
   for (const outage of outages) edges.add(outage.from).add(Math.min(outage.to, to));
   const sorted = [...edges].filter((edge) => edge >= from).sort((a, b) => a - b);
@@ -74,15 +74,4 @@ export function timeWithoutWrites(
     if (cluster.voters - out.size < majority || leaderless.some(isIn)) without += end - start;
   }
   return Math.round(without);
-}
-
-/** When somebody led and served again after a leader was lost: itself or another; Infinity where nobody did. */
-function nextLeaderAt(cluster: Cluster, lost: ExplainedOutage): number {
-  const begins = allServers(cluster).flatMap(({ periods }) =>
-    periods.flatMap((period) => {
-      const serves = period.serves ?? period.from;
-      return period.role === 'leading' && isServing(period) && serves > lost.from ? [serves] : [];
-    }),
-  );
-  return Math.min(Infinity, ...begins);
 }

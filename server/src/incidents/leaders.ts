@@ -1,3 +1,4 @@
+import { bisect } from '../log/bisect.ts';
 import type { Interval } from '../log/instant.ts';
 import { type Cluster, isServing, type Server } from './cluster.ts';
 
@@ -7,21 +8,43 @@ export const allServers = ({ servers, withoutLogs }: Cluster): readonly Server[]
   ...withoutLogs,
 ];
 
+/** A stretch in which a server led and served. */
+interface Leadership extends Interval {
+  readonly server: Server;
+}
+
+const cache = new WeakMap<Cluster, readonly Leadership[]>();
+
+/** All leaderships in the order of their beginnings; found once, as each outage asks. */
+function leadershipsOf(cluster: Cluster): readonly Leadership[] {
+  const ofServer = (server: Server): Leadership[] =>
+    server.periods
+      .filter((period) => period.role === 'leading' && isServing(period))
+      .map(({ serves, from, to }) => ({ server, from: serves ?? from, to }));
+  const all =
+    cache.get(cluster) ??
+    allServers(cluster)
+      .flatMap(ofServer)
+      .sort((a, b) => a.from - b.from);
+  cache.set(cluster, all);
+  return all;
+}
+
 /** Whether somebody led and served at a moment, as far as nothing else is known. */
-export function leadsAt(
+export const leadsAt = (
   cluster: Cluster,
   at: number,
   outages: readonly ({ readonly server: Server } & Interval)[],
-): boolean {
-  return allServers(cluster).some(
-    (server) =>
-      !outages.some((one) => one.server === server && one.from <= at && at < one.to) &&
-      server.periods.some(
-        (period) =>
-          period.role === 'leading' &&
-          isServing(period) &&
-          (period.serves ?? period.from) <= at &&
-          at <= period.to,
-      ),
+): boolean =>
+  leadershipsOf(cluster).some(
+    ({ server, from, to }) =>
+      from <= at &&
+      at <= to &&
+      !outages.some((one) => one.server === server && one.from <= at && at < one.to),
   );
+
+/** When somebody next began to lead and serve; Infinity where nobody did. */
+export function nextLeaderAt(cluster: Cluster, after: number): number {
+  const all = leadershipsOf(cluster);
+  return all[bisect(all.length, (index) => (all[index]?.from ?? Infinity) > after)]?.from ?? Infinity;
 }

@@ -1,3 +1,4 @@
+import { bisect, countBelow } from '../log/bisect.ts';
 import { instant, type Instant, type Interval, shift } from '../log/instant.ts';
 import { withBlocks } from '../reading/blocks.ts';
 import { blocksWhere } from '../reading/findBlocks.ts';
@@ -86,8 +87,12 @@ function firstBehind({ least, count }: Fences, stamp: number): number {
 
 /** The longest silence beside this one; undefined where too little is written on one side to tell. */
 function usualIn(sorted: readonly number[], from: number, to: number, reach: number): number | undefined {
-  const before = sorted.filter((at) => at <= from && at >= from - reach);
-  const behind = sorted.filter((at) => at >= to && at <= to + reach);
+  const between = (least: number, most: number): number[] =>
+    sorted.slice(
+      countBelow(sorted, least),
+      bisect(sorted.length, (index) => (sorted[index] ?? Infinity) > most),
+    );
+  const [before, behind] = [between(from - reach, from), between(to, to + reach)];
   if (before.length < LEAST_RECORDS || behind.length < LEAST_RECORDS) return undefined;
   // The rhythm has to go on for a while: a burst of lines at one moment is none.
   const isLong = (side: readonly number[]): boolean => (side.at(-1) ?? 0) - (side[0] ?? 0) >= 3 * (to - from);

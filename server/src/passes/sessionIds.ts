@@ -1,3 +1,4 @@
+import { countBelow } from '../log/bisect.ts';
 import { yieldToOthers } from '../reading/yieldToOthers.ts';
 
 /** Keeps ids of sessions in ascending order, and finds them by their Java hash. */
@@ -30,7 +31,7 @@ export class SessionIds {
   sharing(id: bigint): bigint[] {
     const hash = Number(BigInt.asUintN(32, (id >> 32n) ^ id));
     const others: bigint[] = [];
-    for (let at = lowerBound(this.#hashes, hash * PLACES); this.#hashAt(at) === hash; at++) {
+    for (let at = countBelow(this.#hashes, hash * PLACES); this.#hashAt(at) === hash; at++) {
       const other = this.#idAt(at);
       if (other !== id) others.push(other);
     }
@@ -178,16 +179,6 @@ function union(some: BigUint64Array, others: BigUint64Array): BigUint64Array {
 function lowerPlace(ids: BigUint64Array, id: bigint): number {
   const place = placeOf(ids, id);
   return place < 0 ? -1 - place : place;
-}
-
-function lowerBound(numbers: Float64Array, wanted: number): number {
-  let [low, high] = [0, numbers.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((numbers[middle] ?? 0) < wanted) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Where an id stands among ids in ascending order; where it would stand, as -1 - place, when it is none of them. */

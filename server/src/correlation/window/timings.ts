@@ -55,16 +55,19 @@ const known = new WeakMap<Ensemble, Timings>();
 function othersTimings(ensemble: Ensemble): Timings {
   const before = known.get(ensemble);
   if (before) return before;
+  const telling = ensemble.members.filter(({ node }) =>
+    node.facts.some(({ trait }) => trait === 'tickTime' || trait === 'initLimit' || trait === 'syncLimit'),
+  );
   const timings: Timings = {
-    tickTime: othersTiming(ensemble, 'tickTime'),
-    initLimit: othersTiming(ensemble, 'initLimit'),
-    syncLimit: othersTiming(ensemble, 'syncLimit'),
+    tickTime: othersTiming(telling, 'tickTime'),
+    initLimit: othersTiming(telling, 'initLimit'),
+    syncLimit: othersTiming(telling, 'syncLimit'),
   };
   known.set(ensemble, timings);
   return timings;
 }
 
-function othersTiming({ members }: Ensemble, name: PlacedFact['trait']): Timing | undefined {
+function othersTiming(members: readonly Member[], name: PlacedFact['trait']): Timing | undefined {
   const knowing = members.filter(({ node }) => node.facts.some((fact) => isOwnTiming(fact, name)));
   const values = new Set(knowing.flatMap(({ node }) => valuesOf(node.facts, name)));
   const [value] = values;

@@ -40,14 +40,3 @@ export function isOfSource(sourceOf: (line: string) => string, source: string): 
   const words = source.match(/[\w.-]+/g) ?? [];
   return (line) => words.every((word) => line.includes(word)) && sourceOf(line) === source;
 }
-
-/** Counts the places that lie before an index; they are in order. */
-export function countBefore(places: readonly number[], index: number): number {
-  let [low, high] = [0, places.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((places[middle] ?? 0) < index) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}

@@ -1,4 +1,4 @@
-import { countBefore } from './collector.ts';
+import { countBelow } from '../../log/bisect.ts';
 
 /** A scalar value in a line of JSON. */
 export interface JsonValue {
@@ -99,6 +99,6 @@ function decoded(name: string, quoted: string, end: number): JsonValue {
   return {
     name,
     text,
-    columnOf: (index) => start + index + (shifts[countBefore(places, index + 1)] ?? 0),
+    columnOf: (index) => start + index + (shifts[countBelow(places, index + 1)] ?? 0),
   };
 }

@@ -1,5 +1,6 @@
+import { countBelow } from '../../log/bisect.ts';
 import { asWritten } from '../pastedLine.ts';
-import { type Collector, countBefore, nested, plainLine } from './collector.ts';
+import { type Collector, nested, plainLine } from './collector.ts';
 import { jsonLine } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { ownStart } from './ownStart.ts';
@@ -43,7 +44,7 @@ const restOfCell: Collector = (line) => {
   for (; end >= 0 && line[end + 1] === '"'; end = line.indexOf('"', end + 2))
     doubled.push(end - doubled.length);
   const text = (end < 0 ? line : line.slice(0, end)).replaceAll('""', '"');
-  return { text, columnOf: (index) => index + countBefore(doubled, index), source: '' };
+  return { text, columnOf: (index) => index + countBelow(doubled, index), source: '' };
 };
 
 /** Whether lines with a prefix stand among others, as in a text that quotes them. */

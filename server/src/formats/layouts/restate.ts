@@ -1,3 +1,4 @@
+import { bisect } from '../../log/bisect.ts';
 import type { Level } from '../../log/record.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { lookUp } from '../lookUp.ts';
@@ -168,8 +169,11 @@ const levelIn = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? '
 
 /** Where a stretch of a restated line is written; undefined for what only the restated line has. */
 export function writtenAt({ pieces }: RestatedLine, start: number, end: number): Span | undefined {
-  const first = pieces.find((piece) => start >= piece.start && start < piece.end);
-  const last = pieces.find((piece) => end > piece.start && end <= piece.end);
+  const pieceAt = (column: number): Piece | undefined => {
+    const piece = pieces[bisect(pieces.length, (index) => (pieces[index]?.end ?? 0) > column)];
+    return piece && piece.start <= column ? piece : undefined;
+  };
+  const [first, last] = [pieceAt(start), pieceAt(end - 1)];
   if (!first || !last) return undefined;
   const isSame = ({ start: a, end: b, written }: Piece): boolean => b - a === written.end - written.start;
   const from = isSame(first) ? first.written.start + start - first.start : first.written.start;

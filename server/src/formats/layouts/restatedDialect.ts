@@ -79,12 +79,14 @@ function toWritten<Found extends { readonly start: number; readonly end: number 
   line: RestatedLine,
   found: readonly Found[],
 ): Found[] {
-  return found
+  const moved = found
     .flatMap((one) => {
       const span = writtenAt(line, one.start, one.end);
       return span ? [{ ...one, ...span }] : [];
     })
     .sort((a, b) => a.start - b.start);
+  // What reaches over several parts of a damaged line may enclose others there.
+  return moved.filter(({ end }, index) => end <= (moved[index + 1]?.start ?? Infinity));
 }
 
 function readRestated(

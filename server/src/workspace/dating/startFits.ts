@@ -1,3 +1,4 @@
+import { countBelow } from '../../log/bisect.ts';
 /** Bounds of the instant at which a process started, in milliseconds; none when `earliest` is above `latest`. */
 export interface StartBounds {
   readonly earliest: number;
@@ -36,7 +37,7 @@ export function startFits(
     if (to <= from) continue;
     // Moments at which this pause was seen to hold a line, so that lines that come in bursts count once.
     let seen = 0;
-    for (let at = firstFrom(written, earliest + from); at < written.length; at++) {
+    for (let at = countBelow(written, earliest + from); at < written.length; at++) {
       const line = written[at] as number;
       if (line >= earliest + width + to) break;
       const low = Math.max(seen, Math.ceil(line - to - earliest));
@@ -58,15 +59,4 @@ export function startFits(
   const hits = sum / (width + 1);
   if (first < 0) return { earliest: Infinity, latest: -Infinity, hits };
   return { earliest: earliest + first, latest: earliest + last, hits };
-}
-
-/** Index of the first of the ascending `values` that is at least `least`. */
-function firstFrom(values: ArrayLike<number>, least: number): number {
-  let [low, high] = [0, values.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((values[middle] as number) < least) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
