@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { DateTime } from 'luxon';
 import { isForeign, shown } from './files.mjs';
 import { recordsOf } from './logs.mjs';
 import { share } from './table.mjs';
@@ -87,11 +88,18 @@ function plainHeads(file) {
     const date = DATE.exec(text)?.[0];
     if (date === undefined) continue;
     dated++;
-    const stamp = Date.parse(`${date.replace(' ', 'T').replace(',', '.')}Z`);
+    const stamp = stampOf(date);
     const rest = LEVEL.exec(text.slice(date.length));
     if (rest && !Number.isNaN(stamp)) heads.set(line, { stamp, level: rest[1], site: SITE.exec(text) });
   }
   return heads.size >= LEAST_HEADS && heads.size >= LEAST_SHARE * dated ? heads : new Map();
+}
+
+/** NaN for a day that does not exist, which `Date.parse` would move into the next month. A leap second counts as the next. */
+function stampOf(date) {
+  const leapMs = date.slice(17, 19) === '60' ? 1000 : 0;
+  const iso = `${date.slice(0, 10)}T${date.slice(11, 17)}${leapMs ? '59' : date.slice(17, 19)}.${date.slice(20)}Z`;
+  return DateTime.fromISO(iso).toMillis() + leapMs;
 }
 
 /** What of a head line was read otherwise than the plain rule reads it. */
