@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect } from '../../server/src/formats/detect.ts';
 import type { Fields } from '../../server/src/log/record.ts';
+import { checkEditorFeatures } from '../properties/logs.ts';
+import { SAMPLE_LINES } from '../properties/sampleLines.ts';
 import { headOf, sectionOf } from '../support/section.ts';
 
 const DIGITS = '9'.repeat(310);
@@ -27,6 +29,12 @@ describe('a number of more digits than a number can have', () => {
     const line = (size: string): string =>
       `{"level":"info","file":"tcpmon-dataf-197","size":${size},"time":"2023-10-17T14:50:48+08:00","caller":"cmd/export2.go:69","message":"x"}`;
     assert.equal(fieldsOf(line('7'), line('1e309')).fields['size'], '1e309');
+  });
+
+  it('is never shown as Infinity, wherever it stands', async () => {
+    for (const line of Object.values(SAMPLE_LINES).flat())
+      for (const { index } of line.matchAll(/\d+/g))
+        await checkEditorFeatures(`${line}\n${line.slice(0, index)}${DIGITS}${line.slice(index)}\n`);
   });
 
   it('is no line of a source', () => {

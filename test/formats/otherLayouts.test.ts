@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, partsIn } from '../../server/src/formats/detect.ts';
+import { checkEditorFeatures } from '../properties/logs.ts';
 import { headOf, sectionOf, stampsOf } from '../support/section.ts';
 
 /** What a server says in these tests, without its layout. */
@@ -246,3 +247,12 @@ it('what looks like a printed transaction among the lines of a server is no log 
   const head = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
   assert.deepEqual(partsIn(head, detect(head)!), []);
 });
+
+it('tokens do not overlap on a damaged line of a CSV export', () =>
+  checkEditorFeatures(
+    [
+      '2023-10-24T10:32:32.666Z,zk-2,"2023-10-24 10:32:32,666 [myid:2] - WARN  [main:ZooKeeperServer@14] - ""a"" session 0x80000af480856bb"',
+      '2023-10-24T10:32:31.666Z,z023-10-24 10:32:31,666 [myid:1] - INFO\rmain:QuorumPeer@1400] - LOOKING"',
+      '2023-10-24T10:32:31.666Z,zk-1,"2023-10-24 10:32:31,666 [myid:1] - INFO  [main:QuorumPeer@1400] - LOOKING"\n',
+    ].join('\n'),
+  ));

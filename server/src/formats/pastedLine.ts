@@ -8,8 +8,9 @@ export interface WrittenLine {
 /** What a terminal takes for a colour, or to clear the rest of a line. */
 const CODE = '\x1b\\[[\\d;]*[mK]';
 const CODES = new RegExp(CODE, 'g');
-/** No-break spaces, long dashes, {@link CODE}, and blanks at the end. */
-const CHANGED = new RegExp(`([\u00a0\u2007\u202f])|([\u2010-\u2015\u2212])|${CODE}|(?<![ \\t])[ \\t]+$`, 'g');
+const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
+const LONG_DASHES = /[\u2010-\u2015\u2212]/g;
+const BLANKS_AT_END = /(?<![ \t])[ \t]+$/;
 
 /** A quick test that nearly all lines fail. */
 export const mayBeChanged = (line: string): boolean =>
@@ -21,7 +22,11 @@ export const mayBeChanged = (line: string): boolean =>
 export function asWritten(line: string): WrittenLine {
   const text = !mayBeChanged(line)
     ? line
-    : line.replace(CHANGED, (_, space?: string, dash?: string) => (space ? ' ' : dash ? '-' : ''));
+    : line
+        .replace(BLANKS_AT_END, '')
+        .replace(CODES, '')
+        .replace(NO_BREAK_SPACES, ' ')
+        .replace(LONG_DASHES, '-');
   if (text === line) return { text, columnOf: (index) => index };
   let columns: number[] | undefined;
   return { text, columnOf: (index) => (columns ??= columnsWithoutCodes(line))[index] ?? line.length };

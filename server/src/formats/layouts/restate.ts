@@ -75,18 +75,19 @@ export const restating = (
   };
 };
 
+/** Columns by which the next escape is looked for: in long strides first. */
+const STEPS = [128, 1];
+
 /** A part of a line that stands at `at` of the restated one: in several pieces where escapes take more columns than they stand for. */
 function piecesOf({ columnOf }: OwnLine, { start, end }: Span, at: number): Piece[] {
   const pieces: Piece[] = [];
   for (let from = start; from < end;) {
-    let to = end;
-    if (columnOf(end) - columnOf(from) !== end - from)
-      for (
-        to = from + 1;
-        to < end && columnOf(to + 1) - columnOf(to) === 1 && columnOf(to) - columnOf(from) === to - from;
-      )
-        to++;
-    const written = { start: columnOf(from), end: columnOf(to) };
+    const column = columnOf(from);
+    const isUnchangedTo = (index: number): boolean =>
+      index <= end && columnOf(index) - column === index - from;
+    let to = isUnchangedTo(end) ? end : from + 1;
+    for (const step of STEPS) while (isUnchangedTo(to + step)) to += step;
+    const written = { start: column, end: columnOf(to) };
     pieces.push({ start: at + from - start, end: at + to - start, written });
     from = to;
   }

@@ -41,7 +41,7 @@ export function parseHeader(line: string): Header | undefined {
     myid: match[1],
     thread: match[3] ?? '',
     className: match[4] ?? '',
-    sourceLine: match[5] === '?' ? undefined : Number(match[5]),
+    sourceLine: Number.isSafeInteger(Number(match[5])) ? Number(match[5]) : undefined,
     messageStart: match[0].length,
   };
 }

@@ -15,7 +15,7 @@ export interface Message {
   readonly idLength: number;
 }
 
-const ID = /^GC\((?<id>\d+)\) (?:(?<part>[yYO]): )?/;
+const ID = /^GC\((?<id>\d{1,15})\) (?:(?<part>[yYO]): )?/;
 /** The last word of a summary, and the word before it that is no part of the name. */
 const DURATION = new RegExp(`^(?<long>${DECIMAL})(?<unit>ms|s)$`);
 const CHANGE = new RegExp(String.raw`^${SIZE}(?:\(\d+%\))?->${SIZE}\(\d{0,20}(?:[.,]\d{1,20})?[BKMGT%]+\)$`);
