@@ -147,7 +147,10 @@ export class TimelinePage {
     this.incident = index;
     this.cursor = incident.from;
     this.#followWith(incident.first.node);
-    this.show(withMargin(incident, 0.3, this.model));
+    // What proves it may lie before it: a link is cut one timeout before anybody notices.
+    const proven = Math.min(incident.from, ...incident.lines.map(({ instant }) => instant));
+    const from = Math.max(proven, incident.from - MOMENT_MS);
+    this.show(withMargin({ from, to: incident.to }, 0.3, this.model));
     this.sayIncident();
   }
 
