@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { parseArguments } from '../../server/src/terminal/arguments.ts';
 import { correlate } from '../../server/src/terminal/correlate.ts';
+import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
 const FIXTURES = join(import.meta.dirname, '..', 'fixtures', 'incidents');
@@ -51,4 +52,18 @@ describe('a correlation in the midst of an incident', () => {
     const sections = await around(folder.path, 'zk-2/zookeeper.log', 'Exception when following the leader');
     assert.match(sections.get('Lines that tell') ?? '', /^ {4}\+2\.021 s {2}server 2 lost its leader\n/);
   });
+});
+
+it('a server whose log is silent gets no all-clear from its GC log alone', async () => {
+  const gc = gcLog('2023-10-24T10:31:00.000+0000') + gcLog('2023-10-24T10:33:00.000+0000');
+  const folder = new LogFolder({
+    'zk-1/zookeeper.log': zookeeperLine('10:31:00,000', 'LEADING') + zookeeperLine('10:32:00,000', 'LOOKING'),
+    'zk-1/gc.log': gc,
+    'zk-2/zookeeper.log':
+      zookeeperLine('10:31:00,000', 'FOLLOWING') + zookeeperLine('10:33:00,000', 'LOOKING'),
+    'zk-2/gc.log': gc,
+  });
+  const verdicts = (await around(folder.path, 'zk-1/zookeeper.log', 'LOOKING')).get('GC, per node') ?? '';
+  assert.match(verdicts, /zk-2 +no pause .*; its log is too quiet to rule out a short freeze/);
+  assert.doesNotMatch(verdicts, /zk-1 .*too quiet/);
 });

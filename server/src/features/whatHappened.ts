@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Cluster } from '../incidents/cluster.ts';
 import type { ClusterIncidents } from '../incidents/incidents.ts';
 import { highlightsIn } from '../incidents/highlights.ts';
 import type { FoundIncident } from '../incidents/patterns.ts';
@@ -54,6 +55,7 @@ export async function withWhatHappened(
   const isAsked = ({ uri }: LinePlace): boolean => answer.scope.name !== 'open' || asked.has(uri);
   const place =
     pivot.uri === undefined || pivot.line === undefined ? undefined : { uri: pivot.uri, line: pivot.line };
+  const quiet = quietNodes(answer.logs, cluster);
   const whole: Correlation = {
     ...answer,
     ...(ahead === 0 ? {} : { pivot: { ...pivot, clockAheadMs: ahead } }),
@@ -70,7 +72,7 @@ export async function withWhatHappened(
         (one) => isAsked(one) && !isSameLine(one, incident?.cause.at),
       ),
     ],
-    ...(answer.gc ? { gc: answer.gc.map((verdict) => withoutAllClear(verdict, standstills)) } : {}),
+    ...(answer.gc ? { gc: answer.gc.map((verdict) => withoutAllClear(verdict, standstills, quiet)) } : {}),
   };
   // Of thousands of logs, to send it takes as long again.
   await yielder.yieldIfDue();
@@ -131,11 +133,28 @@ function rankedByClock(
   return [...noted.filter((log) => !isFalse(log)), ...noted.filter(isFalse)];
 }
 
-/** A server that stood still without a collection is no all-clear. */
-export function withoutAllClear(verdict: GcVerdict, standstills: readonly FoundStandstill[]): GcVerdict {
+/** The servers whose own logs say nothing in the window. */
+function quietNodes(logs: readonly LogHits[], { servers }: Cluster): Set<string> {
+  const silent = new Set(
+    logs.filter(({ landing, hits }) => landing === 'silent' && hits.length === 0).map(({ uri }) => uri),
+  );
+  return new Set(
+    servers.filter((server) => server.logs.some(({ log }) => silent.has(log.uri))).map(({ node }) => node),
+  );
+}
+
+/** A server that stood still without a collection is no all-clear, nor is a `quiet` one, which may have. */
+export function withoutAllClear(
+  verdict: GcVerdict,
+  standstills: readonly FoundStandstill[],
+  quiet?: ReadonlySet<string | undefined>,
+): GcVerdict {
   if (verdict.verdict === 'paused') return verdict;
   const still = standstills.find(({ server, cause }) => server.node === verdict.node && cause !== 'gc');
-  if (!still) return verdict;
+  if (!still)
+    return verdict.verdict === 'none' && quiet?.has(verdict.node)
+      ? { ...verdict, words: t('{0}; its log is too quiet to rule out a short freeze', verdict.words) }
+      : verdict;
   return {
     ...verdict,
     words: t('stood still for {0}, but not for a collection', formatSpan(still.to - still.from)),
