@@ -13,8 +13,8 @@ export interface ExpiredSessions extends Interval {
   readonly standstill?: FoundStandstill;
 }
 
-/** Bursts that are looked at. */
-const MOST = 500;
+/** Bursts that are looked at: the latest. */
+export const MOST_BURSTS = 500;
 /** Fewer are everyday life. */
 const LEAST = 10;
 /** Longest time between two of them, in ms. */
@@ -34,7 +34,7 @@ export async function expiredAlone(
     return !incidents.some((one) => lost <= one.to + SLACK_MS && to >= one.from);
   });
   const explained: ExpiredSessions[] = [];
-  for (const one of alone.slice(0, MOST)) {
+  for (const one of alone.slice(-MOST_BURSTS)) {
     const before = { from: shift(one.from, -SLACK_MS), to: one.from };
     const [standstill] = (await standstillsIn(cluster, before, pace)).filter(
       ({ server, to }) => server === one.server && to > before.from,

@@ -8,7 +8,7 @@ import { readOnce } from '../workspace/perLog.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type ExplainedOutage, explainOutage } from './causes.ts';
 import type { Cluster } from './cluster.ts';
-import { expiredAlone, type ExpiredSessions } from './expiredSessions.ts';
+import { expiredAlone, type ExpiredSessions, MOST_BURSTS } from './expiredSessions.ts';
 import { withGcLogsAlone } from './gcLogsAlone.ts';
 import { groupOutages } from './groupOutages.ts';
 import { allServers } from './leaders.ts';
@@ -94,10 +94,13 @@ async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<C
   const outages = await withPackets(await withGcLogsAlone(explained, cluster), cluster);
   const losses = await withWriters(incidentsFrom(groupOutages(outages, cluster), cluster), cluster);
   const cut = all.length > MOST_OUTAGES ? [t('Only the first {0} outages are explained.', MOST_OUTAGES)] : [];
+  const expired = await expiredAlone(cluster, losses);
+  if (expired.length === MOST_BURSTS)
+    cut.push(t('Only the last {0} bursts of expired sessions are listed.', MOST_BURSTS));
   return {
     cluster,
     losses,
-    expired: await expiredAlone(cluster, losses),
+    expired,
     aheadMs,
     notes: [...ensemble.notes, ...cluster.notes, ...notes, ...cut],
   };

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { instant, type Interval } from '../log/instant.ts';
+import { formatMoment } from '../log/zone.ts';
 import { byProcess } from '../correlation/pauses/otherProcesses.ts';
 import { timingsOf } from '../correlation/window/timings.ts';
 import type { Pace } from '../reading/lines.ts';
@@ -8,9 +9,9 @@ import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { readingProblem } from '../workspace/logFile.ts';
 import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { isAtLevelWarn } from '../workspace/nodes/logFacts.ts';
-import { readOnce } from '../workspace/perLog.ts';
 import { type Cluster, type DatedTrouble, isVoter, type Server } from './cluster.ts';
 import { toldByOthers } from './toldByOthers.ts';
+import { MOST_REREAD, troublesOfLog } from './troublesOfLog.ts';
 
 /** What ZooKeeper takes where no configuration says otherwise. */
 const USUAL = { tickTime: 2_000, syncLimit: 5 };
@@ -33,7 +34,10 @@ export async function readCluster(
     const read: DatedTrouble[] = [];
     for (const one of own) {
       try {
-        read.push(...(await troublesIn(one, ensemble, pace)));
+        const { troubles, wholeUntil } = await troublesOfLog(one, ensemble, pace);
+        for (const trouble of troubles) read.push(trouble);
+        if (wholeUntil !== undefined)
+          notes.push(cutWords(nameOf(one.log.uri), formatMoment(wholeUntil, one.clock.zone.name)));
       } catch (error) {
         pace.signal?.throwIfAborted();
         notes.push(t('{0}: cannot be read: {1}.', nameOf(one.log.uri), readingProblem(error)));
@@ -74,6 +78,14 @@ export async function readCluster(
   };
 }
 
+const cutWords = (name: string, moment: string): string =>
+  t(
+    '{0} tells of the same trouble thousands of times: after {1}, that is counted only around the last {2} outages.',
+    name,
+    moment,
+    MOST_REREAD,
+  );
+
 /** Leaves out what a second log of the server tells again: a zookeeper.out beside the zookeeper.log, or its journal. */
 function withoutCopies(troubles: readonly DatedTrouble[]): DatedTrouble[] {
   const firstToTell = new Map<string, string>();
@@ -83,26 +95,6 @@ function withoutCopies(troubles: readonly DatedTrouble[]): DatedTrouble[] {
     firstToTell.set(key, first);
     return first === uri;
   });
-}
-
-async function troublesIn(
-  { log, clock }: DatedLog,
-  { addresses }: Ensemble,
-  pace: Pace,
-): Promise<DatedTrouble[]> {
-  const { troubles } = await readOnce(log, 'serverEvents', pace);
-  return troubles.map(({ is, stamp, line, byteOffset, of, address, ms, count, text }) => ({
-    is,
-    at: clock.toInstant(stamp),
-    uri: log.uri,
-    line,
-    byteOffset,
-    // A learner that connected before the log begins is told by its address alone.
-    of: of ?? (address === undefined ? undefined : addresses.serverAt(address)?.myid),
-    ms,
-    count,
-    text,
-  }));
 }
 
 function spanOf(servers: readonly Server[]): Interval | undefined {

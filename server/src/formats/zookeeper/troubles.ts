@@ -1,11 +1,12 @@
 import type { LogRecord } from '../../log/record.ts';
 import type { Stamp } from '../../log/instant.ts';
-import type {
-  Trouble,
-  TroubleCollector,
-  TroubleKind,
-  TroubleReader,
-  TroublesSoFar,
+import {
+  MOST_OF_A_KIND,
+  type Trouble,
+  type TroubleCollector,
+  type TroubleKind,
+  type TroubleReader,
+  type TroublesSoFar,
 } from '../../log/trouble.ts';
 import { ranOutOfTime } from './serverMessages/trace.ts';
 
@@ -34,8 +35,6 @@ const TEXTS = [
 
 /** Lines with the same text that are read of a log: each takes some microseconds. */
 const MOST_READ = 20_000;
-/** Signs of one kind that are kept of a log. */
-const MOST_OF_A_KIND = 5_000;
 const LONGEST_TEXT = 200;
 
 const NOTHING: TroublesSoFar = { troubles: [], learners: new Map(), read: new Map() };

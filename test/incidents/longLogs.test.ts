@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+const START = Date.parse('2023-10-01T00:00:00Z');
+const MINUTES = 6_000;
+
+function line(second: number, source: string, message: string): string {
+  const time = new Date(START + second * 1000).toISOString().slice(0, 19).replace('T', ' ');
+  return `${time},000 [myid:2] - WARN  [main:${source}@7] - ${message}\n`;
+}
+
+const paused = (second: number, ms: number): string =>
+  line(
+    second,
+    'JvmPauseMonitor$JVMMonitor',
+    `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms} ms, total pause: info level: 1, warn level: 0`,
+  );
+const expired = (second: number): string =>
+  line(second, 'ZooKeeperServer', 'Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded');
+const joins = (second: number): string =>
+  (
+    line(second, 'QuorumPeer', 'FOLLOWING') + line(second, 'Learner', 'Learner received UPTODATE message')
+  ).replaceAll('WARN', 'INFO');
+
+it('an incident behind thousands of everyday warnings has its cause and its sessions', async () => {
+  const everyday = Array.from(
+    { length: MINUTES },
+    (_, minute) => paused(60 * minute + 5, 1_100) + expired(60 * minute + 9),
+  );
+  const end = 60 * MINUTES + 600;
+  const incident = [
+    paused(end, 14_000),
+    line(end, 'Follower', 'Exception when following the leader'),
+    expired(end + 1).repeat(3),
+  ];
+  const folder = new LogFolder({
+    'zk-2/zookeeper.log': [joins(0), ...everyday, ...incident, joins(end + 2)].join(''),
+  });
+  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { incidents, notes } = JSON.parse(out) as IncidentsAnswer;
+  assert.match(incidents[0]?.words ?? '', /^Server 2 stood still for 14 s/);
+  assert.equal(incidents[0]?.sessionsExpired, 3);
+  assert.match(notes.join('\n'), /thousands of times: after 2023-10-04 11:19:05/);
+});
