@@ -98,7 +98,7 @@ follower-lost, network, first 8: Server 8 was cut off: packets between it and se
     checkIncidents(
       join(FIXTURES, 'quorum-lost'),
       `
-quorum-lost, stood-still, first 1: Servers 1, 2 and 4 stood still for up to 13.5 s; servers 3 and 5 lost their leader. Nobody could write for 14.6 s, and all served again after 14.6 s.
+quorum-lost, stood-still, first 1: Servers 1, 2 and 4 stood still for up to 13.5 s; server 3, the leader, lost its quorum; server 5 lost its leader. Nobody could write for 14.6 s, and all served again after 14.6 s.
 `,
     ));
 

@@ -31,7 +31,10 @@ it('where all died unseen, the time without writes is known at most', async () =
 
 it('a server that dies for good is told by the others', async () => {
   const incidents = await told('incidents');
-  assert.match(incidents, /01:44:03.* Server 1 stopped or crashed. The quorum held, and it was not over/);
+  assert.match(
+    incidents,
+    /01:44:03.* Server 1 stopped or crashed. The quorum held at first, and it was not over/,
+  );
   assert.match(incidents, /01:44:34.* Server 3, the leader, stopped or crashed/);
   assert.match(await told('nodes'), /Server 3 led +44 s/);
 });

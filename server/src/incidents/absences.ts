@@ -1,3 +1,4 @@
+import { shift } from '../log/instant.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { Absence, Absences } from '../workspace/nodes/voterStory.ts';
@@ -10,11 +11,15 @@ export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace:
   const absences = new Map<number | undefined, Absence>();
   if (ensemble.pending.length > 0) return absences;
   const { servers, span } = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
-  for (const { myid, periods, noticed } of servers) {
+  for (const { myid, periods, noticed, timeoutMs } of servers) {
     const last = periods.at(-1);
     const how = last && noticed?.get(last)?.how;
     if (last && span && span.to - last.from > COLLECTING_MS && (how === 'ended' || how === 'silence'))
-      absences.set(myid, { from: last.from, to: last.to, hasEnded: how === 'ended' });
+      absences.set(myid, {
+        from: shift(last.from, how === 'ended' ? 0 : timeoutMs),
+        to: last.to,
+        hasEnded: how === 'ended',
+      });
   }
   return absences;
 }

@@ -42,7 +42,8 @@ export async function explainOutage(
   const since = shift(from, -server.timeoutMs - BEFORE_MS);
   const troubles = troublesBetween(server, {
     from: since,
-    to: instant(Math.min(outage.to, from + 1_000)),
+    // What the next process meets is no cause.
+    to: instant(Math.min(outage.to, from + 1_000, by.role === 'down' ? by.to : Infinity)),
   });
   const of = (...kinds: readonly DatedTrouble['is'][]): DatedTrouble | undefined =>
     troubles.find(({ is }) => kinds.includes(is));

@@ -18,6 +18,8 @@ export interface FoundIncident extends Interval {
   readonly place?: number;
   /** True where nothing tells whether the others could write: their logs are missing, and those at hand are of servers that were out. */
   readonly areOthersUntold?: true;
+  /** True where a later incident cost the quorum before this one was over. */
+  readonly isWorsened?: true;
   /** Who wrote most of all there was to write just before. */
   readonly writer?: Writer;
 }
@@ -27,7 +29,10 @@ export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster):
   const told = groups.filter(isTold);
   const outages = told.flatMap((group) => group.outages);
   const all = told.map((group) => incidentFrom(group, stillOutAt(group, outages), cluster));
-  return withRollingRestarts(joinFlapping(all, cluster));
+  const worsened = new Set(all.flatMap(({ kind, stillOut }) => (kind === 'quorum-lost' ? stillOut : [])));
+  return withRollingRestarts(joinFlapping(all, cluster)).map((one) =>
+    one.outages.some((outage) => worsened.has(outage)) ? { ...one, isWorsened: true } : one,
+  );
 }
 
 /** Whether more is known than that a server without a log lost its leader: that belongs to what happened to the leader. */

@@ -4,6 +4,7 @@ import type { Pace } from '../reading/lines.ts';
 import type { Place } from '../workspace/nodes/logFacts.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
 import { type Cluster, troublesBetween } from './cluster.ts';
+import { failedStarts } from './failedStarts.ts';
 import { allServers } from './leaders.ts';
 import type { FoundIncident } from './patterns.ts';
 
@@ -26,6 +27,7 @@ export async function proofOf(
     if (at && places.length < MOST_LINES && !places.some((one) => isSame(one, at))) places.push(at);
   };
   add(first.cause.at);
+  add(failedStarts(first).at(-1));
   if (found.writer) add({ uri: found.writer.first.uri, line: found.writer.first.line });
   for (const at of outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS)) add(at);
   for (const server of servers)
@@ -41,7 +43,9 @@ export async function proofOf(
   const led = allServers(cluster).flatMap(({ periods }) =>
     periods.filter(({ role, from: begun }) => role === 'leading' && begun >= from && begun <= to),
   );
-  for (const { at } of led.slice(0, 2)) add(await lineOf(at, cluster, pace));
+  // Who leads after the loss of one follower belongs to another incident.
+  if (found.kind !== 'follower-lost' || outages.length > 1)
+    for (const { at } of led.slice(0, 2)) add(await lineOf(at, cluster, pace));
   const back = first.server.periods.find(
     (period) => period.serves !== undefined && period.serves >= first.to,
   );

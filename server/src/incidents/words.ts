@@ -4,6 +4,7 @@ import { roleWord } from '../protocol/member.ts';
 import type { ExplainedOutage } from './causes.ts';
 import type { Cluster, Server } from './cluster.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
+import { failedStartWords } from './failedStarts.ts';
 import { listed, nameOf } from './names.ts';
 import { isLengthUntold } from './outages.ts';
 import type { FoundIncident } from './patterns.ts';
@@ -26,7 +27,9 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
       : noWritesMs >= LEAST_MS
         ? t('no writes for {0}', lengthIn(found, noWritesMs))
         : cluster.voters > 1
-          ? t('quorum held')
+          ? found.isWorsened
+            ? t('quorum held at first')
+            : t('quorum held')
           : '',
     isOpen
       ? t('not back where the logs end')
@@ -41,8 +44,10 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     ...(isLengthUntold(outages) ? [t('nothing tells for how long')] : length),
   ];
   const missing = whoKnowsMore(found, cluster);
+  const inVain = failedStartWords(first);
   const words = [
     sentence(found, alike, out, isOpen),
+    ...(inVain === undefined ? [] : [inVain]),
     ...(found.writer ? [writerWords(found.writer)] : []),
     ...(missing ? [t('Look next at the logs of {0} from then.', nameOf(missing))] : []),
   ];
@@ -86,9 +91,13 @@ function sentence(
   const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== first.server);
   const unlike = faults.filter((one) => !alike.includes(one) && kind !== 'flapping');
   const atFault = new Set([first, ...faults].map(({ server }) => server));
-  const effects = out.filter((server) => !atFault.has(server));
+  const deposed = outages.find(
+    ({ was, server }) => kind === 'quorum-lost' && was.role === 'leading' && !atFault.has(server),
+  )?.server;
+  const effects = out.filter((server) => !atFault.has(server) && server !== deposed);
   const parts = [didInWords(subject(first, distinctServers(alike)), found, alike)];
   for (const one of unlike) parts.push(didInWords(nameOf(one.server), { first: one }));
+  if (deposed) parts.push(t('{0}, the leader, lost its quorum', nameOf(deposed)));
   if (effects.length > 0)
     parts.push(effectOn(effects, first.was.role === 'leading' || kind === 'quorum-lost'));
   const away = distinctServers(found.stillOut);
@@ -118,6 +127,7 @@ function withEnd(happened: string, found: FoundIncident, isOne: boolean, isOpen:
 function couldWrite(found: FoundIncident): string {
   const { noWritesMs, areOthersUntold } = found;
   if (areOthersUntold) return t('No log here tells whether the others could write');
+  if (noWritesMs < LEAST_MS && found.isWorsened) return t('The quorum held at first');
   return noWritesMs < LEAST_MS
     ? t('The quorum held')
     : t('Nobody could write for {0}', lengthIn(found, noWritesMs));

@@ -24,7 +24,12 @@ export const heads: HeadFinder = {
     let arrow = start + LEAST_ENDS_AT;
     const last = Math.min(end - 2, start + MOST_ENDS_AT);
     while (arrow < last && bytes[arrow] !== GREATER) arrow++;
-    if (bytes[arrow] !== GREATER || bytes[arrow - 1] !== SPACE || !isAddress(bytes[arrow + 2]))
+    if (
+      arrow + 2 >= end ||
+      bytes[arrow] !== GREATER ||
+      bytes[arrow - 1] !== SPACE ||
+      !isAddress(bytes[arrow + 2])
+    )
       return NO_STAMP;
     const micros =
       threeDigits(bytes, start + ISO_SECONDS + 1) * 1000 + threeDigits(bytes, start + ISO_SECONDS + 4);

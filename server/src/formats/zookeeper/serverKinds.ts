@@ -42,6 +42,7 @@ const KINDS: ReadonlySet<string> = new Set([
   'too-many-connections',
   'too-many-connections-of-client',
   'truncating-failed',
+  'database-unreadable',
   'unexpected-packet-from-leader',
   'unrecoverable-error',
   'zookeeper-version',

@@ -63,6 +63,8 @@ function roleChangeOf({ kind = '', message, fields }: LogRecord): RoleChange | u
     const was: Role = message.includes('observing') ? 'observing' : 'following';
     return { is: 'lost', was };
   }
+  if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
+    return { is: 'end', isPortTaken: true };
   if (kind === 'election-decided')
     return { is: 'has-role', role: message.startsWith('OBSERVING') ? 'observing' : 'following' };
   if (kind === 'epoch-began' || kind === 'epoch-accepted') return epochChange(fields['epoch']);

@@ -26,6 +26,8 @@ const TEXTS = [
   'Detected pause in JVM',
   'fsync-ing the write ahead log',
   'Severe unrecoverable error',
+  ', exiting abnormally',
+  'Unable to load database on disk',
   'Unexpected exception, exiting',
   'Got unexpected packet from leader',
   'Not able to truncate the log',
@@ -131,6 +133,7 @@ class Collector implements TroubleCollector {
         this.#add('sessions-expired', record, 1);
         this.#expired = this.troubles.length - 1;
         break;
+      case 'database-unreadable':
       case 'start-failed':
       case 'unrecoverable-error':
       case 'unexpected-packet-from-leader':

@@ -8,6 +8,7 @@ import { AddressBook } from './addressBook.ts';
 import { chaptersOf } from './chapters.ts';
 import { type RolePeriod, rolePeriods, stoppedTogether, withDeaths } from './roles.ts';
 import { type Roster, type RosterNode, rosterOf, type RosterSources } from './roster.ts';
+import { withoutSecondStarts } from './secondStarts.ts';
 import type { Settings } from '../settings.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
 
@@ -66,7 +67,10 @@ export async function ensembleOf(
   }
   const lost = connectionsLost(roster, clocks);
   const stories = stoppedTogether(
-    found.map(({ node, periods }) => withDeaths(periods, lost.get(node.myid ?? NaN) ?? [])),
+    found.map(({ node, periods }) => {
+      const byOthers = lost.get(node.myid ?? NaN) ?? [];
+      return withDeaths(withoutSecondStarts(periods, byOthers), byOthers);
+    }),
   );
   const told = stories.flat().filter(({ epoch }) => epoch !== undefined);
   const leading = told.filter(({ role }) => role === 'leading');

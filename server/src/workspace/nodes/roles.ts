@@ -19,6 +19,8 @@ export interface RolePeriod {
   readonly note?: string;
   /** Of `down`: set where it begins with the last record that the process wrote, which is before it died. */
   readonly isSilence?: true;
+  /** Of `down`: set where a process could not start, as another one had its port. */
+  readonly isPortTaken?: true;
 }
 
 /** A role change in true time. */
@@ -124,6 +126,7 @@ class Story {
         break;
       case 'end':
         if (now?.role !== 'down') this.#begin('down', at, place, t('the process says that it ends'));
+        if (change.isPortTaken && this.#now) this.#now.isPortTaken = true;
         break;
       case 'role':
         if (now?.role !== change.role || change.role !== 'looking') this.#begin(change.role, at, place);
