@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { causeOf, type ExplainedOutage } from '../incidents/causes.ts';
-import type { Cluster, Server } from '../incidents/cluster.ts';
+import { type Cluster, isServing, type Server } from '../incidents/cluster.ts';
 import { countExpired, type ExpiredSessions } from '../incidents/expiredSessions.ts';
 import { findIncidents } from '../incidents/incidents.ts';
 import type { FoundIncident } from '../incidents/patterns.ts';
@@ -168,6 +168,10 @@ function coverage({ servers, withoutLogs, size, span, ensemble }: Cluster, count
           ),
     );
   const terse = servers.filter(({ isAtLevelWarn }) => isAtLevelWarn);
+  const unproven = servers.filter(
+    ({ periods }) =>
+      !periods.some((one) => isServing(one) || one.role === 'following' || one.role === 'leading'),
+  );
   if (terse.length > 0)
     notes.push(
       t(
@@ -175,6 +179,8 @@ function coverage({ servers, withoutLogs, size, span, ensemble }: Cluster, count
         listed(terse),
       ),
     );
+  else if (count === 0 && unproven.length > 0)
+    notes.push(t('The logs do not show whether {0} served.', listed(unproven)));
   else if (count === 0) {
     const zone = zoneOfMost(ensemble);
     const [from, to] = [formatMoment(span.from, zone), formatMoment(span.to, zone)] as const;

@@ -56,6 +56,9 @@ export async function explainOutage(
     (one) => one.server === server && one.to >= from - server.pingMs * 2 - 1_000,
   );
   if (standstill) return { ...faultOf(outage, causeOf(standstill)), from: standstill.from, standstill };
+  // A thread without memory takes the server out, though its process goes on.
+  const failure = of('out-of-memory');
+  if (failure) return faultOf(outage, crashOf(failure));
   const leader = leaderOf(outage, cluster);
   const cut = of('leader-silence', 'learner-silence', 'leader-hung-up');
   if (cut && leader && givenUpBy(leader, server, cut.at)) return cutOff(outage, leader, cut, cluster, pace);
@@ -73,10 +76,16 @@ export async function explainOutage(
     ...(leader && { leader }),
     cause: {
       kind: 'unknown',
-      words: was.role === 'leading' ? t('it lost its followers') : t('it lost its leader'),
+      words: was.role === 'leading' ? t('it lost its followers') : lostLeaderWords(lost),
       ...(lost ? { at: placeOf(lost) } : {}),
     },
   };
+}
+
+/** Adds the exception, where it says more than that a connection ended. */
+function lostLeaderWords(lost: DatedTrouble | undefined): string {
+  const why = /java\.lang\.\w{0,60}Exception: (.+)/.exec(lost?.text ?? '')?.[1];
+  return why === undefined ? t('it lost its leader') : t('it left its leader ({0})', why);
 }
 
 /** A server that was cut off from its leader, with the packets that were sent in vain where a log measures them. */
@@ -112,6 +121,12 @@ type Fault = Omit<IncidentCause, 'at'> & { readonly at?: LinePlace | undefined }
 function faultOf(outage: ServerOutage, { at, ...cause }: Fault): ExplainedOutage {
   return { ...outage, isOwnFault: true, cause: { ...cause, ...(at ? { at: placeOf(at) } : {}) } };
 }
+
+const crashOf = (failure: DatedTrouble): Fault => ({
+  kind: 'crashed',
+  words: /OutOfMemoryError.*/.exec(failure.text)?.[0] ?? failure.text,
+  at: failure,
+});
 
 const placeOf = ({ uri, line }: LinePlace): LinePlace => ({ uri, line });
 
@@ -157,7 +172,7 @@ async function endedOutage(
 ): Promise<ExplainedOutage> {
   const { server, by, from, to } = outage;
   const failure = troubles.find(({ is }) => is === 'out-of-memory' || is === 'failed');
-  if (failure) return faultOf(outage, { kind: 'crashed', words: failure.text, at: failure });
+  if (failure) return faultOf(outage, crashOf(failure));
   const at = by.at && by.at.line !== undefined ? { uri: by.at.uri, line: by.at.line } : undefined;
   const ended = await endInGcLog(server, { from: shift(from, -2_000), to: shift(to, 0) }, pace);
   if (ended === 'orderly') {

@@ -75,8 +75,10 @@ export function troublesBetween({ troubles }: Server, { from, to }: Interval): r
 }
 
 /** What a server was at a moment. */
-export const periodAt = ({ periods }: Server, at: Instant): RolePeriod | undefined =>
-  periods.findLast(({ from, to }) => from <= at && at <= to);
+export function periodAt({ periods }: Server, at: Instant): RolePeriod | undefined {
+  const period = periods[bisect(periods.length, (index) => (periods[index]?.from ?? Infinity) > at) - 1];
+  return period && at <= period.to ? period : undefined;
+}
 
 /** Whether a server answers clients in a role, from the moment on that {@link RolePeriod.serves} tells. */
 export const isServing = ({ role, serves, beganBefore }: RolePeriod): boolean =>

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { type DatedTrouble, troublesBetween } from './cluster.ts';
+import type { RolePeriod } from '../workspace/nodes/roles.ts';
+import { type DatedTrouble, isServing, type Server, troublesBetween } from './cluster.ts';
 import type { ServerOutage } from './outages.ts';
 
 const FAILURES: ReadonlySet<DatedTrouble['is']> = new Set([
@@ -15,15 +16,34 @@ export const failedStarts = ({ server, from, to }: ServerOutage): DatedTrouble[]
     .filter((period) => period.role === 'starting' && period.from >= from && period.from <= to)
     .flatMap((start) => troublesBetween(server, start).find(({ is }) => FAILURES.has(is)) ?? []);
 
-/** Says why a server did not come back; undefined where no start failed. */
+/** Fewer tries to follow are usual in an election. */
+const LEAST_TRIES = 3;
+
+/** What ended each try to follow a leader during an outage; none where they are few. */
+export function failedJoins({ server, from, to }: ServerOutage): DatedTrouble[] {
+  const failures = server.periods
+    .filter((period) => period.from >= from && period.to <= to && isTryToFollow(period, server))
+    .flatMap(
+      (period) => troublesBetween(server, period).findLast(({ is }) => is.startsWith('leader-')) ?? [],
+    );
+  return failures.length < LEAST_TRIES ? [] : failures;
+}
+
+/** Whether a server followed briefly without serving. Some versions never say that they serve, but then follow for long. */
+export const isTryToFollow = (period: RolePeriod, { timeoutMs }: Server): boolean =>
+  period.role === 'following' && !isServing(period) && period.to - period.from <= 3 * timeoutMs;
+
+/** The last failure that kept a server from coming back. */
+export const lastFailure = (outage: ServerOutage): DatedTrouble | undefined =>
+  failedStarts(outage).at(-1) ?? failedJoins(outage).at(-1);
+
+/** Says why a server did not come back; undefined where nothing failed. */
 export function failedStartWords(outage: ServerOutage): string | undefined {
-  const failures = failedStarts(outage);
-  const why = failures
-    .at(-1)
+  const why = lastFailure(outage)
     ?.text.replace(/ (?:[a-z]+\.){1,9}\w{0,60}Exception:/, ':')
     .replace(/\.$/, '');
   if (why === undefined) return undefined;
-  return failures.length === 1
-    ? t('A start failed: {0}.', why)
-    : t('{0} starts failed: {1}.', failures.length, why);
+  const starts = failedStarts(outage).length;
+  if (starts === 0) return t('It failed to follow again and again: {0}.', why.replace(/^[^:]*: /, ''));
+  return starts === 1 ? t('A start failed: {0}.', why) : t('{0} starts failed: {1}.', starts, why);
 }

@@ -1,3 +1,4 @@
+import { bisect, countBelow } from '../log/bisect.ts';
 import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
@@ -27,13 +28,17 @@ export function followedLeaders(
   myid: number | undefined,
 ): Followed[] {
   const votes = signs.filter(({ leader }) => leader !== undefined);
+  const times = votes.map(({ at }) => at);
   const between = (from: number, to: number): DatedPeerSign[] =>
-    votes.filter(({ at }) => at >= from && at <= to + LATE_MS);
+    votes.slice(
+      countBelow(times, from),
+      bisect(times.length, (index) => (times[index] ?? Infinity) > to + LATE_MS),
+    );
   return periods.flatMap((period, index): Followed[] => {
     if (period.role !== 'following' && period.role !== 'observing') return [];
     const before = periods[index - 1];
     const elected = before?.role === 'looking' ? chosen(between(before.from, period.from)) : undefined;
-    const next = periods.slice(index + 1).find(({ role }) => role !== 'looking');
+    const next = periods[periods[index + 1]?.role === 'looking' ? index + 2 : index + 1];
     const after = next ? between(period.to, next.from) : [];
     const round = after.find(({ of }) => of === myid)?.round;
     // Who still has the leader that was lost here took part in no new election.

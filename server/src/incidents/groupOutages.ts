@@ -31,10 +31,15 @@ export function groupOutages(outages: readonly ExplainedOutage[], cluster: Clust
 }
 
 function belongsTo(
-  { from, isOwnFault, server, leader }: ExplainedOutage,
+  { from, isOwnFault, server, leader, was, cause }: ExplainedOutage,
   group: { readonly outages: readonly ExplainedOutage[]; readonly to: Instant; readonly noticedBy: number },
   cluster: Cluster,
 ): boolean {
+  // A leader may learn that it was left only when its followers have another one.
+  const isLeft =
+    (!isOwnFault || cause.kind === 'network') && was.role === 'leading' && from <= group.noticedBy;
+  if (isLeft && was.epoch !== undefined && group.outages.some((one) => one.was.epoch === was.epoch))
+    return true;
   if (from > group.to) return false;
   if (group.outages.some((one) => one.server === server && one.to <= from) && isOwnFault) return false;
   if (from <= group.noticedBy) return true;
@@ -58,7 +63,9 @@ export function timeWithoutWrites(
   if (outages.every(({ server }) => server.isAtLevelWarn)) return 0;
   const majority = Math.floor(cluster.voters / 2) + 1;
   const leaderless = outages
-    .filter(({ was }) => was.role === 'leading')
+    .filter(
+      (lost) => lost.was.role === 'leading' && (lost.isOwnFault || !leadsAt(cluster, lost.from, outages)),
+    )
     .map((lost) => ({ from: lost.from, to: Math.min(to, nextLeaderAt(cluster, lost.from)) }));
   const edges = new Set<number>([from, to, ...leaderless.flatMap((one) => [one.from, one.to])]);
   for (const outage of outages) edges.add(outage.from).add(Math.min(outage.to, to));

@@ -11,8 +11,10 @@ import type { Cluster } from './cluster.ts';
 import { expiredAlone, type ExpiredSessions, MOST_BURSTS } from './expiredSessions.ts';
 import { withGcLogsAlone } from './gcLogsAlone.ts';
 import { groupOutages } from './groupOutages.ts';
+import { withLeaderCutOff } from './leaderCutOff.ts';
 import { allServers } from './leaders.ts';
 import { explainNoticed } from './noticedOutage.ts';
+import { notJoined } from './notJoined.ts';
 import { outagesOf, withoutTheEnd } from './outages.ts';
 import { type FoundIncident, incidentsFrom } from './patterns.ts';
 import { readCluster } from './readCluster.ts';
@@ -92,9 +94,13 @@ async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<C
     explained.push(noticed ? explainNoticed(outage, noticed) : await explainOutage(outage, cluster));
   }
   const outages = await withPackets(await withGcLogsAlone(explained, cluster), cluster);
-  const losses = await withWriters(incidentsFrom(groupOutages(outages, cluster), cluster), cluster);
+  const groups = await mapConcurrently(groupOutages(outages, cluster), 1, (one) =>
+    withLeaderCutOff(one, cluster),
+  );
+  const lost = await withWriters(incidentsFrom(groups, cluster), cluster);
+  const losses = [...lost, ...(await notJoined(cluster))].sort((a, b) => a.from - b.from);
   const cut = all.length > MOST_OUTAGES ? [t('Only the first {0} outages are explained.', MOST_OUTAGES)] : [];
-  const expired = await expiredAlone(cluster, losses);
+  const expired = await expiredAlone(cluster, lost);
   if (expired.length === MOST_BURSTS)
     cut.push(t('Only the last {0} bursts of expired sessions are listed.', MOST_BURSTS));
   return {

@@ -16,7 +16,7 @@ interface Leadership extends Interval {
 const cache = new WeakMap<Cluster, readonly Leadership[]>();
 
 /** All leaderships in the order of their beginnings; found once, as each outage asks. */
-function leadershipsOf(cluster: Cluster): readonly Leadership[] {
+export function leadershipsOf(cluster: Cluster): readonly Leadership[] {
   const ofServer = (server: Server): Leadership[] =>
     server.periods
       .filter((period) => period.role === 'leading' && isServing(period))

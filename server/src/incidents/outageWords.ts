@@ -15,6 +15,7 @@ export function didInWords(who: string, told: Told, alike: readonly ExplainedOut
   const { first } = told;
   const span = stillFor([first, ...alike]);
   if (alike.length > 0 && span !== '') return t('{0} stood still for up to {1}', who, span);
+  if (told.kind === 'not-joined') return t('{0} did not join: {1}', who, causeOf(first));
   if (told.kind === 'flapping') return flapping(who, told, howOut(first));
   switch (first.cause.kind) {
     case 'jvm-pause':
@@ -31,6 +32,7 @@ export function didInTitle(who: string, told: Told, alike: readonly ExplainedOut
   const { first } = told;
   const span = stillFor([first, ...alike]);
   if (alike.length > 0 && span !== '') return t('{0} stood still {1}', who, span);
+  if (told.kind === 'not-joined') return t('{0} did not join: {1}', who, causeOf(first));
   if (told.kind === 'flapping') return flapping(who, told, howOutInTitle(first));
   switch (first.cause.kind) {
     case 'jvm-pause':

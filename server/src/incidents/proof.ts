@@ -4,7 +4,7 @@ import type { Pace } from '../reading/lines.ts';
 import type { Place } from '../workspace/nodes/logFacts.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
 import { type Cluster, troublesBetween } from './cluster.ts';
-import { failedStarts } from './failedStarts.ts';
+import { lastFailure } from './failedStarts.ts';
 import { allServers } from './leaders.ts';
 import type { FoundIncident } from './patterns.ts';
 
@@ -27,7 +27,7 @@ export async function proofOf(
     if (at && places.length < MOST_LINES && !places.some((one) => isSame(one, at))) places.push(at);
   };
   add(first.cause.at);
-  add(failedStarts(first).at(-1));
+  add(lastFailure(first));
   if (found.writer) add({ uri: found.writer.first.uri, line: found.writer.first.line });
   for (const at of outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS)) add(at);
   for (const server of servers)

@@ -112,7 +112,8 @@ function toldPauses(server: Server, span: Interval): FoundStandstill[] {
   });
 }
 
-async function silencesOf(server: Server, span: Interval, pace: Pace): Promise<readonly Silence[]> {
+/** The silences in the logs of a server while its process ran. */
+export async function silencesOf(server: Server, span: Interval, pace: Pace): Promise<readonly Silence[]> {
   const all: Silence[] = [];
   for (const log of server.logs) {
     try {

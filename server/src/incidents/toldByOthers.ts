@@ -208,9 +208,8 @@ function toldByFollower(myid: number, { server, followed }: Teller): Told[] {
   return followed.flatMap(({ period, leader, wentOn }): Told[] => {
     if (leader !== myid) return [];
     const { from, serves, to, at: began } = period;
-    const loss = server.troubles.find(
-      ({ is, at }) => is.startsWith('leader-') && Math.abs(at - to) < TOGETHER_MS,
-    );
+    const around = { from: shift(to, -TOGETHER_MS), to: shift(to, TOGETHER_MS) };
+    const loss = troublesBetween(server, around).find(({ is }) => is.startsWith('leader-'));
     const place = { uri: began?.uri ?? '', line: began?.line ?? 0 };
     const all: Told[] = [{ at: serves ?? from, role: 'leading', by: server, place }];
     if (loss && wentOn === false) {

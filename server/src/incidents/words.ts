@@ -33,7 +33,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
           : '',
     isOpen
       ? t('not back where the logs end')
-      : found.stillOut.length > 0
+      : found.stillOut.length > 0 || found.kind === 'not-joined'
         ? t('over after {0}', backAfter(found))
         : to - from < LEAST_MS
           ? t('all back at once')
@@ -136,7 +136,7 @@ function couldWrite(found: FoundIncident): string {
 function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string {
   if (isOpen) return t('it was not over where the logs end');
   const span = backAfter(found);
-  if (found.stillOut.length > 0) return t('it was over after {0}', span);
+  if (found.stillOut.length > 0 || found.kind === 'not-joined') return t('it was over after {0}', span);
   if (found.to - found.from < LEAST_MS)
     return isOne ? t('it served again at once') : t('all served again at once');
   return isOne ? t('it served again after {0}', span) : t('all served again after {0}', span);

@@ -48,6 +48,7 @@ export interface Incident {
     | 'flapping'
     | 'rolling-restart'
     | 'sessions-expired'
+    | 'not-joined'
     | (string & {});
   /** The server at fault, or the first one that was out. */
   first: ServerName;

@@ -1,0 +1,48 @@
+import { t } from '@vscode/l10n';
+import { instant, type Interval, shift } from '../log/instant.ts';
+import type { ExplainedOutage } from './causes.ts';
+import { type Cluster, isVoter, type Server } from './cluster.ts';
+import type { OutageGroup } from './groupOutages.ts';
+import { silencesOf } from './standstills.ts';
+
+/** Where a majority was cut off from the leader, it is the leader that was cut off: since they last heard of it. */
+export async function withLeaderCutOff(
+  group: OutageGroup,
+  { voters, servers }: Cluster,
+): Promise<OutageGroup> {
+  const leader = group.outages.find(
+    ({ was, isOwnFault, cause }) => was.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
+  );
+  const cut = group.outages.filter(
+    ({ cause, server }) => cause.kind === 'network' && server !== leader?.server && isVoter(server),
+  );
+  if (!leader || !cut[0] || new Set(cut.map(({ server }) => server)).size <= voters / 2) return group;
+  const from = shift(cut[0].from, -cut[0].server.timeoutMs);
+  const isUnsure =
+    !cut.some(({ lostPackets }) => lostPackets) && (await areAllSilent(servers, { from, to: cut[0].from }));
+  const words = isUnsure
+    ? t('it and its followers heard nothing of each other (unless all stood still: none wrote a line)')
+    : t('it and its followers heard nothing of each other');
+  const first: ExplainedOutage = {
+    ...leader,
+    from,
+    isOwnFault: true,
+    brief: words,
+    cause: { ...leader.cause, kind: 'network', words },
+  };
+  const others = group.outages
+    .filter((one) => one !== leader)
+    .map((one) => (one.cause.kind === 'network' ? { ...one, isOwnFault: false } : one));
+  return { from: instant(Math.min(from, group.from)), to: group.to, outages: [first, ...others] };
+}
+
+/** Whether no server wrote a line in a span: then their common host may have stood still instead. */
+async function areAllSilent(servers: readonly Server[], { from, to }: Interval): Promise<boolean> {
+  for (const server of servers) {
+    const silences = await silencesOf(server, { from, to }, {});
+    if (!silences.some((one) => one.from <= from + SLACK_MS && one.to >= to - SLACK_MS)) return false;
+  }
+  return true;
+}
+
+const SLACK_MS = 200;

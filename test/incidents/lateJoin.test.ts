@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { it } from 'node:test';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+const FIXTURES = join(import.meta.dirname, '..', 'fixtures');
+
+const told = async (folder = join(FIXTURES, 'lateJoin')): Promise<string> =>
+  (await lens(['incidents', folder, '--zone', 'UTC'])).out;
+
+/** A folder with the log of server 1 alone, from one second up to another. */
+function excerpt(fixture: string, from: string, to?: string): string {
+  const text = readFileSync(join(FIXTURES, fixture, 'zk1', 'zookeeper.log'), 'utf8');
+  const part = text.slice(
+    text.indexOf(`2026-12-25 ${from}`),
+    to ? text.indexOf(`2026-12-25 ${to}`) : undefined,
+  );
+  return new LogFolder({ 'zk1/zookeeper.log': part }).path;
+}
+
+it('a server that does not reach the others is an incident, one that waits for their start is none', async () => {
+  const incidents = await told();
+  assert.match(incidents, /^2 incidents/);
+  assert.match(incidents, /Server 3 did not join: it found no leader, though server 2 led\. The quorum held/);
+  assert.match(incidents, /WARN +Cannot open channel to \d at election address \S+2399/);
+});
+
+it('a server that never finds a leader did not serve', async () => {
+  assert.match(
+    await told(excerpt('lateJoin', '05:30:07', '05:30:47')),
+    /Server 1 did not join: it found no leader\..* not over where the logs end/,
+  );
+});
+
+it('a log of nothing but failed starts says why', async () => {
+  assert.match(
+    await told(excerpt('failedStarts', '05:25:51', '05:26:09')),
+    /Server 1 did not join: it could not start\..* 3 starts failed: Unable to load database/,
+  );
+});
+
+it('a leader without memory is at fault, though its process goes on', async () => {
+  assert.match(await told(), /Server 2, the leader, crashed: OutOfMemoryError: Java heap space/);
+});
+
+it('a server that never synchronises says why', async () => {
+  assert.match(
+    await told(excerpt('reconfig', '05:36:37')),
+    /did not join: it could not synchronise.* again and again: Leaders epoch, \d is less than accepted epoch, 50/,
+  );
+});
+
+it('a leader that learns late that it was left belongs to the same incident', async () => {
+  assert.match(
+    await told(join(FIXTURES, 'reconfig')),
+    /it left its leader \(changes proposed in reconfig\).*\n +3 of 3 out/,
+  );
+});

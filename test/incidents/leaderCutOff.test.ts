@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { it } from 'node:test';
+import { lens } from '../support/terminal.ts';
+
+const told = async (...paths: readonly string[]): Promise<string> =>
+  (
+    await lens([
+      'incidents',
+      ...paths.map((path) => join(import.meta.dirname, '..', 'fixtures', path)),
+      '--zone',
+      '+08:00',
+    ])
+  ).out;
+
+const CUT_OFF =
+  /^1 incident.*\n\n.*13:41:17.* Server 3, the leader, was cut off: .* Nobody could write for 10\.4 s/;
+
+it('a leader that all followers lose is the one that was cut off, since they last heard of it', async () => {
+  assert.match(await told(...[1, 2, 3].map((myid) => `leaderCutOff/zk-${myid}/zookeeper.log`)), CUT_OFF);
+});
+
+it('captures tell the same, and prove it', async () => {
+  const incidents = await told('leaderCutOff');
+  assert.match(incidents, CUT_OFF);
+  assert.match(incidents, /quorum\.pcap.* retransmission/);
+});
+
+it('where no server wrote a line meanwhile, all may have stood still instead', async () => {
+  assert.match(await told('reconfig'), /was cut off: .*unless all stood still/);
+});
