@@ -29,3 +29,10 @@ it('captures tell the same, and prove it', async () => {
 it('where no server wrote a line meanwhile, all may have stood still instead', async () => {
   assert.match(await told('reconfig'), /was cut off: .*unless all stood still/);
 });
+
+it('its own log alone cannot tell when the others could write again', async () => {
+  assert.match(
+    await told('leaderCutOff/zk-3/zookeeper.log'),
+    /^1 incident.*\n\n.*Nobody could write for at most 24/,
+  );
+});

@@ -37,12 +37,14 @@ function belongsTo(
 ): boolean {
   // A leader may learn that it was left only when its followers have another one.
   const isLeft =
-    (!isOwnFault || cause.kind === 'network') && was.role === 'leading' && from <= group.noticedBy;
+    (!isOwnFault || cause.kind === 'network') &&
+    was.role === 'leading' &&
+    from <= group.noticedBy + 2 * server.pingMs;
   if (isLeft && was.epoch !== undefined && group.outages.some((one) => one.was.epoch === was.epoch))
     return true;
   if (from > group.to) return false;
   if (group.outages.some((one) => one.server === server && one.to <= from) && isOwnFault) return false;
-  if (from <= group.noticedBy) return true;
+  if (isLeft || from <= group.noticedBy) return true;
   // Who stays with a leader that stands still notices only when that one wakes.
   if (leader && group.outages.some((one) => one.server === leader && one.isOwnFault && one.to >= from))
     return true;

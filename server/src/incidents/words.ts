@@ -25,7 +25,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     found.areOthersUntold
       ? t('nothing tells of the others')
       : noWritesMs >= LEAST_MS
-        ? t('no writes for {0}', lengthIn(found, noWritesMs))
+        ? t('no writes for {0}', withoutWrites(found))
         : cluster.voters > 1
           ? found.isWorsened
             ? t('quorum held at first')
@@ -128,9 +128,7 @@ function couldWrite(found: FoundIncident): string {
   const { noWritesMs, areOthersUntold } = found;
   if (areOthersUntold) return t('No log here tells whether the others could write');
   if (noWritesMs < LEAST_MS && found.isWorsened) return t('The quorum held at first');
-  return noWritesMs < LEAST_MS
-    ? t('The quorum held')
-    : t('Nobody could write for {0}', lengthIn(found, noWritesMs));
+  return noWritesMs < LEAST_MS ? t('The quorum held') : t('Nobody could write for {0}', withoutWrites(found));
 }
 
 function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string {
@@ -145,6 +143,12 @@ function wasOver(found: FoundIncident, isOne: boolean, isOpen: boolean): string 
 /** A length of time in an incident; where a process died unseen, it is only known at most. */
 const lengthIn = ({ first }: FoundIncident, ms: number): string =>
   first.by.isSilence ? t('at most {0}', lasted(ms)) : lasted(ms);
+
+/** A majority without logs may have elected a leader by itself meanwhile. */
+const withoutWrites = (found: FoundIncident): string =>
+  found.kind === 'quorum-lost' && found.first.server.logs.length === 0 && found.first.cause.kind === 'unknown'
+    ? t('at most {0}', lasted(found.noWritesMs))
+    : lengthIn(found, found.noWritesMs);
 
 const backAfter = (found: FoundIncident): string => lengthIn(found, found.to - found.from);
 
