@@ -68,11 +68,10 @@ export default async (open) => {
   // A log that comes is seen, one that nothing tells of stands by itself, and what does not fit is said.
   await workbench.clickTreeRow('Nodes', '8 · 10.20.0.141 · follower');
   writeStrangers(workbench.folder);
-  const withStrangers = await eventually(
-    () => workbench.tree('Nodes'),
-    (found) => found.some(({ label }) => label === 'Others'),
-    'the logs that came',
-  );
+  await eventually(labels, (rows) => rows.includes('Others'), 'the logs that came');
+  // While the tree is drawn anew, some rows are missing.
+  await settled(workbench);
+  const withStrangers = await workbench.tree('Nodes');
   assert.deepEqual(
     withStrangers
       .filter(({ level }) => level === 1)

@@ -22,7 +22,10 @@ function stall(path: string): { readonly stalled: Promise<void>; readonly recove
   });
   const stalled = new Promise<void>((resolve) => {
     mock.method(fs, 'read', (...args: Parameters<typeof read>) => {
-      if (fs.fstatSync(args[0]).ino !== ino) return read(...args);
+      if (fs.fstatSync(args[0]).ino !== ino) {
+        read(...args);
+        return;
+      }
       held.push(() => read(...args));
       resolve();
     });

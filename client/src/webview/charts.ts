@@ -222,7 +222,7 @@ const PREFIXES = ['', 'K', 'M', 'G', 'T'];
 
 /** `482 MB`, `3 segments`. */
 export function valueWords(value: number, unit: string): string {
-  if (value === 1) return `1 ${unit.replace(/(?<=^[a-z]{4,})s$/, '')}`;
+  if (value === 1 && /^[a-z]{4,}s$/.test(unit)) return `1 ${unit.slice(0, -1)}`;
   if (unit !== 'bytes') return `${Number(value.toPrecision(4))} ${unit}`;
   const step = Math.min(PREFIXES.length - 1, Math.max(0, Math.floor(Math.log2(Math.max(1, value)) / 10)));
   return `${Number((value / 1024 ** step).toPrecision(3))} ${PREFIXES[step] ?? ''}B`;

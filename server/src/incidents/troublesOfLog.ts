@@ -1,14 +1,11 @@
 import { type Instant, shift } from '../log/instant.ts';
 import { MOST_OF_A_KIND, type Trouble } from '../log/trouble.ts';
-import { type FoundHead, searchRecords } from '../passes/searchRecords.ts';
-import { forServers } from '../passes/serverFacts.ts';
-import { yieldingSource } from '../reading/byteSource.ts';
-import { blocksWhere } from '../reading/findBlocks.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import { listsBy } from '../workspace/nodes/listsBy.ts';
 import { readOnce } from '../workspace/perLog.ts';
+import { troublesWithin } from '../workspace/troublesWithin.ts';
 import { type DatedTrouble, isServing } from './cluster.ts';
 
 /** What one log says of trouble. */
@@ -40,56 +37,16 @@ export async function troublesOfLog(dated: DatedLog, ensemble: Ensemble, pace: P
   };
   const wholeUntil = date(cut).at;
   const moments = outageStarts(ensemble).filter((at) => at + REACH_MS >= wholeUntil);
-  const later = await troublesAround(moments.slice(-MOST_REREAD), dated, pace);
+  const spans = moments
+    .slice(-MOST_REREAD)
+    .map((at) => ({ from: shift(at, -REACH_MS), to: shift(at, REACH_MS) }));
+  const later = await troublesWithin(spans, dated, pace);
   return { troubles: [...troubles, ...later.filter(isNew)].map(date), wholeUntil };
 }
 
 /** When any server ceased to serve, in time order. */
 const outageStarts = ({ members }: Ensemble): Instant[] =>
   members.flatMap(({ periods }) => periods.filter(isServing).map(({ to }) => to)).sort((a, b) => a - b);
-
-async function troublesAround(
-  moments: readonly Instant[],
-  { log, clock }: DatedLog,
-  pace: Pace,
-): Promise<Trouble[]> {
-  const { troubles: wanted } = log.dialect;
-  if (!wanted || moments.length === 0) return [];
-  const fences = await log.fences(pace);
-  const spans = moments.map(
-    (at) => [clock.toStamp(shift(at, -REACH_MS)), clock.toStamp(shift(at, REACH_MS))] as const,
-  );
-  const blocks = blocksWhere(fences, (least, greatest) =>
-    spans.some(([from, to]) => least <= to && greatest >= from),
-  );
-  const found: Trouble[] = [];
-  for (const { first, last } of runsOf(blocks)) {
-    const collector = wanted.reader();
-    const from = { byte: fences.offsets[first] ?? 0, line: fences.lines[first] ?? 0 };
-    const stretch = { ...wanted, from, to: fences.offsets[last + 1] ?? log.size };
-    const visit = (head: FoundHead): void => {
-      const isCounted = collector.counts(wanted.texts[head.texts[0] ?? 0] ?? '', () => head.stamp());
-      const record = isCounted ? undefined : head.record();
-      if (record) collector.take(record);
-    };
-    await log.read((source) =>
-      searchRecords(yieldingSource(source), forServers(log.dialect), stretch, visit, pace),
-    );
-    found.push(...collector.troubles);
-  }
-  return found;
-}
-
-/** Joins blocks that follow each other. */
-function runsOf(blocks: readonly number[]): { first: number; last: number }[] {
-  const runs: { first: number; last: number }[] = [];
-  for (const block of blocks) {
-    const run = runs.at(-1);
-    if (run?.last === block - 1) run.last = block;
-    else runs.push({ first: block, last: block });
-  }
-  return runs;
-}
 
 const dateTrouble = (
   { is, stamp, line, byteOffset, of, address, ms, count, text }: Trouble,

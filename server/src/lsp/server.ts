@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { t } from '@vscode/l10n';
 import {
   type CancellationToken,
@@ -60,7 +59,7 @@ async function answer(
   try {
     if (token.isCancellationRequested) return cancelled();
     // A handler that waits for a disk cannot look at its signal.
-    const givenUp = once(abort.signal, 'abort').then(cancelled);
+    const givenUp = new Promise((resolve) => abort.signal.addEventListener('abort', resolve)).then(cancelled);
     return await Promise.race([(handler as Handler<unknown>)(context, params, abort.signal), givenUp]);
   } catch (error) {
     if (abort.signal.aborted) return cancelled();
