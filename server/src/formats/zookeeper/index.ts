@@ -51,8 +51,13 @@ export const zookeeper: LogFormat = {
   },
 };
 
+/** A level, or a word that servers use all the time. GC logs have neither, and to learn their layout in vain takes 50 ms each. */
+const MAY_BE_LOGGED =
+  /FATAL|ERROR|SEVERE|WARN|INFO|DEBUG|TRACE|LOOKING|LEADING|FOLLOWING|myid|Zoo[Kk]eeper|zookeeper\.server|o\.a\.z|Cnxn|Txn|zxid|[Qq]uorum|[Ss]ession|[Ll]eader|[Ll]earner|[Ff]ollower|[Ss]napshot|[Cc]onnection|"(?:level|severity)"|level=/;
+
 /** Recognises a log whose lines another program laid out, or has put something in front of; of several sources each by itself. */
 function inOtherLayout(head: FileHead): Recognition | undefined {
+  if (!head.lines.some((line) => MAY_BE_LOGGED.test(line))) return undefined;
   for (const { sources, sourceOf } of readingsOf(head, usualLevel)) {
     const logs = sources.flatMap(({ name, lines, texts, isOwn }): SourceLog[] => {
       const recognition = recogniseRestated(texts, lines);
