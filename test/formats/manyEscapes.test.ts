@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { headOf, verdictOn } from '../../server/src/formats/detect.ts';
+import { jsonValuesIn } from '../../server/src/formats/layouts/jsonLine.ts';
 
 const line = (message: string): string =>
   `ts=2023-10-24T10:32:32.666Z level=warn thread=main logger=ZooKeeperServer msg="${message}"`;
@@ -11,4 +12,9 @@ it('an id is found on a line with hundreds of thousands of escapes', () => {
   const long = line(`Close of session 0x300002df7cc0000 ${'\\\\'.repeat(300_000)}`);
   const ids = verdict.found.dialect.ids?.(long).map(({ start, end }) => long.slice(start, end));
   assert.deepEqual(ids, ['0x300002df7cc0000']);
+});
+
+it('of endless JSON the first values are read', () => {
+  const values = jsonValuesIn(`{"msg":"LOOKING","more":[${'"",'.repeat(300_000)}""]}`);
+  assert.deepEqual([values?.[0]?.text, values?.length], ['LOOKING', 5_000]);
 });

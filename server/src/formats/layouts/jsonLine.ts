@@ -13,6 +13,10 @@ const TOKEN = /\s*(?:"((?:[^"\\]|\\.)*)"|(-?\d[\d.eE+-]*|true|false|null)|([{}[\
 const ESCAPE = /\\(?:u([0-9a-fA-F]{4})|(.))/g;
 const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
+/** Values of a line that are read, and how deep they may lie: loggers write some dozens. */
+const MOST_VALUES = 5_000;
+const DEEPEST = 64;
+
 /** Reads the values in a line that is one JSON object, or `name=value` pairs with a message; undefined for any other line. */
 export function jsonValuesIn(line: string): readonly JsonValue[] | undefined {
   // The same line is asked for its source, its stamp and its parts.
@@ -33,6 +37,8 @@ function valuesIn(line: string): JsonValue[] | undefined {
   let word: string | undefined;
   TOKEN.lastIndex = 0;
   for (let match; (match = TOKEN.exec(line));) {
+    if (names.length > DEEPEST) return undefined;
+    if (values.length === MOST_VALUES) return values;
     const [whole, quoted, bare, mark] = match;
     const end = match.index + whole.length;
     if (mark === '{' || mark === '[') {
