@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { it } from 'node:test';
+import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
 
 const LOGS = join(import.meta.dirname, '..', 'fixtures', 'failedStarts');
@@ -32,4 +33,30 @@ it('a leader that never wakes led until its followers left it', async () => {
     await told('nodes'),
     /epoch 2 .* until its followers left it.*\n.* No leader .* server 3 was out/,
   );
+});
+
+it('a server by itself does not serve in a start that fails', async () => {
+  const line = (time: string, level: string, source: string, message: string): string =>
+    `2023-10-24 10:${time},000 [myid:] - ${level} [main:${source}@7] - ${message}\n`;
+  const start = (minute: number): string =>
+    line(`${minute}:00`, 'INFO ', 'QuorumPeerConfig', 'Reading configuration from: zoo.cfg') +
+    line(`${minute}:01`, 'INFO ', 'ZooKeeperServerMain', 'Starting server');
+  const fails = (minute: number, exception: string): string =>
+    start(minute) +
+    line(
+      `${minute}:02`,
+      'ERROR',
+      'ZooKeeperServerMain',
+      `Unexpected exception, exiting abnormally\n${exception}`,
+    );
+  const damaged = 'java.io.IOException: No snapshot found';
+  const log = [
+    start(10),
+    fails(20, 'java.net.BindException: Address already in use'),
+    fails(30, damaged),
+    fails(31, damaged),
+    start(40),
+  ];
+  const { out } = await lens(['incidents', new LogFolder({ 'zk1/zookeeper.log': log.join('') }).path]);
+  assert.match(out, /^1 incident.*\n\n.* stopped or crashed.* 2 starts failed: .*No snapshot found/);
 });

@@ -171,7 +171,10 @@ async function endedOutage(
   pace: Pace,
 ): Promise<ExplainedOutage> {
   const { server, by, from, to } = outage;
-  const failure = troubles.find(({ is }) => is === 'out-of-memory' || is === 'failed');
+  // A second process that found its port taken ended only itself.
+  const failure = troubles.find(
+    ({ is, text }) => is === 'out-of-memory' || (is === 'failed' && !text.includes('BindException')),
+  );
   if (failure) return faultOf(outage, crashOf(failure));
   const at = by.at && by.at.line !== undefined ? { uri: by.at.uri, line: by.at.line } : undefined;
   const ended = await endInGcLog(server, { from: shift(from, -2_000), to: shift(to, 0) }, pace);

@@ -40,7 +40,7 @@ export const lastFailure = (outage: ServerOutage): DatedTrouble | undefined =>
 /** Says why a server did not come back; undefined where nothing failed. */
 export function failedStartWords(outage: ServerOutage): string | undefined {
   const why = lastFailure(outage)
-    ?.text.replace(/ (?:[a-z]+\.){1,9}\w{0,60}Exception:/, ':')
+    ?.text.replace(/ (?:[a-z]+\.){1,9}[\w$]{0,60}Exception:/, ':')
     .replace(/\.$/, '');
   if (why === undefined) return undefined;
   const starts = failedStarts(outage).length;

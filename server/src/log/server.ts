@@ -37,8 +37,8 @@ export type RoleChange =
   | { readonly is: 'start' | 'mode' }
   /** The process reads its configuration once more: what looks like the next start is none. */
   | { readonly is: 'reads-again' }
-  /** The process says that it ends; `isPortTaken` where another one has its port. */
-  | { readonly is: 'end'; readonly isPortTaken?: true }
+  /** The process says that it ends; `isOfStart` where it could not start, `isPortTaken` as another one has its port. */
+  | { readonly is: 'end'; readonly isOfStart?: true; readonly isPortTaken?: true }
   | { readonly is: 'role'; readonly role: Role }
   /** A further record of the moment in which a role begins: it counts where the first one is missing. */
   | { readonly is: 'has-role'; readonly role: Role }

@@ -52,7 +52,7 @@ const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<string, RoleChange
   ['serving-began', { is: 'serves' }],
   ['process-ended', { is: 'end' }],
   ['jvm-exiting', { is: 'end' }],
-  ['start-failed', { is: 'end' }],
+  ['start-failed', { is: 'end', isOfStart: true }],
   ['unrecoverable-error', { is: 'end' }],
   ['unexpected-packet-from-leader', { is: 'end' }],
   ['truncating-failed', { is: 'end' }],
@@ -64,7 +64,7 @@ function roleChangeOf({ kind = '', message, fields }: LogRecord): RoleChange | u
     return { is: 'lost', was };
   }
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
-    return { is: 'end', isPortTaken: true };
+    return { is: 'end', isOfStart: true, isPortTaken: true };
   if (kind === 'election-decided')
     return { is: 'has-role', role: message.startsWith('OBSERVING') ? 'observing' : 'following' };
   if (kind === 'epoch-began' || kind === 'epoch-accepted') return epochChange(fields['epoch']);

@@ -125,6 +125,9 @@ class Story {
         if (now?.role !== 'starting') this.#start(at, after, place);
         break;
       case 'end':
+        // A server by itself says what it is before it opens its data and its port.
+        if (change.isOfStart && now?.role === 'standalone' && this.periods.at(-2)?.role === 'starting')
+          this.periods.pop();
         if (now?.role !== 'down') this.#begin('down', at, place, t('the process says that it ends'));
         if (change.isPortTaken && this.#now) this.#now.isPortTaken = true;
         break;
