@@ -1,4 +1,3 @@
-import { bisect } from '../../log/bisect.ts';
 import type { Level } from '../../log/record.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { lookUp } from '../lookUp.ts';
@@ -10,7 +9,8 @@ import type { Layout, Parts, Span } from './layout.ts';
 interface Piece {
   readonly start: number;
   readonly end: number;
-  readonly written: Span;
+  /** Where a stretch of it is written. */
+  readonly written: (start: number, end: number) => Span;
 }
 
 /** A line as ZooKeeper's own layout has it, and where its parts are written. */
@@ -58,7 +58,7 @@ export const restating = (
       const { text, source, taken } = own;
       const parts = layout.partsOf(text);
       if (!parts)
-        return { text, stamp: NaN, pieces: piecesOf(own, { start: 0, end: text.length }, 0), source };
+        return { text, stamp: NaN, pieces: [pieceOf(own, { start: 0, end: text.length }, 0)], source };
       const stamp = stampOf(parts, taken);
       return restated(own, parts, stamp, usualLevel);
     },
@@ -75,24 +75,12 @@ export const restating = (
   };
 };
 
-/** Columns by which the next escape is looked for: in long strides first. */
-const STEPS = [128, 1];
-
-/** A part of a line that stands at `at` of the restated one: in several pieces where escapes take more columns than they stand for. */
-function piecesOf({ columnOf }: OwnLine, { start, end }: Span, at: number): Piece[] {
-  const pieces: Piece[] = [];
-  for (let from = start; from < end;) {
-    const column = columnOf(from);
-    const isUnchangedTo = (index: number): boolean =>
-      index <= end && columnOf(index) - column === index - from;
-    let to = isUnchangedTo(end) ? end : from + 1;
-    for (const step of STEPS) while (isUnchangedTo(to + step)) to += step;
-    const written = { start: column, end: columnOf(to) };
-    pieces.push({ start: at + from - start, end: at + to - start, written });
-    from = to;
-  }
-  return pieces;
-}
+/** A part of a line that stands letter for letter at `at` of the restated one. */
+const pieceOf = ({ columnOf }: OwnLine, { start, end }: Span, at: number): Piece => ({
+  start: at,
+  end: at + end - start,
+  written: (from, to) => ({ start: columnOf(start + from - at), end: columnOf(start + to - at) }),
+});
 
 const QUARTER_MINUTES = 15;
 
@@ -121,13 +109,13 @@ function restated(own: OwnLine, parts: Parts, stamp: number, usualLevel: UsualLe
     const start = text.length;
     text += words ?? (span ? line.slice(span.start, span.end) : '');
     if (!span) return;
-    if (words === undefined) for (const piece of piecesOf(own, span, start)) pieces.push(piece);
-    else
-      pieces.push({
-        start,
-        end: text.length,
-        written: { start: own.columnOf(span.start), end: own.columnOf(span.end) },
-      });
+    const piece = pieceOf(own, span, start);
+    // Words of another length stand for the written ones as a whole.
+    pieces.push(
+      piece.end === text.length
+        ? piece
+        : { start, end: text.length, written: () => piece.written(start, piece.end) },
+    );
   };
   const { date, myid, level, thread, className, sourceLine, message } = parts;
   add(date, new Date(stamp).toISOString().slice(0, 23).replace('T', ' ').replace('.', ','));
@@ -170,14 +158,10 @@ const levelIn = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? '
 
 /** Where a stretch of a restated line is written; undefined for what only the restated line has. */
 export function writtenAt({ pieces }: RestatedLine, start: number, end: number): Span | undefined {
-  const pieceAt = (column: number): Piece | undefined => {
-    const piece = pieces[bisect(pieces.length, (index) => (pieces[index]?.end ?? 0) > column)];
-    return piece && piece.start <= column ? piece : undefined;
-  };
-  const [first, last] = [pieceAt(start), pieceAt(end - 1)];
+  const first = pieces.find((piece) => start >= piece.start && start < piece.end);
+  const last = pieces.find((piece) => end > piece.start && end <= piece.end);
   if (!first || !last) return undefined;
-  const isSame = ({ start: a, end: b, written }: Piece): boolean => b - a === written.end - written.start;
-  const from = isSame(first) ? first.written.start + start - first.start : first.written.start;
-  const to = isSame(last) ? last.written.start + end - last.start : last.written.end;
+  const from = first.written(start, first.end).start;
+  const to = last.written(last.start, end).end;
   return from < to ? { start: from, end: to } : undefined;
 }
