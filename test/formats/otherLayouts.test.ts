@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, partsIn } from '../../server/src/formats/detect.ts';
 import { checkEditorFeatures } from '../properties/logs.ts';
+import { SAMPLE_LINES } from '../properties/sampleLines.ts';
 import { headOf, sectionOf, stampsOf } from '../support/section.ts';
 
 /** What a server says in these tests, without its layout. */
@@ -256,3 +257,20 @@ it('tokens do not overlap on a damaged line of a CSV export', () =>
       '2023-10-24T10:32:31.666Z,zk-1,"2023-10-24 10:32:31,666 [myid:1] - INFO  [main:QuorumPeer@1400] - LOOKING"\n',
     ].join('\n'),
   ));
+
+it('a collector that took a log days later tells no zone', async () => {
+  const log =
+    '2023-10-27T10:32:31.666123456Z 2023-10-24 10:32:31,666 [myid:1] - INFO  [main:QuorumPeer@1400] - LOOKING\n'.repeat(
+      3,
+    );
+  assert.equal(detect(headOf(log))?.dialect.face, 'local');
+  await checkEditorFeatures(log);
+});
+
+it('an offset that no zone has breaks no log', async () => {
+  for (const lines of Object.values(SAMPLE_LINES))
+    for (const offset of ['-18:32', '+23:59', '+9999'])
+      await checkEditorFeatures(
+        `${lines.join('\n').replace(/(:\d\d:\d\d(?:[.,]\d{1,9})?)(?:Z|\+08:?00)?/g, `$1${offset}`)}\n`,
+      );
+});

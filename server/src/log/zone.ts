@@ -8,7 +8,7 @@ export function parseZone(name: string): Zone | undefined {
   const fixed = /^(?:utc|gmt)?([+-])(\d{1,2})(?::?([0-5]\d))?$/i.exec(text);
   if (fixed) {
     const minutes = Number(fixed[2]) * 60 + Number(fixed[3] ?? 0);
-    if (minutes > 18 * 60) return undefined;
+    if (!isOffset(minutes)) return undefined;
     return FixedOffsetZone.instance(fixed[1] === '-' ? -minutes : minutes);
   }
   const zone = IANAZone.create(text);
@@ -117,3 +117,6 @@ const LOCALE = 'en';
 function at(moment: Instant, zone: string): DateTime {
   return DateTime.fromMillis(Math.round(moment), { zone: parseZone(zone) ?? 'utc', locale: LOCALE });
 }
+
+/** Whether a zone can be so many minutes from UTC: a damaged line may say anything. */
+export const isOffset = (minutes: number): boolean => Math.abs(minutes) <= 18 * 60;

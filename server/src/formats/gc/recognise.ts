@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Dialect, Face, FileHead } from '../../log/format.ts';
-import { formatOffset } from '../../log/zone.ts';
+import { formatOffset, isOffset } from '../../log/zone.ts';
 import { layoutWords } from '../layoutNames.ts';
 import { continues, type Evidence, evidenceIn } from './evidence.ts';
 import { legacyDialect } from './legacy/dialect.ts';
@@ -132,7 +132,7 @@ function legacyFrom(lines: readonly string[]): Dialect {
     uptime = reader.uptime;
   }
   const face = legacyFace(lines, dated, timed, offset);
-  const writtenOffset = Number.isNaN(offset) ? undefined : formatOffset(offset);
+  const writtenOffset = isOffset(offset) ? formatOffset(offset) : undefined;
   return legacyDialect({
     name: `JDK 8 and before, ${STAMPED[face]}${writtenOffset === undefined ? '' : ` ${writtenOffset}`}`,
     face,
@@ -193,7 +193,7 @@ function offsetIn(line: string): string | undefined {
   if (date === undefined) return undefined;
   const reader = new StampReader();
   const bytes = new TextEncoder().encode(date);
-  return reader.readDate(bytes, 0, bytes.length) && !Number.isNaN(reader.offsetMinutes)
+  return reader.readDate(bytes, 0, bytes.length) && isOffset(reader.offsetMinutes)
     ? formatOffset(reader.offsetMinutes)
     : undefined;
 }

@@ -1,4 +1,5 @@
 import type { FileHead, Recognition } from '../../log/format.ts';
+import { isOffset } from '../../log/zone.ts';
 import { type Collector, isOfSource, type OwnLine, plainLine } from './collector.ts';
 import { layoutsIn } from './configuration.ts';
 import type { Layout } from './layout.ts';
@@ -117,7 +118,8 @@ function usualOffset(heads: readonly OwnLine[], layout: Layout): number | undefi
     return date?.offset ?? (date && taken !== undefined ? offsetBetween(date.wall, taken) : []);
   });
   // A line may have waited for its collector: the one that waited least tells the zone.
-  return offsets.length === 0 ? undefined : Math.max(...offsets);
+  const zones = offsets.filter(isOffset);
+  return zones.length === 0 ? undefined : Math.max(...zones);
 }
 
 /** The words in which names differ: `zk-1` and `zk-2` for `pod/zk-1/server` and `pod/zk-2/server`. */

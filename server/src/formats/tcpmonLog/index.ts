@@ -1,4 +1,5 @@
 import type { Dialect, LogFormat } from '../../log/format.ts';
+import { canonicalZone } from '../../log/zone.ts';
 import { coloursOf } from './colours.ts';
 import { heads } from './head.ts';
 import { look } from './recognise.ts';
@@ -18,7 +19,7 @@ export const tcpmonLog: LogFormat = {
       name,
       face: 'utc',
       resolution,
-      ...(offset === undefined ? {} : { writtenOffset: offset }),
+      ...(offset === undefined || canonicalZone(offset) === undefined ? {} : { writtenOffset: offset }),
       heads: () => heads,
       read: recordsOf,
       tokens: tokensOf,

@@ -3,7 +3,7 @@ import type { Dialect, FileHead, HeadFinder, LogFormat, Section } from '../../lo
 import { NO_STAMP } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
-import { formatOffset } from '../../log/zone.ts';
+import { formatOffset, isOffset } from '../../log/zone.ts';
 import { NO_YEAR } from '../layouts/dates.ts';
 import { type DatePlace, learnDatePlace } from './datePlace.ts';
 import { learnEpochPlace } from './epochPlace.ts';
@@ -32,7 +32,7 @@ function dialectOf(place: DatePlace): Dialect {
   return {
     name: 'lines with dates',
     face: offset === undefined ? 'local' : 'utc',
-    ...(offset === undefined || isEpoch ? {} : { writtenOffset: formatOffset(offset) }),
+    ...(offset === undefined || isEpoch || !isOffset(offset) ? {} : { writtenOffset: formatOffset(offset) }),
     ...(isYearless ? { writtenYear: NO_YEAR } : {}),
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
