@@ -6,8 +6,12 @@ import type { Snapshot } from '../workspace/snapshot.ts';
 import { COLLECTING_MS } from './outages.ts';
 import { readCluster } from './readCluster.ts';
 
+const cache = new WeakMap<Ensemble, Absences>();
+
 /** Finds the servers that others lost for good after their logs ended; none while logs are being read. Rejects with the signal's reason. */
 export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace: Pace): Promise<Absences> {
+  const known = cache.get(ensemble);
+  if (known) return known;
   const absences = new Map<number | undefined, Absence>();
   if (ensemble.pending.length > 0) return absences;
   const { servers, span } = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
@@ -21,5 +25,6 @@ export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace:
         hasEnded: how === 'ended',
       });
   }
+  cache.set(ensemble, absences);
   return absences;
 }

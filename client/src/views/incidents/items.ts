@@ -58,6 +58,7 @@ const ICONS: Readonly<Record<string, vscode.ThemeIcon>> = {
   'quorum-lost': coloured('error', 'list.errorForeground'),
   'leader-lost': coloured('star-empty', 'list.errorForeground'),
   'follower-lost': coloured('circle-slash', 'list.warningForeground'),
+  'not-joined': coloured('circle-slash', 'list.warningForeground'),
   flapping: coloured('arrow-swap', 'list.warningForeground'),
   'rolling-restart': coloured('debug-restart', 'charts.blue'),
   'sessions-expired': coloured('debug-disconnect', 'list.warningForeground'),
