@@ -1,9 +1,9 @@
 #!/bin/bash
-# Records recorded/incident: runs three real ZooKeeper servers on this machine, each in a network of
-# its own, cuts one off and stops another, and keeps what they leave behind.
+# Records recorded/incident: runs five real ZooKeeper servers on this machine, each in a network of
+# its own, fills the heap of one, later cuts its link to the leader, and keeps what they leave behind.
 # Usage, as root: record.sh FOLDER-OF-JARS [TARGET]. Needs a JDK, tcpdump and iproute2, and in the folder the jars of ZooKeeper 3.8
 # (zookeeper, zookeeper-jute) and what they use: commons-cli, commons-io, log4j 1.2, metrics-core, netty-all, slf4j-api,
-# slf4j-log4j12, snappy-java.
+# slf4j-log4j12, snappy-java. HEAP is the size of that heap: its full collection has to take more than ten seconds.
 set -eu -o pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 jars=$(printf '%s:' "$1"/*.jar)
@@ -11,9 +11,10 @@ target=${2:-$here/incident}
 work=$(mktemp -d)
 export TZ=Asia/Shanghai
 
-declare -A address=([zk-1]=10.30.0.11 [zk-2]=10.30.0.12 [zk-3]=10.30.0.13 [apps]=10.30.0.50)
-servers=(zk-1 zk-2 zk-3)
-declare -A pids
+declare -A address=([zk-1]=10.30.0.11 [zk-2]=10.30.0.12 [zk-3]=10.30.0.13 [zk-4]=10.30.0.14 [zk-5]=10.30.0.15 [apps]=10.30.0.50)
+servers=(zk-1 zk-2 zk-3 zk-4 zk-5)
+declare -A zone=([zk-2]=UTC [zk-3]=America/New_York)
+declare -A memory=([zk-4]="-Xms${HEAP:=8g} -Xmx$HEAP -Xmn160m -javaagent:$work/leak.jar=$work/leak-now")
 started=()
 
 clean() {
@@ -69,10 +70,10 @@ start_server() {
   start_in_network "$name" bash -c "
     mount -t tmpfs lens /var/lib && mkdir /var/lib/zookeeper && mount --bind '$folder' /var/lib/zookeeper
     cd /var/lib/zookeeper
-    exec java -Xmx96m -XX:+UseSerialGC -Dzookeeper.preAllocSize=16 \
+    TZ=${zone[$name]:-$TZ} exec java ${memory[$name]:--Xmx96m -Xmn4m} -XX:+UseSerialGC -XX:MetaspaceSize=128m \
+      -Xlog:gc,gc+start,gc+cpu:file=gc.log:time,uptime,level,tags -Dzookeeper.preAllocSize=16 \
       -Dlog4j.configuration='file:$here/log4j.properties' -cp '$jars' \
       org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg" >"$work/$name.output" 2>&1 &
-  pids[$name]=$!
   started+=($!)
 }
 
@@ -98,40 +99,43 @@ wait_for() {
 }
 
 mkdir -p "$work/apps" "$work/classes"
-javac -cp "$jars" -d "$work/classes" "$here/Worker.java"
+javac -cp "$jars" -d "$work/classes" "$here"/*.java
+echo 'Premain-Class: Leak' >"$work/manifest"
+jar --create --file "$work/leak.jar" --manifest "$work/manifest" -C "$work/classes" .
 build_networks
-for name in zk-3 zk-2 zk-1; do
+for name in zk-5 zk-4 zk-3 zk-2 zk-1; do
   start_server $name
   sleep 2
 done
 for name in "${servers[@]}"; do wait_for "$name"; done
 
-for name in zk-1 zk-3; do
+for name in zk-4 zk-5; do
   mkdir -p "$work/$name/capture"
-  start_in_network $name tcpdump -Z root -U -i eth0 -s 96 -w "$work/$name/capture/quorum.pcap" port 2888 2>/dev/null &
+  start_in_network $name tcpdump -Z root -U -i eth0 -s 96 -w "$work/$name/capture/quorum.pcap" \
+    port 2888 and host "${address[zk-4]}" 2>/dev/null &
   started+=($!)
 done
-start_worker backup-a "${address[zk-1]}:2181"
+start_worker backup-a "${address[zk-4]}:2181"
 sleep 1
 start_worker backup-b "${address[zk-2]}:2181,${address[zk-3]}:2181"
 sleep 8
 
-link cut zk-1 zk-3
-sleep 14
-link healed zk-1 zk-3
-sleep 14
+touch "$work/leak-now"
+for _ in {1..240}; do
+  grep 'Pause Full.*ms$' "$work/zk-4/gc.log" && break
+  sleep 1
+done
+sleep 35
 
-say "zk-2 stops"
-kill -STOP "${pids[zk-2]}"
-sleep 13
-kill -CONT "${pids[zk-2]}"
-say "zk-2 goes on"
-sleep 9
+link cut zk-4 zk-5
+sleep 14
+link healed zk-4 zk-5
+sleep 20
 
 # Taken while all still run, as somebody on call does.
 rm -rf "$target"
 mkdir -p "$target"
-cp -r "$work/"{zk-1,zk-2,zk-3,apps} "$target"
+cp -r "$work/"{zk-?,apps} "$target"
 # What the servers say of this machine is no part of the story.
 sed -i -E '/Server environment:(zookeeper|java)\.version=/b; /Server environment:/d' "$target"/*/zookeeper.log
 say "recorded in $target: $(du -sh --apparent-size "$target" | cut -f1)"

@@ -1,12 +1,12 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { Zstd } from '@hpcc-js/wasm-zstd';
 import { pack } from 'tar-stream';
 
 /** What the walkthrough of an installed extension opens: packed files, and the folders in them. */
 export const packedSamples = {
-  'sample-incident.tar.gz': 'samples/incident',
-  'recorded-incident.tar.gz': 'recorded/incident',
+  'sample-incident.tar.zst': 'recorded/incident',
+  'tcpmon-incident.tar.zst': 'samples/incident',
 };
 
 /** The leader's port for its followers. */
@@ -28,7 +28,8 @@ export async function packSample(folder) {
   tar.finalize();
   const parts = [];
   for await (const part of tar) parts.push(part);
-  return gzipSync(Buffer.concat(parts), { level: 9 });
+  // Servers say much the same: gzip does not look far enough back to see it.
+  return (await Zstd.load()).compress(Buffer.concat(parts), 12);
 }
 
 const isExport = (name) => name.endsWith('/tcpmon-export.txt');

@@ -9,7 +9,7 @@ import { openWorkbench } from '../test/journeys/workbench.mjs';
 
 const usage = `node scripts/pictures.mjs [FOLDER] [--to docs/images] [--only dark,light]
 Photographs the timeline of the sample incident, or of the logs in FOLDER, in each theme and in Chinese, a printed report, and the packets and
-transactions of the recorded incident. --only takes the looks of the timeline, report, packets and transactions.`;
+transactions of the sample. --only takes the looks of the timeline, report, packets and transactions.`;
 
 const LOOKS = {
   dark: {},
@@ -32,7 +32,7 @@ const { values, positionals } = parseArgs({
 async function photograph(look, { theme, language }) {
   const [folder] = positionals;
   const workbench = await openWorkbench({
-    ...(folder && { folder }),
+    folder: folder ?? 'recorded/incident',
     settings: { ...(theme && { 'workbench.colorTheme': theme }), 'workbench.sideBar.location': 'right' },
     language,
   });
@@ -63,7 +63,7 @@ async function photograph(look, { theme, language }) {
 async function photographReport() {
   const folder = await mkdtemp(path.join(tmpdir(), 'log-lens-report-'));
   const file = path.join(folder, 'report.html');
-  const logs = positionals[0] ?? 'samples/incident';
+  const logs = positionals[0] ?? 'recorded/incident';
   execFileSync('node', ['dist/cli.js', 'report', logs, '--incident', '1', '--output', file]);
   const page = await openPage(folder);
   try {
@@ -77,7 +77,7 @@ async function photographReport() {
   }
 }
 
-/** Shows a file of the recorded incident, which is binary, as text, and what `point` does with it. */
+/** Shows a file of the sample incident, which is binary, as text, and what `point` does with it. */
 async function photographRecorded(name, { file, line, point, ...options }) {
   const workbench = await openWorkbench({
     folder: 'recorded/incident',
@@ -104,15 +104,15 @@ async function photographRecorded(name, { file, line, point, ...options }) {
   }
 }
 
-/** Where the leader gives server 1 up. */
-const TIMED_OUT = 181;
-/** The first packets that server 1 sent in vain, below the moment at which its leader gave it up. */
-const PACKETS = { openFile: 'zk-3/zookeeper.log', line: 265, file: 'zk-1/capture/quorum.pcap' };
+/** Where the leader gives server 4 up. */
+const TIMED_OUT = 285;
+/** The first packets that server 4 sent in vain, below the moment at which its leader gave it up. */
+const PACKETS = { openFile: 'zk-5/zookeeper.log', line: 1525, file: 'zk-4/capture/quorum.pcap' };
 /** The end of the session that held the lock. */
 const TRANSACTIONS = {
-  file: 'zk-3/version-2/log.100000001',
-  line: 39,
-  point: (workbench) => workbench.hoverText(39, '0x10001da74ca0000'),
+  file: 'zk-5/version-2/log.100000001',
+  line: 122,
+  point: (workbench) => workbench.hoverText(122, '0x4000214fdbb0000'),
 };
 
 if (values.help) console.log(usage);

@@ -12,7 +12,7 @@ import sample from './editor/startView/sample.cjs';
 
 const help = `npm start [-- FOLDER… [OPTIONS]]
 
-Builds the extension and opens VS Code with it on FOLDER, or on the sample incident in samples/. The Log Lens view
+Builds the extension and opens VS Code with it on FOLDER, or on the sample incident. The Log Lens view
 shows what happened to the cluster.
 
   --editor code   desktop VS Code (code or codium on PATH) instead of the embedded one in your browser

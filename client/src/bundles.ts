@@ -10,7 +10,7 @@ import {
 import { withProgress } from './serverRequests.ts';
 import { OPEN_AROUND } from './commands/ids.ts';
 import type { Server } from './languageClient.ts';
-import { RECORDED_INCIDENT, SAMPLE_INCIDENT } from './samples.ts';
+import { TCPMON_INCIDENT, SAMPLE_INCIDENT } from './samples.ts';
 import { opensAsSlice } from './largeFiles.ts';
 import { WARNING } from './views/icons.ts';
 import { countWords, plainNotice } from './words.ts';
@@ -46,7 +46,7 @@ export class Bundles implements vscode.Disposable {
     this.#state = state;
     // An update of the extension takes its old samples away.
     const isGone = (file: string): boolean =>
-      [SAMPLE_INCIDENT, RECORDED_INCIDENT].includes(nameOf(file)) &&
+      [SAMPLE_INCIDENT, TCPMON_INCIDENT].includes(nameOf(file)) &&
       file !== vscode.Uri.joinPath(dist, nameOf(file)).toString();
     const files = state.get<readonly string[]>(OPENED, []).filter((file) => !isGone(file));
     this.#roots = files.map((file) => ({ kind: 'root', file, contents: undefined }));

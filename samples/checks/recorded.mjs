@@ -45,24 +45,28 @@ const longestGap = (packets) => Math.max(...packets.slice(1).map(({ at }, index)
 
 export function checkRecorded(folder) {
   const path = (name) => join(folder, name);
-  const atLeader = packetsIn(path('zk-3/capture/quorum.pcap'));
-  const sentBy = (ip) => atLeader.filter(({ from }) => from === ip);
-  const cutOff = sentBy('10.30.0.11');
-  const stopped = sentBy('10.30.0.12');
-  assert.ok(longestGap(cutOff) > 12_000, 'nothing comes from the server that is cut off');
-  assert.ok(
-    longestGap(stopped.filter(({ data }) => data > 0)) > 12_000,
-    'no data from the one that stands still',
+  const sentBy4 = (capture) => packetsIn(path(capture)).filter(({ from }) => from === '10.30.0.14');
+  const arrived = sentBy4('zk-5/capture/quorum.pcap');
+  const [, end, ms] = /^\[(\S+?)\].* Pause Full .* ([\d.]+)ms$/m.exec(
+    readFileSync(path('zk-4/gc.log'), 'utf8'),
   );
-  assert.ok(longestGap(stopped) < 5_000, 'its kernel answers');
-  const toLeader = packetsIn(path('zk-1/capture/quorum.pcap')).filter(({ to }) => to === '10.30.0.13');
-  const repeated = toLeader.filter(({ at }) => !cutOff.some((packet) => Math.abs(packet.at - at) < 100));
-  assert.ok(repeated.length > 3, 'what server 1 sends meanwhile does not arrive');
+  const collected = Date.parse(end);
+  const inPause = arrived.filter(({ at }) => at > collected - Number(ms) && at < collected);
+  assert.ok(Number(ms) > 12_000 && inPause.every(({ data }) => data === 0), 'no data during the collection');
+  assert.ok(inPause.length > 10 && longestGap(inPause) < 5_000, 'its kernel answers');
+  assert.ok(
+    longestGap(arrived.filter(({ at }) => at > collected)) > 12_000,
+    'nothing comes over the cut link',
+  );
+  const lost = sentBy4('zk-4/capture/quorum.pcap').filter(
+    ({ at }) => !arrived.some((packet) => Math.abs(packet.at - at) < 100),
+  );
+  assert.ok(lost.length > 3, 'what server 4 sends meanwhile does not arrive');
 
-  const transactions = transactionsIn(path('zk-3/version-2/log.100000001'));
+  const transactions = transactionsIn(path('zk-5/version-2/log.100000001'));
   const closed = transactions.findIndex(({ operation }) => operation === CLOSE_SESSION);
   const { session, time } = transactions[closed];
-  const log = readFileSync(path('zk-3/zookeeper.log'), 'utf8');
+  const log = readFileSync(path('zk-5/zookeeper.log'), 'utf8');
   const [, stamp] = new RegExp(`^(\\S+ \\S+) .* Expiring session ${session},`, 'm').exec(log);
   const expired = Date.parse(`${stamp.replace(' ', 'T').replace(',', '.')}+08:00`);
   assert.ok(Math.abs(time - expired) < 100, 'the session ends in the log as among the transactions');

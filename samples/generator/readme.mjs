@@ -37,7 +37,8 @@ export function readme(truth) {
     ({ begin, took, key }) => `| ${time(begin)} | ${took} ms | ${at(`${key}.took`)} |`,
   );
 
-  const text = `# The sample incident
+  const text = `${recordedGuide()}
+# The sample with tcpmon
 
 One hour of a cluster of five ZooKeeper nodes, 14:00 to 15:00 in Shanghai on 25 October 2023, collected into one folder
 per host. It is made up, by \`samples/generate.mjs\`, but written as ZooKeeper 3.5.9, a JVM and tcpmon write, and all files
@@ -113,7 +114,6 @@ ${rows.map((row) => `   ${row}`).join('\n')}
 
 \`incident-truth.json\` beside this file holds what really happened, for tests. \`node samples/generate.mjs\` writes
 everything anew, this file included; \`node samples/check.mjs\` reads it all back and checks that it agrees.
-
-${recordedGuide()}`;
+`;
   return { text, anchors: [...used] };
 }

@@ -2,7 +2,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const recorded = join(import.meta.dirname, '../../recorded/incident/zk-3');
+const recorded = join(import.meta.dirname, '../../test/fixtures/cutAndFrozen/zk-3');
 /** Raised when the files are made another way. */
 const GENERATION = 2;
 
@@ -12,7 +12,7 @@ const ROUND_SECONDS = 2;
 /** Repetitions in which a follower keeps its port. */
 const ROUNDS_A_CONNECTION = 100;
 
-/** A capture of `size` bytes: the packets of the recorded incident again and again, each time later, with new connections now and then. */
+/** A capture of `size` bytes: the packets of three real servers again and again, each time later, with new connections now and then. */
 export function largeCapture(size, dir) {
   const source = readFileSync(join(recorded, 'capture/quorum.pcap'));
   const heads = [];

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { lens } from '../support/terminal.ts';
 
-const RECORDED = join(import.meta.dirname, '../../recorded/incident');
+const RECORDED = join(import.meta.dirname, '../fixtures/cutAndFrozen');
 const CORPUS = join(import.meta.dirname, '../../../shared/corpus/capture');
 
 /** Who was at fault in each incident, why, and for how many seconds. */
@@ -31,6 +31,16 @@ it('a cut link is proven by its packets', async () => {
 it('a correlation names the server that only packets show to stand still', async () => {
   const { out } = await lens(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
   assert.match(out, /Stood still\n +server 2 stood still for 13\.5 s: it sent no data/);
+});
+
+it('the sample incident is told by its collection, its packets and its transactions', async () => {
+  const cwd = join(import.meta.dirname, '../../recorded/incident');
+  assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 15', '4 network 7']);
+  const { out } = await lens(['correlate', '.', '--at', 'zk-5/zookeeper.log:260'], { cwd });
+  assert.match(out, /What happened\n +Server 4 stood still for 14\.9 s.*\n +zk-4\/gc\.log:201 +Full GC/);
+  assert.match(out, /no data from it for 15\.2 s, while its kernel answered/);
+  const session = await lens(['session', '0x4000214fdbb0000', '.'], { cwd });
+  assert.match(session.out, /version-2\/log\.100000001:122/);
 });
 
 describe('provoked incidents', { skip: existsSync(CORPUS) ? false : 'no corpus here' }, () => {

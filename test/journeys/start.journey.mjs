@@ -5,7 +5,6 @@ import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { editorArea } from './editorArea.mjs';
 import { eventually } from './eventually.mjs';
-import { event } from './incident.mjs';
 import { npmStart, slowLimitMs } from './npmStart.mjs';
 import { quickInput } from './quickInput.mjs';
 
@@ -35,7 +34,7 @@ export default async () => {
     started = await npmStart(['--port', port]);
     await page.goto(started.address);
     await isAtReadTimeout(page);
-    await goesOnToPackets(page);
+    await goesOnToTcpmon(page);
   } finally {
     await page?.context().browser().close();
     await started.stop();
@@ -43,15 +42,15 @@ export default async () => {
   }
 };
 
-async function goesOnToPackets(page) {
-  await page.getByText('Next: packets and transactions').click();
-  await page.getByText('Back: pauses and tcpmon').waitFor({ timeout: slowLimitMs });
+async function goesOnToTcpmon(page) {
+  await page.getByText('Next: a sample with tcpmon').click();
+  await page.getByText('Back: the sample with packets').waitFor({ timeout: slowLimitMs });
   const incidents = page.locator('[role="tree"][aria-label="Incidents"]');
   await incidents
-    .locator('.monaco-list-row', { hasText: 'quorum.pcap' })
+    .locator('.monaco-list-row', { hasText: 'Server 8' })
     .first()
     .waitFor({ timeout: slowLimitMs });
-  await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-recorded.png') });
+  await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-tcpmon.png') });
 }
 
 async function refusesWhoeverGuesses(address) {
@@ -67,8 +66,9 @@ async function isAtReadTimeout(page) {
     .locator('.monaco-list-row', { hasText: 'Full GC' })
     .first()
     .waitFor({ timeout: slowLimitMs });
+  await incidents.locator('.monaco-list-row', { hasText: 'quorum.pcap' }).first().waitFor();
 
-  const timeout = event('first.readTimedOut');
+  const timeout = { file: 'zk-5/zookeeper.log', line: 260 };
   await eventually(activeTab, (tab) => tab?.path.endsWith(timeout.file), 'the focus in the log');
   // The record's second line says it.
   const { line } = await eventually(cursorPosition, (at) => at.line === timeout.line + 1, 'the cursor');
@@ -95,13 +95,13 @@ async function tellsWhoStoodStill(page) {
   const { visibleEditors } = editorArea(page, quickInput(page));
   await eventually(
     () => page.locator('.quick-input-widget:visible .monaco-list-row').allInnerTexts(),
-    ([first]) => /Server 8 stood still 12\.9 s: Full GC/.test(first ?? ''),
+    ([first]) => /Server 4 stood still 14\.9 s: Full GC/.test(first ?? ''),
     'who stood still',
     slowLimitMs,
   );
   await eventually(
     visibleEditors,
-    (editors) => editors.length === 2 && editors[1].name === 'gc.log.0.current',
+    (editors) => editors.length === 2 && editors[1].name === 'gc.log',
     'the garbage collection beside the line',
   );
 }

@@ -58,8 +58,8 @@ describe('silence on the wire', () => {
     await check([sent(LEADER, FOLLOWER, [0, 1, 2, 20]), sent(FOLLOWER, LEADER, upTo(21), ' win 0')], []);
   });
 
-  it('is drawn for each server of the recorded incident, as its packets show it', async () => {
-    const recorded = join(import.meta.dirname, '../../recorded/incident');
+  it('is drawn for each server of a recorded incident, as its packets show it', async () => {
+    const recorded = join(import.meta.dirname, '../fixtures/cutAndFrozen');
     const { snapshot } = await openPaths([recorded], DEFAULT_SETTINGS);
     const chart = (await charts(snapshot)).find(({ name }) => name === 'silent');
     assert.deepEqual(

@@ -31,4 +31,4 @@ export const MERGE_AROUND = 'logLens.mergeAround';
 export const TOGGLE_FOLLOW = 'logLens.toggleFollow';
 export const SAVE_REPORT = 'logLens.saveReport';
 export const OPEN_SAMPLE = 'logLens.openSampleIncident';
-export const OPEN_RECORDED = 'logLens.openRecordedIncident';
+export const OPEN_TCPMON_SAMPLE = 'logLens.openTcpmonSample';

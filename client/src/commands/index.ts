@@ -12,7 +12,7 @@ import { goBack, stepThroughLogs } from './jump.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { mergeAround } from './mergeAround.ts';
 import type { LineArgument } from './momentOf.ts';
-import { openRecordedIncident, openSampleIncident } from './openSample.ts';
+import { openTcpmonSample, openSampleIncident } from './openSample.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import {
   copyText,
@@ -66,6 +66,6 @@ export const commands: Readonly<Record<string, Command>> = {
   [ids.SAVE_REPORT]: (services, branch?: IncidentBranch, target?: vscode.Uri) =>
     saveReport(services, branch, target),
   [ids.OPEN_SAMPLE]: (services) => openSampleIncident(services),
-  [ids.OPEN_RECORDED]: (services) => openRecordedIncident(services),
+  [ids.OPEN_TCPMON_SAMPLE]: (services) => openTcpmonSample(services),
   [ids.SEARCH_PAST]: (services, argument: SearchArgument) => searchPastHour(services, argument),
 };

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type InventoryAnswer, requests } from '#protocol';
 import { openDocument } from '../openDocument.ts';
-import { RECORDED_INCIDENT, SAMPLE_INCIDENT } from '../samples.ts';
+import { TCPMON_INCIDENT, SAMPLE_INCIDENT } from '../samples.ts';
 import type { Services } from '../services.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { closeLogBundle } from './openLogBundle.ts';
@@ -14,14 +14,14 @@ interface Sample {
   readonly line: number;
 }
 
-const SAMPLE: Sample = { packed: SAMPLE_INCIDENT, log: 'zk-9-node-143/zookeeper.log', line: 227 };
-const RECORDED: Sample = { packed: RECORDED_INCIDENT, log: 'zk-3/zookeeper.log', line: 180 };
+const SAMPLE: Sample = { packed: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 259 };
+const TCPMON: Sample = { packed: TCPMON_INCIDENT, log: 'zk-9-node-143/zookeeper.log', line: 227 };
 
-/** Opens the sample incident, which has everything but packets and transactions. */
-export const openSampleIncident = (services: Services): Promise<void> => open(services, SAMPLE, RECORDED);
+/** Opens the incident that was recorded from real servers, with its packets and transactions. */
+export const openSampleIncident = (services: Services): Promise<void> => open(services, SAMPLE, TCPMON);
 
-/** Opens the incident that was recorded with its packets and transactions. */
-export const openRecordedIncident = (services: Services): Promise<void> => open(services, RECORDED, SAMPLE);
+/** Opens the made-up hour that has tcpmon's exports. */
+export const openTcpmonSample = (services: Services): Promise<void> => open(services, TCPMON, SAMPLE);
 
 /** Shows the incidents of a sample, and the leader's read timeout beside what is open, such as the walkthrough. */
 async function open(services: Services, { packed, log, line }: Sample, other: Sample): Promise<void> {

@@ -20,7 +20,7 @@ exports.activate = (context) => {
 
 async function arrange({ workspaceState, globalState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
-  const shown = [sample, sample.recorded].find((one) => one.folder === folder?.uri.fsPath);
+  const shown = [sample, sample.tcpmon].find((one) => one.folder === folder?.uri.fsPath);
   if (shown && others.length === 0) return showSample(shown, globalState);
   // Who reloads the window goes on with what was open.
   const thisStart = process.env.LOG_LENS_START;
@@ -30,8 +30,8 @@ async function arrange({ workspaceState, globalState }) {
 }
 
 async function showSample({ folder, log, line, column }, globalState) {
-  if (folder === sample.folder) offer('$(arrow-right) Next: packets and transactions', sample.recorded);
-  else offer('$(arrow-left) Back: pauses and tcpmon', sample);
+  if (folder === sample.folder) offer('$(arrow-right) Next: a sample with tcpmon', sample.tcpmon);
+  else offer('$(arrow-left) Back: the sample with packets', sample);
   await closeTabs(log);
   const at = new vscode.Position(line - 1, column - 1);
   const editor = await vscode.window.showTextDocument(vscode.Uri.file(log), {

@@ -5,10 +5,10 @@ const path = require('node:path');
 
 const root = path.resolve(module.path, '../../..');
 
-/** The sample incident, and the one that was recorded with its packets and transactions. */
+/** The sample incident, and the made-up hour that has tcpmon's exports. */
 module.exports = {
-  ...sampleIn('samples/incident', 'zk-9-node-143/zookeeper.log'),
-  recorded: sampleIn('recorded/incident', 'zk-3/zookeeper.log'),
+  ...sampleIn('recorded/incident', 'zk-5/zookeeper.log'),
+  tcpmon: sampleIn('samples/incident', 'zk-9-node-143/zookeeper.log'),
 };
 
 /** A folder, its leader's log, and where that says that it heard nothing from a follower: line and column count from 1. */

@@ -21,7 +21,7 @@ export function summarySections(
   if (!incident && still.length + highlights.length === 0) return [];
   const zone = pivot.zone.name;
   return [
-    section(t('What happened'), [incident?.words ?? t('No incident that these logs tell of.')], format),
+    section(t('What happened'), incidentRows(answer, nameOf), format),
     section(t('Stood still'), stillRows(still, zone), format),
     linesOf(highlights, format, zone, nameOf),
     section(t('Other logs'), restRows(answer), format),
@@ -34,6 +34,14 @@ function section(title: string, rows: readonly string[], format: Format): string
   return format === 'text'
     ? [title, ...rows.map((row) => `  ${visibleText(row)}`)].join('\n')
     : [`#### ${title}`, '', ...rows.map((row) => `- ${escapeMarkdown(row)}`)].join('\n');
+}
+
+/** The incident's sentence, and the line of its cause, which is not among the lines that tell. */
+function incidentRows({ incident }: Correlation, nameOf: (uri: string) => string): string[] {
+  if (!incident) return [t('No incident that these logs tell of.')];
+  const { at } = incident.cause;
+  const cause = incident.lines.find(({ uri, line }) => uri === at?.uri && line === at.line);
+  return [incident.words, ...(cause ? [`${nameOf(cause.uri)}:${cause.line + 1}  ${saidIn(cause)}`] : [])];
 }
 
 const stillRows = (still: readonly Standstill[], zone: string): string[] =>

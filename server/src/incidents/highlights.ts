@@ -147,7 +147,7 @@ function titleOf(told: Told['troubles'], cluster: Cluster): string {
       return count === 1 ? t('{0} expired a session', own) : t('{0} expired {1} sessions', own, count);
     }
     case 'failed':
-      return timed(t('{0} failed', own));
+      return timed(t('{0} reported a severe error', own));
   }
 }
 

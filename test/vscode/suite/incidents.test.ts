@@ -52,9 +52,9 @@ describe('Incidents', function () {
     await vscode.workspace.fs.delete(page);
   });
 
-  it('of the sample come with the extension, packed, and open at the read timeout', async () => {
-    const running = vscode.commands.executeCommand('logLens.openSampleIncident');
-    const sample = path.join(extension().extensionPath, 'dist/sample-incident.tar.gz');
+  it('of the sample with tcpmon come with the extension, packed, and open at the read timeout', async () => {
+    const running = vscode.commands.executeCommand('logLens.openTcpmonSample');
+    const sample = path.join(extension().extensionPath, 'dist/tcpmon-incident.tar.zst');
     await until('the leader’s log', () => {
       const { document, selection } = vscode.window.activeTextEditor ?? {};
       return document?.uri.scheme === 'log-lens-bundle' && selection?.active.line === timeout.line - 1;
@@ -71,11 +71,11 @@ describe('Incidents', function () {
   });
 
   it('that were recorded come with the extension, too, packets and transactions included', async () => {
-    const running = vscode.commands.executeCommand('logLens.openRecordedIncident');
-    const sample = path.join(extension().extensionPath, 'dist/recorded-incident.tar.gz');
+    const running = vscode.commands.executeCommand('logLens.openSampleIncident');
+    const sample = path.join(extension().extensionPath, 'dist/sample-incident.tar.zst');
     await until('the log of the leader that was recorded', () => {
       const { document, selection } = vscode.window.activeTextEditor ?? {};
-      return document?.uri.path === `${sample}!/zk-3/zookeeper.log` && (selection?.active.line ?? 0) > 0;
+      return document?.uri.path === `${sample}!/zk-5/zookeeper.log` && (selection?.active.line ?? 0) > 0;
     });
     const { document, selection } = vscode.window.activeTextEditor ?? assert.fail('no editor');
     assert.match(document.lineAt(selection.active.line + 1).text, /Read timed out/);

@@ -7,7 +7,7 @@ import { event, logUri, openLog, until } from './incident';
 
 const sample = (): vscode.Uri => {
   const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
-  return vscode.Uri.file(path.join(extension?.extensionPath ?? '', 'dist/sample-incident.tar.gz'));
+  return vscode.Uri.file(path.join(extension?.extensionPath ?? '', 'dist/tcpmon-incident.tar.zst'));
 };
 
 /** The language server that this extension host started: a process of its own. */
