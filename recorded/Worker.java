@@ -1,5 +1,5 @@
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -14,7 +14,7 @@ class Worker {
   private static final int SESSION_TIMEOUT_MS = 8000;
   private static final int PAUSE_MS = 1000;
   private static final String LOCK = "/locks/backup";
-  private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
+  private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSxxx");
 
   private final String name;
   private final ZooKeeper cluster;
@@ -78,6 +78,6 @@ class Worker {
   }
 
   private static void say(String level, String text) {
-    System.out.println(LocalDateTime.now().format(STAMP) + " " + level + " " + text);
+    System.out.println(OffsetDateTime.now().format(STAMP) + " " + level + " " + text);
   }
 }

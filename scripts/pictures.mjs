@@ -105,14 +105,14 @@ async function photographRecorded(name, { file, line, point, ...options }) {
 }
 
 /** Where the leader gives server 4 up. */
-const TIMED_OUT = 285;
+const TIMED_OUT = 311;
 /** The first packets that server 4 sent in vain, below the moment at which its leader gave it up. */
-const PACKETS = { openFile: 'zk-5/zookeeper.log', line: 1525, file: 'zk-4/capture/quorum.pcap' };
+const PACKETS = { openFile: 'zk-5/zookeeper.log', line: 1477, file: 'zk-4/capture/quorum.pcap' };
 /** The end of the session that held the lock. */
 const TRANSACTIONS = {
   file: 'zk-5/version-2/log.100000001',
-  line: 122,
-  point: (workbench) => workbench.hoverText(122, '0x4000214fdbb0000'),
+  line: 118,
+  point: (workbench) => workbench.hoverText(118, '0x400021d7c6d0000'),
 };
 
 if (values.help) console.log(usage);

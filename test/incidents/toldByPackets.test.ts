@@ -35,12 +35,12 @@ it('a correlation names the server that only packets show to stand still', async
 
 it('the sample incident is told by its collection, its packets and its transactions', async () => {
   const cwd = join(import.meta.dirname, '../../recorded/incident');
-  assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 15', '4 network 7']);
-  const { out } = await lens(['correlate', '.', '--at', 'zk-5/zookeeper.log:260'], { cwd });
-  assert.match(out, /What happened\n +Server 4 stood still for 14\.9 s.*\n +zk-4\/gc\.log:201 +Full GC/);
-  assert.match(out, /no data from it for 15\.2 s, while its kernel answered/);
-  const session = await lens(['session', '0x4000214fdbb0000', '.'], { cwd });
-  assert.match(session.out, /version-2\/log\.100000001:122/);
+  assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 16', '4 network 7']);
+  const { out } = await lens(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
+  assert.match(out, /What happened\n +Server 4 stood still for 15\.7 s.*\n +zk-4\/gc\.log:201 +Full GC/);
+  assert.match(out, /no data from it for 16\.5 s, while its kernel answered/);
+  const session = await lens(['session', '0x400021d7c6d0000', '.'], { cwd });
+  assert.match(session.out, /version-2\/log\.100000001:118/);
 });
 
 describe('provoked incidents', { skip: existsSync(CORPUS) ? false : 'no corpus here' }, () => {

@@ -68,7 +68,7 @@ async function isAtReadTimeout(page) {
     .waitFor({ timeout: slowLimitMs });
   await incidents.locator('.monaco-list-row', { hasText: 'quorum.pcap' }).first().waitFor();
 
-  const timeout = { file: 'zk-5/zookeeper.log', line: 260 };
+  const timeout = { file: 'zk-5/zookeeper.log', line: 286 };
   await eventually(activeTab, (tab) => tab?.path.endsWith(timeout.file), 'the focus in the log');
   // The record's second line says it.
   const { line } = await eventually(cursorPosition, (at) => at.line === timeout.line + 1, 'the cursor');
@@ -95,7 +95,7 @@ async function tellsWhoStoodStill(page) {
   const { visibleEditors } = editorArea(page, quickInput(page));
   await eventually(
     () => page.locator('.quick-input-widget:visible .monaco-list-row').allInnerTexts(),
-    ([first]) => /Server 4 stood still 14\.9 s: Full GC/.test(first ?? ''),
+    ([first]) => /Server 4 stood still 15\.7 s: Full GC/.test(first ?? ''),
     'who stood still',
     slowLimitMs,
   );

@@ -14,7 +14,7 @@ interface Sample {
   readonly line: number;
 }
 
-const SAMPLE: Sample = { packed: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 259 };
+const SAMPLE: Sample = { packed: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 285 };
 const TCPMON: Sample = { packed: TCPMON_INCIDENT, log: 'zk-9-node-143/zookeeper.log', line: 227 };
 
 /** Opens the incident that was recorded from real servers, with its packets and transactions. */
