@@ -16,6 +16,14 @@ function ticks(from: string, hours: number, changes: string, minutes: readonly [
 }
 
 describe('the time axis', () => {
+  it('leaves room for the words of each tick, whatever the span', () => {
+    const times = new ZoneTimes({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
+    for (let to = 100; to < 1e9; to *= 1.1) {
+      const { length } = times.ticks({ from: 0, to }, 1_240);
+      assert.ok(length >= 3 && length <= 17, `${length} ticks in ${to} ms`);
+    }
+  });
+
   it('has an hour more on the day on which summer time ends', () => {
     assert.deepEqual(ticks('2023-10-29T00:00:00+02:00', 8, '2023-10-29T01:00:00Z', [120, 60]), [
       '2023-10-29 = 0',

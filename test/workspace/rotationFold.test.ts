@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { foldParts } from '../../server/src/protocol/foldParts.ts';
+import { foldCopies, foldParts } from '../../server/src/protocol/foldParts.ts';
 import { around } from '../support/around.ts';
 
 /** Parts of an hour each, the newest last, of one log on each of these nodes. */
@@ -76,4 +76,15 @@ describe('the parts of a rotated log', () => {
       'node8/zookeeper.log.1',
     ]);
   });
+});
+
+it('logs that say the same at the same instant stand as one row behind the first', async () => {
+  const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
+  const other = rotated(['node4'], 1).replaceAll('mntr', 'ruok');
+  const text = rotated(['node1', 'node2', 'node3'], 1) + other;
+  const { answer } = await around(text, { settings, time: '2023-10-24T10:30:00Z' });
+  assert.deepEqual(
+    foldCopies(answer.logs).map((one) => ('parts' in one ? one.words : one.node)),
+    ['node1', 'the same in 2 more logs', 'node4'],
+  );
 });

@@ -4,6 +4,8 @@ const FORMAT_ICONS: Readonly<Record<string, string>> = {
   zookeeper: 'pulse',
   gc: 'dashboard',
   tcpmon: 'globe',
+  capture: 'arrow-swap',
+  'transaction-log': 'database',
 };
 
 /** The codicon of a log's format. */

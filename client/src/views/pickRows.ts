@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type Correlation,
+  foldCopies,
   type FoldedParts,
   foldParts,
   formatDelta,
@@ -73,7 +74,7 @@ export function rowsOf(
   return [
     ...incidentRow(answer),
     ...(highlights ?? []).map(highlightRow),
-    ...foldParts(shown).flatMap((one) =>
+    ...foldCopies(foldParts(shown)).flatMap((one) =>
       'parts' in one
         ? unfolded.has(one.key)
           ? one.parts.map((part) => logRow(part, answer, buttons))
@@ -95,7 +96,9 @@ const isMute = ({ hits, landing, provisional }: LogHits): boolean =>
 
 function incidentRow({ incident }: Correlation): Row[] {
   if (!incident) return [];
-  const at = incident.cause.at ?? incident.lines[0];
+  const { cause, lines } = incident;
+  const at =
+    lines.find(({ uri, line }) => uri === cause.at?.uri && line === cause.at.line) ?? cause.at ?? lines[0];
   return [
     {
       key: 'incident',
@@ -151,7 +154,8 @@ function logRow(log: LogHits, answer: Correlation, buttons: readonly vscode.Quic
 
 function foldedRow({ parts, words, key }: FoldedParts, answer: Correlation): Row {
   const [first] = parts;
-  const where = [first && nodeLabelAmong(first, answer), words].filter(Boolean).join('  ');
+  const isOfOneNode = first && parts.every(({ node }) => node === first.node);
+  const where = [isOfOneNode && nodeLabelAmong(first, answer), words].filter(Boolean).join('  ');
   return {
     key,
     label: `$(files)  ${plainLabel(where)}`,
@@ -180,7 +184,9 @@ const placeOfLine = ({ uri, line, text }: LinePlace & { readonly text?: string }
 
 /** Names the logs, so that the filter finds them. */
 const toList = (logs: readonly LogHits[]): string =>
-  plainLabel(t('Enter to list {0}', logs.map(({ uri }) => fileAndLine(uri, undefined)).join(', ')));
+  plainLabel(
+    t('Enter to list {0}', [...new Set(logs.map(({ uri }) => fileAndLine(uri, undefined)))].join(', ')),
+  );
 
 /** The row that names what looks like a log and was not read. */
 function unreadRow(answer: Correlation): Row[] {

@@ -28,7 +28,13 @@ export function paintCounted(
 }
 
 /** Paints a value over time: that of the chosen server stands out from the others'. */
-export function paintChart(brush: Brush, chart: ChartModel, chosen: LaneModel | undefined, y: number): void {
+export function paintChart(
+  brush: Brush,
+  chart: ChartModel,
+  lanes: readonly LaneModel[],
+  chosen: LaneModel | undefined,
+  y: number,
+): void {
   const { pen, theme, frame } = brush;
   pen.fillStyle = theme.text;
   pen.font = `bold 11px ${theme.font}`;
@@ -39,9 +45,11 @@ export function paintChart(brush: Brush, chart: ChartModel, chosen: LaneModel | 
   pen.font = `11px ${theme.font}`;
   const range = most > 0 ? t('up to {0}', valueWords(most, chart.unit)) : t('none in view');
   pen.fillText(range, 0, y + TOP + 20);
+  const highest = chart.lines.filter((_, index) => columns[index]?.some((column) => column.most === most));
+  const reachedBy = [chosen, ...lanes].find((lane) => highest.some(({ node }) => node === lane?.node));
   if (chart.leftOut.length > 0)
     pen.fillText(t('too large: {0}', chart.leftOut.join(t(', '))), 0, y + TOP + 34, NAMES - 12);
-  else if (chosen) pen.fillText(nameOf(chosen), 0, y + TOP + 34);
+  else if (most > 0 && reachedBy) pen.fillText(nameOf(reachedBy), 0, y + TOP + 34);
   pen.fillStyle = theme.line;
   pen.fillRect(NAMES, y + TOP + PLOT, plotWidth(frame), 1);
   if (most <= 0) return;

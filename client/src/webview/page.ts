@@ -64,6 +64,7 @@ export class TimelinePage {
       saved.incident === undefined || model.incidents[saved.incident] ? saved.incident : undefined;
     this.#post = post;
     this.#save = save;
+    this.#followWith(model.incidents[this.incident ?? 0]?.first.node);
   }
 
   get frame(): Frame {
@@ -258,7 +259,7 @@ export class TimelinePage {
     element('said').textContent = words;
   }
 
-  #followWith(node: string): void {
+  #followWith(node: string | undefined): void {
     const index = this.model.lanes.findIndex((lane) => lane.node === node);
     if (index >= 0) this.lane = index;
   }

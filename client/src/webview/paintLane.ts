@@ -72,7 +72,9 @@ function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
     const word = roleWord(role.role);
     const words = isLeader && role.epoch !== undefined ? [`${word} · epoch ${role.epoch}`, word] : [word];
     // What it believed while it stood still is covered.
-    const still = lane.still.find(({ from }) => from > role.from && from < role.to);
+    const still = lane.still.find(
+      ({ from }) => from > Math.max(role.from, frame.view.from) && from < role.to,
+    );
     const free = still ? Math.min(width, columnOf(frame, still.from) - x) : width;
     const fits = words.find((one) => pen.measureText(one).width + 12 < free);
     if (fits === undefined) continue;
@@ -126,9 +128,12 @@ function paintPauses({ pen, theme, frame, counts }: Brush, { pauses }: LaneModel
   for (const pause of longest(pauses.all, frame.view)) {
     const x = columnOf(frame, pause.to) + 3;
     const words = formatSpan(rounded(pause));
-    if (x < free || x + pen.measureText(words).width > frame.width) continue;
+    const end = x + pen.measureText(words).width;
+    if (x < free || end > frame.width) continue;
+    const isOnOtherPauses = counts.subarray(x - NAMES, end - NAMES).some((share) => share > 0.3);
+    if (isOnOtherPauses) continue;
     pen.fillText(words, x, y + STOPPED / 2);
-    free = x + pen.measureText(words).width + 6;
+    free = end + 6;
   }
 }
 

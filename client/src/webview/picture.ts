@@ -55,7 +55,7 @@ export function paintPicture(
   model.counted.forEach((one, index) => paintCounted(brush, one, below + index * CLUSTER_LANE));
   const charts = below + model.counted.length * CLUSTER_LANE;
   model.charts.forEach((chart, index) =>
-    paintChart(brush, chart, model.lanes[shown.lane], charts + index * CHART),
+    paintChart(brush, chart, model.lanes, model.lanes[shown.lane], charts + index * CHART),
   );
 }
 
@@ -111,7 +111,7 @@ function paintIncidents(
       pen.fillRect(x + width - 1, AXIS, 1, height - AXIS);
     }
     if (x < free) return;
-    free = paintNumber({ pen, theme, frame }, incidents, index, x);
+    free = paintNumber({ pen, theme, frame }, incidents, index, x, free);
   });
 }
 
@@ -132,6 +132,7 @@ function paintNumber(
   incidents: readonly Incident[],
   index: number,
   x: number,
+  taken: number,
 ): number {
   pen.font = `bold 11px ${theme.font}`;
   let last = index;
@@ -146,9 +147,15 @@ function paintNumber(
   const title = incidents[index]?.title;
   if (last > index || title === undefined) return free;
   pen.font = `11px ${theme.font}`;
-  const { width } = pen.measureText(title);
-  if (free + 4 + width > startOf(incidents[last + 1]) - 4) return free;
   pen.fillStyle = theme.text;
-  pen.fillText(title, free + 4, AXIS + 7.5);
-  return free + 4 + width;
+  const next = startOf(incidents[last + 1]);
+  // Behind the number, or in front of the last one; without the cause where room is short.
+  for (const words of [title, ...title.split(/[:：]/, 1)]) {
+    const { width } = pen.measureText(words);
+    const fitsBehind = free + width + 8 <= next;
+    if (!fitsBehind && (next < frame.width || x - width - 24 < taken)) continue;
+    pen.fillText(words, fitsBehind ? free + 4 : x - width - 4, AXIS + 7.5);
+    return fitsBehind ? free + 4 + width : free;
+  }
+  return free;
 }

@@ -6,6 +6,7 @@ import { lengthOf, type Span } from './span.ts';
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
 const DAY = 1_440 * MINUTE;
+const LEAST_TICK_PIXELS = 70;
 
 const formats = {
   milliseconds: utcFormat('%H:%M:%S.%L'),
@@ -38,9 +39,11 @@ export class ZoneTimes {
   /** Round times in a span for an axis of this width in pixels. */
   ticks(span: Span, width: number): { readonly at: number; readonly words: string }[] {
     const [from, to] = [this.#local(span.from), this.#local(span.to)];
-    const ticks = scaleUtc()
-      .domain([from, to])
-      .ticks(Math.max(2, width / 110));
+    const scale = scaleUtc().domain([from, to]);
+    const wanted = Math.max(2, width / 110);
+    // Between steps of one and of five there is none: the nearer one may leave no room for the words.
+    const isCrowded = scale.ticks(wanted).length * LEAST_TICK_PIXELS > width;
+    const ticks = scale.ticks(isCrowded ? Math.max(2, wanted / 2) : wanted);
     const step = ticks.length > 1 ? Number(ticks[1]) - Number(ticks[0]) : lengthOf(span);
     const format =
       step < SECOND

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { LogHits } from './correlation.ts';
 
-/** Parts of one rotated log that have nothing at this moment, as one row. */
+/** Logs that add nothing to an answer, as one row. */
 export interface FoldedParts {
   readonly parts: readonly LogHits[];
   /** Equal for the same parts in a later answer. */
@@ -33,6 +33,26 @@ export function foldParts(logs: readonly LogHits[]): (LogHits | FoldedParts)[] {
     if (shown.has(one)) return [];
     shown.add(one);
     return [one];
+  });
+}
+
+/** Folds logs whose nearest record is that of an earlier log, to the millisecond: each server keeps the same transactions. */
+export function foldCopies(rows: readonly (LogHits | FoldedParts)[]): (LogHits | FoldedParts)[] {
+  const alike = new Map<string, LogHits[]>();
+  const groups = rows.flatMap((row): (LogHits[] | FoldedParts)[] => {
+    if ('parts' in row) return [row];
+    const { nearest, remark, clockNote, zone, provisional } = row;
+    if (!nearest || remark || clockNote || zone.assumed || provisional) return [[row]];
+    const key = `${nearest.instant} ${nearest.text}`;
+    const group = alike.get(key) ?? [];
+    alike.set(key, group);
+    return group.push(row) === 1 ? [group] : [];
+  });
+  return groups.flatMap((group): (LogHits | FoldedParts)[] => {
+    if ('parts' in group) return [group];
+    const [first, ...parts] = group;
+    if (!first || parts.length < 2) return group;
+    return [first, { parts, key: `as ${first.uri}`, words: t('the same in {0} more logs', parts.length) }];
   });
 }
 
