@@ -61,6 +61,8 @@ async function writeOne(name, module) {
     format: 'cjs',
     // `import()` becomes `require()`: loading a file of ours need not wait for Node's loader of ES modules.
     supported: { 'dynamic-import': false },
+    // Exports are getters, through which each call from another file would go. None changes once its file is loaded.
+    footer: 'module.exports = { __esModule: true, ...module.exports };',
     sourcefile: name,
     sourcemap: withMaps && 'external',
   });
