@@ -3,9 +3,9 @@
 
 /** Bytes of a row of pieces: where its text is, how long, how far behind its beginning the piece is, and the next row with the same hash. */
 const ROW: usize = 16;
-/** Steps that are looked up before any is compared, so that their loop stays in registers. Their places take 4 bytes each. */
+/** Steps that are looked up before any is compared, so that their loop stays in registers. Their places and groups take 4 bytes each. */
 const BATCH: usize = 2048;
-/** Steps that are looked up with one branch. */
+/** Steps that are looked up together. */
 const GROUP: usize = 4;
 
 /**
@@ -29,7 +29,8 @@ export function findMany(
   let places: i32 = 0;
   for (let from = p; from < last; from += BATCH * step) {
     const filled = lookUp(from, min(last, from + BATCH * step), table, step, near);
-    for (let one = near; one < filled; one += 4) {
+    const kept = placesOfGroups(near, filled, table, step);
+    for (let one = filled; one < kept; one += 4) {
       const at = <usize>load<u32>(one);
       for (let number = rowAt(at, table); number != 0; ) {
         const row = rows + (number - 1) * ROW;
@@ -44,15 +45,15 @@ export function findMany(
   return places;
 }
 
-/** Writes the groups of places to `near` in which a hash has a row, and returns where they end. */
+/** Writes to `near` where each group begins in which a hash has a row, and returns where that list ends. */
 function lookUp(from: usize, to: usize, table: usize, step: usize, near: usize): usize {
   let filled = near;
   for (let at = from; at < to; at += GROUP * step) {
     const half = at + 2 * step;
-    const some = rowAt(at, table) | rowAt(at + step, table);
-    if ((some | rowAt(half, table) | rowAt(half + step, table)) == 0) continue;
-    store<v128>(filled, i32x4(<i32>at, <i32>(at + step), <i32>half, <i32>(half + step)));
-    filled += 4 * GROUP;
+    const some = rowAt(at, table) | rowAt(at + step, table) | rowAt(half, table) | rowAt(half + step, table);
+    // Written in any case: a branch here is often guessed wrong.
+    store<u32>(filled, <u32>at);
+    filled += <usize>(some != 0) << 2;
   }
   return filled;
 }
@@ -70,4 +71,17 @@ function rowAt(at: usize, table: usize): usize {
 function isAt(at: usize, text: usize, length: usize): bool {
   for (let i: usize = 0; i + 4 < length; i += 4) if (load<u32>(at + i) != load<u32>(text + i)) return false;
   return load<u32>(at + length - 4) == load<u32>(text + length - 4);
+}
+
+/** Writes the places of these groups whose hash has a row behind them, and returns where they end. */
+function placesOfGroups(near: usize, filled: usize, table: usize, step: usize): usize {
+  let kept = filled;
+  for (let group = near; group < filled; group += 4) {
+    let at = <usize>load<u32>(group);
+    for (let one: usize = 0; one < GROUP; one++, at += step) {
+      store<u32>(kept, <u32>at);
+      kept += <usize>(rowAt(at, table) != 0) << 2;
+    }
+  }
+  return kept;
 }

@@ -58,6 +58,8 @@ const LONGEST_HEAD = 16 << 10;
 /** Lines visited before other work runs: some milliseconds. */
 const AT_ONCE = 200;
 
+/** Records with one text that are kept to know their repeats: the exceptions behind a message are of a few kinds. */
+const MOST_SAID = 4;
 /** Bytes that the stamp takes where heads have a shape. */
 const STAMP_BYTES = 23;
 
@@ -80,8 +82,8 @@ export class FoundHead {
   readonly #source: ByteSource;
   readonly #dialect: Dialect;
   readonly #linesBehind: number;
-  /** The last record with each text: a log says many things again and again. */
-  readonly #said = new Map<number, Said>();
+  /** The last few records with each text: a log says many things again and again. */
+  readonly #said = new Map<number, Said[]>();
   #bytes: Uint8Array = new Uint8Array(0);
   #from = 0;
 
@@ -121,17 +123,20 @@ export class FoundHead {
   record(): LogRecord | undefined {
     const place = this.offset - this.#from;
     const [text = -1] = this.texts;
-    const said = this.#said.get(text);
-    if (said && this.#repeats(said, place)) return this.#again(said.record);
+    const said = this.#said.get(text) ?? [];
+    for (const one of said) if (this.#repeats(one, place)) return this.#again(one.record);
     const section = this.#linesAt(place, this.line);
     const [record] = this.#dialect.read(section);
     if (record?.line !== this.line) return undefined;
     if (this.#dialect.headShape && !this.#dialect.restamp)
-      this.#said.set(text, {
-        record,
-        bytes: this.#bytes.slice(place + STAMP_BYTES, section.end),
-        isCut: section.lines.length <= this.#linesBehind,
-      });
+      this.#said.set(text, [
+        {
+          record,
+          bytes: this.#bytes.slice(place + STAMP_BYTES, section.end),
+          isCut: section.lines.length <= this.#linesBehind,
+        },
+        ...said.slice(0, MOST_SAID - 1),
+      ]);
     return record;
   }
 
@@ -149,6 +154,7 @@ export class FoundHead {
   /** Whether the lines at a place say what others said, but for the stamp. */
   #repeats({ bytes, isCut }: Said, place: number): boolean {
     const end = place + STAMP_BYTES + bytes.length;
+    if (this.#bytes[end - 2] !== bytes[bytes.length - 2]) return false;
     if (Buffer.compare(this.#bytes.subarray(place + STAMP_BYTES, end), bytes) !== 0) return false;
     return !isCut || !Number.isNaN(this.#dialect.heads().stampAt(this.#bytes, end, this.#bytes.length));
   }

@@ -218,9 +218,10 @@ class LineCounter {
   #needleAt(chunk: Uint8Array, at: number): number {
     for (const index of this.#beginning[chunk[at] ?? 0] ?? []) {
       const needle = this.#needles[index];
-      let same = 1;
-      while (needle && same < needle.length && chunk[at + same] === needle[same]) same++;
-      if (same === needle?.length) return index;
+      // From the end: many begin alike.
+      let last = (needle?.length ?? 0) - 1;
+      while (last > 0 && chunk[at + last] === needle?.[last]) last--;
+      if (last === 0) return index;
     }
     return -1;
   }

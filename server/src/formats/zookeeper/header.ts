@@ -98,9 +98,9 @@ const finder: HeadFinder = {
     if (Number.isNaN(date)) return NO_STAMP;
     let at = start + STAMP_COLUMNS;
     if (standsAt(bytes, at, MYID)) {
-      const close = bytes.subarray(at, Math.min(end, at + LONGEST_MYID)).indexOf(CLOSE);
-      if (close < 0) return NO_STAMP;
-      at += close + 1;
+      const limit = Math.min(end, at + LONGEST_MYID);
+      while (at < limit && bytes[at] !== CLOSE) at++;
+      if (at++ >= limit) return NO_STAMP;
     }
     const dashed = bytes[at] === SPACE && bytes[at + 1] === DASH && bytes[at + 2] === SPACE;
     return dashed && isUpper(bytes[at + 3]) && isUpper(bytes[at + 4]) ? date : NO_STAMP;

@@ -101,8 +101,9 @@ function serverRecordOf(
   const message = (lines[0] ?? '').slice(messageStart).trimEnd();
   const classified = classifyOfServers(className, message, level);
   const fields = classified ? fieldsOf(head, message, lines, classified) : head.own;
-  const place = { line, endLine, byteOffset, stamp, level, message, fields };
-  return classified ? { ...place, kind: classified.row.kind } : place;
+  const record: Growing = { line, endLine, byteOffset, stamp, level, message, fields };
+  if (classified) record.kind = classified.row.kind;
+  return record;
 }
 
 /** Makes a whole record, from the catalogue, the name of the thread and the stack trace. */

@@ -183,8 +183,10 @@ function kindOfFailure(record: LogRecord): TroubleKind {
   return /\bIOException|Input\/output error|Read-only file system/.test(text) ? 'disk-failed' : 'failed';
 }
 
+const DISK_FULL = /No space left on device|Disk quota exceeded/;
+
 const isDiskFull = ({ message, fields }: LogRecord): boolean =>
-  /No space left on device|Disk quota exceeded/.test(`${message} ${String(fields['exception'] ?? '')}`);
+  DISK_FULL.test(message) || DISK_FULL.test(String(fields['exception']));
 
 /** Reads signs of trouble from ZooKeeper's own records. */
 export const troubleReader: TroubleReader = {
