@@ -173,7 +173,7 @@ function main() {
   );
   assert.deepEqual(told, seen);
   checkAnchors();
-  checkRecorded(join(samples, '../recorded/incident'));
+  checkRecorded(join(samples, 'recorded/incident'));
   checkRepeatable();
   const sum = [...pauses.values()].reduce((count, list) => count + list.length, 0);
   console.log(

@@ -5,7 +5,7 @@ import { pack } from 'tar-stream';
 
 /** What the walkthrough of an installed extension opens: packed files, and the folders in them. */
 export const packedSamples = {
-  'sample-incident.tar.zst': 'recorded/incident',
+  'sample-incident.tar.zst': 'samples/recorded/incident',
   'tcpmon-incident.tar.zst': 'samples/incident',
 };
 

@@ -32,7 +32,7 @@ const { values, positionals } = parseArgs({
 async function photograph(look, { theme, language }) {
   const [folder] = positionals;
   const workbench = await openWorkbench({
-    folder: folder ?? 'recorded/incident',
+    folder: folder ?? 'samples/recorded/incident',
     settings: { ...(theme && { 'workbench.colorTheme': theme }), 'workbench.sideBar.location': 'right' },
     language,
   });
@@ -63,7 +63,7 @@ async function photograph(look, { theme, language }) {
 async function photographReport() {
   const folder = await mkdtemp(path.join(tmpdir(), 'log-lens-report-'));
   const file = path.join(folder, 'report.html');
-  const logs = positionals[0] ?? 'recorded/incident';
+  const logs = positionals[0] ?? 'samples/recorded/incident';
   execFileSync('node', ['dist/cli.js', 'report', logs, '--incident', '1', '--output', file]);
   const page = await openPage(folder);
   try {
@@ -80,7 +80,7 @@ async function photographReport() {
 /** Shows a file of the sample incident, which is binary, as text, and what `point` does with it. */
 async function photographRecorded(name, { file, line, point, ...options }) {
   const workbench = await openWorkbench({
-    folder: 'recorded/incident',
+    folder: 'samples/recorded/incident',
     settings: { 'breadcrumbs.enabled': false },
     ...options,
   });
@@ -93,7 +93,7 @@ async function photographRecorded(name, { file, line, point, ...options }) {
       await workbench.goToLine(TIMED_OUT);
       await workbench.runCommand('View: Focus Editor Group Below');
     }
-    await workbench.chooseFile(path.resolve('recorded/incident', file));
+    await workbench.chooseFile(path.resolve('samples/recorded/incident', file));
     await eventually(workbench.activeTab, (tab) => tab?.name.includes('decoded'), 'the text');
     await workbench.goToLine(line);
     await point?.(workbench);

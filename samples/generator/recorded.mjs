@@ -5,14 +5,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const folder = join(import.meta.dirname, '../../recorded/incident');
+const folder = join(import.meta.dirname, '../recorded/incident');
 
 /** The time and the link of each line of a recorded log that holds a text. */
 function linesWith(file, text) {
   const lines = readFileSync(join(folder, file), 'utf8').split('\n');
   return lines.flatMap((line, index) => {
     const place = `${file}:${index + 1}`;
-    const link = `[\`${place}\`](../recorded/incident/${file}#L${index + 1})`;
+    const link = `[\`${place}\`](recorded/incident/${file}#L${index + 1})`;
     return line.includes(text) ? [{ time: line.slice(11, 23).replace(',', '.'), link }] : [];
   });
 }
@@ -25,7 +25,7 @@ export function recordedGuide() {
   const [learnt] = linesWith('apps/backup-a.log', 'my session has expired');
   return `# The sample incident
 
-\`recorded/incident\` is a recording: five real servers (ZooKeeper 3.8.0, Debian's package), their logs and GC logs, the packets
+\`samples/recorded/incident\` is a recording: five real servers (ZooKeeper 3.8.0, Debian's package), their logs and GC logs, the packets
 between two of them (\`capture/\`), their transaction logs (\`version-2/\`), and the logs of two programs that want the same lock. The
 leader, server 5, loses server 4 twice. **What stopped it each time? And why did two programs hold the lock at once?**
 
@@ -40,7 +40,7 @@ leader, server 5, loses server 4 twice. **What stopped it each time? And why did
    ${learnt.time}, ${learnt.link}: until then both believed that they held it.
 5. Server 2 writes UTC, server 3 the time of New York, the others that of Shanghai, and no server log says so. GC logs and transactions do.
 
-\`recorded/record.sh\` made it, and makes another: each server runs in a network of its own on one machine, \`tcpdump -s 96\`
+\`samples/recorded/record.sh\` made it, and makes another: each server runs in a network of its own on one machine, \`tcpdump -s 96\`
 listens, an agent fills the heap of server 4, and later a router drops the packets of one link for 14 s. Only the lines in which
 the servers describe the machine were taken out.
 `;

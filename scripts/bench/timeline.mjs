@@ -6,7 +6,7 @@ import { openPage } from '../editor/chromium.mjs';
 import { durationFigure, median } from './figures.mjs';
 import { LanguageServer } from './languageServer.mjs';
 
-const SAMPLE = join(import.meta.dirname, '../../recorded/incident');
+const SAMPLE = join(import.meta.dirname, '../../samples/recorded/incident');
 const MARKS = 1_000_000;
 const FRAMES = 120;
 

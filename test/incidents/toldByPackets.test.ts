@@ -34,7 +34,7 @@ it('a correlation names the server that only packets show to stand still', async
 });
 
 it('the sample incident is told by its collection, its packets and its transactions', async () => {
-  const cwd = join(import.meta.dirname, '../../recorded/incident');
+  const cwd = join(import.meta.dirname, '../../samples/recorded/incident');
   assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 16', '4 network 7']);
   const { out } = await lens(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
   assert.match(out, /What happened\n +Server 4 stood still for 15\.7 s.*\n +zk-4\/gc\.log:201 +Full GC/);

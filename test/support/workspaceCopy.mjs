@@ -10,6 +10,7 @@ import { samplesFolder } from '../../scripts/editor/releases.mjs';
  */
 export function copySamples(into, from = samplesFolder) {
   const copy = path.join(into, path.basename(from));
-  fs.cpSync(from, copy, { recursive: true });
+  // Two clusters in one folder would answer for each other.
+  fs.cpSync(from, copy, { recursive: true, filter: (one) => one !== path.join(samplesFolder, 'recorded') });
   return copy;
 }

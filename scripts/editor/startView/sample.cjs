@@ -7,7 +7,7 @@ const root = path.resolve(module.path, '../../..');
 
 /** The sample incident, and the made-up hour that has tcpmon's exports. */
 module.exports = {
-  ...sampleIn('recorded/incident', 'zk-5/zookeeper.log'),
+  ...sampleIn('samples/recorded/incident', 'zk-5/zookeeper.log'),
   tcpmon: sampleIn('samples/incident', 'zk-9-node-143/zookeeper.log'),
 };
 

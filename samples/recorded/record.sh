@@ -1,5 +1,5 @@
 #!/bin/bash
-# Records recorded/incident: runs five real ZooKeeper servers on this machine, each in a network of
+# Records samples/recorded/incident: runs five real ZooKeeper servers on this machine, each in a network of
 # its own, fills the heap of one, later cuts its link to the leader, and keeps what they leave behind.
 # Usage, as root: record.sh FOLDER-OF-JARS [TARGET]. Needs a JDK, tcpdump and iproute2, and in the folder the jars of ZooKeeper 3.8
 # (zookeeper, zookeeper-jute) and what they use: commons-cli, commons-io, log4j 1.2, metrics-core, netty-all, slf4j-api,
