@@ -3,7 +3,7 @@ import type { Pace } from '../reading/lines.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { Absence, Absences } from '../workspace/nodes/voterStory.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { COLLECTING_MS } from './outages.ts';
+import { outagesOf, withoutTheEnd } from './outages.ts';
 import { readCluster } from './readCluster.ts';
 
 const cache = new WeakMap<Ensemble, Absences>();
@@ -14,11 +14,12 @@ export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace:
   if (known) return known;
   const absences = new Map<number | undefined, Absence>();
   if (ensemble.pending.length > 0) return absences;
-  const { servers, span } = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
-  for (const { myid, periods, noticed, timeoutMs } of servers) {
+  const cluster = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
+  for (const { server, isOpen } of withoutTheEnd(cluster.servers.flatMap(outagesOf), cluster)) {
+    const { myid, periods, noticed, timeoutMs } = server;
     const last = periods.at(-1);
     const how = last && noticed?.get(last)?.how;
-    if (last && span && span.to - last.from > COLLECTING_MS && (how === 'ended' || how === 'silence'))
+    if (last && isOpen && (how === 'ended' || how === 'silence'))
       absences.set(myid, {
         from: shift(last.from, how === 'ended' ? 0 : timeoutMs),
         to: last.to,

@@ -12,6 +12,7 @@ import { type Cluster, type DatedTrouble, type Server, troublesBetween } from '.
 import type { ServerOutage } from './outages.ts';
 import { nameOf } from './names.ts';
 import { type FoundStandstill, standstillsIn } from './standstills.ts';
+import { unheardSince, witnessAfter } from './witnesses.ts';
 
 /** An outage with what caused it. */
 export interface ExplainedOutage extends ServerOutage {
@@ -25,8 +26,8 @@ export interface ExplainedOutage extends ServerOutage {
   readonly lostPackets?: readonly LinePlace[];
   /** Whom it followed, where it went out for the fault of that one. */
   readonly leader?: Server;
-  /** Of a process that ended: how, as far as anything tells. */
-  readonly end?: 'stopped' | 'killed' | 'unclear';
+  /** Of a process that ended: how, as far as anything tells. One that `vanished` left its connections open. */
+  readonly end?: 'stopped' | 'killed' | 'unclear' | 'vanished';
 }
 
 /** How long before an outage its cause is searched, beside the servers' own patience, in ms. */
@@ -51,10 +52,9 @@ export async function explainOutage(
   if (full) return faultOf(outage, { kind: 'disk', words: t('No space left on device'), at: full });
   const disk = of('disk-failed');
   if (disk) return faultOf(outage, { kind: 'disk', words: disk.text, at: disk });
-  if (by.role === 'down' || by.role === 'starting') return endedOutage(outage, troubles, pace);
-  const standstill = (await standstillsIn(cluster, { from: since, to: from }, pace)).find(
-    (one) => one.server === server && one.to >= from - server.pingMs * 2 - 1_000,
-  );
+  if (by.role === 'down' || by.role === 'starting')
+    return withSilenceBefore(await endedOutage(outage, troubles, pace), cluster, pace);
+  const standstill = await standstillBefore(outage, cluster, pace);
   if (standstill) return { ...faultOf(outage, causeOf(standstill)), from: standstill.from, standstill };
   // A thread without memory takes the server out, though its process goes on.
   const failure = of('out-of-memory');
@@ -192,6 +192,41 @@ async function endedOutage(
   }
   const words = t('its process ended; nothing tells whether it was stopped, killed or crashed');
   return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'unclear' };
+}
+
+/** Lets the outage of a process that ended begin where others last heard of it, if they had given it up. */
+async function withSilenceBefore(
+  ended: ExplainedOutage,
+  cluster: Cluster,
+  pace: Pace,
+): Promise<ExplainedOutage> {
+  const { server, by, from, end } = ended;
+  if (!end) return ended;
+  const standstill = await standstillBefore(ended, cluster, pace);
+  const witness = witnessAfter(standstill?.from ?? from, server, cluster);
+  if (!witness || witness.trouble.at > by.to) return ended;
+  if (standstill && witness.trouble.at <= from)
+    return {
+      ...ended,
+      from: standstill.from,
+      standstill,
+      cause: { at: placeOf(witness.trouble), ...causeOf(standstill) },
+    };
+  return by.isSilence
+    ? { ...ended, from: instant(Math.max(from, unheardSince(witness))), end: 'vanished' }
+    : ended;
+}
+
+/** The standstill of a server that lasted until its outage, or nearly. */
+async function standstillBefore(
+  { server, from }: ServerOutage,
+  cluster: Cluster,
+  pace: Pace,
+): Promise<FoundStandstill | undefined> {
+  const span = { from: shift(from, -server.timeoutMs - BEFORE_MS), to: from };
+  return (await standstillsIn(cluster, span, pace)).find(
+    (one) => one.server === server && one.to >= from - server.pingMs * 2 - 1_000,
+  );
 }
 
 /** Whether a log has the end of its process: one that is silent about it is told by the start behind it. */

@@ -88,3 +88,9 @@ export const isServing = ({ role, serves, beganBefore }: RolePeriod): boolean =>
 
 /** Whether a server counts for the quorum. */
 export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;
+
+/** Whether two roles were under one leader: of one epoch, or both from before the logs, which then tell none. */
+export const isSameEpoch = (a: RolePeriod, b: RolePeriod): boolean =>
+  a.epoch !== undefined && b.epoch !== undefined
+    ? a.epoch === b.epoch
+    : a.beganBefore === true && b.beganBefore === true;

@@ -3,6 +3,7 @@ import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
+import { isSameEpoch, type Server } from './cluster.ts';
 
 /** What a server says of others, in true time. */
 export interface DatedPeerSign extends PeerSign, LinePlace {
@@ -46,6 +47,48 @@ export function followedLeaders(
     const wentOn = round === undefined ? undefined : next?.role !== 'leading' && stayed.some(isLeader);
     return [{ period, leader: elected ?? stayed[0]?.leader, wentOn }];
   });
+}
+
+/** Adds the leaders that votes do not tell: one whose log ends as it leads, or else the only server of which no log tells a role then. */
+export function withLostLeaders(
+  followed: readonly Followed[],
+  all: readonly Pick<Server, 'myid' | 'periods'>[],
+): Followed[] {
+  const leading = all.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
+  return followed.map((one) => {
+    const { to } = one.period;
+    // Who wakes late hears from a leader that went on since, but that is another.
+    const isLate = leading.some(
+      ({ from }) => from > one.period.from + ELECTION_MS && from < to - ELECTION_MS,
+    );
+    if (one.wentOn ?? false) return isLate ? { ...one, wentOn: undefined } : one;
+    const isReplaced = leading.some(({ from }) => from >= to && from - to < ELECTION_MS);
+    if (!isReplaced) return one;
+    const withRole = (wanted: RolePeriod['role']): typeof all =>
+      all.filter((server) => roleBefore(server, to) === wanted);
+    const leaders = withRole('leading');
+    const [only, ...more] =
+      leaders.length > 0 || leading.some((led) => isSameEpoch(led, one.period))
+        ? leaders
+        : withRole('unknown');
+    return {
+      ...one,
+      leader: more.length === 0 && only ? (one.leader ?? only.myid) : one.leader,
+      wentOn: false,
+    };
+  });
+}
+
+/** A new leader within this time replaces the one that was lost, in ms. */
+const ELECTION_MS = 3_000;
+
+/** The last that a log tells of its server before a moment; a log that begins later may tell what it was before. */
+function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeriod['role'] {
+  const [first] = periods;
+  const period = periods.findLast(({ from }) => from < at - LATE_MS) ?? (first?.beganBefore && first);
+  // A process may have ended, or fallen silent, just before others lost it.
+  const before = period?.role === 'down' && period.isSilence ? periods[periods.indexOf(period) - 1] : period;
+  return before?.role ?? 'unknown';
 }
 
 /** The leader that says so itself, else the one for whom the last vote was. */

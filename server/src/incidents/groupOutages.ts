@@ -1,6 +1,6 @@
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 import type { ExplainedOutage } from './causes.ts';
-import { type Cluster, isVoter } from './cluster.ts';
+import { type Cluster, isSameEpoch, isVoter } from './cluster.ts';
 import { leadsAt, nextLeaderAt } from './leaders.ts';
 
 /** Outages that belong together, in the order in which they began. */
@@ -40,8 +40,7 @@ function belongsTo(
     (!isOwnFault || cause.kind === 'network') &&
     was.role === 'leading' &&
     from <= group.noticedBy + 2 * server.pingMs;
-  if (isLeft && was.epoch !== undefined && group.outages.some((one) => one.was.epoch === was.epoch))
-    return true;
+  if (isLeft && group.outages.some((one) => isSameEpoch(one.was, was))) return true;
   if (from > group.to) return false;
   if (group.outages.some((one) => one.server === server && one.to <= from) && isOwnFault) return false;
   if (isLeft || from <= group.noticedBy) return true;

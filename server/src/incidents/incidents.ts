@@ -87,7 +87,7 @@ export const incidentsKnown = (snapshot: Snapshot): ClusterIncidents | undefined
 async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
   const { corrected, notes, aheadMs } = await withMeasuredClocks(snapshot, ensemble);
   const cluster = await clusterOf(corrected);
-  const all = withoutTheEnd(allServers(cluster).flatMap(outagesOf), cluster.servers);
+  const all = withoutTheEnd(allServers(cluster).flatMap(outagesOf), cluster);
   const explained: ExplainedOutage[] = [];
   for (const outage of all.sort((a, b) => a.from - b.from).slice(0, MOST_OUTAGES)) {
     const noticed = outage.server.noticed?.get(outage.by);

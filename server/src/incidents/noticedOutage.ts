@@ -22,7 +22,10 @@ export function explainNoticed(outage: ServerOutage, noticed: Noticed): Explaine
   if (isEffect)
     return { ...outage, isOwnFault: false, cause: { kind: 'unknown', words: t('it lost its leader'), at } };
   const brief = noticedWords(noticed);
-  const words = t('{0}; its own log, which would say why, is missing', brief);
+  const words =
+    server.logs.length > 0
+      ? t('{0}; its own log does not reach there', brief)
+      : t('{0}; its own log, which would say why, is missing', brief);
   return { ...outage, isOwnFault: true, cause: { kind: 'unknown', words, at }, brief };
 }
 

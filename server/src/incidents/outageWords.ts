@@ -21,7 +21,15 @@ export function didInWords(who: string, told: Told, alike: readonly ExplainedOut
     case 'jvm-pause':
       return t('{0} stood still for {1}: {2}', who, span, pauseOf(first));
     case 'stood-still':
-      return t('{0} stood still for {1}', who, span);
+      if (first.end && first.standstill?.to === first.by.from)
+        return t(
+          '{0} was silent for {1}, and then its process had ended: it hung, or its host was gone',
+          who,
+          span,
+        );
+      return first.end
+        ? t('{0} stood still for {1}, and then its process ended', who, span)
+        : t('{0} stood still for {1}', who, span);
     default:
       return endedWords(who, first, causeOf(first), alike.length > 0);
   }
@@ -38,14 +46,20 @@ export function didInTitle(who: string, told: Told, alike: readonly ExplainedOut
     case 'jvm-pause':
       return t('{0} stood still {1}: {2}', who, span, unbracketed(pauseOf(first)));
     case 'stood-still':
-      return t('{0} stood still {1}', who, span);
+      return first.end ? t('{0} was silent {1}, then ended', who, span) : t('{0} stood still {1}', who, span);
     default:
       return endedWords(who, first, unbracketed(causeOf(first)), alike.length > 0);
   }
 }
 
 /** What servers did that did not stand still. */
-function endedWords(who: string, { cause, end }: ExplainedOutage, why: string, areSeveral: boolean): string {
+function endedWords(
+  who: string,
+  { cause, end, server, by }: ExplainedOutage,
+  why: string,
+  areSeveral: boolean,
+): string {
+  if (end === 'vanished') return t('{0} fell silent until the next start: host gone, or process hung', who);
   switch (cause.kind) {
     case 'ended':
       if (end === 'unclear') return t('{0} stopped or crashed', who);
@@ -54,9 +68,11 @@ function endedWords(who: string, { cause, end }: ExplainedOutage, why: string, a
       if (end !== 'killed') return t('{0} crashed: {1}', who, why);
       return areSeveral ? t('{0} were killed or crashed', who) : t('{0} was killed or crashed', who);
     case 'network':
-      return areSeveral ? t('{0} were cut off: {1}', who, why) : t('{0} was cut off: {1}', who, why);
+      return areSeveral ? t('{0} were cut off from their leader', who) : t('{0} was cut off: {1}', who, why);
     default:
-      return t('{0} dropped out: {1}', who, why);
+      return areSeveral && server.noticed?.get(by)?.how === 'silence'
+        ? t('{0} dropped out: nothing more was heard of them', who)
+        : t('{0} dropped out: {1}', who, why);
   }
 }
 
@@ -67,6 +83,7 @@ const flapping = (who: string, { times = 0, first: { from }, to = from }: Told, 
 export function howOut(outage: ExplainedOutage): string {
   const { cause, end } = outage;
   const span = stillFor([outage]);
+  if (end === 'vanished') return t('fell silent until the next start');
   switch (cause.kind) {
     case 'jvm-pause':
       return t('stood still for {0}: {1}', span, pauseOf(outage));

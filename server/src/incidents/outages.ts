@@ -1,6 +1,6 @@
 import { type Instant, type Interval, shift } from '../log/instant.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isServing, type Server } from './cluster.ts';
+import { type Cluster, isServing, isVoter, type Server, troublesBetween } from './cluster.ts';
 
 /** A stretch in which a server served nobody, as its own log tells. */
 export interface ServerOutage extends Interval {
@@ -66,16 +66,25 @@ export const isLengthUntold = (outages: readonly ServerOutage[]): boolean =>
  * Leaves out what is only the end of the logs: where all servers stop at once and none comes back, they were stopped, or the
  * collection ends there.
  */
-export function withoutTheEnd(outages: readonly ServerOutage[], servers: readonly Server[]): ServerOutage[] {
+export function withoutTheEnd(outages: readonly ServerOutage[], cluster: Cluster): ServerOutage[] {
   return outages.filter(
-    (outage) =>
-      !outage.isOpen ||
-      servers.some(
-        (other) =>
-          other !== outage.server && (other.periods.at(-1)?.to ?? -Infinity) > outage.from + COLLECTING_MS,
-      ),
+    (outage) => !outage.isOpen || othersGoOn(outage, cluster) || hasTimedOut(outage, cluster),
   );
 }
 
+/** Whether another log goes on for a while; or, as quiet servers write nothing more, a majority still served after it. */
+function othersGoOn({ server, from }: ServerOutage, { servers, voters }: Cluster): boolean {
+  const others = servers.filter((other) => other !== server);
+  if (others.some(({ periods }) => (periods.at(-1)?.to ?? -Infinity) > from + COLLECTING_MS)) return true;
+  const ends = others.filter(isVoter).flatMap(({ periods }) => periods.at(-1) ?? []);
+  return ends.filter((last) => isServing(last) && last.to >= from - server.pingMs).length > voters / 2;
+}
+
+/** Whether a server waited in vain for another around an outage: none does while all are stopped. */
+function hasTimedOut({ server: { timeoutMs, pingMs }, from }: ServerOutage, { servers }: Cluster): boolean {
+  const span = { from: shift(from, -4 * pingMs), to: shift(from, timeoutMs + pingMs) };
+  return servers.some((one) => troublesBetween(one, span).some(({ is }) => is.endsWith('-silence')));
+}
+
 /** Logs that are collected one after the other end at different moments. */
-export const COLLECTING_MS = 5_000;
+const COLLECTING_MS = 5_000;

@@ -154,6 +154,8 @@ function flapping(parts: readonly FoundIncident[], cluster: Cluster): FoundIncid
 const LEAST_RESTARTS = 3;
 /** Longest time between two of them, in ms. */
 const BETWEEN_MS = 120_000;
+/** A script may stop the next one this long before the last serves again, in ms. */
+const OVERLAP_MS = 5_000;
 
 function withRollingRestarts(all: readonly FoundIncident[]): FoundIncident[] {
   const marked = [...all];
@@ -185,9 +187,12 @@ function isNextRestart(
 ): boolean {
   const isRestart =
     first.cause.kind === 'ended' &&
+    first.end !== 'vanished' &&
     first.isOpen !== true &&
     kind !== 'flapping' &&
     outages.filter(({ isOwnFault }) => isOwnFault).length === 1;
   if (!isRestart || seen.has(first.server)) return false;
-  return isFirst || (before !== undefined && from - before.to <= BETWEEN_MS);
+  if (isFirst || !before) return isFirst;
+  // Servers that may have crashed one on top of the other show no plan.
+  return from - before.to <= BETWEEN_MS && (first.end === 'stopped' || from >= before.to - OVERLAP_MS);
 }

@@ -5,16 +5,10 @@ import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
 import { Yielder } from '../reading/yielder.ts';
 import { listsBy } from '../workspace/nodes/listsBy.ts';
-import {
-  type Cluster,
-  type DatedTrouble,
-  periodAt,
-  isServing,
-  type Server,
-  troublesBetween,
-} from './cluster.ts';
+import { type Cluster, periodAt, isServing, type Server, troublesBetween } from './cluster.ts';
 import { nameOf } from './names.ts';
 import { type Silence, silencesIn } from './silences.ts';
+import { lossOfSuccessor, unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
 /** A stretch in which a server did nothing at all. */
 export interface FoundStandstill extends Interval {
@@ -48,8 +42,12 @@ export async function standstillsIn(
     found.push(...(await longPauses(server, span)), ...toldPauses(server, span));
     const silences = await silencesOf(server, span, pace);
     silent.set(server, silences);
-    for (const silence of silences) {
-      const heard = lastHeard(cluster, server, silence);
+    for (const silence of [
+      ...silenceBeforeLog(server, span, cluster),
+      ...silences,
+      ...silencesBeforeDeaths(server, span),
+    ]) {
+      const heard = lastHeard(cluster, server, silence) ?? sleptThroughLoss(cluster, server, silence);
       if (heard) found.push({ server, ...heard, to: silence.to, cause: 'process' });
     }
   }
@@ -125,46 +123,61 @@ export async function silencesOf(server: Server, span: Interval, pace: Pace): Pr
   // Where no process ran, none stood still.
   return all.filter(({ from, to }) => {
     const role = periodAt(server, instant((from + to) / 2));
-    return role !== undefined && role.role !== 'down' && role.role !== 'unknown';
+    const hasEnded = periodAt(server, shift(to, -1))?.role === 'down';
+    return role !== undefined && role.role !== 'down' && role.role !== 'unknown' && !hasEnded;
   });
 }
 
+/** The silences from the last record of a process to where others saw it end: one that hangs is often killed. */
+const silencesBeforeDeaths = ({ periods }: Server, span: Interval): Silence[] =>
+  periods.flatMap(({ silentSince: from, from: to }) =>
+    from !== undefined && from <= span.to && to >= span.from
+      ? { from, to, isUnusual: false, usualMs: 0 }
+      : [],
+  );
+
+/** A log that begins as its server loses a role may have been rotated by that very line: others tell since when it was silent. */
+function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Silence[] {
+  const [first, next] = server.periods;
+  if (!first?.beganBefore || !next || next.from - first.from > server.timeoutMs || first.from < span.from)
+    return [];
+  const given = witnessBefore(first.from, server, cluster)?.trouble ?? lossOfSuccessor(first, cluster);
+  if (!given || given.at > first.from || first.from - given.at > MOST_UNLOGGED_MS) return [];
+  const from = shift(given.at, -server.timeoutMs);
+  return from <= span.to ? [{ from, to: first.from, isUnusual: false, usualMs: 0 }] : [];
+}
+
+/** Who was given up longer before its log begins may have been back since, in ms. */
+const MOST_UNLOGGED_MS = 120_000;
+
+/** Since when a follower stood still that gave up its leader far later than its timeout allows. */
+function sleptThroughLoss(cluster: Cluster, server: Server, silence: Silence): Heard | undefined {
+  const { periods, timeoutMs, pingMs } = server;
+  const own = periodAt(server, shift(silence.to, -1)) ?? periods[0];
+  if (own?.role !== 'following' || own.to > silence.to + LEAST_MS || own === periods.at(-1)) return undefined;
+  const loss = lossOfSuccessor(own, cluster);
+  if (!loss || loss.at < silence.from) return undefined;
+  const lateMs = silence.to - loss.at - 4 * pingMs;
+  // A leader that is silent for others may have gone on speaking to this one, unless that timed out as well.
+  const isLate =
+    loss.is === 'leader-silence' ? lateMs > 0 && wasCutOff(server, silence.to) : lateMs > timeoutMs;
+  const how = t('its log is silent, though it should have given up its leader by then');
+  return isLate ? { from: loss.at, how, isLeast: true } : undefined;
+}
+
+type Heard = Pick<FoundStandstill, 'from' | 'how' | 'isLeast'>;
+
 /** When others last heard of a server in a silence of its log, where they gave it up then. */
-function lastHeard(
-  cluster: Cluster,
-  server: Server,
-  silence: Silence,
-): Pick<FoundStandstill, 'from' | 'how' | 'isLeast'> | undefined {
-  // Who gave it up as the silence began had waited before that.
-  const witness = witnessesOf(server, cluster).find(({ trouble }) => trouble.at >= silence.from + LEAST_MS);
+function lastHeard(cluster: Cluster, server: Server, silence: Silence): Heard | undefined {
+  const witness = witnessAfter(silence.from, server, cluster);
   if (!witness || witness.trouble.at > silence.to + SLACK_MS) return wasLeft(cluster, server, silence);
   const { other, trouble } = witness;
   // Who lives but is cut off gives up as well, at about the same time.
   if (silence.to - trouble.at <= other.pingMs * 2 && wasCutOff(server, silence.to)) return undefined;
-  const heard = trouble.at - other.timeoutMs + other.pingMs / 2;
   return {
-    from: instant(Math.max(silence.from, heard)),
+    from: instant(Math.max(silence.from, unheardSince(witness))),
     how: t('its log is silent, and {0} heard nothing of it', nameOf(other)),
   };
-}
-
-/** Another server, and where it says that it heard nothing. */
-interface Witness {
-  readonly other: Server;
-  readonly trouble: DatedTrouble;
-}
-
-const witnesses = new WeakMap<Server, readonly Witness[]>();
-
-/** Finds all who gave up a server, in time order; once, since each of its silences asks. */
-function witnessesOf(server: Server, { servers }: Cluster): readonly Witness[] {
-  const about = (other: Server): Witness[] =>
-    other.troubles
-      .filter((trouble) => other !== server && isAbout(other, trouble, server))
-      .map((trouble) => ({ other, trouble }));
-  const all = witnesses.get(server) ?? servers.flatMap(about).sort((a, b) => a.trouble.at - b.trouble.at);
-  witnesses.set(server, all);
-  return all;
 }
 
 /** A silent leader without logs of the others: when it writes again, it reads that most of them look for a new one. */
@@ -172,7 +185,7 @@ function wasLeft(
   { withoutLogs, voters }: Cluster,
   server: Server,
   { from, to, isUnusual }: Silence,
-): Pick<FoundStandstill, 'from' | 'how' | 'isLeast'> | undefined {
+): Heard | undefined {
   if (to - from < server.timeoutMs || periodAt(server, from)?.role !== 'leading') return undefined;
   const left = withoutLogs.filter(({ periods }) =>
     periods.some((one) => one.role === 'looking' && Math.abs(one.from - to) < LEAST_MS),
@@ -188,16 +201,6 @@ const wasCutOff = (server: Server, at: Instant): boolean =>
   troublesBetween(server, { from: shift(at, -SLACK_MS), to: shift(at, SLACK_MS) }).some(
     ({ is }) => is === 'leader-silence' || is === 'learner-silence',
   );
-
-/** Whether a sign of trouble says that nothing was heard of a server. */
-function isAbout(by: Server, { is, of, at }: DatedTrouble, server: Server): boolean {
-  if (is === 'learner-silence') return of !== undefined && of === server.myid;
-  if (is !== 'leader-silence') return false;
-  const followed = by.periods.findLast(({ role, from }) => role === 'following' && from < at);
-  const led = server.periods.findLast(({ role, from }) => role === 'leading' && from < at);
-  if (!followed || !led || led.to < followed.from) return false;
-  return followed.epoch === undefined || led.epoch === undefined || followed.epoch === led.epoch;
-}
 
 /** Whether something else tells why a log is silent: another server that all wait for, or what was found already. */
 function isExplained(

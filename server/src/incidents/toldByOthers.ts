@@ -1,36 +1,17 @@
 import { t } from '@vscode/l10n';
-import { type Instant, instant, shift } from '../log/instant.ts';
+import { shift } from '../log/instant.ts';
 import type { Pace } from '../reading/lines.ts';
-import type { LinePlace } from '../protocol/incidents.ts';
 import { isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { readOnce } from '../workspace/perLog.ts';
-import { type Cluster, isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
-import { type DatedPeerSign, type Followed, followedLeaders } from './followedLeaders.ts';
-import { COLLECTING_MS } from './outages.ts';
-
-/** Something that others tell of a server without a log. */
-interface Told {
-  readonly at: Instant;
-  readonly role: 'leading' | 'following' | 'looking' | 'down';
-  readonly by: Server;
-  readonly place: LinePlace;
-  readonly noticed?: Noticed['how'];
-}
-
-/** The server of a log with what it says of others. */
-interface Teller {
-  readonly server: Server;
-  readonly signs: readonly DatedPeerSign[];
-  readonly followed: readonly Followed[];
-}
+import { type Cluster, type DatedTrouble, isServing, type Server } from './cluster.ts';
+import { type DatedPeerSign, followedLeaders, withLostLeaders } from './followedLeaders.ts';
+import { periodsFrom, type Teller, type Told, toldOf } from './toldPeriods.ts';
 
 /** A cluster has as many, at least. */
 const LEAST_SERVERS = 3;
-/** What belongs to one event is printed within this time, in ms. */
-const TOGETHER_MS = 1_000;
 
-/** Finds out what others tell of the servers that have no log, or whose log has ended. Rejects with the signal's reason. */
+/** Finds out what others tell of the servers that have no log, or whose log begins late or has ended. Rejects with the signal's reason. */
 export async function toldByOthers(
   members: readonly Member[],
   servers: readonly Server[],
@@ -41,15 +22,24 @@ export async function toldByOthers(
   );
   // Of few logs, none may list the servers: then their votes do.
   const haveAllLogs = untold.length === 0 && servers.length >= LEAST_SERVERS;
-  const ended = servers.filter((server) => endsBeforeLoss(server, servers));
-  if (haveAllLogs && ended.length === 0) return { servers, withoutLogs: [], followed: new Map() };
+  const losses = lossesOf(servers);
+  const partial = servers.filter(
+    (server) =>
+      beginsAfter(losses.first, server) || endedInUnknownRole(server) || endsBefore(losses.last, server),
+  );
+  if (haveAllLogs && partial.length === 0) return { servers, withoutLogs: [], followed: new Map() };
   const tellers: Teller[] = [];
+  const all = [...servers, ...untold.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
     const signs = await signsOf(server, pace);
-    tellers.push({ server, signs, followed: followedLeaders(server.periods, signs, server.myid) });
+    tellers.push({
+      server,
+      signs,
+      followed: withLostLeaders(followedLeaders(server.periods, signs, server.myid), all),
+    });
   }
   const continued = servers.map((server) =>
-    ended.includes(server) ? continueAfterLog(server, tellers) : server,
+    partial.includes(server) ? beyondItsLog(server, tellers) : server,
   );
   if (haveAllLogs) return { servers: continued, withoutLogs: [], followed: new Map() };
   const known = new Set([...members.map(({ node }) => node.myid), undefined]);
@@ -70,25 +60,71 @@ export async function toldByOthers(
   };
 }
 
-const endOf = ({ periods }: Server): number => periods.at(-1)?.to ?? 0;
-
-/** Whether the log of a server ends while it serves, and another one then loses a peer and goes on. */
-function endsBeforeLoss(server: Server, all: readonly Server[]): boolean {
-  const last = server.periods.at(-1);
-  if (!last || !isServing(last)) return false;
-  const end = Math.max(...all.map(endOf));
-  const span = { from: last.to, to: instant(end - COLLECTING_MS) };
-  return all.some((other) => troublesBetween(other, span).some(({ is }) => /^(?:leader|learner)-/.test(is)));
+/** When any server first and last lost its leader or a learner. */
+function lossesOf(servers: readonly Server[]): { readonly first: number; readonly last: number } {
+  const isLoss = ({ is }: DatedTrouble): boolean => /^(?:leader|learner)-/.test(is);
+  return {
+    first: Math.min(...servers.flatMap(({ troubles }) => troubles.find(isLoss)?.at ?? [])),
+    last: Math.max(...servers.flatMap(({ troubles }) => troubles.findLast(isLoss)?.at ?? [])),
+  };
 }
 
-/** Adds what others tell of a server after its last record: a process that is killed writes nothing of it. */
-function continueAfterLog(server: Server, tellers: readonly Teller[]): Server {
-  const last = server.periods.at(-1);
-  if (!last || server.myid === undefined) return server;
+/** Whether a log begins with a start after a moment: a container's log, and zookeeper.out, keep nothing of the process before. */
+const beginsAfter = (at: number, { periods: [first] }: Server): boolean =>
+  first?.role === 'starting' && first.from > at;
+
+/** Whether a log ends before a moment while its server serves, or may: a process that is killed writes nothing of it. */
+function endsBefore(at: number, { periods }: Server): boolean {
+  const last = periods.at(-1);
+  return (
+    last !== undefined &&
+    last.to <= at &&
+    (isServing(last) || (last.role === 'unknown' && periods.length === 1))
+  );
+}
+
+/** Whether a process ended before its log told any role, as in the rotated log of a quiet server. */
+const endedInUnknownRole = ({ periods: [first, next] }: Server): boolean =>
+  first?.role === 'unknown' && first.note === undefined && next?.role === 'down';
+
+/** The periods of a server, with the role in which others lost it where its log tells none. */
+function withFirstRole(server: Server, told: readonly Told[]): readonly RolePeriod[] {
+  const [first, down, ...rest] = server.periods;
+  if (!first || !down || !endedInUnknownRole(server)) return server.periods;
+  const until = told.filter(({ at }) => at <= down.to);
+  if (!until.some(({ noticed }) => noticed === 'silence' || noticed === 'hung-up')) return server.periods;
+  const { role = 'following' } =
+    until.findLast((one) => one.role === 'leading' || one.role === 'following') ?? {};
+  return [{ ...first, role, beganBefore: true }, down, ...rest];
+}
+
+/** Adds what others tell of a server before its first record and after its last. */
+function beyondItsLog(server: Server, tellers: readonly Teller[]): Server {
+  const [first, last] = [server.periods[0], server.periods.at(-1)];
+  if (!first || !last || server.myid === undefined || server.isAtLevelWarn) return server;
   const others = tellers.filter((teller) => teller.server !== server);
-  const told = toldOf(server.myid, others).filter(({ at }) => at > last.to);
-  const { periods, noticed } = periodsFrom(told, others, { ...last });
-  return { ...server, periods: [...server.periods.slice(0, -1), ...periods], noticed };
+  const told = toldOf(server.myid, others);
+  const before = periodsFrom(
+    told.filter(({ at }) => beginsAfter(at, server)),
+    others,
+  );
+  const untilStart = before.periods.at(-1);
+  if (untilStart) untilStart.to = first.from;
+  const later = told
+    // A process goes on writing after its last ping.
+    .map((one) =>
+      one.noticed === 'silence' && last.to - one.at <= 2 * server.pingMs && one.at <= last.to
+        ? { ...one, at: shift(last.to, 1) }
+        : one,
+    )
+    .filter(({ at }) => at > last.to && endsBefore(at, server));
+  const isUnknown = last.role === 'unknown' && later.length > 0;
+  const after = periodsFrom(later, others, isUnknown ? undefined : { ...last });
+  return {
+    ...server,
+    periods: [...before.periods, ...withFirstRole(server, told).slice(0, -1), ...after.periods],
+    noticed: new Map([...before.noticed, ...after.noticed]),
+  };
 }
 
 async function signsOf({ logs }: Server, pace: Pace): Promise<DatedPeerSign[]> {
@@ -102,170 +138,8 @@ async function signsOf({ logs }: Server, pace: Pace): Promise<DatedPeerSign[]> {
   return all.sort((a, b) => a.at - b.at);
 }
 
-/** All that others tell of a server, in time order. */
-const toldOf = (myid: number, tellers: readonly Teller[]): Told[] =>
-  [
-    ...toldByVotes(myid, tellers),
-    ...tellers.flatMap((teller) => [...toldByLeader(myid, teller), ...toldByFollower(myid, teller)]),
-  ].sort((a, b) => a.at - b.at);
-
 function serverTold(node: string, myid: number, tellers: readonly Teller[]): Server {
   const { timeoutMs = 0, pingMs = 0 } = tellers[0]?.server ?? {};
   const { periods, noticed } = periodsFrom(toldOf(myid, tellers), tellers);
   return { node, myid, periods, noticed, logs: [], gcLogs: [], troubles: [], pauses: [], timeoutMs, pingMs };
 }
-
-/** What a server says itself as it votes, and that its connections ended. */
-function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
-  const own = tellers
-    .flatMap(({ server, signs }) =>
-      signs.filter(({ of }) => of === myid).map((sign) => ({ ...sign, by: server })),
-    )
-    .filter(({ is, at, by }) => is !== 'ended' || !(isNew(by, at) || isEnding(by, at)))
-    .sort((a, b) => a.at - b.at);
-  const votes = own.filter(
-    ({ is, at, by }) => is === 'looking' && !isNew(by, at) && !isDeposed(by, at, tellers),
-  );
-  // To find a leader is not to reach it: the leader's own log knows better.
-  const joinsLeader = (after: Instant): boolean =>
-    own.some(({ is, at, by }) => is === 'joined' && at >= after && periodAt(by, at) === periodAt(by, after));
-  return own.flatMap((sign): Told[] => {
-    const { is, at, by, uri, line } = sign;
-    const told = { at, by, place: { uri, line } };
-    switch (is) {
-      case 'joined':
-      case 'following':
-        return [{ ...told, role: 'following' }];
-      case 'leading':
-        // One that stood still believes for a while that it still leads.
-        return [];
-      case 'ended':
-        return votes.some((vote) => vote.at >= at && vote.at - at < TOGETHER_MS)
-          ? []
-          : [{ ...told, role: 'down', noticed: 'ended' }];
-      case 'looking': {
-        const index = votes.indexOf(sign);
-        const next = votes[index + 1];
-        const asksAgain = index >= 0 && next !== undefined && next.at - at < SEARCH_MS;
-        const back = asksAgain || joinsLeader(at) ? undefined : servesFrom(by, at);
-        return [
-          ...(index < 0 ? [] : [{ ...told, role: 'looking' as const, noticed: 'looking' as const }]),
-          // It asks on until it finds a leader.
-          ...(back === undefined ? [] : [{ ...told, at: back, role: 'following' as const }]),
-        ];
-      }
-    }
-  });
-}
-
-/** Who looks for a leader asks again, at first within some seconds. */
-const SEARCH_MS = 7_000;
-
-/** Whether the process of a server began not long ago: it then gets old votes once more. */
-function isNew({ periods }: Server, at: Instant): boolean {
-  const begun = periods.findLastIndex(({ role, from }) => role === 'starting' && from <= at);
-  const serving = begun < 0 ? undefined : periods.slice(begun).find(isServing);
-  return begun >= 0 && at < (serving?.serves ?? serving?.from ?? Infinity) + TOGETHER_MS;
-}
-
-/** Whether a server believes that it leads though another does by now: it then reads the votes that it slept through. */
-function isDeposed(server: Server, at: Instant, tellers: readonly Teller[]): boolean {
-  const own = periodAt(server, at);
-  return (
-    own?.role === 'leading' &&
-    tellers.some((teller) => {
-      const other = periodAt(teller.server, at);
-      return other?.role === 'leading' && isServing(other) && other.from > own.from;
-    })
-  );
-}
-
-/** Whether the process of a server is about to end: it then ends all its connections. */
-const isEnding = ({ periods }: Server, at: Instant): boolean =>
-  (periods.at(-1)?.to ?? at) - at < TOGETHER_MS ||
-  periods.some(({ role, from, to }) => role === 'down' && from - at < TOGETHER_MS && at <= to);
-
-/** When a server served at a moment or next: then there was a leader to be found. */
-function servesFrom({ periods }: Server, at: Instant): Instant | undefined {
-  const serving = periods.find((one) => isServing(one) && one.to > at);
-  return serving && instant(Math.max(at, serving.serves ?? serving.from));
-}
-
-/** What a leader says of a server that followed it. */
-function toldByLeader(myid: number, { server }: Teller): Told[] {
-  return server.troubles.flatMap(({ is, of, at, uri, line }): Told[] => {
-    if (of !== myid || (is !== 'learner-silence' && is !== 'learner-hung-up')) return [];
-    const told = { by: server, place: { uri, line }, role: 'looking' as const };
-    if (is === 'learner-silence') return [{ ...told, at: shift(at, -server.timeoutMs), noticed: 'silence' }];
-    const now = periodAt(server, at);
-    if (now?.role !== 'leading' || now.to - at < TOGETHER_MS + 2 * server.pingMs) return [];
-    return [{ ...told, at, noticed: 'hung-up' }];
-  });
-}
-
-/** What a follower tells of its leader. */
-function toldByFollower(myid: number, { server, followed }: Teller): Told[] {
-  return followed.flatMap(({ period, leader, wentOn }): Told[] => {
-    if (leader !== myid) return [];
-    const { from, serves, to, at: began } = period;
-    const around = { from: shift(to, -TOGETHER_MS), to: shift(to, TOGETHER_MS) };
-    const loss = troublesBetween(server, around).find(({ is }) => is.startsWith('leader-'));
-    const place = { uri: began?.uri ?? '', line: began?.line ?? 0 };
-    const all: Told[] = [{ at: serves ?? from, role: 'leading', by: server, place }];
-    if (loss && wentOn === false) {
-      const isSilent = loss.is === 'leader-silence';
-      all.push({
-        at: isSilent ? shift(loss.at, -server.timeoutMs) : loss.at,
-        role: 'looking',
-        by: server,
-        place: { uri: loss.uri, line: loss.line },
-        noticed: isSilent ? 'silence' : 'hung-up',
-      });
-    }
-    return all;
-  });
-}
-
-/** Puts together what a server was, from what was told in time order. */
-function periodsFrom(
-  told: readonly Told[],
-  tellers: readonly Teller[],
-  before?: Growing,
-): {
-  periods: Growing[];
-  noticed: ReadonlyMap<RolePeriod, Noticed>;
-} {
-  const periods: Growing[] = [];
-  const noticed = new Map<RolePeriod, Noticed>();
-  const [first] = told;
-  if (before) periods.push(before);
-  else if (first && servedBefore(first)) {
-    const from = first.by.periods[0]?.from ?? first.at;
-    periods.push({ role: 'following', from, to: first.at, beganBefore: true });
-  }
-  for (const { at, role, by, place, noticed: how } of told) {
-    const now = periods.at(-1);
-    const moment = now && at < now.from ? now.from : at;
-    if (now) now.to = moment;
-    if (now?.role === role || (now?.role === 'down' && role === 'looking')) continue;
-    // Who has just joined may need a second time.
-    const isJoining = now?.serves !== undefined && moment - now.from < TOGETHER_MS;
-    if (isJoining && role === 'looking' && periods.length > 1) {
-      periods.pop();
-      continue;
-    }
-    const serves = role === 'leading' || role === 'following' ? { serves: moment } : {};
-    const period: Growing = { role, from: moment, to: moment, at: { ...place, byteOffset: 0 }, ...serves };
-    periods.push(period);
-    if (how) noticed.set(period, { how, by, at: place });
-  }
-  const last = periods.at(-1);
-  if (last && last !== before) last.to = instant(Math.max(...tellers.map(({ server }) => endOf(server))));
-  return { periods, noticed };
-}
-
-type Growing = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };
-
-/** Whether a server served before the first that is told of it: one that only asks who leads may have started then. */
-const servedBefore = ({ role, noticed, by }: Told): boolean =>
-  (role === 'looking' || role === 'down') && (noticed !== 'looking' || by.periods[0]?.beganBefore === true);

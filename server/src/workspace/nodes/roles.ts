@@ -19,6 +19,8 @@ export interface RolePeriod {
   readonly note?: string;
   /** Of `down`: set where it begins with the last record that the process wrote, which is before it died. */
   readonly isSilence?: true;
+  /** Of `down` that begins where others lost their connections: when the process wrote its last record. */
+  readonly silentSince?: Instant;
   /** Of `down`: set where a process could not start, as another one had its port. */
   readonly isPortTaken?: true;
 }
@@ -202,6 +204,7 @@ export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonl
       ? undefined
       : {
           from: died,
+          silentSince: period.from,
           note: t(
             'others lost their connections to it then; it wrote nothing of it: killed, stopped or crashed',
           ),
@@ -230,7 +233,7 @@ export function stoppedTogether(stories: readonly (readonly RolePeriod[])[]): Ro
 /** Moves the beginning of each silent `down` to where `begins` says, if it does. */
 function downSince(
   periods: readonly RolePeriod[],
-  begins: (period: RolePeriod) => Pick<RolePeriod, 'from' | 'note' | 'isSilence'> | undefined,
+  begins: (period: RolePeriod) => Pick<RolePeriod, 'from' | 'note' | 'isSilence' | 'silentSince'> | undefined,
 ): RolePeriod[] {
   const all: Growing[] = periods.map((period) => ({ ...period }));
   for (const [index, period] of all.entries()) {
