@@ -94,3 +94,6 @@ export const isSameEpoch = (a: RolePeriod, b: RolePeriod): boolean =>
   a.epoch !== undefined && b.epoch !== undefined
     ? a.epoch === b.epoch
     : a.beganBefore === true && b.beganBefore === true;
+
+/** How long before its log begins a server is taken to have had the role that it has there, in ms. */
+export const MOST_UNLOGGED_MS = 120_000;

@@ -3,7 +3,7 @@ import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isSameEpoch, type Server } from './cluster.ts';
+import { isSameEpoch, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
 
 /** What a server says of others, in true time. */
 export interface DatedPeerSign extends PeerSign, LinePlace {
@@ -56,13 +56,13 @@ export function withLostLeaders(
 ): Followed[] {
   const leading = all.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
   return followed.map((one) => {
-    const { to } = one.period;
+    const { from, to, beganBefore } = one.period;
     // Who wakes late hears from a leader that went on since, but that is another.
-    const isLate = leading.some(
-      ({ from }) => from > one.period.from + ELECTION_MS && from < to - ELECTION_MS,
-    );
-    if (one.wentOn ?? false) return isLate ? { ...one, wentOn: undefined } : one;
-    const isReplaced = leading.some(({ from }) => from >= to && from - to < ELECTION_MS);
+    const since = beganBefore ? from - MOST_UNLOGGED_MS : from + ELECTION_MS;
+    const isLate = leading.some((led) => !led.beganBefore && led.from > since && led.from < to - ELECTION_MS);
+    if (isLate) return { ...one, wentOn: undefined, ...(beganBefore && { leader: undefined }) };
+    if (one.wentOn) return one;
+    const isReplaced = leading.some((led) => led.from >= to && led.from - to < ELECTION_MS);
     if (!isReplaced) return one;
     const withRole = (wanted: RolePeriod['role']): typeof all =>
       all.filter((server) => roleBefore(server, to) === wanted);

@@ -5,7 +5,14 @@ import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
 import { Yielder } from '../reading/yielder.ts';
 import { listsBy } from '../workspace/nodes/listsBy.ts';
-import { type Cluster, periodAt, isServing, type Server, troublesBetween } from './cluster.ts';
+import {
+  type Cluster,
+  periodAt,
+  isServing,
+  MOST_UNLOGGED_MS,
+  type Server,
+  troublesBetween,
+} from './cluster.ts';
 import { nameOf } from './names.ts';
 import { type Silence, silencesIn } from './silences.ts';
 import { lossOfSuccessor, unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
@@ -146,9 +153,6 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Sil
   const from = shift(given.at, -server.timeoutMs);
   return from <= span.to ? [{ from, to: first.from, isUnusual: false, usualMs: 0 }] : [];
 }
-
-/** Who was given up longer before its log begins may have been back since, in ms. */
-const MOST_UNLOGGED_MS = 120_000;
 
 /** Since when a follower stood still that gave up its leader far later than its timeout allows. */
 function sleptThroughLoss(cluster: Cluster, server: Server, silence: Silence): Heard | undefined {

@@ -75,7 +75,9 @@ export function rolePeriods(chapters: readonly Chapter[]): RolePeriod[] {
     if (unread) story.skip(unread);
     story.close(chapter.to);
   }
-  return story.periods.filter(({ from, to, role }) => to > from || role !== 'unknown');
+  return story.periods.filter(
+    ({ from, to, role }, at, all) => to > from || role !== 'unknown' || all[at + 1]?.isSilence,
+  );
 }
 
 class Story {

@@ -1,0 +1,122 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, it } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+const FIXTURES = join(import.meta.dirname, '../fixtures/hangsAndCuts');
+
+/** What was done, when, to whom, after how many seconds all was quiet again, and what whole logs say of it. */
+type Fault = readonly [
+  what: string,
+  time: string,
+  servers: readonly number[],
+  seconds: number,
+  title: string,
+];
+
+const FAULTS: Readonly<Record<string, readonly Fault[]>> = {
+  first: [
+    ['two followers are frozen', '12:56', [1, 3], 20, 'Servers 1 and 3 stood still 8.9 s'],
+    ['a frozen follower is killed', '13:27', [1], 25, 'Server 1 was silent 8 s, then ended'],
+    ['a frozen leader is killed', '13:59', [5], 30, 'Server 5 (leader) was silent 12 s, then ended'],
+    ['a follower is cut off', '14:36', [2], 35, 'Server 2 was cut off'],
+    ['the leader is left with a minority', '15:21', [4], 40, 'Server 4 (leader) was cut off'],
+    ['a link drops packets one way', '16:15', [2], 35, 'Server 2 was cut off'],
+    ['the host of the leader is gone', '17:01', [5], 40, 'Server 5 (leader) fell silent'],
+    ['leader and follower are frozen', '18:29', [5, 2], 25, 'Servers 2 and 5 stood still 10 s'],
+    ['a follower is restarted', '19:02', [3], 15, 'Server 3 stopped or crashed'],
+    ['a follower is frozen for good', '20:44', [1], 14, 'Server 1 dropped out: server 4 heard nothing'],
+  ],
+  second: [
+    ['the leader is killed', '24:55', [5], 40, 'Server 5 (leader) stopped or crashed'],
+    ['it is killed beside a frozen follower', '25:43', [4, 5], 30, 'Server 4 (leader) stopped or crashed'],
+    ['a frozen leader ends as it wakes', '26:22', [3], 25, 'Server 3 (leader) was silent 8.8 s, then ended'],
+    ['a follower is cut off, and restarted', '26:56', [2], 45, 'Server 2 was cut off'],
+    ['the host of a follower is gone', '28:25', [4], 45, 'Server 4 was silent 20.4 s, then ended'],
+    ['two followers are cut off', '29:18', [5, 2], 35, 'Servers 2 and 5 were cut off from their leader'],
+    ['a majority is frozen', '30:00', [4, 1, 2], 25, 'Servers 1, 2 and 4 stood still 12 s'],
+    ['a follower is frozen thrice', '30:34', [2], 45, 'Server 2 dropped out 3 times'],
+    ['the machine of the leader is paused', '31:29', [5], 35, 'Server 5 (leader) stood still 15 s'],
+    ['that of a follower is', '32:14', [2], 35, 'Server 2 stood still 15'],
+  ],
+};
+
+/** Which records of each server somebody has collected. */
+type Collect = (records: readonly string[], myid: number) => readonly string[];
+
+const instantOf = (minuteAndSecond: string): number => Date.parse(`2026-12-25T18:${minuteAndSecond}Z`);
+const writtenAt = (record: string): number => instantOf(record.slice(14, 19));
+
+const between =
+  (from: number, to: number): Collect =>
+  (records) =>
+    records.filter((record) => writtenAt(record) >= from && writtenAt(record) <= to);
+
+async function incidentsIn(run: string, steps: readonly Collect[]): Promise<IncidentsAnswer['incidents']> {
+  const files: Record<string, string> = {};
+  for (const myid of [1, 2, 3, 4, 5]) {
+    const log = gunzipSync(readFileSync(join(FIXTURES, run, `zk-${myid}.log.gz`))).toString();
+    const records = steps.reduce<readonly string[]>(
+      (some, step) => step(some, myid),
+      log.split(/^(?=2026-)/m),
+    );
+    if (records.length === 0) continue;
+    files[`zk-${myid}/zookeeper.log`] = records.join('');
+    files[`zk-${myid}/zoo.cfg`] = readFileSync(join(FIXTURES, 'zoo.cfg'), 'utf8');
+  }
+  const { out } = await lens(['incidents', new LogFolder(files).at('.'), '--zone', 'UTC', '--json']);
+  return (JSON.parse(out) as IncidentsAnswer).incidents;
+}
+
+function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, readonly Collect[]> {
+  const at = instantOf(time);
+  const over = between(0, at + 1_000 * seconds);
+  const midst = between(0, at + 7_000);
+  const rotated = between(at - 4_000, Infinity);
+  const quiet: Collect = (records) => records.filter((record) => !record.includes('srvr'));
+  const missing: Collect = (records, myid) => (myid === atFault ? [] : records);
+  const sinceStart: Collect = (records, myid) =>
+    myid === atFault
+      ? records.slice(records.findLastIndex((one) => one.includes('Reading configuration')))
+      : records;
+  return {
+    whole: [over],
+    'in its midst': [midst],
+    'rotated just before': [over, rotated],
+    'rotated by its first line': [over, rotated, quiet],
+    'rotated, in its midst': [midst, rotated, quiet],
+    'rotated, without the server': [over, rotated, missing],
+    'the server since its last start': [over, sinceStart],
+  };
+}
+
+describe('however the logs were collected, one incident names the server where', () => {
+  for (const [run, faults] of Object.entries(FAULTS))
+    for (const fault of faults) {
+      const [what, time, servers, , title] = fault;
+      it(what, async () => {
+        const at = instantOf(time);
+        for (const [way, steps] of Object.entries(waysToCollect(fault))) {
+          const found = (await incidentsIn(run, steps)).filter(({ to }) => to >= at);
+          const said = `${way}: ${found.map((one) => one.title).join('; ')}`;
+          const [only, ...more] = found;
+          assert.ok(only && more.length === 0 && servers.includes(only.first.myid ?? NaN), said);
+          // A server that is cut off serves until its timeout of 5 s.
+          assert.ok(only.from > at - 1_000 && only.from < at + 6_000, `${said} at ${only.from - at} ms`);
+          if (way === 'whole') assert.ok(only.title.startsWith(title), said);
+        }
+      });
+    }
+});
+
+it('servers that die on top of each other are no rolling restart', async () => {
+  assert.ok((await incidentsIn('first', [])).every(({ kind }) => kind !== 'rolling-restart'));
+});
+
+it('servers that are all stopped at the end, one after the other, are no incident', async () => {
+  assert.ok((await incidentsIn('second', [])).every(({ from }) => from < instantOf('33:20')));
+});
