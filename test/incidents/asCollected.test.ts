@@ -113,6 +113,23 @@ describe('however the logs were collected, one incident names the server where',
     }
 });
 
+it('a server without a log is not blamed for a leader that wakes, or is cut off', async () => {
+  for (const [run, time, leader, missing] of [
+    ['second', '31:29', 5, 1],
+    ['second', '31:29', 5, 4],
+    ['first', '15:21', 4, 1],
+    ['first', '17:01', 5, 1],
+  ] as const) {
+    const around = between(instantOf(time) - 4_000, instantOf(time) + 35_000);
+    const found = await incidentsIn(run, [around, (records, myid) => (myid === missing ? [] : records)]);
+    assert.deepEqual(
+      found.map(({ first }) => first.myid),
+      [leader],
+      `${time} without ${missing}`,
+    );
+  }
+});
+
 it('servers that die on top of each other are no rolling restart', async () => {
   assert.ok((await incidentsIn('first', [])).every(({ kind }) => kind !== 'rolling-restart'));
 });

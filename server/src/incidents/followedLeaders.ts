@@ -44,17 +44,21 @@ export function followedLeaders(
     const round = after.find(({ of }) => of === myid)?.round;
     // Who still has the leader that was lost here took part in no new election.
     const stayed = after.filter((one) => one.is !== 'looking' && (one.round ?? NaN) < (round ?? NaN));
-    const wentOn = round === undefined ? undefined : next?.role !== 'leading' && stayed.some(isLeader);
+    const isAlone = after.every(({ of }) => of === myid);
+    const wentOn =
+      round === undefined || isAlone ? undefined : next?.role !== 'leading' && stayed.some(isLeader);
     return [{ period, leader: elected ?? stayed[0]?.leader, wentOn }];
   });
 }
 
-/** Adds the leaders that votes do not tell: one whose log ends as it leads, or else the only server of which no log tells a role then. */
+/** Adds the leaders that votes do not tell: one whose log ends as it leads, or else the only one of unknown role that does not vote then. */
 export function withLostLeaders(
   followed: readonly Followed[],
+  signs: readonly DatedPeerSign[],
   all: readonly Pick<Server, 'myid' | 'periods'>[],
 ): Followed[] {
   const leading = all.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
+  const times = signs.map(({ at }) => at);
   return followed.map((one) => {
     const { from, to, beganBefore } = one.period;
     // Who wakes late hears from a leader that went on since, but that is another.
@@ -63,14 +67,19 @@ export function withLostLeaders(
     if (isLate) return { ...one, wentOn: undefined, ...(beganBefore && { leader: undefined }) };
     if (one.wentOn) return one;
     const isReplaced = leading.some((led) => led.from >= to && led.from - to < ELECTION_MS);
-    if (!isReplaced) return one;
+    if (!isReplaced && one.wentOn === undefined) return one;
+    const soon = signs.slice(countBelow(times, to - ELECTION_MS), countBelow(times, to + ELECTION_MS));
+    const voted = new Set(soon.filter(({ is }) => is === 'looking').map(({ of }) => of));
     const withRole = (wanted: RolePeriod['role']): typeof all =>
       all.filter((server) => roleBefore(server, to) === wanted);
+    const unknown = withRole('unknown');
     const leaders = withRole('leading');
     const [only, ...more] =
       leaders.length > 0 || leading.some((led) => isSameEpoch(led, one.period))
         ? leaders
-        : withRole('unknown');
+        : unknown.length === 1
+          ? unknown
+          : unknown.filter(({ myid }) => !voted.has(myid ?? NaN));
     return {
       ...one,
       leader: more.length === 0 && only ? (one.leader ?? only.myid) : one.leader,

@@ -16,7 +16,12 @@ export async function withLeaderCutOff(
   const cut = group.outages.filter(
     ({ cause, server }) => cause.kind === 'network' && server !== leader?.server && isVoter(server),
   );
-  if (!leader || !cut[0] || new Set(cut.map(({ server }) => server)).size <= voters / 2) return group;
+  // Of followers without a log only the leader tells.
+  const unheard = group.outages.filter(
+    ({ server, by }) => isVoter(server) && server.noticed?.get(by)?.how === 'silence',
+  );
+  const lost = new Set([...cut, ...unheard].map(({ server }) => server));
+  if (!leader || !cut[0] || lost.size <= voters / 2) return group;
   const from = shift(cut[0].from, -cut[0].server.timeoutMs);
   const isUnsure =
     !cut.some(({ lostPackets }) => lostPackets) && (await areAllSilent(servers, { from, to: cut[0].from }));
@@ -32,7 +37,9 @@ export async function withLeaderCutOff(
   };
   const others = group.outages
     .filter((one) => one !== leader)
-    .map((one) => (one.cause.kind === 'network' ? { ...one, isOwnFault: false } : one));
+    .map((one) =>
+      one.cause.kind === 'network' || unheard.includes(one) ? { ...one, isOwnFault: false } : one,
+    );
   return { from: instant(Math.min(from, group.from)), to: group.to, outages: [first, ...others] };
 }
 

@@ -73,10 +73,11 @@ export function withoutTheEnd(outages: readonly ServerOutage[], cluster: Cluster
 }
 
 /** Whether another log goes on for a while; or, as quiet servers write nothing more, a majority still served after it. */
-function othersGoOn({ server, from }: ServerOutage, { servers, voters }: Cluster): boolean {
+function othersGoOn({ server, from }: ServerOutage, { servers, withoutLogs, voters }: Cluster): boolean {
   const others = servers.filter((other) => other !== server);
   if (others.some(({ periods }) => (periods.at(-1)?.to ?? -Infinity) > from + COLLECTING_MS)) return true;
-  const ends = others.filter(isVoter).flatMap(({ periods }) => periods.at(-1) ?? []);
+  const joined = withoutLogs.filter(({ periods }) => (periods.at(-1)?.from ?? -Infinity) > from);
+  const ends = [...others, ...joined].filter(isVoter).flatMap(({ periods }) => periods.at(-1) ?? []);
   return ends.filter((last) => isServing(last) && last.to >= from - server.pingMs).length > voters / 2;
 }
 

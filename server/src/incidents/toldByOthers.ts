@@ -35,7 +35,7 @@ export async function toldByOthers(
     tellers.push({
       server,
       signs,
-      followed: withLostLeaders(followedLeaders(server.periods, signs, server.myid), all),
+      followed: withLostLeaders(followedLeaders(server.periods, signs, server.myid), signs, all),
     });
   }
   const continued = servers.map((server) =>

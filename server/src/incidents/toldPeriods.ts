@@ -1,7 +1,7 @@
 import { type Instant, instant, shift } from '../log/instant.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
+import { isSameEpoch, isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
 import type { DatedPeerSign, Followed } from './followedLeaders.ts';
 
 /** Something that others tell of a server without a log. */
@@ -27,7 +27,7 @@ const TOGETHER_MS = 1_000;
 export const toldOf = (myid: number, tellers: readonly Teller[]): Told[] =>
   [
     ...toldByVotes(myid, tellers),
-    ...tellers.flatMap((teller) => [...toldByLeader(myid, teller), ...toldByFollower(myid, teller)]),
+    ...tellers.flatMap((teller) => [...toldByLeader(myid, teller, tellers), ...toldByFollower(myid, teller)]),
   ].sort((a, b) => a.at - b.at);
 
 /** What a server says itself as it votes, and that its connections ended. */
@@ -39,7 +39,8 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
     .filter(({ is, at, by }) => is !== 'ended' || !(isNew(by, at) || isEnding(by, at)))
     .sort((a, b) => a.at - b.at);
   const votes = own.filter(
-    ({ is, at, by }) => is === 'looking' && !isNew(by, at) && !isDeposed(by, at, tellers),
+    ({ is, at, by }) =>
+      is === 'looking' && !isNew(by, at) && !isBehind(by, at, tellers) && !isFollowed(myid, at, tellers),
   );
   // To find a leader is not to reach it: the leader's own log knows better.
   const joinsLeader = (after: Instant): boolean =>
@@ -83,17 +84,38 @@ function isNew({ periods }: Server, at: Instant): boolean {
   return begun >= 0 && at < (serving?.serves ?? serving?.from ?? Infinity) + TOGETHER_MS;
 }
 
-/** Whether a server believes that it leads though another does by now: it then reads the votes that it slept through. */
-function isDeposed(server: Server, at: Instant, tellers: readonly Teller[]): boolean {
-  const own = periodAt(server, at);
+/** Whether others have had a new leader for a while that a server has missed: it then reads old votes, and gives up servers that left it. */
+function isBehind({ periods }: Server, at: Instant, tellers: readonly Teller[]): boolean {
+  const own = periods.findLast(
+    (one, index) => isServing(one) && (one.from <= at - TOGETHER_MS || index === 0),
+  );
   return (
-    own?.role === 'leading' &&
-    tellers.some((teller) => {
-      const other = periodAt(teller.server, at);
-      return other?.role === 'leading' && isServing(other) && other.from > own.from;
+    own !== undefined &&
+    tellers.some(({ server }) => {
+      const other = periodAt(server, at);
+      if (other?.serves === undefined || other.serves > at || server.periods === periods) return false;
+      if (other.role === 'leading' && other.from > own.from + TOGETHER_MS) return true;
+      return own.epoch === undefined
+        ? server.periods.some((one) => isSameEpoch(one, own) && one.to < other.from && other.from < own.to)
+        : (other.epoch ?? NaN) > own.epoch;
     })
   );
 }
+
+/** Whether two servers follow one before and after a moment: a leader that looks for another has let its followers go. */
+const isFollowed = (myid: number, at: Instant, tellers: readonly Teller[]): boolean =>
+  tellers.filter(({ server, followed }) =>
+    followed.some(
+      ({ leader, period }) =>
+        leader === myid &&
+        period.from < at &&
+        (period.to > at + TOGETHER_MS || period === server.periods.at(-1)),
+    ),
+  ).length >= 2;
+
+/** Whether a leader has missed an election, and is about to give up. */
+const isDeposed = (server: Server, at: Instant, tellers: readonly Teller[]): boolean =>
+  (periodAt(server, at)?.to ?? at) - at < server.timeoutMs && isBehind(server, at, tellers);
 
 /** Whether the process of a server is about to end: it then ends all its connections. */
 const isEnding = ({ periods }: Server, at: Instant): boolean =>
@@ -106,9 +128,10 @@ function servesFrom({ periods }: Server, at: Instant): Instant | undefined {
 }
 
 /** What a leader says of a server that followed it. */
-function toldByLeader(myid: number, { server }: Teller): Told[] {
+function toldByLeader(myid: number, { server }: Teller, tellers: readonly Teller[]): Told[] {
   return server.troubles.flatMap(({ is, of, at, uri, line }): Told[] => {
     if (of !== myid || (is !== 'learner-silence' && is !== 'learner-hung-up')) return [];
+    if (isDeposed(server, at, tellers)) return [];
     const told = { by: server, place: { uri, line }, role: 'looking' as const };
     if (is === 'learner-silence') return [{ ...told, at: shift(at, -server.timeoutMs), noticed: 'silence' }];
     const now = periodAt(server, at);
