@@ -54,6 +54,11 @@ const withoutFormValidator = {
     })),
 };
 
+/** Exports are getters, through which each call from another file would go. Other values keep theirs: some are set only later. */
+const plainFunctions = `module.exports = Object.defineProperties({}, Object.fromEntries(
+  Object.entries(Object.getOwnPropertyDescriptors(module.exports)).map(([name, own]) =>
+    [name, typeof own.get?.() === 'function' ? { value: own.get(), enumerable: true } : own])));`;
+
 /** Returns the names of the files that it wrote. */
 async function writeOne(name, module) {
   const { code, map } = await transform(module, {
@@ -61,8 +66,7 @@ async function writeOne(name, module) {
     format: 'cjs',
     // `import()` becomes `require()`: loading a file of ours need not wait for Node's loader of ES modules.
     supported: { 'dynamic-import': false },
-    // Exports are getters, through which each call from another file would go. None changes once its file is loaded.
-    footer: 'module.exports = { __esModule: true, ...module.exports };',
+    footer: plainFunctions,
     sourcefile: name,
     sourcemap: withMaps && 'external',
   });
