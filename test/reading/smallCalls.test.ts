@@ -10,6 +10,7 @@ const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(reso
 /** Where a call was made that takes as long. */
 const madeBy = async (calls: SmallCalls, ms = 0): Promise<string> =>
   calls.make(
+    'zookeeper.log',
     () => {
       now += ms;
       return 'here';
@@ -47,8 +48,8 @@ describe('small calls', () => {
     const fail = (where: string) => () => {
       throw new Error(where);
     };
-    assert.throws(() => calls.make(fail('here'), fail('elsewhere')), /here/);
+    assert.throws(() => calls.make('zookeeper.log', fail('here'), fail('elsewhere')), /here/);
     await madeBy(calls, 8);
-    assert.throws(() => calls.make(fail('here'), fail('elsewhere')), /elsewhere/);
+    assert.throws(() => calls.make('zookeeper.log', fail('here'), fail('elsewhere')), /elsewhere/);
   });
 });

@@ -1,4 +1,16 @@
-import { closeSync, constants, fstat, fstatSync, open, openSync, read, readSync, type Stats } from 'node:fs';
+import {
+  close,
+  closeSync,
+  constants,
+  fstat,
+  fstatSync,
+  open,
+  openSync,
+  read,
+  readSync,
+  type Stats,
+} from 'node:fs';
+import { isRemote } from './remoteMounts.ts';
 import { SmallCalls } from './smallCalls.ts';
 
 /** Opening never waits for somebody to write: a path may lead to a pipe. Windows knows no such flag. */
@@ -18,12 +30,14 @@ const opening = new SmallCalls();
 /** A file that is open for reading. Makes small calls on this thread as long as they are quick; see {@link SmallCalls}. */
 export class OpenedFile {
   readonly #calls: SmallCalls;
+  readonly #path: string;
   readonly #descriptor: number;
   /** Calls that other threads are making. */
   #underWay = 0;
   #isClosed = false;
 
-  private constructor(descriptor: number, calls: SmallCalls) {
+  private constructor(path: string, descriptor: number, calls: SmallCalls) {
+    this.#path = path;
     this.#descriptor = descriptor;
     this.#calls = calls;
   }
@@ -31,16 +45,18 @@ export class OpenedFile {
   /** Rejects with the system's error. */
   static async at(path: string, calls = new SmallCalls()): Promise<OpenedFile> {
     const descriptor = await opening.make(
+      path,
       () => openSync(path, READING),
       () => promised((done) => open(path, READING, done)),
     );
-    return new OpenedFile(descriptor, calls);
+    return new OpenedFile(path, descriptor, calls);
   }
 
   /** Bytes and links as they are now. Rejects with the system's error, or as a closed file. */
   async stat(): Promise<{ readonly size: number; readonly nlink: number }> {
     const descriptor = this.#own();
     return this.#calls.make<Stats>(
+      this.#path,
       () => fstatSync(descriptor),
       () => this.#meanwhile(promised((done) => fstat(descriptor, done))),
     );
@@ -55,7 +71,11 @@ export class OpenedFile {
       const count =
         length > SMALL_BYTES
           ? await elsewhere()
-          : await this.#calls.make(() => readSync(descriptor, into, filled, length, at), elsewhere);
+          : await this.#calls.make(
+              this.#path,
+              () => readSync(descriptor, into, filled, length, at),
+              elsewhere,
+            );
       filled += count;
       if (count === 0 || filled === into.length) return filled;
     }
@@ -65,7 +85,12 @@ export class OpenedFile {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    if (this.#underWay === 0) closeSync(this.#descriptor);
+    if (this.#underWay === 0) this.#release();
+  }
+
+  #release(): void {
+    if (isRemote(this.#path)) close(this.#descriptor, () => undefined);
+    else closeSync(this.#descriptor);
   }
 
   /** The number of a file that is closed may be another file's. */
@@ -80,7 +105,7 @@ export class OpenedFile {
       return await call;
     } finally {
       this.#underWay--;
-      if (this.#isClosed && this.#underWay === 0) closeSync(this.#descriptor);
+      if (this.#isClosed && this.#underWay === 0) this.#release();
     }
   }
 }

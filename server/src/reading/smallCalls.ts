@@ -1,5 +1,6 @@
 import { type Stats, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { isRemote } from './remoteMounts.ts';
 
 /** After so long in one turn of the event loop, further calls leave this thread to others. */
 const TURN_MS = 12;
@@ -18,10 +19,10 @@ let turnBegan: number | undefined;
 export class SmallCalls {
   #slowUntil = 0;
 
-  /** Calls `here`, or `elsewhere` where that might block this thread. */
-  make<Result>(here: () => Result, elsewhere: () => Promise<Result>): Result | Promise<Result> {
+  /** Calls `here`, or `elsewhere` where that might block this thread: always for a path on another machine. */
+  make<Result>(path: string, here: () => Result, elsewhere: () => Promise<Result>): Result | Promise<Result> {
     const begun = performance.now();
-    return this.#isQuick(begun) ? this.#timed(here, begun) : elsewhere();
+    return this.#isQuick(begun) && !isRemote(path) ? this.#timed(here, begun) : elsewhere();
   }
 
   #isQuick(now: number): boolean {
@@ -47,6 +48,7 @@ const calls = new SmallCalls();
 /** Reads size, times and inode of a file or folder. Rejects with the system's error. */
 export async function statOf(path: string): Promise<Stats> {
   return calls.make(
+    path,
     () => statSync(path),
     () => stat(path),
   );

@@ -211,7 +211,10 @@ async function list(folder: string, size = Infinity): Promise<Listing> {
   const elsewhere = (): Promise<Dirent[]> => readdir(folder, { withFileTypes: true });
   const here = (): Dirent[] => readdirSync(folder, { withFileTypes: true });
   try {
-    return sorted(folder, await (size > SMALL_FOLDER_BYTES ? elsewhere() : calls.make(here, elsewhere)));
+    return sorted(
+      folder,
+      await (size > SMALL_FOLDER_BYTES ? elsewhere() : calls.make(folder, here, elsewhere)),
+    );
   } catch (error) {
     return unlisted(folder, error);
   }

@@ -1,0 +1,33 @@
+import { readFileSync } from 'node:fs';
+
+/** File systems that wait for another machine or program, and may do so for ever. */
+const REMOTE = /^(?:nfs4?|cifs|smb\w*|9p|ceph|afs|lustre|davfs|fuse(?:\..*)?)$/;
+/** Shares as Windows and macOS name them. */
+const SHARES = ['\\\\', '/Volumes/'];
+/** How long the list of mounts is kept, in ms. */
+const FRESH_MS = 10_000;
+
+/** The folders of remote file systems in Linux's table of mounts, each with a slash at its end. */
+const remoteMountsIn = (table: string): string[] =>
+  table.split('\n').flatMap((line) => {
+    const [, folder = '', type = ''] = line.split(' ');
+    return REMOTE.test(type) ? folder.replaceAll('\\040', ' ').replace(/\/?$/, '/') : [];
+  });
+
+let known = { folders: SHARES, until: -Infinity };
+
+/** Whether a path lies on a remote file system. Asks nothing of that, and so follows no link. */
+export function isRemote(path: string): boolean {
+  const now = performance.now();
+  if (now > known.until)
+    known = { folders: [...SHARES, ...remoteMountsIn(tableOfMounts())], until: now + FRESH_MS };
+  return known.folders.some((folder) => `${path}/`.startsWith(folder));
+}
+
+function tableOfMounts(): string {
+  try {
+    return readFileSync('/proc/self/mounts', 'utf8');
+  } catch {
+    return '';
+  }
+}
