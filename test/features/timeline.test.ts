@@ -25,7 +25,7 @@ describe('the timeline of a cluster', () => {
     }));
     assert.deepEqual(lanes, [
       { server: '8 10.255.0.141', serves: [['following', 5_500]], errors: 0, warnings: [151_687] },
-      { server: '9 10.255.0.143', serves: [['leading', 5_000]], errors: 0, warnings: [151_666] },
+      { server: '9 10.255.0.143', serves: [['leading', 5_300]], errors: 0, warnings: [151_666] },
     ]);
   });
 

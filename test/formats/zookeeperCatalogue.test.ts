@@ -223,6 +223,7 @@ L07 LearnerHandler WARN Sending snapshot last zxid of peer is 0x0  zxid of leade
 L08 Learner INFO Getting a diff from the leader 0x11100200bfb ⇒ zxid=0x11100200bfb
 L09 Learner INFO Getting a snapshot from leader 0x11100200bfb ⇒ zxid=0x11100200bfb
 L09 Learner INFO Getting a snapshot from leader
+L10 LearnerHandler WARN Unhandled proposal scenario
 L10 LearnerHandler WARN Unhandled scenario for peer sid: 3 ⇒ peerMyid=3
 L10 LearnerHandler ERROR Unhandled scenario for peer sid: 3 fall back to use snapshot ⇒ peerMyid=3
 L10 LearnerHandler WARN Cannot send TRUNC to peer sid: 3 peer zxid is from different epoch ⇒ peerMyid=3
@@ -434,6 +435,8 @@ D14 ZKDatabase INFO Txnlog size: 67108880 exceeds sizeLimit: 33554432 ⇒ logSiz
 D15 DataTree ERROR First digest mismatch on txn: 144140987153317888,2,1172528172027,1698114751666,5 ⇒ transaction=144140987153317888,2,1172528172027,1698114751666,5
 D15 DataTree ERROR Digests are not matching. Value is Zxid.
 D15 RateLogger WARN Message:Digests are not matching. Value is Zxid. Value:1172528172027 ⇒ zxid=0x11100200bfb
+D17 QuorumPeer ERROR Failed to write new file /data/version-2/currentEpoch ⇒ path=/data/version-2/currentEpoch
+D15 RateLogger WARN Message: Digests are not matching. Value is Zxid. Last value:1172528172027 ⇒ zxid=0x11100200bfb
 D15 RateLogger WARN [5 times] Message: Digests are not matching. Value is Zxid. Last value:1172528172027 ⇒ times=5; zxid=0x11100200bfb
 D16 DataTree WARN Quota exceeded: /app count=12 limit=10 ⇒ path=/app; count=12; limit=10
 D16 DataTree WARN Quota exceeded: /app bytes=1200 limit=1000 ⇒ path=/app; bytes=1200; limit=1000
@@ -495,6 +498,7 @@ F01 QuorumPeerConfig INFO observerMasterPort is not set
 F01 QuorumPeerConfig INFO observerMasterPort is 2191 ⇒ port=2191
 F02 QuorumPeerConfig INFO Defaulting to majority quorums
 F03 QuorumPeerConfig WARN No server failure will be tolerated. You need at least 3 servers.
+F14 VerifyingFileFactory WARN zoo.cfg is relative. Prepend ./ to indicate that you're sure! ⇒ file=zoo.cfg
 F03 QuorumPeerConfig WARN Non-optimial configuration, consider an odd number of servers.
 F03 QuorumPeerConfig WARN Non-optimal configuration, consider an odd number of servers.
 F04 QuorumPeerConfig ERROR Invalid configuration, only one server specified (ignoring)

@@ -31,6 +31,14 @@ const FAULTS: Readonly<Record<string, readonly Fault[]>> = {
     ['a follower is restarted', '19:02', [3], 15, 'Server 3 stopped or crashed'],
     ['a follower is frozen for good', '20:44', [1], 14, 'Server 1 dropped out: server 4 heard nothing'],
   ],
+  '3.4': [
+    ['followers of 3.4 are frozen', '45:56', [2, 4], 20, 'Servers 2 and 4 stood still'],
+    ['a frozen leader of 3.4 is killed', '46:59', [5], 30, 'Server 5 (leader) was silent'],
+    ['a follower of 3.4 is cut off', '47:35', [2], 35, 'Server 2 was cut off'],
+    ['a leader of 3.4 is left with a minority', '48:20', [4], 40, 'Server 4 (leader) was cut off'],
+    ['a link of 3.4 drops packets one way', '49:15', [1], 35, 'Server 1 was cut off'],
+    ['a follower of 3.4 is restarted', '52:01', [1], 15, 'Server 1 stopped or crashed'],
+  ],
   second: [
     ['the leader is killed', '24:55', [5], 40, 'Server 5 (leader) stopped or crashed'],
     ['it is killed beside a frozen follower', '25:43', [4, 5], 30, 'Server 4 (leader) stopped or crashed'],
@@ -56,7 +64,16 @@ const between =
   (records) =>
     records.filter((record) => writtenAt(record) >= from && writtenAt(record) <= to);
 
-async function incidentsIn(run: string, steps: readonly Collect[]): Promise<IncidentsAnswer['incidents']> {
+/** Kafka's layout, which tells no thread, and so not which learner a leader gives up. */
+const withoutThreads: Collect = (records) =>
+  records.map((record) =>
+    record.replace(
+      /^(.{23}) \S+ - (\w+) +\[.*?:(\w+)[\w$]*@\d+\] - (.*)/,
+      '[$1] $2 $4 (org.apache.zookeeper.server.quorum.$3)',
+    ),
+  );
+
+function folderOf(run: string, steps: readonly Collect[]): string {
   const files: Record<string, string> = {};
   for (const myid of [1, 2, 3, 4, 5]) {
     const log = gunzipSync(readFileSync(join(FIXTURES, run, `zk-${myid}.log.gz`))).toString();
@@ -66,9 +83,14 @@ async function incidentsIn(run: string, steps: readonly Collect[]): Promise<Inci
     );
     if (records.length === 0) continue;
     files[`zk-${myid}/zookeeper.log`] = records.join('');
+    files[`zk-${myid}/myid`] = String(myid);
     files[`zk-${myid}/zoo.cfg`] = readFileSync(join(FIXTURES, 'zoo.cfg'), 'utf8');
   }
-  const { out } = await lens(['incidents', new LogFolder(files).at('.'), '--zone', 'UTC', '--json']);
+  return new LogFolder(files).at('.');
+}
+
+async function incidentsIn(run: string, steps: readonly Collect[]): Promise<IncidentsAnswer['incidents']> {
+  const { out } = await lens(['incidents', folderOf(run, steps), '--zone', 'UTC', '--json']);
   return (JSON.parse(out) as IncidentsAnswer).incidents;
 }
 
@@ -85,6 +107,7 @@ function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, read
       : records;
   return {
     whole: [over],
+    'in a layout without threads': [over, withoutThreads],
     'in its midst': [midst],
     'rotated just before': [over, rotated],
     'rotated by its first line': [over, rotated, quiet],
@@ -128,6 +151,53 @@ it('a server without a log is not blamed for a leader that wakes, or is cut off'
       `${time} without ${missing}`,
     );
   }
+});
+
+it('a leader that does not say when it serves, as up to 3.5.9, does so once it has its quorum', async () => {
+  const titles = async (...steps: Collect[]): Promise<string[]> =>
+    (await incidentsIn('second', steps)).map(({ title }) => title);
+  assert.deepEqual(
+    await titles((records) => records.filter((one) => !one.includes('Peer state changed'))),
+    await titles(),
+  );
+});
+
+describe('who led', () => {
+  const whoLed = async (from: string, to: string): Promise<string[]> => {
+    const { out } = await lens([
+      'nodes',
+      folderOf('first', [between(instantOf(from), instantOf(to))]),
+      '--zone',
+      'UTC',
+    ]);
+    return out.match(/Server \d led|No leader|No quorum/g) ?? [];
+  };
+
+  it('has its quorum while followers wait for a host that is gone', async () => {
+    assert.deepEqual(await whoLed('16:10', '17:40'), ['Server 5 led', 'No leader', 'Server 4 led']);
+  });
+
+  it('does not count the followers of the next for a leader of unknown epoch', async () => {
+    assert.deepEqual(await whoLed('15:10', '16:00'), ['Server 4 led', 'No leader', 'Server 5 led']);
+  });
+});
+
+it('a follower of 3.4 serves nobody while its snapshot is on the way, nor between tries that fail', async () => {
+  const found = await incidentsIn('slow-links', []);
+  assert.deepEqual(
+    found.map(({ first, from, to }) => [first.myid, Math.round((to - from) / 1000)]),
+    [
+      [4, 43],
+      [2, 29],
+    ],
+  );
+});
+
+it('a write that runs out of memory is the cause, not the damaged file that it leaves', async () => {
+  assert.deepEqual(
+    (await incidentsIn('no-memory', [])).map(({ title }) => title),
+    ['Server 3 crashed: OutOfMemoryError: Java heap space'],
+  );
 });
 
 it('servers that die on top of each other are no rolling restart', async () => {

@@ -14,8 +14,8 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
     assert.deepEqual([code, err], [0, '']);
     assert.deepEqual(out.split('\n').slice(0, 25), [
       'Who led',
-      '  2023-10-24 10:30:00.000 +08:00  No leader yet          5 s  the servers were starting  node8/log/zookeeper.log:7',
-      '  2023-10-24 10:30:05.000 +08:00  Server 9 led    2 min 55 s  epoch 273 · 2 served, 1 has no log · until the logs end  node9/zookeeper.log:8',
+      '  2023-10-24 10:30:00.000 +08:00  No leader yet        5.3 s  the servers were starting  node8/log/zookeeper.log:7',
+      '  2023-10-24 10:30:05.300 +08:00  Server 9 led    2 min 55 s  epoch 273 · 2 served, 1 has no log · until the logs end  node9/zookeeper.log:8',
       '',
       '2 · server 2 · 10.255.0.97',
       '  myid       2',

@@ -170,7 +170,8 @@ function coverage({ servers, withoutLogs, size, span, ensemble }: Cluster, count
   const terse = servers.filter(({ isAtLevelWarn }) => isAtLevelWarn);
   const unproven = servers.filter(
     ({ periods }) =>
-      !periods.some((one) => isServing(one) || one.role === 'following' || one.role === 'leading'),
+      !periods.some(isServing) &&
+      periods.filter(({ role }) => role === 'following' || role === 'leading').length !== 1,
   );
   if (terse.length > 0)
     notes.push(

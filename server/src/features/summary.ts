@@ -37,11 +37,15 @@ function section(title: string, rows: readonly string[], format: Format): string
 }
 
 /** The incident's sentence, and the line of its cause, which is not among the lines that tell. */
-function incidentRows({ incident }: Correlation, nameOf: (uri: string) => string): string[] {
+function incidentRows({ incident, pivot }: Correlation, nameOf: (uri: string) => string): string[] {
   if (!incident) return [t('No incident that these logs tell of.')];
   const { at } = incident.cause;
   const cause = incident.lines.find(({ uri, line }) => uri === at?.uri && line === at.line);
-  return [incident.words, ...(cause ? [`${nameOf(cause.uri)}:${cause.line + 1}  ${saidIn(cause)}`] : [])];
+  const isAskedAbout = at?.uri === pivot.uri && at?.line === pivot.line;
+  return [
+    incident.words,
+    ...(cause && !isAskedAbout ? [`${nameOf(cause.uri)}:${cause.line + 1}  ${saidIn(cause)}`] : []),
+  ];
 }
 
 const stillRows = (still: readonly Standstill[], zone: string): string[] =>

@@ -50,8 +50,9 @@ export async function explainOutage(
     troubles.find(({ is }) => kinds.includes(is));
   const full = of('disk-full');
   if (full) return faultOf(outage, { kind: 'disk', words: t('No space left on device'), at: full });
-  const disk = of('disk-failed');
-  if (disk) return faultOf(outage, { kind: 'disk', words: disk.text, at: disk });
+  // A write that ran out of memory leaves a damaged file behind.
+  const disk = of('disk-failed', 'out-of-memory');
+  if (disk?.is === 'disk-failed') return faultOf(outage, { kind: 'disk', words: disk.text, at: disk });
   if (by.role === 'down' || by.role === 'starting')
     return withSilenceBefore(await endedOutage(outage, troubles, pace), cluster, pace);
   const standstill = await standstillBefore(outage, cluster, pace);
@@ -152,6 +153,7 @@ function leaderOf({ was, from, server }: ServerOutage, { servers }: Cluster): Se
         (period) =>
           period.role === 'leading' &&
           period.from <= (was.serves ?? was.from) + JOINING_MS &&
+          (period.from <= from || period.beganBefore === true) &&
           period.to >= from - one.timeoutMs &&
           (period.epoch === undefined || was.epoch === undefined || period.epoch === was.epoch),
       ),

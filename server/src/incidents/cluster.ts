@@ -5,7 +5,6 @@ import type { LinePlace } from '../protocol/incidents.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import type { Followed } from './followedLeaders.ts';
 
 /** A server of the cluster with everything that tells whether it served. */
 export interface Server {
@@ -44,6 +43,15 @@ export interface Noticed {
 export interface DatedTrouble extends Omit<Trouble, 'stamp' | 'address'> {
   readonly at: Instant;
   readonly uri: string;
+}
+
+/** Whom a server followed for a while. */
+export interface Followed {
+  readonly period: RolePeriod;
+  /** Undefined where its votes don't tell. */
+  readonly leader: number | undefined;
+  /** Whether that leader went on leading when this server lost it; undefined where its votes don't tell. */
+  readonly wentOn: boolean | undefined;
 }
 
 /** All servers of a cluster with their troubles. */
@@ -89,11 +97,15 @@ export const isServing = ({ role, serves, beganBefore }: RolePeriod): boolean =>
 /** Whether a server counts for the quorum. */
 export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;
 
-/** Whether two roles were under one leader: of one epoch, or both from before the logs, which then tell none. */
+/** Roles that begin within this time come from one election, in ms. */
+const SAME_ELECTION_MS = 1_000;
+
+/** Whether two roles were under one leader: of one epoch; where logs tell none, both from before them, or begun together. */
 export const isSameEpoch = (a: RolePeriod, b: RolePeriod): boolean =>
   a.epoch !== undefined && b.epoch !== undefined
     ? a.epoch === b.epoch
-    : a.beganBefore === true && b.beganBefore === true;
+    : (a.beganBefore === true && b.beganBefore === true) ||
+      (!a.beganBefore && !b.beganBefore && Math.abs(a.from - b.from) < SAME_ELECTION_MS);
 
 /** How long before its log begins a server is taken to have had the role that it has there, in ms. */
 export const MOST_UNLOGGED_MS = 120_000;

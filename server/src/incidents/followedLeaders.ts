@@ -3,20 +3,11 @@ import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isSameEpoch, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
+import { type Followed, isSameEpoch, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
 
 /** What a server says of others, in true time. */
 export interface DatedPeerSign extends PeerSign, LinePlace {
   readonly at: Instant;
-}
-
-/** Whom a server followed for a while. */
-export interface Followed {
-  readonly period: RolePeriod;
-  /** Undefined where its votes don't tell. */
-  readonly leader: number | undefined;
-  /** Whether that leader went on leading when this server lost it; undefined where its votes don't tell. */
-  readonly wentOn: boolean | undefined;
 }
 
 /** Votes may be printed a little after the role that they lead to, in ms. */

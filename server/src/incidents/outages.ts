@@ -78,7 +78,9 @@ function othersGoOn({ server, from }: ServerOutage, { servers, withoutLogs, vote
   if (others.some(({ periods }) => (periods.at(-1)?.to ?? -Infinity) > from + COLLECTING_MS)) return true;
   const joined = withoutLogs.filter(({ periods }) => (periods.at(-1)?.from ?? -Infinity) > from);
   const ends = [...others, ...joined].filter(isVoter).flatMap(({ periods }) => periods.at(-1) ?? []);
-  return ends.filter((last) => isServing(last) && last.to >= from - server.pingMs).length > voters / 2;
+  // One whose log tells no role would have said that it lost it.
+  const serving = ends.filter((last) => isServing(last) || last.role === 'unknown');
+  return serving.filter((last) => last.to >= from - server.pingMs).length > voters / 2;
 }
 
 /** Whether a server waited in vain for another around an outage: none does while all are stopped. */

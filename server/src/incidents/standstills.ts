@@ -200,9 +200,9 @@ function wasLeft(
   return isUnusual ? { from, how } : { from: shift(to, -server.timeoutMs), how, isLeast: true };
 }
 
-/** Whether a server itself waited in vain for others when it wrote again. */
+/** Whether a server itself waited in vain for others when it wrote again, or just after. */
 const wasCutOff = (server: Server, at: Instant): boolean =>
-  troublesBetween(server, { from: shift(at, -SLACK_MS), to: shift(at, SLACK_MS) }).some(
+  troublesBetween(server, { from: shift(at, -SLACK_MS), to: shift(at, 3 * server.pingMs) }).some(
     ({ is }) => is === 'leader-silence' || is === 'learner-silence',
   );
 

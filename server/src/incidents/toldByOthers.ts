@@ -25,7 +25,7 @@ export async function toldByOthers(
   const losses = lossesOf(servers);
   const partial = servers.filter(
     (server) =>
-      beginsAfter(losses.first, server) || endedInUnknownRole(server) || endsBefore(losses.last, server),
+      beginsAfter(losses.first, server) || lostUnknownRole(server) || endsBefore(losses.last, server),
   );
   if (haveAllLogs && partial.length === 0) return { servers, withoutLogs: [], followed: new Map() };
   const tellers: Teller[] = [];
@@ -83,19 +83,27 @@ function endsBefore(at: number, { periods }: Server): boolean {
   );
 }
 
-/** Whether a process ended before its log told any role, as in the rotated log of a quiet server. */
-const endedInUnknownRole = ({ periods: [first, next] }: Server): boolean =>
-  first?.role === 'unknown' && first.note === undefined && next?.role === 'down';
+/** Whether a server was out before its log told any role, as in the rotated log of a quiet server. */
+const lostUnknownRole = ({ periods: [first, next] }: Server): boolean =>
+  first?.role === 'unknown' &&
+  first.note === undefined &&
+  (next?.role === 'down' || next?.role === 'looking');
 
 /** The periods of a server, with the role in which others lost it where its log tells none. */
 function withFirstRole(server: Server, told: readonly Told[]): readonly RolePeriod[] {
-  const [first, down, ...rest] = server.periods;
-  if (!first || !down || !endedInUnknownRole(server)) return server.periods;
-  const until = told.filter(({ at }) => at <= down.to);
-  if (!until.some(({ noticed }) => noticed === 'silence' || noticed === 'hung-up')) return server.periods;
+  const [first, out, ...rest] = server.periods;
+  if (!first || !out || !lostUnknownRole(server)) return server.periods;
+  const until = told.filter(({ at }) => at <= (out.role === 'down' ? out.to : out.from + server.timeoutMs));
+  if (
+    !until.some(
+      ({ noticed, at }) =>
+        at >= first.from - server.timeoutMs && noticed !== undefined && noticed !== 'looking',
+    )
+  )
+    return server.periods;
   const { role = 'following' } =
     until.findLast((one) => one.role === 'leading' || one.role === 'following') ?? {};
-  return [{ ...first, role, beganBefore: true }, down, ...rest];
+  return [{ ...first, role, beganBefore: true }, out, ...rest];
 }
 
 /** Adds what others tell of a server before its first record and after its last. */

@@ -1,8 +1,16 @@
 import { type Instant, instant, shift } from '../log/instant.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isSameEpoch, isServing, type Noticed, periodAt, type Server, troublesBetween } from './cluster.ts';
-import type { DatedPeerSign, Followed } from './followedLeaders.ts';
+import {
+  type Followed,
+  isSameEpoch,
+  isServing,
+  type Noticed,
+  periodAt,
+  type Server,
+  troublesBetween,
+} from './cluster.ts';
+import type { DatedPeerSign } from './followedLeaders.ts';
 
 /** Something that others tell of a server without a log. */
 export interface Told {

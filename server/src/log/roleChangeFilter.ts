@@ -13,6 +13,8 @@ export class RoleChangeFilter {
   #isShown = false;
   #serves = false;
   #hasEpoch = false;
+  #hasSynced = false;
+  #isTerse = false;
 
   /** Whether a change that has a time adds something. */
   isNew(change: RoleChange): boolean {
@@ -26,7 +28,12 @@ export class RoleChangeFilter {
       case 'role':
         return (this.#role !== 'looking' || change.role !== 'looking') && this.#becomes(change.role);
       case 'has-role':
-        return this.#role !== change.role && this.#becomes(change.role);
+        this.#isTerse = change.isTerse === true;
+        return (this.#role !== change.role || change.isTerse === true) && this.#becomes(change.role);
+      case 'syncs':
+        return !this.#serves && !this.#hasSynced && this.#isLearner && (this.#hasSynced = true);
+      case 'has-served':
+        return this.#isTerse && this.#role === 'looking';
       case 'lost':
         return this.#role !== 'looking' && this.#becomes('looking');
       case 'shows':
@@ -36,12 +43,20 @@ export class RoleChangeFilter {
       case 'serves':
         return !this.#serves && this.#mayServe && (this.#serves = true);
       case 'epoch':
-        return !this.#hasEpoch && this.#mayServe && (this.#hasEpoch = true);
+        return (
+          (!this.#hasEpoch || (change.hasQuorum === true && !this.#serves)) &&
+          this.#mayServe &&
+          (this.#hasEpoch = true)
+        );
       case 'reads-again':
       case 'lost-peer':
       case 'met-peer':
         return true;
     }
+  }
+
+  get #isLearner(): boolean {
+    return this.#role === 'following' || this.#role === 'observing';
   }
 
   get #mayServe(): boolean {
@@ -50,6 +65,7 @@ export class RoleChangeFilter {
 
   #becomes(role: Role): true {
     this.#role = role;
+    this.#hasSynced = false;
     [this.#serves, this.#hasEpoch] = [false, false];
     return true;
   }

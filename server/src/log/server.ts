@@ -40,8 +40,12 @@ export type RoleChange =
   /** The process says that it ends; `isOfStart` where it could not start, `isPortTaken` as another one has its port. */
   | { readonly is: 'end'; readonly isOfStart?: true; readonly isPortTaken?: true }
   | { readonly is: 'role'; readonly role: Role }
-  /** A further record of the moment in which a role begins: it counts where the first one is missing. */
-  | { readonly is: 'has-role'; readonly role: Role }
+  /** A further record of the moment in which a role begins: it counts where the first one is missing. `isTerse` where the version will not say when it serves. */
+  | { readonly is: 'has-role'; readonly role: Role; readonly isTerse?: true }
+  /** A learner fetches what it lacks: the last that a terse one says before it serves. */
+  | { readonly is: 'syncs' }
+  /** The role that was just lost had come to serve: what takes requests is shut down. */
+  | { readonly is: 'has-served' }
   /** The role is lost; `was` where the record tells which. */
   | { readonly is: 'lost'; readonly was?: Role }
   /** A record that only a server in this role writes, while it has it: tells of a role that began before the log does. */
@@ -52,8 +56,8 @@ export type RoleChange =
   | { readonly is: 'met-peer'; readonly of?: number; readonly address: string; readonly shows?: Role }
   /** Clients are served from here on, in the role at hand. */
   | { readonly is: 'serves' }
-  /** The epoch of the role at hand. */
-  | { readonly is: 'epoch'; readonly epoch: number };
+  /** The epoch of the role at hand. With `hasQuorum` a leader serves from here on, unless it says so later. */
+  | { readonly is: 'epoch'; readonly epoch: number; readonly hasQuorum?: true };
 
 /**
  * What a log says of another server: that it `joined` this one as its leader, that its connection `ended`, or what it says in a vote that

@@ -66,7 +66,8 @@ export const serverEvents: Pass<ServerEvents> = {
           if (!record) return true;
           if (tellsTrouble) troubles.take(record);
           const change = tellsRole ? dialect.servers?.roleChange(record) : undefined;
-          if (change) episodes.add(offset);
+          // Snapshots are written all day.
+          if (change && change.is !== 'syncs') episodes.add(offset);
           if (change) roles.add({ change, stamp: record.stamp, line, offset, after: undefined });
           return true;
         },

@@ -32,7 +32,7 @@ const SERVER_CLASSES: Names = {
       SyncRequestProcessor PrepRequestProcessor FinalRequestProcessor ProposalRequestProcessor AckRequestProcessor
       SendAckRequestProcessor UnimplementedRequestProcessor ToBeAppliedRequestProcessor CommitProcessor
       SessionTrackerImpl LocalSessionTracker UpgradeableSessionTracker
-      DatadirCleanupManager PurgeTxnLog RequestThrottler RequestPathMetricsCollector JettyAdminServer
+      DatadirCleanupManager VerifyingFileFactory PurgeTxnLog RequestThrottler RequestPathMetricsCollector JettyAdminServer
       SaslQuorumAuthLearner SaslQuorumAuthServer UnifiedServerSocket BlueThrottle FourLetterCommands
       DigestAuthenticationProvider X509AuthenticationProvider IPAuthenticationProvider SASLAuthenticationProvider
       EnsembleAuthenticationProvider KeyAuthAuthenticationProvider Log4jAuditLogger Slf4jAuditLogger

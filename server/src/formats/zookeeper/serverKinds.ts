@@ -47,6 +47,10 @@ const KINDS: ReadonlySet<string> = new Set([
   'unrecoverable-error',
   'zookeeper-version',
   'zxid-expected-after-joining',
+  'getting-diff',
+  'snapshot-started',
+  'pipeline-shutting-down',
+  'truncating-log',
 ]);
 
 /** Whether messages of a template tell of servers: by their kind, or because they name the one that writes. */

@@ -17,6 +17,10 @@ const ROLE_CHANGE_TEXTS = [
   '] - Exception when observing',
   '] - Shutdown called',
   '] - Quit leading',
+  'Getting a diff from',
+  '] - Snapshotting: ',
+  'request processor complete',
+  'Truncating log to get',
   'UPTODATE message',
   ' - broadcast',
   '] - Have quorum of supporters',
@@ -49,6 +53,9 @@ const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<string, RoleChange
   ['role-observing', { is: 'role', role: 'observing' }],
   ['read-only-mode', { is: 'role', role: 'read-only' }],
   ['leader-gave-up', { is: 'lost', was: 'leading' }],
+  ['getting-diff', { is: 'syncs' }],
+  ['snapshot-started', { is: 'syncs' }],
+  ['truncating-log', { is: 'syncs' }],
   ['serving-began', { is: 'serves' }],
   ['process-ended', { is: 'end' }],
   ['jvm-exiting', { is: 'end' }],
@@ -65,9 +72,14 @@ function roleChangeOf({ kind = '', message, fields }: LogRecord): RoleChange | u
   }
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
     return { is: 'end', isOfStart: true, isPortTaken: true };
-  if (kind === 'election-decided')
-    return { is: 'has-role', role: message.startsWith('OBSERVING') ? 'observing' : 'following' };
-  if (kind === 'epoch-began' || kind === 'epoch-accepted') return epochChange(fields['epoch']);
+  if (kind === 'election-decided') {
+    const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
+    // ZooKeeper 3.4 writes no unit behind the time that the election took.
+    return { is: 'has-role', role, ...(/\d$/.test(message) && { isTerse: true }) };
+  }
+  if (kind === 'pipeline-shutting-down' && message.endsWith('complete')) return { is: 'has-served' };
+  if (kind === 'epoch-began') return epochChange(fields['epoch'], true);
+  if (kind === 'epoch-accepted') return epochChange(fields['epoch']);
   // Follower and Observer print it of the leader's own first proposal, Learner of a diff, which may be of the epoch before.
   if (kind === 'zxid-expected-after-joining' && (fields['class'] ?? 'Learner') !== 'Learner')
     return epochChange(epochOf(fields['zxid']));
@@ -137,8 +149,10 @@ function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
   );
 }
 
-const epochChange = (epoch: unknown): RoleChange | undefined =>
-  typeof epoch === 'number' && Number.isInteger(epoch) ? { is: 'epoch', epoch } : undefined;
+const epochChange = (epoch: unknown, hasQuorum?: true): RoleChange | undefined =>
+  typeof epoch === 'number' && Number.isInteger(epoch)
+    ? { is: 'epoch', epoch, ...(hasQuorum && { hasQuorum }) }
+    : undefined;
 
 /** The high half of a zxid as records have it: `0x200000001`. */
 function epochOf(zxid: unknown): number | undefined {

@@ -23,6 +23,7 @@ const TEXTS = [
   'Unexpected exception causing shutdown while sock',
   'Closing connection to peer due to',
   'closing socket to learner',
+  '* GOODBYE ',
   'Detected pause in JVM',
   'fsync-ing the write ahead log',
   'Severe unrecoverable error',
@@ -37,6 +38,8 @@ const TEXTS = [
 
 /** Lines with the same text that are read of a log: each takes some microseconds. */
 const MOST_READ = 20_000;
+/** Learners that a leader gives up in the same moment, at most. */
+const MOST_AT_ONCE = 8;
 const LONGEST_TEXT = 200;
 
 const NOTHING: TroublesSoFar = { troubles: [], learners: new Map(), read: new Map() };
@@ -113,6 +116,7 @@ class Collector implements TroubleCollector {
         this.#add('learner-silence', record);
         break;
       case 'learner-socket-closing':
+      case 'learner-goodbye':
         this.#nameLearner(record);
         break;
       case 'learner-lost-leader':
@@ -144,12 +148,17 @@ class Collector implements TroubleCollector {
     }
   }
 
-  /** The leader gives up a learner on a thread of its own, and names it on the next line. */
-  #nameLearner({ stamp, fields }: LogRecord): void {
-    const last = this.troubles.at(-1);
-    if (last?.is !== 'learner-silence' || last.of !== undefined || stamp - last.stamp > 1_000) return;
-    if (typeof fields['peerMyid'] === 'number')
-      this.troubles[this.troubles.length - 1] = { ...last, of: fields['peerMyid'] };
+  /** The leader names a learner some lines after it gave it up: by its id, and by its address. Several may be given up at once. */
+  #nameLearner({ stamp, fields: { peerMyid, address } }: LogRecord): void {
+    const name = typeof peerMyid === 'number' ? { of: peerMyid } : { address: String(address) };
+    for (let at = Math.max(0, this.troubles.length - MOST_AT_ONCE); at < this.troubles.length; at++) {
+      const one = this.troubles[at];
+      if (!one?.is.startsWith('learner-') || one.of !== undefined || stamp - one.stamp > 1_000) continue;
+      const isOfOther = one.address !== undefined && address !== undefined && one.address !== address;
+      if (isOfOther) continue;
+      this.troubles[at] = { ...one, ...name };
+      return;
+    }
   }
 
   #add(is: TroubleKind, record: LogRecord, sessions?: number): void {

@@ -66,7 +66,17 @@ function stateOf(stories: readonly VoterStory[], epochsTold: ReadonlySet<number 
     (a, b) => (b.now?.epoch ?? 0) - (a.now?.epoch ?? 0) || (b.now?.from ?? 0) - (a.now?.from ?? 0),
   );
   for (const leader of leaders) {
-    const state = leader.now && ledState(stories, leader.now, majority, leader);
+    // A leader whose epoch began before its log has no followers in the epoch of another.
+    const isOfOther = ({ now }: VoterStory): boolean =>
+      leader.now?.epoch === undefined && now?.epoch !== undefined && epochsTold.has(now.epoch);
+    const state =
+      leader.now &&
+      ledState(
+        stories.filter((one) => !isOfOther(one)),
+        leader.now,
+        majority,
+        leader,
+      );
     if (state) return state;
   }
   // A leader without a log is known by those that follow it.
@@ -118,10 +128,13 @@ function isUnder(
 }
 
 function leaderlessState(stories: readonly VoterStory[], majority: number): State {
-  const able = stories.filter(({ isUntold, canElect }) => !isUntold && canElect).length;
+  const vanished = Math.max(...stories.flatMap(({ vanishedAsLeader }) => vanishedAsLeader ?? []));
+  const isAble = ({ canElect, now }: VoterStory): boolean =>
+    canElect || (now?.role === 'following' && now.from <= vanished);
+  const able = stories.filter((story) => !story.isUntold && isAble(story)).length;
   const untold = stories.filter(({ isUntold }) => isUntold).length;
   const state = untold >= majority ? 'unknown' : able + untold < majority ? 'no-quorum' : 'no-leader';
-  const out = stories.filter(({ isUntold, canElect }) => !isUntold && !canElect);
+  const out = stories.filter((story) => !story.isUntold && !isAble(story));
   // What shows it is the latest election that began: of a process that died, only the next start is told.
   const looking = stories.flatMap(({ now }) => (now?.role === 'looking' ? now : []));
   const at = looking.sort((a, b) => b.from - a.from)[0]?.at;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Instant, instant } from '../../log/instant.ts';
+import type { Instant } from '../../log/instant.ts';
 import type { Role, RoleChange } from '../../log/server.ts';
 import type { Place } from './logFacts.ts';
 
@@ -47,6 +47,8 @@ export interface Chapter {
 
 /** Milliseconds between two logs from which on they are not taken for one that was cut in two. */
 const LONGEST_BREAK_MS = 3_600_000;
+/** No leader waits longer for a learner to catch up, in ms. */
+const LONGEST_SYNC_MS = 300_000;
 
 /** Milliseconds in which a process that has just started reads its configuration for the second time. */
 const LONGEST_READING_MS = 10_000;
@@ -86,6 +88,12 @@ class Story {
   #readsAgain: Instant | undefined;
   /** Where the log before this one ends, where this one goes on with it. */
   #endBefore: Instant | undefined;
+  /** The role of a learner that will not say when it serves. */
+  #terse: Growing | undefined;
+  /** When it began to catch up, once it has lost that role. */
+  #synced: Instant | undefined;
+  /** The last role in which the server said that it serves. */
+  #saidToServe: Growing | undefined;
 
   get #now(): Growing | undefined {
     return this.periods.at(-1);
@@ -140,8 +148,22 @@ class Story {
         break;
       case 'has-role':
         if (now?.role !== change.role) this.#begin(change.role, at, place);
+        if (change.isTerse) this.#terse = this.#now;
+        break;
+      case 'syncs':
+        // Observers write nothing that tells their version here.
+        if (now && (now === this.#terse || now.role === 'observing')) now.serves ??= at;
+        break;
+      case 'has-served':
+        if (this.#terse && this.#terse === this.periods.at(-2) && this.#synced !== undefined)
+          this.#terse.serves ??= this.#synced;
         break;
       case 'lost':
+        // It may never have caught up, unless a proposal came, or the next lines say so.
+        if (now && now === this.#terse && now !== this.#saidToServe) {
+          this.#synced = now.serves;
+          if (now.epoch === undefined && at - now.from < LONGEST_SYNC_MS) delete now.serves;
+        }
         if (now?.role === 'unknown' && change.was) {
           now.role = change.was;
           now.beganBefore = true;
@@ -158,10 +180,12 @@ class Story {
         }
         break;
       case 'serves':
-        if (now && HAS_EPOCH.has(now.role)) now.serves ??= at;
+        if (now && HAS_EPOCH.has(now.role) && now !== this.#saidToServe) now.serves = at;
+        this.#saidToServe = now;
         break;
       case 'epoch':
         if (now && HAS_EPOCH.has(now.role)) now.epoch ??= change.epoch;
+        if (now?.role === 'leading' && change.hasQuorum) now.serves ??= at;
         break;
     }
   }
@@ -193,60 +217,6 @@ class Story {
       ...(isSilence ? { isSilence } : {}),
     });
   }
-}
-
-/**
- * The periods where a silent `down` begins when others lost their connections to the server, as a process that dies closes them
- * all: between its last record and the next start. Where no other tells, it stays as it was.
- */
-export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonly Instant[]): RolePeriod[] {
-  return downSince(periods, (period) => {
-    const died = lostByOthers.find((at) => at > period.from && at <= period.to);
-    return died === undefined
-      ? undefined
-      : {
-          from: died,
-          silentSince: period.from,
-          note: t(
-            'others lost their connections to it then; it wrote nothing of it: killed, stopped or crashed',
-          ),
-        };
-  });
-}
-
-/**
- * The periods of all servers where those that stopped together did so when the last of them wrote its last record: until then it had
- * not lost the others.
- */
-export function stoppedTogether(stories: readonly (readonly RolePeriod[])[]): RolePeriod[][] {
-  const silent = stories.flatMap((periods) => periods.filter(({ isSilence }) => isSilence));
-  return stories.map((periods) =>
-    downSince(periods, ({ from, to, note }) => {
-      const last = Math.max(
-        ...silent.filter((one) => one.from <= to && one.to >= from).map((one) => one.from),
-      );
-      return last > from
-        ? { from: instant(last), isSilence: true, ...(note !== undefined && { note }) }
-        : undefined;
-    }),
-  );
-}
-
-/** Moves the beginning of each silent `down` to where `begins` says, if it does. */
-function downSince(
-  periods: readonly RolePeriod[],
-  begins: (period: RolePeriod) => Pick<RolePeriod, 'from' | 'note' | 'isSilence' | 'silentSince'> | undefined,
-): RolePeriod[] {
-  const all: Growing[] = periods.map((period) => ({ ...period }));
-  for (const [index, period] of all.entries()) {
-    const before = all[index - 1];
-    const begun = period.isSilence && before ? begins(period) : undefined;
-    if (!begun || !before) continue;
-    before.to = begun.from;
-    delete period.isSilence;
-    Object.assign(period, begun);
-  }
-  return all;
 }
 
 /** What a server was until its logs end. */

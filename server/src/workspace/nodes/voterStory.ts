@@ -86,6 +86,13 @@ export class VoterStory {
     return this.#at - began <= APART_MS || (to - this.#at <= APART_MS && this.#comes?.role === 'looking');
   }
 
+  /** Since when it is gone, where it led and left its connections open: its followers wait for their timeout then. */
+  get vanishedAsLeader(): Instant | undefined {
+    return this.#now?.isSilence && this.#periods[this.#next - 2]?.role === 'leading'
+      ? this.#now.from
+      : undefined;
+  }
+
   /** Whether the others hear no more of it, and nothing tells why. */
   get isUnheard(): boolean {
     return this.#absence?.hasEnded === false && this.#at >= this.#absence.from;

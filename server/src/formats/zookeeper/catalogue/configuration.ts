@@ -164,4 +164,13 @@ export const configuration: readonly CatalogueRow[] = [
     landmark: 'Database restored by an administrator',
     distinctive: true,
   },
+  {
+    id: 'F14',
+    kind: 'relative-path',
+    levels: ['WARN'],
+    classes: ['VerifyingFileFactory'],
+    templates: ['{file:text} is relative. Prepend …'],
+    versions: '3.5 and later',
+    meaning: 'A path of the configuration depends on the folder in which the server was started.',
+  },
 ];

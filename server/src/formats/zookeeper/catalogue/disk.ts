@@ -183,6 +183,7 @@ export const disk: readonly CatalogueRow[] = [
       'First digest mismatch on txn: {transaction:rest}',
       'Digests are not matching. Value is Zxid.',
       'Message: Digests are not matching. Value is Zxid. Value:{zxidDecimal}',
+      'Message: Digests are not matching. Value is Zxid. Last value:{zxidDecimal}',
       '[{times:n} times] Message: Digests are not matching. Value is Zxid. Last value:{zxidDecimal}',
     ],
     versions: '3.6 and later',
@@ -222,5 +223,14 @@ export const disk: readonly CatalogueRow[] = [
     meaning:
       'The leader’s log no longer reaches back to what a learner lacks, so it will be sent a snapshot.',
     distinctive: true,
+  },
+  {
+    id: 'D17',
+    kind: 'epoch-not-written',
+    levels: ['ERROR'],
+    classes: ['QuorumPeer'],
+    templates: ['Failed to write new file {path}'],
+    versions: 'up to 3.4',
+    meaning: 'The epoch could not be written to the disk, so this server cannot join its leader.',
   },
 ];

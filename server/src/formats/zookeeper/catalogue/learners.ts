@@ -134,8 +134,9 @@ export const learners: readonly CatalogueRow[] = [
     templates: [
       'Unhandled scenario for peer sid: {peer}…',
       'Cannot send TRUNC to peer sid: {peer} peer zxid is from different epoch',
+      'Unhandled proposal scenario',
     ],
-    versions: '3.5 and later',
+    versions: '3.4 and later',
     meaning: 'No diff fits what the learner holds, so it is sent a whole snapshot.',
     distinctive: true,
   },
