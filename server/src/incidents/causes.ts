@@ -12,7 +12,7 @@ import { type Cluster, type DatedTrouble, type Server, troublesBetween } from '.
 import type { ServerOutage } from './outages.ts';
 import { nameOf } from './names.ts';
 import { type FoundStandstill, standstillsIn } from './standstills.ts';
-import { unheardSince, witnessAfter } from './witnesses.ts';
+import { unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
 /** An outage with what caused it. */
 export interface ExplainedOutage extends ServerOutage {
@@ -203,7 +203,8 @@ async function withSilenceBefore(
   pace: Pace,
 ): Promise<ExplainedOutage> {
   const { server, by, from, end } = ended;
-  if (!end) return ended;
+  const lastGivenUp = witnessBefore(by.to, server, cluster)?.trouble.at ?? -Infinity;
+  if (!end || (lastGivenUp < ended.was.from && !ended.was.beganBefore)) return ended;
   const standstill = await standstillBefore(ended, cluster, pace);
   const witness = witnessAfter(standstill?.from ?? from, server, cluster);
   if (!witness || witness.trouble.at > by.to) return ended;

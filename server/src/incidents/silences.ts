@@ -32,10 +32,7 @@ export async function silencesIn(
   pace: Pace = {},
 ): Promise<Silence[]> {
   const fences = await log.fences(pace);
-  const { range } = fences;
-  // Thousands of rotated logs lie elsewhere.
-  if (!range || clock.toInstant(range.greatest) < span.from || clock.toInstant(range.least) > span.to)
-    return [];
+  if (!reaches(fences, clock, span)) return [];
   /** What was read already, by block: the surroundings of one silence hold the next. */
   const instantsIn = new Map<number, readonly number[]>();
   const instantsBetween = async (from: Instant, to: Instant): Promise<number[]> => {
@@ -71,6 +68,15 @@ export async function silencesIn(
   }
   return silences.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
+
+/** Whether a log may have silences in a span: thousands of rotated logs are known to lie elsewhere. */
+export function mayReach({ log, clock }: DatedLog, span: Interval): boolean {
+  const fences = log.settled?.();
+  return !fences || reaches(fences, clock, span);
+}
+
+const reaches = ({ range }: Fences, clock: DatedLog['clock'], { from, to }: Interval): boolean =>
+  range !== undefined && clock.toInstant(range.greatest) >= from && clock.toInstant(range.least) <= to;
 
 /** The blocks with stamps in a span, and those beside them; of too many the first. */
 function blocksBetween(fences: Fences, from: number, to: number): number[] {

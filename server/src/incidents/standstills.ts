@@ -14,7 +14,7 @@ import {
   troublesBetween,
 } from './cluster.ts';
 import { nameOf } from './names.ts';
-import { type Silence, silencesIn } from './silences.ts';
+import { mayReach, type Silence, silencesIn } from './silences.ts';
 import { lossOfSuccessor, unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
 /** A stretch in which a server did nothing at all. */
@@ -120,7 +120,7 @@ function toldPauses(server: Server, span: Interval): FoundStandstill[] {
 /** The silences in the logs of a server while its process ran. */
 export async function silencesOf(server: Server, span: Interval, pace: Pace): Promise<readonly Silence[]> {
   const all: Silence[] = [];
-  for (const log of server.logs) {
+  for (const log of server.logs.filter((one) => mayReach(one, span))) {
     try {
       all.push(...(await silencesIn(log, span, pace)));
     } catch {
