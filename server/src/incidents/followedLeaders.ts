@@ -2,6 +2,7 @@ import { bisect, countBelow } from '../log/bisect.ts';
 import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
+import { only } from '../workspace/nodes/listsBy.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type Followed, isSameEpoch, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
 
@@ -60,23 +61,26 @@ export function withLostLeaders(
     const isReplaced = leading.some((led) => led.from >= to && led.from - to < ELECTION_MS);
     if (!isReplaced && one.wentOn === undefined) return one;
     const soon = signs.slice(countBelow(times, to - ELECTION_MS), countBelow(times, to + ELECTION_MS));
-    const voted = new Set(soon.filter(({ is }) => is === 'looking').map(({ of }) => of));
-    const withRole = (wanted: RolePeriod['role']): typeof all =>
-      all.filter((server) => roleBefore(server, to) === wanted);
-    const unknown = withRole('unknown');
-    const leaders = withRole('leading');
-    const [only, ...more] =
-      leaders.length > 0 || leading.some((led) => isSameEpoch(led, one.period))
-        ? leaders
-        : unknown.length === 1
-          ? unknown
-          : unknown.filter(({ myid }) => !voted.has(myid ?? NaN));
-    return {
-      ...one,
-      leader: more.length === 0 && only ? (one.leader ?? only.myid) : one.leader,
-      wentOn: false,
-    };
+    return { ...one, leader: one.leader ?? lostLeader(one.period, all, soon), wentOn: false };
   });
+}
+
+/** The one server that can have been the leader which a follower lost; `signs` are those of the election after that. */
+function lostLeader(
+  followed: RolePeriod,
+  all: readonly Pick<Server, 'myid' | 'periods'>[],
+  signs: readonly DatedPeerSign[],
+): number | undefined {
+  const withRole = (wanted: RolePeriod['role']): typeof all =>
+    all.filter((server) => roleBefore(server, followed.to) === wanted);
+  const leaders = withRole('leading');
+  const hasLog = all.some(({ periods }) =>
+    periods.some((one) => one.role === 'leading' && isSameEpoch(one, followed)),
+  );
+  if (leaders.length > 0 || hasLog) return only(leaders)?.myid;
+  const unknown = withRole('unknown');
+  const mute = unknown.filter(({ myid }) => !signs.some(({ is, of }) => is === 'looking' && of === myid));
+  return (only(unknown) ?? only(mute))?.myid;
 }
 
 /** A new leader within this time replaces the one that was lost, in ms. */

@@ -50,7 +50,9 @@ export async function silencesIn(
           }
         }),
       );
-    return blocks.flatMap((index) => instantsIn.get(index) ?? []).sort((a, b) => a - b);
+    return ([] as number[])
+      .concat(...blocks.map((index) => instantsIn.get(index) ?? []))
+      .sort((a, b) => a - b);
   };
   const near = await instantsBetween(span.from, span.to);
   const isAll = instantsIn.size === fences.count;

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { findPauses } from '../correlation/pauses/findPauses.ts';
+import { bisect } from '../log/bisect.ts';
 import { type Instant, instant, type Interval, shift } from '../log/instant.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
@@ -137,11 +138,14 @@ export async function silencesOf(server: Server, span: Interval, pace: Pace): Pr
 
 /** The silences from the last record of a process to where others saw it end: one that hangs is often killed. */
 const silencesBeforeDeaths = ({ periods }: Server, span: Interval): Silence[] =>
-  periods.flatMap(({ silentSince: from, from: to }) =>
-    from !== undefined && from <= span.to && to >= span.from
-      ? { from, to, isUnusual: false, usualMs: 0 }
-      : [],
-  );
+  periods
+    .slice(
+      bisect(periods.length, (index) => (periods[index]?.from ?? Infinity) >= span.from),
+      bisect(periods.length, (index) => (periods[index]?.from ?? Infinity) > span.to) + 1,
+    )
+    .flatMap(({ silentSince: from, from: to }) =>
+      from !== undefined && from <= span.to ? { from, to, isUnusual: false, usualMs: 0 } : [],
+    );
 
 /** A log that begins as its server loses a role may have been rotated by that very line: others tell since when it was silent. */
 function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Silence[] {

@@ -4,7 +4,7 @@ import type { Pace } from '../reading/lines.ts';
 import { isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { readOnce } from '../workspace/perLog.ts';
-import { type Cluster, type DatedTrouble, isServing, type Server } from './cluster.ts';
+import { type Cluster, type DatedTrouble, isServing, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
 import { type DatedPeerSign, followedLeaders, withLostLeaders } from './followedLeaders.ts';
 import { periodsFrom, type Teller, type Told, toldOf } from './toldPeriods.ts';
 
@@ -111,7 +111,16 @@ function beyondItsLog(server: Server, tellers: readonly Teller[]): Server {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last || server.myid === undefined || server.isAtLevelWarn) return server;
   const others = tellers.filter((teller) => teller.server !== server);
-  const told = toldOf(server.myid, others);
+  // Most votes are of times that its own log covers.
+  const covered = {
+    from: (server.periods[1] ?? first).to + MOST_UNLOGGED_MS,
+    to: last.to - MOST_UNLOGGED_MS,
+  };
+  const isOutside = ({ at }: DatedPeerSign): boolean => at <= covered.from || at >= covered.to;
+  const told = toldOf(
+    server.myid,
+    others.map((one) => ({ ...one, signs: one.signs.filter(isOutside) })),
+  );
   const before = periodsFrom(
     told.filter(({ at }) => beginsAfter(at, server)),
     others,

@@ -1,3 +1,4 @@
+import { countBelow } from '../log/bisect.ts';
 import { type Instant, instant, shift } from '../log/instant.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -50,9 +51,12 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
     ({ is, at, by }) =>
       is === 'looking' && !isNew(by, at) && !isBehind(by, at, tellers) && !isFollowed(myid, at, tellers),
   );
+  const indexOfVote = new Map(votes.map((vote, index) => [vote, index]));
+  const timesOfVotes = votes.map(({ at }) => at);
+  const joins = own.filter(({ is }) => is === 'joined');
   // To find a leader is not to reach it: the leader's own log knows better.
   const joinsLeader = (after: Instant): boolean =>
-    own.some(({ is, at, by }) => is === 'joined' && at >= after && periodAt(by, at) === periodAt(by, after));
+    joins.some(({ at, by }) => at >= after && periodAt(by, at) === periodAt(by, after));
   return own.flatMap((sign): Told[] => {
     const { is, at, by, uri, line } = sign;
     const told = { at, by, place: { uri, line } };
@@ -64,11 +68,11 @@ function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
         // One that stood still believes for a while that it still leads.
         return [];
       case 'ended':
-        return votes.some((vote) => vote.at >= at && vote.at - at < TOGETHER_MS)
+        return (timesOfVotes[countBelow(timesOfVotes, at)] ?? Infinity) - at < TOGETHER_MS
           ? []
           : [{ ...told, role: 'down', noticed: 'ended' }];
       case 'looking': {
-        const index = votes.indexOf(sign);
+        const index = indexOfVote.get(sign) ?? -1;
         const next = votes[index + 1];
         const asksAgain = index >= 0 && next !== undefined && next.at - at < SEARCH_MS;
         const back = asksAgain || joinsLeader(at) ? undefined : servesFrom(by, at);
