@@ -63,6 +63,10 @@ export function detect(head: FileHead, among: readonly LogFormat[] = formats): R
   return 'found' in verdict ? verdict.found : undefined;
 }
 
+/** The format of a line that we print ourselves for a binary file. Asks those formats first: the others would try to learn its layout. */
+export const detectPrinted = (line: string): Recognised | undefined =>
+  detect({ name: '', lines: line.split('\n') }, formats.toReversed());
+
 /** The format of a file, or why each says that it is not theirs, the most confident first. */
 export type Verdict = { readonly found: Recognised } | { readonly refusals: readonly Recognition[] };
 

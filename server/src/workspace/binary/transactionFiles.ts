@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
-import { detect, headOf, type Recognised } from '../../formats/detect.ts';
+import { detectPrinted, type Recognised } from '../../formats/detect.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
 import { ENTRY_HEAD_BYTES, entryAt, TRANSACTION_HEAD_BYTES } from '../../transactions/entry.ts';
@@ -21,7 +21,7 @@ export const transactionFiles: BinaryKind = {
 function decodedFile(file: BinaryFile): DecodedFile | NothingToRead {
   const isLog = fileKindOf(file.head) === 'log';
   // A log may hold no transaction yet, so that its own text may not tell its format.
-  const found = detect(headOf('', new TextEncoder().encode(isLog ? TRANSACTION : SNAPSHOT), true));
+  const found = detectPrinted(isLog ? TRANSACTION : SNAPSHOT);
   if (!found) return { refusal: t('no format reads the text that it comes to') };
   const reason = isLog
     ? t("it begins as ZooKeeper's transaction logs do")

@@ -6,7 +6,7 @@ import { indexFile } from '../../capture/captureIndex.ts';
 import { hasMagic } from '../../capture/frameHead.ts';
 import { RecordJoiner } from '../../capture/recordJoiner.ts';
 import { isBadgerBackup, rawEvidence } from '../../capture/recognise.ts';
-import { detect, headOf, type Recognised } from '../../formats/detect.ts';
+import { detectPrinted, type Recognised } from '../../formats/detect.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { type ByteSource, bytesSource } from '../../reading/byteSource.ts';
 import { Damaged, LimitReached } from '../../unpack/limits.ts';
@@ -184,7 +184,7 @@ function boundedNotes(notes: readonly string[]): string[] {
 const SAMPLE_LINE = 'net,Hostname=host TcpRetransSegs=0 1698114690\n';
 
 function recognitionOf({ confidence, reason }: RawData): Recognised | undefined {
-  const recognised = detect(headOf('', new TextEncoder().encode(SAMPLE_LINE), true));
+  const recognised = detectPrinted(SAMPLE_LINE);
   if (!recognised) return undefined;
   return {
     ...recognised,

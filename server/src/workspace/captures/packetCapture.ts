@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { detect, headOf } from '../../formats/detect.ts';
+import { detectPrinted } from '../../formats/detect.ts';
 import { stamp } from '../../log/instant.ts';
 import { blocksWithEndpoint } from '../../packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
@@ -37,7 +37,7 @@ async function decodedFile(
   { source: file, read }: BinaryFile,
   first: FirstSection,
 ): Promise<DecodedFile | NothingToRead> {
-  const recognition = detect(headOf('', new TextEncoder().encode(SAMPLE_LINE), true));
+  const recognition = detectPrinted(SAMPLE_LINE);
   if (!recognition) return { refusal: t('no format reads the text that it comes to') };
   const indexed = runOnce((pace) =>
     read(async (source) => {
