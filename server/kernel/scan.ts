@@ -8,6 +8,7 @@ import { gather, markAt } from './marks';
 export { askOutside, keepBeginning } from './alike';
 export { beginIds, takeIdBytes } from './ids';
 export { find } from './find';
+export { adler32 } from './adler';
 export { findMany } from './many';
 export { keepMarks } from './marks';
 

@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 import { transactionHeads } from '../../server/src/formats/transactions/heads.ts';
 import { bytesSource } from '../../server/src/reading/byteSource.ts';
 import { buildFences } from '../../server/src/reading/fences.ts';
-import { adler32 } from '../../server/src/transactions/adler32.ts';
+import { adler32, adler32Within } from '../../server/src/transactions/adler32.ts';
 import { snapshotText } from '../../server/src/transactions/snapshotText.ts';
 import { indexTransactions } from '../../server/src/transactions/transactionIndex.ts';
 import { TransactionBlocks, TransactionText } from '../../server/src/transactions/transactionText.ts';
@@ -147,4 +147,14 @@ describe('the text of a snapshot', () => {
     const { text, damage } = await textOf(snapshotText(bytesSource(bytes.subarray(0, 40)), 'copy'));
     assert.equal(text, ['snapshot, 2 sessions', lines[0], damage, ''].join('\n'));
   });
+});
+
+it('the quick checksum is the plain one, of any length', () => {
+  for (const bytes of [
+    new Uint8Array(5_000).fill(255),
+    Uint8Array.from({ length: 5_000 }, (_, at) => at * at + 7),
+  ]) {
+    const quick = adler32Within(bytes);
+    for (let to = 3; to <= bytes.length; to++) assert.equal(quick(bytes, 3, to), adler32(bytes, 3, to));
+  }
 });

@@ -39,6 +39,7 @@ export interface Exports {
   takeRows(): number;
   takeIdBytes(): number;
   linesEnded(): number;
+  adler32(p: number, length: number): number;
   countLines(place: number, length: number): number;
   find(
     place: number,

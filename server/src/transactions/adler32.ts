@@ -1,3 +1,5 @@
+import { CHUNK_BYTES, Kernel } from '../reading/kernel.ts';
+
 const MODULUS = 65_521;
 /** Bytes that can be summed before a sum has to be reduced, without leaving small integers. */
 const STRETCH = 3_800;
@@ -26,3 +28,15 @@ export function adler32(bytes: Uint8Array, from: number, to: number): number {
   }
   return ((sums << 16) | sum) >>> 0;
 }
+
+let kernel: Kernel | undefined;
+
+/** Returns a quicker {@link adler32} for many short parts of these bytes, which holds until the next call. */
+export function adler32Within(all: Uint8Array): typeof adler32 {
+  if (all.length > CHUNK_BYTES) return adler32;
+  (kernel ??= new Kernel()).chunk.set(all);
+  return inKernel;
+}
+
+const inKernel: typeof adler32 = (bytes, from, to) =>
+  kernel && to - from <= STRETCH ? kernel.adler32(from, to) : adler32(bytes, from, to);

@@ -29,7 +29,7 @@ export type Entry =
   | { readonly is: 'damaged' };
 
 /** Looks at the entry that begins at `at`. */
-export function entryAt(bytes: Buffer, at: number): Entry {
+export function entryAt(bytes: Buffer, at: number, checksum = adler32): Entry {
   const from = at + ENTRY_HEAD_BYTES;
   if (from > bytes.length) return { is: 'longer', bytes: ENTRY_HEAD_BYTES };
   const length = int32At(bytes, at + 8);
@@ -39,5 +39,5 @@ export function entryAt(bytes: Buffer, at: number): Entry {
   const to = from + length;
   if (to >= bytes.length) return { is: 'longer', bytes: ENTRY_HEAD_BYTES + length + 1 };
   if (bytes[to] !== END_MARK) return { is: 'damaged' };
-  return { is: 'whole', from, to, isSound: adler32(bytes, from, to) === int32At(bytes, at + 4) >>> 0 };
+  return { is: 'whole', from, to, isSound: checksum(bytes, from, to) === int32At(bytes, at + 4) >>> 0 };
 }

@@ -4,6 +4,7 @@ import { BLOCK_BYTES, type Fences, fencesOf } from '../reading/fences.ts';
 import type { Pace } from '../reading/lines.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
 import { Yielder } from '../reading/yielder.ts';
+import { adler32Within } from './adler32.ts';
 import { Damages } from './damages.ts';
 import { entryAt, type WholeEntry } from './entry.ts';
 import { findSound } from './findSound.ts';
@@ -45,9 +46,10 @@ export async function indexTransactions(source: ByteSource, pace: Pace = {}): Pr
   for (;;) {
     const buffer = bufferOf(reader.buffered);
     const from = reader.position;
+    const checksum = adler32Within(buffer);
     let at = 0;
-    let entry = entryAt(buffer, at);
-    for (; entry.is === 'whole'; entry = entryAt(buffer, at)) {
+    let entry = entryAt(buffer, at, checksum);
+    for (; entry.is === 'whole'; entry = entryAt(buffer, at, checksum)) {
       blocks.add(buffer, at, from + at, entry);
       if (!entry.isSound) damages.addUnsound();
       at = entry.to + 1;
