@@ -122,9 +122,18 @@ export function quickInput(page) {
      * @param {number} [column]
      */
     async goToLine(line, column = 1) {
-      await page.keyboard.press('Control+g');
-      await input.waitFor();
-      await input.fill(`:${line}:${column}`);
+      // An editor that takes the focus late closes the input again.
+      await eventually(
+        async () => {
+          await page.keyboard.press('Control+g');
+          return input.fill(`:${line}:${column}`, { timeout: 5_000 }).then(
+            () => true,
+            () => false,
+          );
+        },
+        Boolean,
+        'the input for a line number',
+      );
       await page.keyboard.press('Enter');
       if (!(await closed(10_000))) throw new Error(`Cannot go to line ${line}`);
     },
