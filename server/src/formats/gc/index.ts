@@ -1,5 +1,5 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { type Collector, isOfSource } from '../layouts/collector.ts';
+import { type Collector, isOfSource, sourceBy } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { collectedDialect, collectorOf, gcStart } from './collected.ts';
@@ -35,7 +35,7 @@ function behind(collector: Collector, { name, lines }: FileHead): Recognition | 
   // A text of another kind that quotes some lines.
   if (written.filter(({ source }) => marks.includes(source)).length * 2 < written.length) return undefined;
   const names = marks.length > 1 ? distinctNames(marks) : [''];
-  const sourceOf = (line: string): string => collector(line).source;
+  const sourceOf = sourceBy(collector);
   return recogniseSources(
     marks.flatMap((mark, index): SourceLog[] => {
       const own = all.filter(({ source }) => source === mark).map(({ text }) => text);

@@ -29,10 +29,16 @@ export const nested =
     return {
       text: own.text,
       columnOf: (index) => out.columnOf(own.columnOf(index)),
-      source: [out.source, own.source].filter(Boolean).join(' '),
+      source: out.source && own.source ? `${out.source} ${own.source}` : out.source || own.source,
       taken: own.taken ?? out.taken,
     };
   };
+
+/** Makes a function that names the source of a line. */
+export const sourceBy =
+  (collector: Collector) =>
+  (line: string): string =>
+    collector(line).source;
 
 /** Makes a test of whether a line is of one source. */
 export function isOfSource(sourceOf: (line: string) => string, source: string): (line: string) => boolean {

@@ -15,8 +15,12 @@ export interface WrittenDate {
   readonly offset?: number | undefined;
 }
 
+/** Ranges of letters, of all scripts in use. `\p{L}` takes milliseconds to compile, in each expression anew. */
+export const LETTERS = String.raw`A-Za-z\u00c0-\u1fff\u3040-\ud7a3`;
+const LETTER = `[${LETTERS}]`;
 const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
 const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b|[+-][01]\d(?![\w:.-])| (?:UTC|GMT)(?![\w+-]))?`;
+const TIME_AND_OFFSET = TIME + OFFSET;
 const CLOCK =
   /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
 
@@ -35,7 +39,7 @@ export function monthOf(text: string): number {
 /** A style whose date without its time is year, month and day in the order of `parts`. */
 function style(date: string, parts: 'ymd' | 'dmy' | 'mdy', between = '[T ]'): DateStyle {
   const split = new RegExp(`^${date}${between}`, 'u');
-  const source = `${date.replaceAll(/\((?!\?)/g, '(?:')}${between}${TIME}${OFFSET}`;
+  const source = `${date.replaceAll(/\((?!\?)/g, '(?:')}${between}${TIME_AND_OFFSET}`;
   const whole = new RegExp(`^(?:${source})$`, 'u');
   const dayIn = (text: string): WrittenDay | undefined => {
     const found = split.exec(text);
@@ -43,14 +47,17 @@ function style(date: string, parts: 'ymd' | 'dmy' | 'mdy', between = '[T ]'): Da
     const value = (part: string): string => found[parts.indexOf(part) + 1] ?? '';
     return { text: found[0], wall: dayOf(Number(value('y')), monthOf(value('m')), Number(value('d'))) };
   };
-  // Most lines of a log are of the day of the line before.
+  // Most lines of a log are of the day of the line before. A collector and a logger may each write it their way.
   let last: WrittenDay | undefined;
+  let other: WrittenDay | undefined;
   return {
     source,
     isStyleOf: (text) => whole.test(text),
     read(text) {
-      if (!last || !text.startsWith(last.text)) last = dayIn(text);
-      return last ? timeOf(last.wall, text.slice(last.text.length)) : NO_DATE;
+      const day = isOfDay(text, last) ? last : isOfDay(text, other) ? other : dayIn(text);
+      if (day !== last) other = last;
+      last = day;
+      return day ? timeOf(day.wall, text.slice(day.text.length)) : NO_DATE;
     },
   };
 }
@@ -61,6 +68,9 @@ interface WrittenDay {
   /** Its first moment on the wall clock, in ms; NaN where there is no such day. */
   readonly wall: number;
 }
+
+const isOfDay = (text: string, day: WrittenDay | undefined): boolean =>
+  day !== undefined && text.startsWith(day.text);
 
 const NO_DATE: WrittenDate = { wall: NaN };
 
@@ -77,19 +87,16 @@ function dayOf(year: number, month: number, day: number): number {
 
 /** Reads the time of a day, with its offset where one is written. */
 function timeOf(day: number, clock: string): WrittenDate {
-  const [, hour, minute, second, fraction = '', half, utc, sign, hours, minutes = '0'] =
-    CLOCK.exec(clock) ?? [];
-  if (
-    hour === undefined ||
-    Number.isNaN(day) ||
-    Number(hour) > 23 ||
-    Number(minute) > 59 ||
-    Number(second) > 60
-  )
-    return NO_DATE;
-  const ofDay = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === 'P' ? 12 : 0);
-  const seconds = ofDay * 3600 + Number(minute) * 60 + Number(second);
-  const wall = day + seconds * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
+  const found = CLOCK.exec(clock);
+  if (!found || Number.isNaN(day)) return NO_DATE;
+  const hour = Number(found[1]);
+  const minute = Number(found[2]);
+  const second = Number(found[3]);
+  if (hour > 23 || minute > 59 || second > 60) return NO_DATE;
+  const { 4: fraction = '', 5: half, 6: utc, 7: sign, 8: hours, 9: minutes = '0' } = found;
+  const ofDay = half === undefined ? hour : (hour % 12) + (half === 'P' ? 12 : 0);
+  const wall =
+    day + (ofDay * 3600 + minute * 60 + second) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
   if (utc) return { wall, offset: 0 };
   if (!sign) return { wall };
   const offset = Number(hours) * 60 + Number(minutes);
@@ -144,12 +151,12 @@ export function decideOrder(found: DateStyle, texts: readonly string[]): DateSty
   return first === second ? undefined : ORDERS[first > second ? 0 : 1];
 }
 
-/** The ways in which logs write dates that have a day, a month and a year; those that begin another come after it. */
-export const DATE_STYLES: readonly DateStyle[] = [
+/** The ways in which logs write a day, a month and a year before the time; those that begin another come after it. */
+const TIME_LAST: readonly DateStyle[] = [
   // 2023-05-17T03:14:02.118260371Z, 2023-05-17 03:14:02,118+0000, 2023/05/17 03:14:02
   style(String.raw`(\d{4})[-/](\d\d)[-/](\d\d)`, 'ymd', '[T _]'),
   // 17 May 2023 03:14:02,118, 17-May-2023 03:14:02.118, 17/May/2023:03:14:02 +0000, 17 五月 2023 03:14:02,118
-  style(String.raw`(\d{1,2})[ /-]([\p{L}]{3,9}|\d{0,2}[\p{L}]{1,3})\.?[ /-](\d{4})`, 'dmy', '[: ]'),
+  style(String.raw`(\d{1,2})[ /-](${LETTER}{3,9}|\d{0,2}${LETTER}{1,3})\.?[ /-](\d{4})`, 'dmy', '[: ]'),
   // May 17, 2023 03:14:02
   style(String.raw`([A-Z][a-z]{2,8}) (\d{1,2}),? (\d{4})`, 'mdy', ',? '),
   // 23/05/17 03:14:02
@@ -159,11 +166,14 @@ export const DATE_STYLES: readonly DateStyle[] = [
   // 20230517 03:14:02.118, 2023.05.17 03:14:02
   style(String.raw`(20\d\d)\.?(\d\d)\.?(\d\d)`, 'ymd', '[T _-]'),
   EITHER_ORDER,
-  yearLast,
 ];
 
-/** Any of these dates, for a first look. */
-export const ANY_DATE = new RegExp(`(?<!\\d)(?:${DATE_STYLES.map(({ source }) => source).join('|')})`, 'gu');
+const DATE_STYLES = [...TIME_LAST, yearLast];
+
+const ANY_DAY = TIME_LAST.map(({ source }) => source.slice(0, -TIME_AND_OFFSET.length)).join('|');
+
+/** Any of these dates, for a first look. The time stands in it once, which compiles several times as fast. */
+export const ANY_DATE = new RegExp(`(?<!\\d)(?:(?:${ANY_DAY})${TIME_AND_OFFSET}|${yearLast.source})`, 'gu');
 
 /** The style of a date that {@link ANY_DATE} found. */
 export const styleOf = (text: string): DateStyle | undefined =>

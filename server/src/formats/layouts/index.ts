@@ -1,6 +1,6 @@
 import type { FileHead, Recognition } from '../../log/format.ts';
 import { isOffset } from '../../log/zone.ts';
-import { type Collector, isOfSource, type OwnLine, plainLine } from './collector.ts';
+import { type Collector, isOfSource, type OwnLine, plainLine, sourceBy } from './collector.ts';
 import { layoutsIn } from './configuration.ts';
 import type { Layout } from './layout.ts';
 import { firstOf, learnCollector } from './learnCollector.ts';
@@ -95,7 +95,7 @@ function readingBy(guess: Guess, lines: readonly string[], usualLevel: UsualLeve
   if (isMuch(strange.filter(({ source }) => source === ''))) return undefined;
   const names = marks.length > 1 || isShared ? distinctNames(marks) : [];
   const needsWholeLines = guess.needsWholeLines ?? lines.some((line) => jsonStart(line) !== undefined);
-  const sourceOf = (line: string): string => collector(line).source;
+  const sourceOf = sourceBy(collector);
   const sources = headsBySource.flatMap(({ mark, heads }, index): Source[] => {
     const layout = layoutOf(heads.map(({ text }) => text));
     if (!layout) return [];

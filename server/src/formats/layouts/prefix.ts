@@ -1,5 +1,5 @@
 import type { Collector } from './collector.ts';
-import { ANY_DATE, type DateStyle, styleOf } from './dates.ts';
+import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
 import { ownStart } from './ownStart.ts';
 
 type Part = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'mark';
@@ -7,7 +7,7 @@ type Part = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'mark';
 /** A terminal's colour. */
 const COLOUR = '(?:\x1b\\[[\\d;]*m)';
 const PART = new RegExp(
-  String.raw`(${COLOUR})|([ \t]+)|(\d+(?![\p{L}\p{N}_./@+=~-]{0,80}[\p{L}_]))|([\p{L}\p{N}_./@+=~-]*[\p{L}\p{N}_/])|(.)`,
+  String.raw`(${COLOUR})|([ \t]+)|(\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
   'uy',
 );
 
@@ -61,7 +61,7 @@ export function learnPrefix(lines: readonly string[], startOf = ownStart): Prefi
       .filter(({ part }) => part !== 'colour')
       .map(({ part }) => part)
       .join(' ');
-    shapes.set(shape, [...(shapes.get(shape) ?? []), pieces]);
+    if (!shapes.get(shape)?.push(pieces)) shapes.set(shape, [pieces]);
   }
   const [shape = '', alike = []] = [...shapes].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
   if (shape === '' || alike.length * 2 < heads) return undefined;
