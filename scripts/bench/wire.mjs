@@ -79,16 +79,19 @@ export async function captures({ dir, server: program, rounds }) {
 export async function transactions({ dir, server: program, rounds }) {
   const [large, small] = [LOG_BYTES, SMALL_LOG_BYTES].map((size) => largeTransactionLog(size, dir));
   warm([large.path, small.path]);
-  const secondsOf = async ({ path, middle }) =>
-    median((await inRounds(rounds, () => atInstant(program, path, middle))).map(({ cpu }) => cpu));
-  const seconds = Math.max(0.01, (await secondsOf(large)) - (await secondsOf(small)));
+  const toolkit = 'zkTxnLogToolkit.sh';
+  const secondsOf = async ({ path, middle }) => (await atInstant(program, path, middle)).cpu;
+  // In turns, so that a machine that is slow for a while is slow for both.
+  const runs = await inRounds(rounds, async () => ({
+    own: Math.max(0.01, (await secondsOf(large)) - (await secondsOf(small))),
+    theirs: isInstalled(toolkit) ? (await measure(`${toolkit} -d ${quoted(large.path)}`)).cpu : NaN,
+  }));
+  const seconds = median(runs.map(({ own }) => own));
   const speed = statSync(large.path).size / 1e6 / seconds;
   const what = 'Transactions read, per second of processor time';
   const figures = [figure(what, `${Math.round(speed)} MB`, '≥ 150 MB', speed >= 150)];
-  const toolkit = 'zkTxnLogToolkit.sh';
   if (isInstalled(toolkit)) {
-    const { cpu } = await measure(`${toolkit} -d ${quoted(large.path)}`);
-    const times = cpu / seconds;
+    const times = median(runs.map(({ own, theirs }) => theirs / own));
     const beside = `The same beside \`${toolkit}\``;
     figures.push(figure(beside, `${Math.round(times)} × as fast`, '≥ 50 × as fast', times >= 50));
   }
