@@ -1,3 +1,4 @@
+import { bisect } from '../log/bisect.ts';
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 import type { ExplainedOutage } from './causes.ts';
 import { type Cluster, isSameEpoch, isVoter } from './cluster.ts';
@@ -71,15 +72,28 @@ export function timeWithoutWrites(
   const edges = new Set<number>([from, to, ...leaderless.flatMap((one) => [one.from, one.to])]);
   for (const outage of outages) edges.add(outage.from).add(Math.min(outage.to, to));
   const sorted = [...edges].filter((edge) => edge >= from).sort((a, b) => a - b);
-  const ofVoters = outages.filter(({ server }) => isVoter(server));
+  const isLeaderless = coveredBy(leaderless);
+  const voters = [...new Set(outages.map(({ server }) => server))].filter(isVoter);
+  const absences = voters.map((voter) => coveredBy(outages.filter(({ server }) => server === voter)));
   let without = 0;
   for (let at = 1; at < sorted.length; at++) {
     const [start, end] = [sorted[at - 1] ?? 0, sorted[at] ?? 0];
     const middle = (start + end) / 2;
-    const isIn = (one: { readonly from: number; readonly to: number }): boolean =>
-      one.from <= middle && middle < one.to;
-    const out = new Set(ofVoters.filter(isIn).map(({ server }) => server));
-    if (cluster.voters - out.size < majority || leaderless.some(isIn)) without += end - start;
+    const out = absences.filter((isOut) => isOut(middle)).length;
+    if (cluster.voters - out < majority || isLeaderless(middle)) without += end - start;
   }
   return Math.round(without);
+}
+
+/** Makes a test of whether a time lies in one of some spans, each without its end. */
+function coveredBy(
+  spans: readonly { readonly from: number; readonly to: number }[],
+): (at: number) => boolean {
+  const sorted = spans.toSorted((a, b) => a.from - b.from);
+  let latest = -Infinity;
+  const reaches = sorted.map(({ to }) => (latest = Math.max(latest, to)));
+  return (at) => {
+    const begun = bisect(sorted.length, (index) => (sorted[index]?.from ?? Infinity) > at);
+    return at < (reaches[begun - 1] ?? -Infinity);
+  };
 }
