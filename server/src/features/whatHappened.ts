@@ -56,10 +56,12 @@ export async function withWhatHappened(
   const place =
     pivot.uri === undefined || pivot.line === undefined ? undefined : { uri: pivot.uri, line: pivot.line };
   const quiet = quietNodes(answer.logs, cluster);
+  const logs = rankedByClock(answer.logs, aheadMs, ahead);
+  await yielder.yieldIfDue();
   const whole: Correlation = {
     ...answer,
     ...(ahead === 0 ? {} : { pivot: { ...pivot, clockAheadMs: ahead } }),
-    logs: rankedByClock(answer.logs, aheadMs, ahead),
+    logs,
     ...(incident ? { incident } : {}),
     still,
     ...(writers.length > 0 && { writers: [...writers] }),

@@ -32,7 +32,7 @@ export async function silencesIn(
   pace: Pace = {},
 ): Promise<Silence[]> {
   const fences = await log.fences(pace);
-  if (!reaches(fences, clock, span)) return [];
+  if (!touches(coveredBy(fences, clock), span)) return [];
   /** What was read already, by block: the surroundings of one silence hold the next. */
   const instantsIn = new Map<number, readonly number[]>();
   const instantsBetween = async (from: Instant, to: Instant): Promise<number[]> => {
@@ -71,14 +71,27 @@ export async function silencesIn(
   return silences.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
 
-/** Whether a log may have silences in a span: thousands of rotated logs are known to lie elsewhere. */
-export function mayReach({ log, clock }: DatedLog, span: Interval): boolean {
-  const fences = log.settled?.();
-  return !fences || reaches(fences, clock, span);
+const spansOfLogs = new WeakMap<readonly DatedLog[], readonly (Interval | undefined)[]>();
+
+/** The logs that may have silences in a span: thousands of rotated logs are known to lie elsewhere. */
+export function logsReaching(logs: readonly DatedLog[], span: Interval): DatedLog[] {
+  const spans =
+    spansOfLogs.get(logs) ??
+    logs.map(({ log, clock }) => {
+      const fences = log.settled?.();
+      return fences ? coveredBy(fences, clock) : ALWAYS;
+    });
+  spansOfLogs.set(logs, spans);
+  return logs.filter((_, index) => touches(spans[index], span));
 }
 
-const reaches = ({ range }: Fences, clock: DatedLog['clock'], { from, to }: Interval): boolean =>
-  range !== undefined && clock.toInstant(range.greatest) >= from && clock.toInstant(range.least) <= to;
+const ALWAYS: Interval = { from: instant(-Infinity), to: instant(Infinity) };
+
+const coveredBy = ({ range }: Fences, clock: DatedLog['clock']): Interval | undefined =>
+  range && { from: clock.toInstant(range.least), to: clock.toInstant(range.greatest) };
+
+const touches = (one: Interval | undefined, { from, to }: Interval): boolean =>
+  one !== undefined && one.to >= from && one.from <= to;
 
 /** The blocks with stamps in a span, and those beside them; of too many the first. */
 function blocksBetween(fences: Fences, from: number, to: number): number[] {

@@ -15,7 +15,7 @@ import {
   troublesBetween,
 } from './cluster.ts';
 import { nameOf } from './names.ts';
-import { mayReach, type Silence, silencesIn } from './silences.ts';
+import { logsReaching, type Silence, silencesIn } from './silences.ts';
 import { lossOfSuccessor, unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
 /** A stretch in which a server did nothing at all. */
@@ -121,7 +121,7 @@ function toldPauses(server: Server, span: Interval): FoundStandstill[] {
 /** The silences in the logs of a server while its process ran. */
 export async function silencesOf(server: Server, span: Interval, pace: Pace): Promise<readonly Silence[]> {
   const all: Silence[] = [];
-  for (const log of server.logs.filter((one) => mayReach(one, span))) {
+  for (const log of logsReaching(server.logs, span)) {
     try {
       all.push(...(await silencesIn(log, span, pace)));
     } catch {
