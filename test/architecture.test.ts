@@ -15,6 +15,7 @@ const RULES: Record<string, readonly string[]> = {
   'server/src/log': [],
   'server/src/log/zone.ts': ['server/src/log', 'luxon'],
   'server/src/cluster': ['server/src/log'],
+  'server/src/grouping': ['server/src/log', 'server/src/cluster'],
   'server/src/changes': [],
   'server/src/formats': ['server/src/log', 'server/src/cluster'],
   'server/src/formats/index.ts': ['server/src/formats', 'server/src/log'],
@@ -22,6 +23,7 @@ const RULES: Record<string, readonly string[]> = {
   'server/src/reading': ['server/src/log', 'node:fs', 'node:fs/promises'],
   'server/src/reading/codePage.ts': ['node:buffer', 'chardet'],
   'server/src/passes': [
+    'server/src/grouping',
     'server/src/log',
     'server/src/formats/detect.ts',
     'server/src/reading',
@@ -51,6 +53,7 @@ const RULES: Record<string, readonly string[]> = {
   ],
   'server/src/packets': ['server/src/log', 'server/src/reading'],
   'server/src/workspace': [
+    'server/src/grouping',
     'server/src/log',
     'server/src/protocol',
     'server/src/cluster',
@@ -83,6 +86,7 @@ const RULES: Record<string, readonly string[]> = {
   ],
   'server/src/language.ts': ['@vscode/l10n', 'node:path'],
   'server/src/features': [
+    'server/src/grouping',
     'server/src/log',
     'server/src/protocol',
     'server/src/cluster',

@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import type { Trait } from '../../server/src/log/server.ts';
+import type { PlacedFact, Trait } from '../../server/src/log/server.ts';
 import type { LogFile } from '../../server/src/workspace/logFile.ts';
 import { clusterFile } from '../../server/src/workspace/nodes/clusterFiles.ts';
-import { giveFiles } from '../../server/src/workspace/nodes/giveFiles.ts';
-import { joinGroups } from '../../server/src/workspace/nodes/joinGroups.ts';
-import type { PlacedFact } from '../../server/src/workspace/nodes/logFacts.ts';
-import { configuredHosts, groupLogs, type Reading } from '../../server/src/workspace/nodes/rosterGroups.ts';
+import { groupByServer, type Ungrouped } from '../../server/src/grouping/groupByServer.ts';
+import { joinGroups } from '../../server/src/grouping/joinGroups.ts';
+import { groupLogs, type Reading } from '../../server/src/grouping/groups.ts';
 import { nodeOf, type RosterNode, Told } from '../../server/src/workspace/nodes/rosterNode.ts';
+import { LogReader } from '../../server/src/workspace/logReader.ts';
+import { bundle } from '../support/bundles.ts';
 import { fastGrowing } from '../support/steps.ts';
 
 const SERVERS = 20;
@@ -29,7 +30,7 @@ function readings(count: number, { inFolders, tells }: Layout): Reading[] {
       const value = trait === 'myid' ? `${server}` : trait === 'host' ? `zk-${server}` : `10.0.0.${server}`;
       return { trait, value, count: 1, at: { uri, line: 0, byteOffset: 0 } };
     });
-    return { log: { uri, path } as LogFile, facts, name: inFolders ? `zk-${server}` : undefined };
+    return { log: { uri, path }, facts, name: inFolders ? `zk-${server}` : undefined };
   });
 }
 
@@ -38,14 +39,21 @@ const files = Array.from({ length: SERVERS }, (_, server) => {
   return clusterFile(`file://${path}`, path, `${server}\n`) ?? assert.fail();
 });
 
+const ungrouped = (logs: readonly Reading[]): Ungrouped => ({
+  logs,
+  files: files.map(({ facts }, server) => ({ name: 'myid', folder: `zk-${server}`, facts })),
+});
+
 function nodesOf(logs: readonly Reading[]): RosterNode[] {
   const all = logs.flatMap(({ facts }) => facts);
-  const groups = groupLogs(logs);
-  const unowned = giveFiles(groups, files);
-  const joined = joinGroups(groups, configuredHosts(all));
-  giveFiles(joined, unowned);
-  const told = new Told(joined, all, files);
-  return joined.map((group) => nodeOf(group, told));
+  const { groups } = groupByServer(ungrouped(logs));
+  const told = new Told(
+    groups,
+    all,
+    files,
+    logs.map(({ log }) => log as LogFile),
+  );
+  return groups.map((group) => nodeOf(group, told));
 }
 
 describe('who is who among many logs', () => {
@@ -61,6 +69,18 @@ describe('who is who among many logs', () => {
       const growing = fastGrowing((count) => nodesOf(readings(count, layout)));
       assert.deepEqual(growing, []);
     });
+
+  it('is found in a thread, with the same result', async () => {
+    const many = ungrouped(readings(4_000, { tells: ['myid', 'host', 'client'] }));
+    const reader = new LogReader(bundle('indexer.js'));
+    let hasTurned = false;
+    setImmediate(() => (hasTurned = true));
+    const grouped = await reader.group(many);
+    reader.dispose();
+    assert.ok(hasTurned);
+    assert.equal(grouped.groups.length, SERVERS);
+    assert.deepEqual(grouped, groupByServer(many));
+  });
 
   it('takes more facts than a call takes arguments', () => {
     const groups = groupLogs(readings(2, { tells: ['host'] }));

@@ -7,7 +7,7 @@ import type { Skews } from '../correlation/skew/skews.ts';
 import type { ClocksAnswer, ClockStep, NodeClock, Skew, SkewEvidence } from '../protocol/clocks.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
-import type { Place } from '../workspace/nodes/logFacts.ts';
+import type { Place } from '../log/server.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { messageTitle } from './messageNames.ts';

@@ -6,7 +6,7 @@ import type { NodePlace } from '../protocol/nodePlace.ts';
 import type { ClusterStretch as Stretch, LeadershipEnd } from '../workspace/nodes/clusterStretch.ts';
 import { clusterTimeline } from '../workspace/nodes/clusterTimeline.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
-import type { Place } from '../workspace/nodes/logFacts.ts';
+import type { Place } from '../log/server.ts';
 import type { Absences } from '../workspace/nodes/voterStory.ts';
 
 /** Words who led the cluster when. */

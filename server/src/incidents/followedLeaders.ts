@@ -2,7 +2,7 @@ import { bisect, countBelow } from '../log/bisect.ts';
 import type { Instant } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
 import type { LinePlace } from '../protocol/incidents.ts';
-import { only } from '../workspace/nodes/listsBy.ts';
+import { only } from '../log/listsBy.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type Followed, isSameEpoch, MOST_UNLOGGED_MS, type Server } from './cluster.ts';
 

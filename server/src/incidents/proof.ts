@@ -1,7 +1,7 @@
 import type { IncidentLine, LinePlace } from '../protocol/incidents.ts';
 import { recordAt } from '../reading/recordAt.ts';
 import type { Pace } from '../reading/lines.ts';
-import type { Place } from '../workspace/nodes/logFacts.ts';
+import type { Place } from '../log/server.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
 import { type Cluster, troublesBetween } from './cluster.ts';
 import { lastFailure } from './failedStarts.ts';

@@ -5,7 +5,7 @@ import { type Instant, instant, type Interval, shift } from '../log/instant.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
 import { Yielder } from '../reading/yielder.ts';
-import { listsBy } from '../workspace/nodes/listsBy.ts';
+import { listsBy } from '../log/listsBy.ts';
 import {
   type Cluster,
   periodAt,

@@ -3,7 +3,7 @@ import { MOST_OF_A_KIND, type Trouble } from '../log/trouble.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
-import { listsBy } from '../workspace/nodes/listsBy.ts';
+import { listsBy } from '../log/listsBy.ts';
 import { readOnce } from '../workspace/perLog.ts';
 import { troublesWithin } from '../workspace/troublesWithin.ts';
 import { type DatedTrouble, isServing } from './cluster.ts';

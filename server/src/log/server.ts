@@ -85,3 +85,17 @@ export interface ServerReader {
   /** The facts in a record, about the server that writes it and others; none in most. */
   facts(record: LogRecord): readonly ServerFact[];
 }
+
+/** Where something stands. */
+export interface Place {
+  readonly uri: string;
+  /** 0-based; undefined where the lines before it were not counted. */
+  readonly line: number | undefined;
+  readonly byteOffset: number;
+}
+
+/** A fact, the first place that states it, and how many do among those read. */
+export interface PlacedFact extends ServerFact {
+  readonly at: Place;
+  readonly count: number;
+}

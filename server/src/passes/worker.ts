@@ -1,5 +1,6 @@
 import { fstatSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
+import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupByServer.ts';
 import type { Dialect, HeadFinder, HeadShape } from '../log/format.ts';
 import type { ByteSource } from '../reading/byteSource.ts';
 import { buildFences, type Fences } from '../reading/fences.ts';
@@ -14,8 +15,10 @@ import { setLowPriority } from './priority.ts';
 import { type PassName, passes } from './registry.ts';
 import { Rewritten } from './rewritten.ts';
 
-/** What a worker thread can do with a file. */
-export type Job = { readonly path: string } &
+/** What a worker thread can do. */
+export type Job = FileJob | { readonly kind: 'group'; readonly ungrouped: Ungrouped };
+
+type FileJob = { readonly path: string } &
   /** Scans a part of the file, if it is still the one with this inode and has not become shorter. */
   (
     | {
@@ -43,6 +46,7 @@ export interface Answers {
   readonly buildFences: Fences;
   readonly find: SearchEnd & { readonly lines: readonly FoundLine[] };
   readonly pass: unknown;
+  readonly group: Grouped;
 }
 
 /** A job as it is sent to a thread. */
@@ -117,6 +121,8 @@ async function answerTo(job: Job, pace: Pace, check: () => void): Promise<Answer
       );
     case 'find':
       return withFileSync(job.path, (file) => find(file, job.needles, job.stretch, pace));
+    case 'group':
+      return groupByServer(job.ungrouped);
     case 'pass': {
       const pass: Pass<unknown> = passes[job.pass];
       return readLog(job, check, (source, dialect) => pass.read(source, dialect, pace, job.before));

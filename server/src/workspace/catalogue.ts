@@ -20,7 +20,7 @@ export interface OpenTexts {
 export class Catalogue {
   readonly bundles = new Bundles();
   readonly #texts: OpenTexts;
-  readonly #reader: LogReader;
+  readonly reader: LogReader;
   readonly #known = new Map<string, LogFile | Unusable>();
   /** With more entries than these it is time to forget files that are gone. */
   #mostKnown = SPARE;
@@ -29,7 +29,7 @@ export class Catalogue {
 
   constructor(texts: OpenTexts = { unsaved: () => undefined }, reader = new LogReader()) {
     this.#texts = texts;
-    this.#reader = reader;
+    this.reader = reader;
   }
 
   /** The file behind a uri, or behind a slice of it, as it is now. Never rejects: what cannot be read says so. */
@@ -64,8 +64,8 @@ export class Catalogue {
       };
     }
     if (known?.fingerprint && (await unchanged(known))) return known;
-    const found = await openLogFile(uri, this.#reader, this.bundles.store);
-    if (isLog(found) && !found.printed && !found.packed) await this.#reader.readGrowth(found);
+    const found = await openLogFile(uri, this.reader, this.bundles.store);
+    if (isLog(found) && !found.printed && !found.packed) await this.reader.readGrowth(found);
     return this.#remember(found);
   }
 

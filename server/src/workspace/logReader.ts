@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { HEAD_BYTES } from '../formats/detect.ts';
+import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupByServer.ts';
 import type { Dialect } from '../log/format.ts';
 import { dialectOf } from '../passes/dialectOf.ts';
 import { IndexStore } from '../passes/indexStore.ts';
@@ -36,6 +37,8 @@ export type LogOnDisk = OpenedLog & { readonly path: string };
 
 /** Less than this is read where it is asked for: that takes no longer than to hand it over. */
 const SMALL_BYTES = 4 << 20;
+/** The same for the number of logs that are grouped by server. */
+const FEW_LOGS = 2_000;
 /** Attempts to index a file that is replaced meanwhile. */
 const TRIES = 3;
 
@@ -84,6 +87,13 @@ export class LogReader {
   find(log: LogOnDisk, needles: readonly Uint8Array[], tell: OnLines, pace?: Pace): Promise<void> {
     if (!this.#threads) throw new Error(noThreads());
     return findInThreads(this.#threads, log, needles, tell, pace);
+  }
+
+  /** Groups logs by server, in a thread where they are many. Rejects with the signal's reason. */
+  async group(ungrouped: Ungrouped, pace?: Pace): Promise<Grouped> {
+    return this.#threads && ungrouped.logs.length >= FEW_LOGS
+      ? this.#threads.run({ kind: 'group', ungrouped }, 'search', pace)
+      : groupByServer(ungrouped);
   }
 
   /** Answers the fences of a log, of which it reads only what is new. Rejects with the system's error or the signal's reason. */

@@ -4,6 +4,7 @@ import type { ServerOfLog } from './clocks/zones.ts';
 import type { Pace } from '../reading/lines.ts';
 import { datedOthers } from './clocks/datedOthers.ts';
 import { isOfOtherProgram, type LogFile, type Unusable } from './logFile.ts';
+import type { LogReader } from './logReader.ts';
 import { dateLogs } from './dating/dating.ts';
 import { type Ensemble, ensembleOf, type EnsembleLimits } from './nodes/ensemble.ts';
 import { isReadWhole } from './nodes/logFacts.ts';
@@ -36,6 +37,8 @@ interface LeftOut {
 export interface SnapshotContext {
   readonly settings: Settings;
   readonly bundles: Bundles;
+  /** Lends its threads where the logs are many. */
+  readonly reader?: LogReader | undefined;
   /** What a person calls the file behind a uri. */
   readonly nameOf: (uri: string) => string;
   /** How much may be read to find out who the servers are. */
@@ -71,6 +74,7 @@ export class Snapshot {
   readonly bundles: Bundles;
   readonly nameOf: (uri: string) => string;
   readonly sessions = new SessionReadings((signal) => this.ensemble(signal));
+  readonly #reader: LogReader | undefined;
   readonly #limits: EnsembleLimits;
   readonly #servers: { ofLog: ServerOfLog | undefined };
   readonly #files: ReadonlyMap<string, LogFile | Unusable>;
@@ -99,6 +103,7 @@ export class Snapshot {
     this.settings = context.settings;
     this.bundles = context.bundles;
     this.nameOf = context.nameOf;
+    this.#reader = context.reader;
     this.#limits = context.limits ?? {};
     this.#servers = context.servers ?? { ofLog: undefined };
   }
@@ -141,6 +146,7 @@ export class Snapshot {
         settings: { ...settings, offsets: [...settings.offsets, ...offsets] },
         bundles,
         nameOf,
+        reader: this.#reader,
         limits: this.#limits,
       },
     );
@@ -211,7 +217,11 @@ export class Snapshot {
     try {
       const { foreign, bundles, nameOf, settings } = this;
       const logs = await dateLogs(this.logs, settings);
-      this.#made = await ensembleOf({ logs, foreign, bundles, nameOf }, settings, this.#limits);
+      this.#made = await ensembleOf(
+        { logs, foreign, bundles, reader: this.#reader, nameOf },
+        settings,
+        this.#limits,
+      );
       this.#servers.ofLog = this.#made.servers;
       return this.#made;
     } catch (error) {

@@ -109,6 +109,7 @@ export class Workspace {
     const made = new Snapshot(seen, {
       settings: this.settings,
       bundles: this.catalogue.bundles,
+      reader: this.catalogue.reader,
       nameOf: (uri) => this.shownPath(uri),
       servers: this.#servers,
     });

@@ -1,9 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
-import type { Role } from '../../log/server.ts';
+import type { PlacedFact, Role } from '../../log/server.ts';
 import type { QuorumTimeout } from '../../log/timeout.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
-import type { PlacedFact } from '../../workspace/nodes/logFacts.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 
 export type Limit = 'initLimit' | 'syncLimit';

@@ -3,7 +3,7 @@ import { type Clock, localClock } from '../../log/clock.ts';
 import { formatOffset } from '../../log/zone.ts';
 import type { Pace } from '../../reading/lines.ts';
 import type { LogFile } from '../logFile.ts';
-import { addTo, listsBy } from '../nodes/listsBy.ts';
+import { addTo, listsBy } from '../../log/listsBy.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import { lastEvents, sharedEvents } from './sharedEvents.ts';
 

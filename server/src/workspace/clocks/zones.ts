@@ -6,7 +6,7 @@ import { Yielder } from '../../reading/yielder.ts';
 import { memoizeRecent } from '../memoizeRecent.ts';
 import type { LogFile } from '../logFile.ts';
 import { fileOf } from '../partAt.ts';
-import { addTo, listsBy } from '../nodes/listsBy.ts';
+import { addTo, listsBy } from '../../log/listsBy.ts';
 import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingFor } from '../settings.ts';
 

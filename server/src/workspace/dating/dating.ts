@@ -8,7 +8,7 @@ import { type JoinedRun, joinRuns } from './joinRuns.ts';
 import { areSame } from '../memoizeRecent.ts';
 import type { LogFile } from '../logFile.ts';
 import { type Match, matchRuns } from './matchRuns.ts';
-import { listsBy } from '../nodes/listsBy.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { ownStart, type PlacedRun } from './ownStart.ts';
 import { tooMuchPacked } from '../packed/packedLog.ts';

@@ -4,12 +4,11 @@ import { fileURLToPath } from 'node:url';
 import { parseServerAnswer } from '../../cluster/fourLetterWords.ts';
 import { type ListedServer, parseZkList } from '../../cluster/zkList.ts';
 import { isWildcard, parseZooCfg, type ZooCfg } from '../../cluster/zooCfg.ts';
-import type { ServerFact, Trait } from '../../log/server.ts';
+import type { PlacedFact, ServerFact, Trait } from '../../log/server.ts';
 import { bundleOf } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { Bundles } from '../packed/bundles.ts';
 import type { Unusable } from '../logFile.ts';
-import type { PlacedFact } from './logFacts.ts';
 
 /** A file that is no log and tells of servers. */
 export interface ClusterFile {

@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import type { ClusterState, ClusterStretch, LeadershipEnd } from './clusterStretch.ts';
 import type { Member } from './ensemble.ts';
-import type { Place } from './logFacts.ts';
+import type { Place } from '../../log/server.ts';
 
 /** The cluster between two instants at which something changed in any server. */
 export interface Piece {

@@ -1,6 +1,6 @@
 import type { Instant } from '../../log/instant.ts';
 import type { Member } from './ensemble.ts';
-import type { Place } from './logFacts.ts';
+import type { Place } from '../../log/server.ts';
 
 /**
  * What the cluster as a whole was: `led` by a leader whom a majority followed; `no-leader` where enough servers were up to elect

@@ -51,11 +51,11 @@ export interface EnsembleLimits {
 
 /** Finds out which servers there are among logs, and what each was when. Rejects with the signal's reason. */
 export async function ensembleOf(
-  { logs: all, foreign, bundles, nameOf }: RosterSources,
+  { logs: all, foreign, bundles, reader, nameOf }: RosterSources,
   settings: Settings,
   { mostUnpacked = Infinity, ...pace }: Pace & EnsembleLimits = {},
 ): Promise<Ensemble> {
-  const sources = { logs: withoutPacked(all, mostUnpacked), foreign, bundles, nameOf };
+  const sources = { logs: withoutPacked(all, mostUnpacked), foreign, bundles, reader, nameOf };
   const first = await rosterOf(sources, pace);
   const { logs, clocks } = await clockedLogs(sources.logs, settings, { ...pace, servers: serversOf(first) });
   const roster = logs === sources.logs ? first : await rosterOf({ ...sources, logs }, pace);

@@ -1,4 +1,4 @@
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { ownerOf } from '../packed/bundleName.ts';
 
 /** Folder names that say what is in them, not whose it is. */
@@ -13,4 +13,11 @@ const GENERIC = new Set(
 export function isGeneric(folder: string): boolean {
   const owner = ownerOf(folder);
   return GENERIC.has(owner.toLowerCase()) || (owner === '' && basename(folder) !== '');
+}
+
+/** What the folders of a file call its node: `node2` for `node2/var/log/zookeeper.log`; '' where none does. */
+export function folderOwnerOf(path: string): string {
+  let folder = dirname(path);
+  while (isGeneric(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  return ownerOf(folder);
 }

@@ -1,23 +1,9 @@
-import type { ServerFact } from '../../log/server.ts';
+import type { Place, PlacedFact } from '../../log/server.ts';
 import type { FoundRoleChange, LostPeers, MetPeer } from '../../passes/roleChangeCollector.ts';
 import { factKey, type FoundFact, MOST_FACTS, type ServerFacts } from '../../passes/serverFacts.ts';
 import type { Pace } from '../../reading/lines.ts';
 import type { LogFile } from '../logFile.ts';
 import { alreadyRead, readOnce } from '../perLog.ts';
-
-/** Where something stands. */
-export interface Place {
-  readonly uri: string;
-  /** 0-based; undefined where the lines before it were not counted. */
-  readonly line: number | undefined;
-  readonly byteOffset: number;
-}
-
-/** A fact, the first place that states it, and how many do among those read. */
-export interface PlacedFact extends ServerFact {
-  readonly at: Place;
-  readonly count: number;
-}
 
 export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
   readonly at: Place;

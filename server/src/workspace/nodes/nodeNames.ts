@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { ownerOf } from '../packed/bundleName.ts';
-import { isGeneric } from './genericFolder.ts';
+import { folderOwnerOf, isGeneric } from './genericFolder.ts';
 import { memoizeByText } from '../memoizeByText.ts';
 import { memoizeRecent } from '../memoizeRecent.ts';
 import type { LogFile } from '../logFile.ts';
@@ -34,9 +33,8 @@ function namesAfresh(logs: readonly Placed[]): ReadonlyMap<string, string> {
       continue;
     }
     if (isShared) continue;
-    let folder = dirname(path);
-    while (isGeneric(folder) && dirname(folder) !== folder) folder = dirname(folder);
-    if (ownerOf(folder)) names.set(path, ownerOf(folder));
+    const owner = folderOwnerOf(path);
+    if (owner) names.set(path, owner);
   }
   return names;
 }

@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
-import type { Role, RoleChange } from '../../log/server.ts';
-import type { Place } from './logFacts.ts';
+import type { Place, Role, RoleChange } from '../../log/server.ts';
 
 /** A stretch in which a server had one role; `unknown` where no log that was read tells. */
 export interface RolePeriod {

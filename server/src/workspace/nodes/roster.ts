@@ -1,17 +1,19 @@
 import { t } from '@vscode/l10n';
+import { basename } from 'node:path';
+import { groupByServer, type Ungrouped } from '../../grouping/groupByServer.ts';
 import type { Pace } from '../../reading/lines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { Yielder } from '../../reading/yielder.ts';
-import type { Trait } from '../../log/server.ts';
+import type { PlacedFact, Trait } from '../../log/server.ts';
 import type { Bundles } from '../packed/bundles.ts';
 import { clusterFilesAmong } from './clusterFiles.ts';
 import { type LogFile, readingProblem, type Unusable } from '../logFile.ts';
-import { giveFiles } from './giveFiles.ts';
-import { joinGroups } from './joinGroups.ts';
-import { type LogFacts, type PlacedFact, factsAtEnds, factsInAll } from './logFacts.ts';
+import type { LogReader } from '../logReader.ts';
+import { folderOwnerOf } from './genericFolder.ts';
+import { type LogFacts, factsAtEnds, factsInAll } from './logFacts.ts';
 import { nodeNames } from './nodeNames.ts';
 import { nodeOf, type RosterNode, Told } from './rosterNode.ts';
-import { configuredHosts, type Group, groupLogs, idOf, valuesOf } from './rosterGroups.ts';
+import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
 
 export type { RosterNode };
 
@@ -32,6 +34,8 @@ export interface RosterSources {
   /** Files that are no logs, among which configurations are looked for. */
   readonly foreign: readonly Unusable[];
   readonly bundles: Bundles;
+  /** Groups many logs in a thread. */
+  readonly reader?: LogReader | undefined;
   /** What a note calls a file. */
   readonly nameOf: (uri: string) => string;
 }
@@ -48,7 +52,7 @@ const AT_ONCE = 2;
  * its size. Rejects with the signal's reason.
  */
 export async function rosterOf(
-  { logs, foreign, bundles, nameOf }: RosterSources,
+  { logs, foreign, bundles, reader, nameOf }: RosterSources,
   { whole = false, ...pace }: Pace & { readonly whole?: boolean } = {},
 ): Promise<Roster> {
   const factsByLog = new Map<string, LogFacts>();
@@ -76,36 +80,47 @@ export async function rosterOf(
   const yielder = new Yielder(pace);
   const names = nodeNames(logs);
   const ofLog = (log: LogFile): readonly PlacedFact[] => factsByLog.get(log.uri)?.facts ?? [];
-  const all = [...files.flatMap((file) => file.facts), ...logs.flatMap(ofLog)];
-  const configured = configuredHosts(all);
+  const ungrouped: Ungrouped = {
+    logs: logs.map((log) => ({
+      log: { uri: log.uri, path: log.path },
+      facts: ofLog(log),
+      name: names.get(log.path ?? ''),
+    })),
+    files: files
+      .filter(({ kind }) => kind !== 'list')
+      .map(({ path, facts }) => ({ name: basename(path), folder: folderOwnerOf(path), facts })),
+  };
   await yielder.yieldIfDue();
-  const groups = groupLogs(logs.map((log) => ({ log, facts: ofLog(log), name: names.get(log.path ?? '') })));
+  const { groups, configured, unowned } = reader
+    ? await reader.group(ungrouped, pace)
+    : groupByServer(ungrouped);
   await yielder.yieldIfDue();
-  let unowned = giveFiles(groups, files);
-  const joined = joinGroups(groups, configured);
-  await yielder.yieldIfDue();
-  unowned = giveFiles(joined, unowned);
-  const told = new Told(joined, all, files);
+  const told = new Told(
+    groups,
+    [...files.flatMap((file) => file.facts), ...logs.flatMap(ofLog)],
+    files,
+    logs,
+  );
   const nameless: Group[] = [];
   const nodes: RosterNode[] = [];
-  for (const group of joined) {
+  for (const group of groups) {
     await yielder.yieldIfDue();
     if (idOf(group) === undefined && isAnybodys(group)) nameless.push(group);
     else nodes.push(nodeOf(group, told));
   }
   const present = new Set(nodes.map(({ myid }) => myid));
-  for (const id of configured.keys())
+  for (const id of configured)
     if (!present.has(id)) nodes.push(nodeOf({ ...EMPTY, inferred: { id, why: 'configured' } }, told));
   const configuredTimings = unowned.flatMap((file) => file.facts.filter(({ of }) => of === undefined));
   return {
     nodes: nodes.map((node) => withTimings(node, configuredTimings)).sort(byId),
-    others: nameless.flatMap((group) => group.logs),
+    others: nameless.flatMap((group) => told.logsOf(group)),
     factsByLog,
     notes: [...notes, ...nameless.flatMap((group) => sharedNotes(group, nameOf))],
   };
 }
 
-const EMPTY: Group = { names: [], logs: [], files: [], own: [] };
+const EMPTY: Group = { names: [], logs: [], own: [] };
 
 /** Whether nothing tells whose logs these are: no name, or several hosts in one export. */
 const isAnybodys = ({ names, own }: Group): boolean => names.length === 0 || valuesOf(own, 'host').length > 1;

@@ -1,8 +1,7 @@
 import { t } from '@vscode/l10n';
-import type { Trait } from '../../log/server.ts';
-import { addTo } from './listsBy.ts';
-import type { Place, PlacedFact } from './logFacts.ts';
-import { type Group, ownHosts, valuesOf } from './rosterGroups.ts';
+import type { Place, PlacedFact, Trait } from '../../log/server.ts';
+import { addTo } from '../../log/listsBy.ts';
+import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
 
 /** Two facts about a server that cannot both be true. */
 export interface Conflict {

@@ -1,9 +1,9 @@
 import type { LogFile } from '../logFile.ts';
 import type { ClusterFile } from './clusterFiles.ts';
-import { listsBy } from './listsBy.ts';
-import type { Place, PlacedFact } from './logFacts.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { Place, PlacedFact } from '../../log/server.ts';
 import { type Conflict, conflictsOf } from './rosterConflicts.ts';
-import { type Group, hostOf, idOf, ownHosts } from './rosterGroups.ts';
+import { type Group, hostOf, idOf, ownHosts } from '../../grouping/groups.ts';
 
 /** One server of the cluster, as logs and files tell of it. */
 export interface RosterNode {
@@ -25,15 +25,26 @@ export class Told {
   readonly #groups: ReadonlyMap<number | undefined, readonly Group[]>;
   readonly #facts: ReadonlyMap<number | undefined, readonly PlacedFact[]>;
   readonly #seenAt: ReadonlyMap<string, readonly PlacedFact[]>;
+  readonly #logs: ReadonlyMap<string, LogFile>;
   readonly files: readonly ClusterFile[];
 
-  constructor(groups: readonly Group[], facts: readonly PlacedFact[], files: readonly ClusterFile[]) {
+  constructor(
+    groups: readonly Group[],
+    facts: readonly PlacedFact[],
+    files: readonly ClusterFile[],
+    logs: readonly LogFile[],
+  ) {
     const ofOthers = facts.filter(({ of }) => of !== undefined);
     this.#groups = listsBy(groups, idOf);
     this.#facts = listsBy(ofOthers, ({ of }) => of);
     const seen = ofOthers.filter(({ trait }) => trait === 'seen');
     this.#seenAt = listsBy(seen, ({ value }) => value);
+    this.#logs = new Map(logs.map((log) => [log.uri, log]));
     this.files = files;
+  }
+
+  logsOf({ logs }: Group): LogFile[] {
+    return logs.flatMap(({ uri }) => this.#logs.get(uri) ?? []);
   }
 
   /** Groups of logs that have this id: several where their addresses contradict. */
@@ -83,7 +94,7 @@ export function nodeOf(group: Group, told: Told): RosterNode {
     aliases,
     myid,
     addresses: [...addresses],
-    logs: group.logs,
+    logs: told.logsOf(group),
     facts: [...group.own, ...ofIt, ...listed],
     conflicts: conflictsOf(group, myid === undefined ? [] : told.groupsOf(myid), ofIt, myid),
   };

@@ -3,7 +3,7 @@ import type { Instant } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { memoizeRecent } from '../memoizeRecent.ts';
 import type { LogFile } from '../logFile.ts';
-import { listsBy } from '../nodes/listsBy.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 import { firstStampOf } from '../packed/packedLog.ts';
 import { byRotation, nameOf, rotationSets } from './rotation.ts';

@@ -1,12 +1,17 @@
-import { basename, dirname } from 'node:path';
-import { ownerOf } from '../packed/bundleName.ts';
-import type { ClusterFile } from './clusterFiles.ts';
-import { addTo, listsBy, only } from './listsBy.ts';
-import { isGeneric } from './nodeNames.ts';
-import { addGroup, type Group, idOf, valuesOf } from './rosterGroups.ts';
+import { addTo, listsBy, only } from '../log/listsBy.ts';
+import type { PlacedFact } from '../log/server.ts';
+import { addGroup, type Group, idOf, valuesOf } from './groups.ts';
+
+/** A file that is no log and may be one server's own, such as `myid` or `zoo.cfg`. */
+export interface ServerFile {
+  readonly name: string;
+  /** What its folders call their node. */
+  readonly folder: string;
+  readonly facts: readonly PlacedFact[];
+}
 
 /** Gives each file to the group it is of: by its folder, by its own name, by the id in it. Answers those of no group. */
-export function giveFiles(groups: readonly Group[], files: readonly ClusterFile[]): ClusterFile[] {
+export function giveFiles(groups: readonly Group[], files: readonly ServerFile[]): ServerFile[] {
   if (files.length === 0) return [];
   const owners = new Owners(groups);
   return files.filter((file) => !owners.take(file));
@@ -29,12 +34,12 @@ class Owners {
     this.#byId = listsBy(groups, idOf);
   }
 
-  /** Whether one group owns the file, which it has then. */
-  take(file: ClusterFile): boolean {
+  /** Whether one group owns the file, whose facts it has then. */
+  take(file: ServerFile): boolean {
     const owner = this.#ownerOf(file);
     if (!owner) return false;
     const before = idOf(owner);
-    addGroup(owner, { logs: [], files: [file], own: file.facts.filter(({ of }) => of === undefined) });
+    addGroup(owner, { logs: [], own: file.facts.filter(({ of }) => of === undefined) });
     const id = idOf(owner);
     if (id === before) return true;
     const others = this.#byId.get(before)?.filter((one) => one !== owner) ?? [];
@@ -43,13 +48,10 @@ class Owners {
     return true;
   }
 
-  #ownerOf({ path, facts, kind }: ClusterFile): Group | undefined {
-    if (kind === 'list') return undefined;
-    let folder = dirname(path);
-    while (isGeneric(folder) && dirname(folder) !== folder) folder = dirname(folder);
-    const byFolder = only(this.#byFolder.get(ownerOf(folder)));
+  #ownerOf({ name, folder, facts }: ServerFile): Group | undefined {
+    const byFolder = only(this.#byFolder.get(folder));
     if (byFolder) return byFolder;
-    const byName = this.#namedIn(basename(path).toLowerCase());
+    const byName = this.#namedIn(name.toLowerCase());
     if (byName) return byName;
     const [id] = valuesOf(facts, 'myid');
     return id === undefined ? undefined : only(this.#byId.get(Number(id)));

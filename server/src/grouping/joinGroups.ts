@@ -1,5 +1,5 @@
-import { addTo, only } from './listsBy.ts';
-import { addGroup, type Group, idOf, ownHosts, valuesOf } from './rosterGroups.ts';
+import { addTo, only } from '../log/listsBy.ts';
+import { addGroup, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
 
 /**
  * Puts groups together that are of one server: of one id, unless their hosts or addresses contradict; then those without an id,

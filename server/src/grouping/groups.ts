@@ -1,17 +1,19 @@
-import { isWildcard } from '../../cluster/zooCfg.ts';
-import type { Trait } from '../../log/server.ts';
-import type { ClusterFile } from './clusterFiles.ts';
-import type { LogFile } from '../logFile.ts';
-import { listsBy } from './listsBy.ts';
-import type { PlacedFact } from './logFacts.ts';
+import { isWildcard } from '../cluster/zooCfg.ts';
+import { listsBy } from '../log/listsBy.ts';
+import type { PlacedFact, Trait } from '../log/server.ts';
 
-/** Logs and files of one server, as far as that is known. */
+/** Where a log lies. */
+interface LogLocation {
+  readonly uri: string;
+  readonly path: string | undefined;
+}
+
+/** The logs of one server, as far as that is known. */
 export interface Group {
   /** What folders call it; the first is that of most of its logs. */
   names: string[];
-  readonly logs: LogFile[];
-  readonly files: ClusterFile[];
-  /** What these say of their own server. */
+  readonly logs: LogLocation[];
+  /** What these and the files beside them say of their own server. */
   readonly own: PlacedFact[];
   /** Id told by other means than its own logs and files. */
   inferred?: { readonly id: number; readonly why: string };
@@ -21,12 +23,12 @@ export interface Group {
 
 /** A log with its facts, and the name that folders give its node. */
 export interface Reading {
-  readonly log: LogFile;
+  readonly log: LogLocation;
   readonly facts: readonly PlacedFact[];
   readonly name: string | undefined;
 }
 
-const newGroup = (names: string[] = []): Group => ({ names, logs: [], files: [], own: [] });
+const newGroup = (names: string[] = []): Group => ({ names, logs: [], own: [] });
 
 /** Lists the values of a trait, the most frequent first. */
 export function valuesOf(facts: readonly PlacedFact[], trait: Trait): string[] {
@@ -96,9 +98,8 @@ function withOneOfFile(groups: readonly Group[]): Group[] {
 }
 
 /** Adds what a group has to another. One by one: so many may be no arguments of one call. */
-export function addGroup(into: Group, { logs, files, own }: Pick<Group, 'logs' | 'files' | 'own'>): void {
+export function addGroup(into: Group, { logs, own }: Pick<Group, 'logs' | 'own'>): void {
   for (const log of logs) into.logs.push(log);
-  for (const file of files) into.files.push(file);
   for (const fact of own) into.own.push(fact);
 }
 
