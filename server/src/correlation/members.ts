@@ -1,4 +1,5 @@
 import type { Instant } from '../log/instant.ts';
+import { merged } from '../log/merged.ts';
 import type { Correlation } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -31,7 +32,7 @@ export async function withMembers(answer: Correlation, ensemble: Ensemble | unde
     const member = memberOf(log.uri, log.node);
     const hits = log.hits.map((hit) => ensemble.addresses.withNames(hit));
     const nearest = log.nearest && ensemble.addresses.withNames(log.nearest);
-    return { ...log, hits, ...(nearest && { nearest }), ...(member && { member }) };
+    return merged(log, { hits, ...(nearest && { nearest }), ...(member && { member }) });
   });
   if (answer.packets)
     completed.packets = answer.packets.map((verdict) => ({

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../log/instant.ts';
+import { merged } from '../log/merged.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -40,11 +41,11 @@ export async function withRotationParts(
       newest: log.parts.at(-1)?.one.log.uri ?? answer.uri,
     };
     const other = notNeeded.has(answer.uri) ? '' : otherPart(place, pivot);
-    if (other === '') return { ...answer, set };
+    if (other === '') return merged(answer, { set });
     const explanation = answer.explanation
       .replace(lastOfLog(), t('the last record of this part'))
       .replace(firstOfLog(), t('the first record of this part'));
-    return { ...answer, explanation: [explanation, other].join(t('; ')), set };
+    return merged(answer, { explanation: [explanation, other].join(t('; ')), set });
   });
 }
 

@@ -150,7 +150,7 @@ async function signsOf({ logs }: Server, pace: Pace): Promise<DatedPeerSign[]> {
     // A log that cannot be read is named already.
     const signs = await readOnce(log, 'peerSigns', pace).catch(() => []);
     pace.signal?.throwIfAborted();
-    for (const { stamp, ...sign } of signs) all.push({ ...sign, uri: log.uri, at: clock.toInstant(stamp) });
+    for (const { stamp, ...sign } of signs) all.push({ uri: log.uri, at: clock.toInstant(stamp), ...sign });
   }
   return all.sort((a, b) => a.at - b.at);
 }

@@ -43,7 +43,7 @@ export const toldOf = (myid: number, tellers: readonly Teller[]): Told[] =>
 function toldByVotes(myid: number, tellers: readonly Teller[]): Told[] {
   const own = tellers
     .flatMap(({ server, signs }) =>
-      signs.filter(({ of }) => of === myid).map((sign) => ({ ...sign, by: server })),
+      signs.filter(({ of }) => of === myid).map((sign) => ({ by: server, ...sign })),
     )
     .filter(({ is, at, by }) => is !== 'ended' || !(isNew(by, at) || isEnding(by, at)))
     .sort((a, b) => a.at - b.at);

@@ -36,7 +36,7 @@ async function readPeerSigns(
       const record = signs.length < MOST ? found.record() : undefined;
       const sign = record && servers.peerSign(record);
       if (!sign || !Number.isFinite(record.stamp)) return;
-      signs.push({ ...sign, stamp: record.stamp, line: record.line, byteOffset: record.byteOffset });
+      signs.push({ stamp: record.stamp, line: record.line, byteOffset: record.byteOffset, ...sign });
     },
     pace,
   );

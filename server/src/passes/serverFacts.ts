@@ -2,6 +2,7 @@ import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
 import type { ServerFact } from '../log/server.ts';
+import { merged } from '../log/merged.ts';
 import { type ByteSource, subSource } from '../reading/byteSource.ts';
 import { chunksOf, eachRecord } from '../reading/eachRecord.ts';
 import { buildFences } from '../reading/fences.ts';
@@ -185,7 +186,7 @@ class FactCollector {
     const key = factKey(fact);
     const before = this.#facts.get(key);
     if (before) before.count++;
-    else if (this.#facts.size < MOST_FACTS) this.#facts.set(key, { ...fact, line, offset, count: 1 });
+    else if (this.#facts.size < MOST_FACTS) this.#facts.set(key, merged(fact, { line, offset, count: 1 }));
   }
 
   finish(): StretchFacts {

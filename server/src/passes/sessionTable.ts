@@ -128,7 +128,7 @@ class Table implements SessionTable {
       const kind = STEP_KINDS[this.#steps.kind[at] ?? 0];
       const timeout = this.#steps.timeout[at];
       if (kind)
-        steps.push({ ...lineAt(this.#steps, at), kind, timeoutMs: timeout === 0 ? undefined : timeout });
+        steps.push({ kind, timeoutMs: timeout === 0 ? undefined : timeout, ...lineAt(this.#steps, at) });
     }
     return {
       lines: this.#counts[place] ?? 0,

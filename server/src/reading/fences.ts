@@ -1,5 +1,6 @@
 import type { HeadFinder } from '../log/format.ts';
 import { type Stamp, stamp } from '../log/instant.ts';
+import { merged } from '../log/merged.ts';
 import type { ByteSource } from './byteSource.ts';
 import { eachLine, type Pace } from './lines.ts';
 
@@ -116,10 +117,8 @@ export function fencesOf(rows: ArrayLike<number>, size: number, lineCount: numbe
 }
 
 /** Adds the range over all blocks. */
-export const withRange = (columns: Omit<Fences, 'range'>): Fences => ({
-  ...columns,
-  range: rangeOf(columns),
-});
+export const withRange = (columns: Omit<Fences, 'range'>): Fences =>
+  merged(columns, { range: rangeOf(columns) });
 
 function rangeOf({ least, greatest }: Pick<Fences, 'least' | 'greatest'>): Fences['range'] {
   let [from, to] = [Infinity, -Infinity];

@@ -17,7 +17,9 @@ export function recordOf(collection: Collection, place: Place, stamp: Stamp, tex
   const lasted = lastedFrom(collection, stamp);
   const level = levelOf(collection);
   return {
-    ...place,
+    line: place.line,
+    endLine: place.endLine,
+    byteOffset: place.byteOffset,
     stamp: Number.isFinite(stamp) ? stamp : NO_STAMP,
     ...(lasted && { lasted }),
     ...(lasted && isStop(collection) && { title: `${collection.title}${reasonsOf(collection)}` }),

@@ -1,4 +1,5 @@
 import { NO_STAMP } from '../../log/instant.ts';
+import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
 import type { Form } from './form.ts';
 import { matches, remembering, type TagReader, tagsInOrder } from './lineProtocol.ts';
@@ -41,7 +42,7 @@ export const formA: Form = {
         start,
         // What stands before the tags differs on every line; the tags of a socket do not.
         tags: moved(readTags(line.slice(start, stampSpace), measurement, 0, stampSpace - start), start),
-        values: [todaysValue({ ...name, value: line.slice(valueSpace + 1, end), apart })],
+        values: [todaysValue(merged(name, { value: line.slice(valueSpace + 1, end), apart }))],
         stamp,
         stampStart: stampSpace + 1,
         stampEnd: valueSpace,

@@ -1,4 +1,5 @@
 import { NO_STAMP } from '../../log/instant.ts';
+import { merged } from '../../log/merged.ts';
 import { underscoredAddress } from './address.ts';
 import { moved, openTsdbTags } from './dialectA.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
@@ -40,7 +41,7 @@ export const formB: Form = {
         start,
         // What stands before the tags differs on every line; the tags of a socket do not.
         tags: moved(readTags(line.slice(start, end), measurement, 0, end - start), start),
-        values: [todaysValue({ ...name, value: line.slice(stampEnd + 1, valueEnd), apart })],
+        values: [todaysValue(merged(name, { value: line.slice(stampEnd + 1, valueEnd), apart }))],
         stamp,
         stampStart: nameEnd + 1,
         stampEnd,

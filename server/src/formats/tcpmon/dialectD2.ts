@@ -1,4 +1,5 @@
 import { isBareValue, isBrokenTimer, namesProcess, tokensBetween } from './dialectD.ts';
+import { merged } from '../../log/merged.ts';
 import { endStampParser, OPENINGS, tagsWithProcess } from './dialectF.ts';
 import type { Form } from './form.ts';
 import { endStampFinder, type TagReader } from './lineProtocol.ts';
@@ -28,5 +29,5 @@ const tagsOf: TagReader = (line, measurement, start, end) =>
       /(^|;)cmd=(.{0,255}?),pid=(\d{1,20}),fd=(\d{1,20})/g,
       '$1cmd:$2;pid:$3;fd:$4',
     );
-    return value === '' ? [] : [{ ...pair, value, written }];
+    return value === '' ? [] : [merged(pair, { value, written })];
   });

@@ -1,4 +1,5 @@
 import { endStampParser } from './dialectF.ts';
+import { merged } from '../../log/merged.ts';
 import type { Form } from './form.ts';
 import { endStampFinder, type Openings, type TagReader } from './lineProtocol.ts';
 import type { Measurement, Pair } from './sample.ts';
@@ -55,9 +56,9 @@ function unescaped(line: string, wanted: string, from: number, end: number): num
 /** The value as F writes it, but with as many digits as there are: without its letter, a truth as 0 or 1. */
 function plain(pair: Pair): Pair {
   const { value } = pair;
-  if (/^-?\d+[ui]$/.test(value)) return { ...pair, value: value.slice(0, -1), written: value };
+  if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), written: value });
   if (value === 'true' || value === 'false')
-    return { ...pair, value: value === 'true' ? '1' : '0', written: value };
+    return merged(pair, { value: value === 'true' ? '1' : '0', written: value });
   if (!/^-?\d+(?:\.\d+)?e[+-]?\d+$/.test(value)) return pair;
-  return { ...pair, value: String(Number(value)), written: value };
+  return merged(pair, { value: String(Number(value)), written: value });
 }

@@ -1,4 +1,5 @@
 import { NO_STAMP, type Stamp } from '../../log/instant.ts';
+import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, type Precision, precisionOf, textEnd } from './epoch.ts';
 import type { Measurement, Pair } from './sample.ts';
 
@@ -31,7 +32,7 @@ export interface Parts extends End {
 export function partsOf(line: string, openings: Openings): Parts | undefined {
   const end = endOf(line);
   const opening = end && openingOf(line, end.fieldSpace, openings);
-  return opening && { ...opening, ...end };
+  return opening && merged(opening, end);
 }
 
 /** The field and the stamp at the end of a line; undefined when there are none. */

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Section } from '../../log/format.ts';
 import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
+import { merged } from '../../log/merged.ts';
 import type { Parser } from './form.ts';
 import { fieldValue, unquoted, readableExpiry } from './readable.ts';
 import { type Measurement, type Sample, tag, value } from './sample.ts';
@@ -43,12 +44,8 @@ export function recordsOf(section: Section, parse: Parser, watch: Watch): LogRec
     // The records stand in reverse until the end.
     for (const change of shown.filter(({ own }) => !own)) records.push(...lateRecord(place, change));
     const { added, ...description } = describeSample(sample, owned, shown);
-    records.push({
-      ...place,
-      stamp: sample.stamp,
-      ...description,
-      fields: { ...fieldsOfSample(sample), ...added },
-    });
+    const fields = Object.assign(fieldsOfSample(sample), added);
+    records.push(merged(place, { stamp: sample.stamp, ...description, fields }));
     end = i - 1;
   }
   return records.reverse();

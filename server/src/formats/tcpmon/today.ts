@@ -1,4 +1,5 @@
 import type { Field } from './field.ts';
+import { merged } from '../../log/merged.ts';
 import { fieldsOf } from './fields.ts';
 import type { Measurement, Pair } from './sample.ts';
 
@@ -66,13 +67,13 @@ export const fieldOf = (measurement: Measurement, name: string): Field | undefin
 export function todaysValue(pair: Pair): Pair {
   const { name, value } = pair;
   const today = NET_NAMES.get(name);
-  if (today !== undefined) return { ...pair, name: today, written: name };
+  if (today !== undefined) return merged(pair, { name: today, written: name });
   const state = name === 'State' && /^\d{1,2}$/.test(value) ? STATE_NAMES[Number(value)] : undefined;
-  return state === undefined ? pair : { ...pair, value: state, written: value };
+  return state === undefined ? pair : merged(pair, { value: state, written: value });
 }
 
 /** A tag of any dialect by today's name. */
 export function todaysTag(pair: Pair): Pair {
   const name = TAG_NAMES.get(pair.name);
-  return name === undefined ? pair : { ...pair, name, written: pair.name };
+  return name === undefined ? pair : merged(pair, { name, written: pair.name });
 }

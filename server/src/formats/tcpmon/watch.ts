@@ -136,7 +136,7 @@ export class Watch {
         yield { series: exported(name, measurement), value: '', index, sample, host, block };
       }
       const reading = followed(sample);
-      if (reading) yield { ...reading, index, sample, host, block };
+      if (reading) yield { index, sample, host, block, ...reading };
     }
   }
 

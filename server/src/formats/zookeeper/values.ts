@@ -1,6 +1,7 @@
 import { decodeLearnerPing } from '../../cluster/learnerPing.ts';
 import { parseSessionId, parseZxid } from '../../cluster/ids.ts';
 import type { Token } from '../../log/token.ts';
+import { merged } from '../../log/merged.ts';
 
 /** How a value is found in a message: the pattern's first group is the value. */
 interface ValuePattern {
@@ -226,7 +227,7 @@ export function valuesIn(message: string): Token[] {
       if (!value) continue;
       taken ??= new Uint8Array(text.length);
       taken.fill(1, start, end);
-      if (value.kind !== 'other') tokens.push({ ...value, start, end });
+      if (value.kind !== 'other') tokens.push(merged(value, { start, end }));
     }
   }
   return tokens.sort((a, b) => a.start - b.start);

@@ -60,20 +60,20 @@ export async function factsInAll(log: LogFile, pace?: Pace): Promise<LogFacts> {
 async function readEnds(log: LogFile, pace?: Pace): Promise<LogFacts> {
   const { facts, changes, ...rest } = await readOnce(log, 'serverFacts', pace);
   return {
-    ...rest,
     facts: facts.map((one) => placedFact(log, one)),
     roleChanges: changes.map((one) => placedChange(log, one)),
+    ...rest,
   };
 }
 
 const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): PlacedFact => ({
-  ...fact,
   at: placeIn(log, line, offset),
+  ...fact,
 });
 
 const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): PlacedRoleChange => ({
-  ...change,
   at: placeIn(log, line, offset),
+  ...change,
 });
 
 const placeIn = ({ uri }: LogFile, line: number, byteOffset: number): Place => ({

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { merged } from '../../../log/merged.ts';
 import type { Collection, CpuTimes } from '../collection.ts';
 import { DECIMAL, decimal, lastChange, secondsToMs, SIZE } from '../quantities.ts';
 import { type Bracket, bracketsOf, ownText } from './brackets.ts';
@@ -68,16 +69,16 @@ function eventAt(text: string, collection: Collection, { open, close }: Bracket)
     ...(!Number.isNaN(uptime) && { uptimeS: uptime / 1000 }),
     ...(gcId !== undefined && { gcId }),
   };
-  return { collection: { ...collection, ...more }, prefix, open, end: close + 1, through: close + 1 };
+  return { collection: merged(collection, more), prefix, open, end: close + 1, through: close + 1 };
 }
 
 /** Adds to a collection what the bracket `own` behind it holds: the CPU times, or G1's sizes of the whole heap. */
 function elaborated(collection: Collection, own: string): Collection {
   const cpu = cpuOf(own);
-  if (cpu) return { ...collection, cpu };
+  if (cpu) return merged(collection, { cpu });
   const sizes = own.indexOf('Heap:');
   const heap = sizes >= 0 ? lastChange(own.slice(sizes)) : undefined;
-  return heap && collection.kind === 'pause' ? { ...collection, heap } : collection;
+  return heap && collection.kind === 'pause' ? merged(collection, { heap }) : collection;
 }
 
 /** The times of `Times: user=0.14 sys=0.06, real=0.21 secs`; undefined for anything else. */

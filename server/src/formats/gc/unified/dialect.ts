@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Dialect, ENDING, type Face, type Section } from '../../../log/format.ts';
 import { type Stamp, stamp as stampOf } from '../../../log/instant.ts';
 import type { LogRecord } from '../../../log/record.ts';
+import { merged } from '../../../log/merged.ts';
 import type { Collection, CpuTimes } from '../collection.ts';
 import { lastedFrom, recordOf } from '../describe.ts';
 import { limitLine } from '../limitLine.ts';
@@ -77,7 +78,7 @@ function recordsIn(section: Section, { layout }: UnifiedTraits): LogRecord[] {
     const landmark = landmarkOf(line.message.collection, tags);
     const quiet =
       record.kind === 'other'
-        ? { ...record, ...levelOf(line), ...(landmark !== undefined && { landmark }) }
+        ? merged(record, { ...levelOf(line), ...(landmark !== undefined && { landmark }) })
         : record;
     return line.start === undefined ? quiet : { ...quiet, lasted: { start: line.start, end: stamp } };
   });
@@ -139,12 +140,10 @@ function connect(lines: readonly Line[]): void {
 
 function collectionOn({ message, decorated, cpu, operation }: Line): Collection {
   const uptimeMs = uptimeOf(decorated);
-  return {
-    ...message.collection,
-    ...(operation !== undefined && { cause: operation }),
-    ...(uptimeMs !== undefined && { uptimeS: uptimeMs / 1000 }),
-    ...(cpu && { cpu }),
-  };
+  let { collection } = message;
+  if (operation !== undefined) collection = merged(collection, { cause: operation });
+  if (uptimeMs !== undefined) collection = merged(collection, { uptimeS: uptimeMs / 1000 });
+  return cpu ? merged(collection, { cpu }) : collection;
 }
 
 /** Milliseconds since the JVM started, where a decorator says so. */

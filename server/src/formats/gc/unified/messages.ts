@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { merged } from '../../../log/merged.ts';
 import type { Collection, CollectionKind, CpuTimes, HeapChange } from '../collection.ts';
 import { DECIMAL, decimal, kilobytes, lastChange, SIZE } from '../quantities.ts';
 
@@ -52,10 +53,8 @@ export function messageOf(line: string, tags: string | undefined): Message {
   const gcId = id?.groups?.['id'];
   const part = id?.groups?.['part'] ?? '';
   const cpu = cpuIn(text);
-  const collection = {
-    ...collectionIn(text, tags, idLength > 0),
-    ...(gcId !== undefined && { gcId: Number(gcId) }),
-  };
+  const found = collectionIn(text, tags, idLength > 0);
+  const collection = gcId === undefined ? found : merged(found, { gcId: Number(gcId) });
   return {
     collection,
     key: `${gcId ?? ''}${part}${collection.name}`,
