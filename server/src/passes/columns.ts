@@ -5,7 +5,7 @@ export class Column<Numbers extends Uint8Array | Uint32Array | Float64Array> {
 
   constructor(grow: (length: number) => Numbers) {
     this.#grow = grow;
-    this.#numbers = grow(1024);
+    this.#numbers = grow(64);
   }
 
   set(at: number, value: number): void {

@@ -1,5 +1,6 @@
 import type { ByteSource } from './byteSource.ts';
-import { AHEAD_BYTES, CHUNK_BYTES, Kernel, LONGEST_NEEDLE, MOST_FOUND, MOST_NEEDLES } from './kernel.ts';
+import { AHEAD_BYTES, CHUNK_BYTES, type Kernel, LONGEST_NEEDLE, MOST_FOUND, MOST_NEEDLES } from './kernel.ts';
+import { returnKernel, takeKernel } from './kernelPool.ts';
 import type { Pace } from './lines.ts';
 import { type ManyTexts, manyTexts } from './manyTexts.ts';
 import { type Group, groupsOf } from './needleGroups.ts';
@@ -64,7 +65,7 @@ export async function findText(
   pace: Pace = {},
   { from, to, beginsLine, isBare }: Stretch = { from: 0, to: source.size },
 ): Promise<SearchEnd> {
-  const kernel = idle.pop() ?? new Kernel();
+  const kernel = takeKernel();
   const { chunk } = kernel;
   let search: ManyTexts | readonly Group[] | undefined;
   const scan = new LineCounter(needles, isBare === true, beginsLine ? from : await lineBefore(source, from));
@@ -92,7 +93,7 @@ export async function findText(
     if (isEnd || isEnough) break;
     kept = kernel.keep(length, filled);
   }
-  if (idle.length < MOST_IDLE) idle.push(kernel);
+  returnKernel(kernel);
   return { to: searched, lineEnds: scan.line };
 }
 
@@ -101,10 +102,6 @@ function wholeLines(chunk: Uint8Array, length: number): number {
   const feed = length <= 0 ? -1 : chunk.subarray(0, length).lastIndexOf(LF);
   return feed < 0 ? Math.max(0, length) : feed + 1;
 }
-
-/** Kernels that wait for the next search. */
-const idle: Kernel[] = [];
-const MOST_IDLE = 2;
 
 /** In less than so much, a search is over before it pays to fit it to what is searched. */
 const SMALL_BYTES = CHUNK_BYTES;

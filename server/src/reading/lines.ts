@@ -26,7 +26,7 @@ export async function eachLine(
   visit: LineVisitor,
   { from = 0, to = source.size, signal, progress }: { from?: number; to?: number } & Pace = {},
 ): Promise<void> {
-  let buffer: Uint8Array = new Uint8Array(CHUNK);
+  let buffer: Uint8Array = new Uint8Array(Math.max(0, Math.min(CHUNK, to - from)));
   let kept = 0;
   let position = from;
   while (position < to) {

@@ -1,5 +1,6 @@
 import type { ByteSource } from './byteSource.ts';
-import { AHEAD_BYTES, CHUNK_BYTES, Kernel, MOST_FOUND } from './kernel.ts';
+import { AHEAD_BYTES, CHUNK_BYTES, type Kernel, MOST_FOUND } from './kernel.ts';
+import { returnKernel, takeKernel } from './kernelPool.ts';
 import { byteOrderMark, type Pace } from './lines.ts';
 import { yieldToOthers } from './yieldToOthers.ts';
 
@@ -36,7 +37,7 @@ export async function visitLinesWith(
   visit: (line: LineInChunk) => void | Promise<void>,
   pace: Pace = {},
 ): Promise<void> {
-  const kernel = new Kernel();
+  const kernel = takeKernel();
   const { chunk } = kernel;
   let kept = 0;
   let line = 0;
@@ -81,6 +82,7 @@ export async function visitLinesWith(
     await yieldToOthers();
     yieldAt = performance.now() + WORK_MS;
   }
+  returnKernel(kernel);
 }
 
 /** Finds the wanted texts in the chunk's first `length` bytes, in order. */
