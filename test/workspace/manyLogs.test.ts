@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { isLog, openLogText } from '../../server/src/workspace/logFile.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { zookeeperLine } from '../support/lines.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { stepsOf } from '../support/steps.ts';
 
 describe('thousands of logs', () => {
   it('let others have their turn while their clocks are found', async () => {
@@ -20,5 +23,29 @@ describe('thousands of logs', () => {
     clearInterval(timer);
     assert.equal(clocks.size, logs.length);
     assert.ok(turns > 0);
+  });
+
+  it('tell where a session is named without asking each of them', async () => {
+    const idOf = (index: number): bigint => 0xf8000001e8480000n + BigInt(index);
+    const naming = (index: number): string =>
+      zookeeperLine('10:00:00,000', `Committing global session 0x${idOf(index).toString(16)}`);
+    const stepsAmong = async (length: number): Promise<number> => {
+      const files = Array.from(
+        { length },
+        (_, index) => [`zk/zookeeper.log.${index}`, naming(index) + naming(index + 1)] as const,
+      );
+      const { snapshot } = await openPaths([new LogFolder(Object.fromEntries(files)).path], DEFAULT_SETTINGS);
+      const catalogue = await snapshot.sessions.all();
+      const ids = [...(await catalogue.ids()).all];
+      assert.deepEqual(ids, [...Array(length + 1).keys()].map(idOf));
+      const logsOfEach = (): (number | undefined)[] => ids.map((id) => catalogue.seen(id)?.logs);
+      assert.deepEqual(logsOfEach(), [1, ...Array<number>(length - 1).fill(2), 1]);
+      assert.equal(catalogue.seen(idOf(-1)), undefined);
+      return [...stepsOf(logsOfEach).values()].reduce((sum, steps) => sum + steps);
+    };
+    // Only code that first runs from now on is counted.
+    stepsOf(() => undefined);
+    const [few, many] = [await stepsAmong(50), await stepsAmong(200)];
+    assert.ok(many > 2 * few && many < 6 * few, `${few} steps, then ${many}`);
   });
 });

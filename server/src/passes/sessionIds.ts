@@ -1,4 +1,5 @@
 import { countBelow } from '../log/bisect.ts';
+import { Yielder } from '../reading/yielder.ts';
 import { yieldToOthers } from '../reading/yieldToOthers.ts';
 
 /** Keeps ids of sessions in ascending order, and finds them by their Java hash. */
@@ -14,11 +15,7 @@ export class SessionIds {
 
   /** Joins lists in ascending order; an id in several of them stands there once. Yields on the way. */
   static async of(lists: readonly BigUint64Array[]): Promise<SessionIds> {
-    let all: BigUint64Array = lists[0] ?? new BigUint64Array();
-    for (const list of lists.slice(1)) {
-      all = union(all, list);
-      await yieldToOthers();
-    }
+    const all = await unionOfAll(lists);
     return new SessionIds(all, await hashesOf(all));
   }
 
@@ -100,21 +97,28 @@ const RUN = 1 << 14;
 
 /** Sorts ids in ascending order, part by part, and yields between. */
 export async function sorted(ids: BigUint64Array): Promise<BigUint64Array> {
-  let runs: BigUint64Array[] = [];
+  const runs: BigUint64Array[] = [];
   for (let from = 0; from < ids.length; from += RUN) {
     runs.push(ids.slice(from, from + RUN).sort());
     await yieldToOthers();
   }
+  return unionOfAll(runs);
+}
+
+/** Merges lists in ascending order, two and two, and yields between. */
+async function unionOfAll(lists: readonly BigUint64Array[]): Promise<BigUint64Array> {
+  const yielder = new Yielder();
+  let runs = lists;
   while (runs.length > 1) {
     const longer: BigUint64Array[] = [];
     for (let at = 0; at < runs.length; at += 2) {
       const [one = new BigUint64Array(), other] = [runs[at], runs[at + 1]];
       longer.push(other ? union(one, other) : one);
-      await yieldToOthers();
+      await yielder.yieldIfDue();
     }
     runs = longer;
   }
-  return runs[0] ?? ids;
+  return runs[0] ?? new BigUint64Array();
 }
 
 /** More ids than logs name; a hash times this is still a whole number. */
@@ -145,13 +149,13 @@ export async function hashesOf(ids: BigUint64Array): Promise<Float64Array> {
   }
   for (let bucket = 0; bucket < BUCKETS; bucket++) {
     keys.subarray(ends[bucket - 1] ?? 0, ends[bucket]).sort();
-    if (bucket % 8 === 7) await yieldToOthers();
+    if (count > RUN && bucket % 8 === 7) await yieldToOthers();
   }
   return keys;
 }
 
 /** Reads the low and the high half of each id. Little-endian, as all machines that Node runs on. */
-const halvesOf = (ids: BigUint64Array): Uint32Array =>
+export const halvesOf = (ids: BigUint64Array): Uint32Array =>
   new Uint32Array(ids.buffer, ids.byteOffset, 2 * ids.length);
 
 /** Merges two lists in ascending order; an id in both stands there once. */

@@ -5,6 +5,7 @@ import { instant } from '../../log/instant.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { HostBoot } from './hostBoots.ts';
 import type { LogFile } from '../logFile.ts';
+import { listsWithId } from './listsWithId.ts';
 import { type DatedTable, mintingRoles, type MintingRoles, type RoleRecords } from './mintingRoles.ts';
 import { type LifeStep, sessionLife, type StepTold } from './sessionLife.ts';
 import { committedSteps, isOfTransaction, type TransactionSpan } from './sessionTransactions.ts';
@@ -43,6 +44,7 @@ export class SessionCatalogue {
   readonly #tables: readonly DatedTable[];
   readonly #roles = new Map<number, { member: Member; roles: MintingRoles } | undefined>();
   #ids: Promise<SessionIds> | undefined;
+  #listsWith: ((id: bigint) => number[]) | undefined;
   #spans: readonly TransactionSpan[] | undefined;
 
   constructor(
@@ -96,7 +98,7 @@ export class SessionCatalogue {
     let [logs, lines] = [0, 0];
     let first: SessionPlace | undefined;
     let last: SessionPlace | undefined;
-    for (const { log, clock, table } of this.#tables) {
+    for (const { log, clock, table } of this.#tablesFor(id)) {
       const sighting = table.of(id);
       if (!sighting) continue;
       logs++;
@@ -110,9 +112,16 @@ export class SessionCatalogue {
     return logs === 0 ? undefined : { logs, lines, first, last };
   }
 
+  /** The tables that may have a session. */
+  #tablesFor(id: bigint): readonly DatedTable[] {
+    if (this.#tables.length <= FEW_TABLES) return this.#tables;
+    this.#listsWith ??= listsWithId(this.#tables.map(({ table }) => table.ids.all));
+    return this.#listsWith(id).flatMap((place) => this.#tables[place] ?? []);
+  }
+
   /** What became of a session, in the order of time. */
   life(id: bigint): LifeStep[] {
-    const told = this.#tables.flatMap(({ log, clock, table }): StepTold[] =>
+    const told = this.#tablesFor(id).flatMap(({ log, clock, table }): StepTold[] =>
       (table.of(id)?.steps ?? []).flatMap(({ stamp, ...step }) =>
         Number.isFinite(stamp) ? [{ ...step, uri: log.uri, at: clock.toInstant(stamp) }] : [],
       ),
@@ -157,7 +166,8 @@ export class SessionCatalogue {
     const found = this.rolesOf(myid);
     const logs = found?.member.node.logs.filter(({ dialect }) => dialect.sessions !== undefined) ?? [];
     if (!found || logs.length === 0) return t('cannot tell: no log of server {0} covers it', myid);
-    if (logs.some((log) => this.pending.includes(log)))
+    const pending = new Set(this.pending);
+    if (logs.some((log) => pending.has(log)))
       return t('cannot tell yet: the log of server {0} is still being read', myid);
     const { boots } = found.roles;
     for (const boot of boots) {
@@ -199,6 +209,9 @@ export class SessionCatalogue {
     return found;
   }
 }
+
+/** So few are asked one by one, which saves an index of all ids. */
+const FEW_TABLES = 16;
 
 /** What a server without an ensemble writes as its id. */
 const STANDALONE = 1;

@@ -108,17 +108,18 @@ export class SessionReadings {
   #catalogueOf(ensemble: Ensemble): SessionCatalogue {
     const logs = logsOf(ensemble).filter(tellsSessions);
     const read = logs.filter((log) => alreadyRead(log, 'sessions') !== undefined);
-    const failed = logs.filter((log) => !read.includes(log) && this.#failed.has(log));
+    const others = logs.filter((log) => alreadyRead(log, 'sessions') === undefined);
+    const failed = others.filter((log) => this.#failed.has(log));
     const known = read.length + failed.length;
     if (this.#last?.ensemble === ensemble && this.#last.read === known) return this.#last.catalogue;
 
-    const unread = logs.filter((log) => !read.includes(log) && !failed.includes(log));
+    const unread = others.filter((log) => !this.#failed.has(log));
     const packed = unread.filter(isLeftPacked);
     const left = [
       ...failed.map((log) => ({ log, why: this.#failed.get(log) ?? '' })),
       ...packed.map((log) => ({ log, why: t('not unpacked to look for sessions, since it is large') })),
     ];
-    const pending = unread.filter((log) => !packed.includes(log));
+    const pending = unread.filter((log) => !isLeftPacked(log));
     const tables = new Map(
       read.flatMap((log) => {
         const columns = alreadyRead(log, 'sessions');

@@ -1,0 +1,31 @@
+import { halvesOf } from '../../passes/sessionIds.ts';
+
+/** Indexes lists of session ids. The function returned finds those that may hold an id: their places, in ascending order. */
+export function listsWithId(lists: readonly BigUint64Array[]): (id: bigint) => number[] {
+  const count = lists.reduce((sum, { length }) => sum + length, 0);
+  const bucketOf = (low: number, high: number): number =>
+    Math.floor(((Math.imul(low + Math.imul(high, MIX), MIX) >>> 0) / 2 ** 32) * count);
+  // A hash table with chains, in columns: a Map of a million ids takes several times the memory.
+  const lastIn = new Int32Array(count).fill(-1);
+  const before = new Int32Array(count);
+  const listOf = new Uint32Array(count);
+  let entry = 0;
+  lists.forEach((ids, list) => {
+    const halves = halvesOf(ids);
+    for (let at = 0; at < halves.length; at += 2, entry++) {
+      const bucket = bucketOf(halves[at] ?? 0, halves[at + 1] ?? 0);
+      before[entry] = lastIn[bucket] ?? -1;
+      listOf[entry] = list;
+      lastIn[bucket] = entry;
+    }
+  });
+  return (id) => {
+    const found = new Set<number>();
+    const bucket = bucketOf(Number(BigInt.asUintN(32, id)), Number(id >> 32n));
+    for (let at = lastIn[bucket] ?? -1; at >= 0; at = before[at] ?? -1) found.add(listOf[at] ?? 0);
+    return [...found].reverse();
+  };
+}
+
+/** Knuth's multiplier: spreads ids that follow each other. */
+const MIX = 0x9e3779b1;
