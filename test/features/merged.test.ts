@@ -7,6 +7,7 @@ import { merged } from '../../server/src/features/merged.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { incident } from '../support/ensemble.ts';
+import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
 describe('all logs as one text', () => {
@@ -49,5 +50,25 @@ describe('all logs as one text', () => {
       answer.places.map(([log, line]) => `${basename(answer.uris[log] ?? '')}:${line + 1}`),
       ['orders.log:1', 'zookeeper.log:11', 'zookeeper.log:10', 'orders.log:2', 'zookeeper.log:11'],
     );
+  });
+
+  it('end at one instant for all, where there are too many records', async () => {
+    const from = Date.parse('2023-10-24T10:00:00Z');
+    const logOf = (first: number): string =>
+      Array.from({ length: 15_000 }, (_, index) => {
+        const time = new Date(from + first + 4 * index).toISOString().slice(11, 23).replace('.', ',');
+        return zookeeperLine(time, `number ${first + 4 * index}`);
+      }).join('');
+    const folder = new LogFolder(
+      Object.fromEntries([0, 1, 2, 3].map((node) => [`zk-${node}/zookeeper.log`, logOf(node)])),
+    );
+    const { snapshot } = await openPaths([folder.path], {
+      ...DEFAULT_SETTINGS,
+      zones: [{ pattern: '*', value: 'UTC' }],
+    });
+    const { text, cutAt } = await merged(snapshot, { from, to: from + 60_000, around: from });
+    const numbers = text.split('\n').map((line) => Number(line.split('number ')[1]));
+    assert.deepEqual(numbers, [...Array(20_000).keys()]);
+    assert.equal(cutAt, from + 20_000);
   });
 });

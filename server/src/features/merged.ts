@@ -8,7 +8,7 @@ import { formatDelta } from '../protocol/spans.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import type { Pace } from '../reading/lines.ts';
 import { recordsBetween } from '../reading/recordsBetween.ts';
-import { yieldToOthers } from '../reading/yieldToOthers.ts';
+import { Yielder } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { readingProblem } from '../workspace/logFile.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -17,8 +17,6 @@ import { TokenList } from './semanticTokens.ts';
 
 /** Records of one answer, and of one log in it. */
 const MOST_RECORDS = 20_000;
-/** Records worded before other requests get a chance. */
-const AT_ONCE = 200;
 /** Characters for the name of a server. */
 const NAME = 14;
 /** Characters for a distance: `-12 min 4 s`. */
@@ -58,9 +56,16 @@ export async function merged(
   const notes: string[] = [t('{0}, times in {1}. A click on a time opens its line.', day, offset)];
   const records: Found[] = [];
   let cutAt = Infinity;
+  const keepFirst = (): void => {
+    records.sort((a, b) => a.at - b.at || a.log - b.log || a.record.line - b.record.line);
+    cutAt = Math.min(cutAt, records.splice(MOST_RECORDS)[0]?.at ?? Infinity);
+  };
+  const yielder = new Yielder(pace);
   for (const [index, log] of logs.entries()) {
+    if (records.length > 2 * MOST_RECORDS) keepFirst();
+    await yielder.yieldIfDue();
     try {
-      const read = await recordsIn(log, index, { from, to }, pace);
+      const read = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, pace);
       records.push(...read.records);
       cutAt = Math.min(cutAt, read.cutAt);
     } catch (error) {
@@ -68,8 +73,7 @@ export async function merged(
       notes.push(t('{0} is left out: {1}.', snapshot.nameOf(log.log.uri), readingProblem(error)));
     }
   }
-  records.sort((a, b) => a.at - b.at || a.log - b.log || a.record.line - b.record.line);
-  if (records.length > MOST_RECORDS) cutAt = Math.min(cutAt, records[MOST_RECORDS]?.at ?? Infinity);
+  keepFirst();
   const names = logs.map(({ log, node }) => {
     const member = ensemble.memberOf(log.uri)?.node;
     return member?.myid === undefined ? (node ?? snapshot.nameOf(log.uri)) : t('server {0}', member.myid);
@@ -79,10 +83,9 @@ export async function merged(
   const places: Merged['places'] = [];
   const columns: number[] = [];
   const tokens = new TokenList(true);
-  for (const [index, { at, log, record, head }] of records.entries()) {
+  for (const { at, log, record, head } of records) {
     if (at >= cutAt) break;
-    if (index % AT_ONCE === AT_ONCE - 1) await yieldToOthers();
-    pace.signal?.throwIfAborted();
+    await yielder.yieldIfDue();
     const [time = ''] = formatTime(instant(at), zone).split(' ');
     const name = visibleText(names[log] ?? '').slice(0, NAME);
     // An editor marks every minus sign that is no hyphen.
