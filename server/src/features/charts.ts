@@ -4,6 +4,8 @@ import { clientWords, withClients } from '../incidents/writers.ts';
 import { HEAP_AFTER_GC, SENT_AGAIN, TRANSACTIONS } from '../log/measure.ts';
 import type { Chart } from '../protocol/charts.ts';
 import { packTimes } from '../protocol/packedTimes.ts';
+import { listsBy } from '../log/listsBy.ts';
+import { Yielder } from '../reading/yielder.ts';
 import type { Pace } from '../reading/lines.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { measuredIn } from '../workspace/measured.ts';
@@ -34,9 +36,12 @@ async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Char
   const { servers, span } = cluster;
   if (!span) return chart;
   const lines: { readonly node: string; readonly values: readonly DatedValue[] }[] = [];
+  const byNode = listsBy(cluster.logs, ({ log }) => cluster.ensemble.memberOf(log.uri)?.node.name);
+  const yielder = new Yielder(pace);
   for (const server of servers) {
+    await yielder.yieldIfDue();
     const values: DatedValue[] = [];
-    for (const { log, clock } of logsOf(server, cluster)) {
+    for (const { log, clock } of logsOf(server, byNode.get(server.node) ?? [])) {
       const measured = await measuredIn(log, name, pace);
       if (measured === 'too-large') {
         if (!chart.leftOut.includes(server.node)) chart.leftOut.push(server.node);
@@ -80,10 +85,7 @@ function busiestSessions(values: readonly DatedValue[]): { readonly session: str
 }
 
 /** The logs of a server that have dates; of GC logs only those of its own process. */
-const logsOf = (server: Server, { logs, ensemble }: Cluster): readonly DatedLog[] =>
-  [
-    ...server.gcLogs,
-    ...logs.filter(
-      ({ log }) => !log.dialect.hasPauses && ensemble.memberOf(log.uri)?.node.name === server.node,
-    ),
-  ].filter(({ log }) => log.dialect.face === 'local' || log.dialect.face === 'utc');
+const logsOf = (server: Server, logs: readonly DatedLog[]): readonly DatedLog[] =>
+  [...server.gcLogs, ...logs.filter(({ log }) => !log.dialect.hasPauses)].filter(
+    ({ log }) => log.dialect.face === 'local' || log.dialect.face === 'utc',
+  );

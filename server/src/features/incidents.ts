@@ -19,6 +19,7 @@ import type {
   ServerName,
 } from '../protocol/incidents.ts';
 import type { Pace } from '../reading/lines.ts';
+import { mapConcurrently } from '../reading/promises.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { notedChanges } from '../workspace/notedChanges.ts';
 import { zoneOfMost } from './cluster.ts';
@@ -34,7 +35,7 @@ export async function incidents(
   const isAsked = (one: { readonly from: number; readonly to: number }): boolean =>
     one.from <= to && one.to >= from;
   const found = [
-    ...(await Promise.all(losses.filter(isAsked).map((one) => incidentOf(one, cluster, pace)))),
+    ...(await mapConcurrently(losses.filter(isAsked), 1, (one) => incidentOf(one, cluster, pace))),
     ...expired.filter(isAsked).map(expiredIncident),
   ].sort((a, b) => a.from - b.from);
   const pending = (await snapshot.ensemble(pace.signal)).pending.map(({ uri }) => uri);

@@ -23,7 +23,9 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
   const { members, roster, clocks, notes, pending } = ensemble;
   return {
     cluster: clusterHistory(ensemble, absences),
-    nodes: members.map((member) => nodeOnWire(member, clocks, absences.get(member.node.myid))),
+    nodes: await mapConcurrently(members, 1, (member) =>
+      nodeOnWire(member, clocks, absences.get(member.node.myid)),
+    ),
     others: roster.others.map(({ uri }) => uri),
     notes: snapshot.left === '' ? [...notes] : [...notes, t('{0}.', snapshot.left)],
     pending: pending.map(({ uri }) => uri),

@@ -3,6 +3,7 @@ import { isOff } from '../correlation/skew/skewWords.ts';
 import { measureSkews, type NodeSkews } from '../correlation/skew/measureSkews.ts';
 import type { Pace } from '../reading/lines.ts';
 import { mapConcurrently } from '../reading/promises.ts';
+import { Yielder } from '../reading/yielder.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import { readOnce } from '../workspace/perLog.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -86,10 +87,12 @@ export const incidentsKnown = (snapshot: Snapshot): ClusterIncidents | undefined
 
 async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
   const { corrected, notes, aheadMs } = await withMeasuredClocks(snapshot, ensemble);
+  const yielder = new Yielder();
   const cluster = await clusterOf(corrected);
   const all = withoutTheEnd(allServers(cluster).flatMap(outagesOf), cluster);
   const explained: ExplainedOutage[] = [];
   for (const outage of all.sort((a, b) => a.from - b.from).slice(0, MOST_OUTAGES)) {
+    await yielder.yieldIfDue();
     const noticed = outage.server.noticed?.get(outage.by);
     explained.push(noticed ? explainNoticed(outage, noticed) : await explainOutage(outage, cluster));
   }
@@ -97,7 +100,9 @@ async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<C
   const groups = await mapConcurrently(groupOutages(outages, cluster), 1, (one) =>
     withLeaderCutOff(one, cluster),
   );
+  await yielder.yieldIfDue();
   const lost = await withWriters(incidentsFrom(groups, cluster), cluster);
+  await yielder.yieldIfDue();
   const losses = [...lost, ...(await notJoined(cluster))].sort((a, b) => a.from - b.from);
   const cut = all.length > MOST_OUTAGES ? [t('Only the first {0} outages are explained.', MOST_OUTAGES)] : [];
   const expired = await expiredAlone(cluster, lost);

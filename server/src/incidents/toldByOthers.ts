@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { shift } from '../log/instant.ts';
 import type { Pace } from '../reading/lines.ts';
+import { mapConcurrently } from '../reading/promises.ts';
 import { isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { readOnce } from '../workspace/perLog.ts';
@@ -38,7 +39,7 @@ export async function toldByOthers(
       followed: withLostLeaders(followedLeaders(server.periods, signs, server.myid), signs, all),
     });
   }
-  const continued = servers.map((server) =>
+  const continued = await mapConcurrently(servers, 1, (server) =>
     partial.includes(server) ? beyondItsLog(server, tellers) : server,
   );
   if (haveAllLogs) return { servers: continued, withoutLogs: [], followed: new Map() };
@@ -52,7 +53,7 @@ export async function toldByOthers(
   const observers = new Set(members.filter(isObserver).map(({ node }) => node.myid));
   return {
     servers: continued,
-    withoutLogs: untold.map(({ node, myid }) => ({
+    withoutLogs: await mapConcurrently(untold, 1, ({ node, myid }) => ({
       ...serverTold(node, myid, tellers),
       isObserver: observers.has(myid),
     })),

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { chunksOf } from '../reading/eachRecord.ts';
 import { eachRecordOfLog } from '../workspace/eachRecordOfLog.ts';
+import { listsBy } from '../log/listsBy.ts';
 import type { LogRecord } from '../log/record.ts';
 import { fileOf } from '../workspace/partAt.ts';
 import { type Arguments, Misuse } from './arguments.ts';
@@ -29,6 +30,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
   const { unusable } = opened;
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', shownPath(uri), reason));
   const all = await logsWithClocks(opened);
+  const byFile = listsBy(all, ({ log }) => fileOf(log.uri));
   const warnings = new Set<string>();
   for (const { log, clock } of all) {
     if (clock.zone.assumed && log.dialect.face === 'local') {
@@ -40,7 +42,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     if (clock.undated !== undefined) warn(t('{0}: uptime only, and {1}', shownPath(log.uri), clock.undated));
     for (const note of (await log.printed?.notes()) ?? []) warn(t('{0}: {1}', shownPath(log.uri), note));
     // The logs that share a file are printed in one go, with the first of them.
-    const inFile = all.filter((one) => fileOf(one.log.uri) === fileOf(log.uri));
+    const inFile = byFile.get(fileOf(log.uri)) ?? [];
     if (inFile[0]?.log !== log) continue;
     const file = shownPath(log.uri);
     const sources = inFile.map((one) => ({ file, log: one.log, clock: one.clock, node: one.node }));
