@@ -56,7 +56,8 @@ export async function standstillsIn(
       ...silencesBeforeDeaths(server, span),
     ]) {
       const heard = lastHeard(cluster, server, silence) ?? sleptThroughLoss(cluster, server, silence);
-      if (heard) found.push({ server, ...heard, to: silence.to, cause: 'process' });
+      // A quiet log may be silent since long before its server stood still.
+      if (heard && heard.from <= span.to) found.push({ server, ...heard, to: silence.to, cause: 'process' });
     }
   }
   for (const [server, silences] of silent)
