@@ -86,6 +86,7 @@ describe('log-lens', { concurrency: 2 }, () => {
   const wrong: [string[], RegExp][] = [
     [[], /say what to do: .*correlate.*--help/],
     [['dance'], /there is no command dance: use .*correlate/],
+    [['.'], /say what to do with \.: log-lens incidents \. tells what happened/],
     [['correlate'], /name the logs/],
     [['correlate', incident.path], /--at/],
     [['correlate', incident.path, '--at'], /--at/],

@@ -3,6 +3,7 @@ import { localClock } from '../log/clock.ts';
 import { type Instant, instant, stamp } from '../log/instant.ts';
 import { formatIso, parseIso, parseLocalIso } from '../log/zone.ts';
 import { readEnteredTime } from '../protocol/enteredTime.ts';
+import { offsetWords } from '../protocol/zoneWords.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, Misuse } from './arguments.ts';
@@ -37,8 +38,10 @@ async function timeWithZone(
   const ofLogs = set === undefined ? commonZone(await snapshot.dated()) : undefined;
   // An assumed zone would be a guess that nobody sees before the answer.
   const zone = set ?? (ofLogs?.assumed === false ? ofLogs.name : undefined);
-  if (zone === undefined && !ZONE.test(given))
-    throw new Misuse(`${option} ${given}: give the time its zone, such as ${given}+08:00, or add --zone`);
+  if (zone === undefined && !ZONE.test(given)) {
+    const example = `${given}${offsetWords((await incidents(snapshot)).zoneOffsetMinutes ?? 0)}`;
+    throw new Misuse(`${option} ${given}: give the time its zone, such as ${example}, or add --zone`);
+  }
   if (local === undefined) {
     const read = readEnteredTime(given, undefined, await incidents(snapshot));
     if ('problem' in read) throw new Misuse(`${option} ${given}: ${read.problem}`);

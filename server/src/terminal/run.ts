@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { type Arguments, parseArguments, Misuse } from './arguments.ts';
 import { clocks } from './clocks.ts';
 import { correlate } from './correlate.ts';
@@ -66,6 +67,8 @@ const isHelp = (word: string): boolean => word === '--help' || word === '-h';
 
 function whichCommand(wrong: string): string {
   const names = Object.keys(COMMANDS).join(', ');
+  if (existsSync(wrong))
+    return `say what to do with ${wrong}: log-lens incidents ${wrong} tells what happened (--help tells more)`;
   return wrong === ''
     ? `say what to do: ${names} (--help tells more)`
     : `there is no command ${wrong}: use ${names} (--help tells more)`;
