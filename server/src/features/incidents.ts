@@ -4,7 +4,7 @@ import { type Cluster, isServing, type Server } from '../incidents/cluster.ts';
 import { countExpired, type ExpiredSessions } from '../incidents/expiredSessions.ts';
 import { findIncidents } from '../incidents/incidents.ts';
 import type { FoundIncident } from '../incidents/patterns.ts';
-import { listed } from '../incidents/names.ts';
+import { listed, nameOf } from '../incidents/names.ts';
 import { proofOf } from '../incidents/proof.ts';
 import { howOut } from '../incidents/outageWords.ts';
 import { expiredWords, wordsOf } from '../incidents/words.ts';
@@ -126,6 +126,7 @@ const outageOnWire = (outage: ExplainedOutage): Outage => ({
 export function expiredIncident(one: ExpiredSessions): Incident {
   const { server, first, from, to, count } = one;
   const at = { uri: first.uri, line: first.line };
+  const title = t('{0} expired the first of them', nameOf(server));
   const cause: IncidentCause = one.standstill
     ? causeOf(one.standstill)
     : { kind: 'clients', words: t('their clients stood still, ended or were cut off'), at };
@@ -140,7 +141,7 @@ export function expiredIncident(one: ExpiredSessions): Incident {
     sessionsExpired: count,
     ...expiredWords(one),
     // ZooKeeper writes such lines with that level alone.
-    lines: [{ ...at, ...nameOnWire(server), instant: first.at, level: 'INFO', text: first.text }],
+    lines: [{ ...at, ...nameOnWire(server), instant: first.at, level: 'INFO', title, text: first.text }],
   };
 }
 

@@ -33,7 +33,7 @@ export function ticket(answer: Correlation, nameOf: (uri: string) => string): st
   const rows = proof.map(({ uri, line, instant, server = '', level, title, text }) => {
     const [time = ''] = formatTime(instant as Instant, zone).split(' ');
     const said = inlineCode([level, visibleText(text).replace(/\s+/g, ' ')].filter(Boolean).join(' '));
-    const words = [title && `${escapeMarkdown(title)}:`, said.replaceAll('|', '\\|')]
+    const words = [title && `${escapeMarkdown(title.replace(/[.。]$/, ''))}:`, said.replaceAll('|', '\\|')]
       .filter(Boolean)
       .join(' ');
     const place = inlineCode(`${nameOf(uri)}:${line + 1}`).replaceAll('|', '\\|');

@@ -5,7 +5,7 @@ import { highlightsIn } from '../incidents/highlights.ts';
 import type { FoundIncident } from '../incidents/patterns.ts';
 import { nameOf } from '../incidents/names.ts';
 import { type FoundStandstill, standstillsIn } from '../incidents/standstills.ts';
-import { standstillBy } from '../incidents/toldByPackets.ts';
+import { namedLines, standstillBy, withServerNames } from '../incidents/toldByPackets.ts';
 import { isLoad, withClients, writerHighlight, writersIn } from '../incidents/writers.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import type { Correlation, GcVerdict, LogHits, PacketVerdict } from '../protocol/correlation.ts';
@@ -66,7 +66,7 @@ export async function withWhatHappened(
     still,
     ...(writers.length > 0 && { writers: [...writers] }),
     highlights: [
-      ...(answer.packets ?? []).flatMap((verdict) => packetHighlights(verdict, pivot.instant)),
+      ...(answer.packets ?? []).flatMap((verdict) => packetHighlights(verdict, pivot.instant, cluster)),
       ...writers
         .filter((writer) => isLoad(writer, around) && isAsked(writer.first))
         .map((writer) => writerHighlight(writer, at)),
@@ -94,14 +94,18 @@ function withCaptured(
 }
 
 /** The packets that prove a silence; the first says what happened. */
-const packetHighlights = ({ words, node, lines }: PacketVerdict, pivot: number): Highlight[] =>
-  lines.map(({ title, ...line }, index) => ({
-    ...line,
-    title: index === 0 ? words : title,
-    deltaMs: line.instant - pivot,
-    count: 1,
-    ...(node === undefined ? {} : { node }),
-  }));
+const packetHighlights = (verdict: PacketVerdict, pivot: number, cluster: Cluster): Highlight[] =>
+  namedLines(verdict, cluster).map(({ title, ...line }, index) => {
+    const myid = cluster.ensemble.memberOf(line.uri)?.node.myid;
+    return {
+      ...line,
+      title: index === 0 ? withServerNames(verdict.words, verdict, cluster) : title,
+      deltaMs: line.instant - pivot,
+      count: 1,
+      ...(verdict.node === undefined ? {} : { node: verdict.node }),
+      ...(myid === undefined ? {} : { myid }),
+    };
+  });
 
 const isSameLine = (a: LinePlace, b: LinePlace | undefined): boolean => a.uri === b?.uri && a.line === b.line;
 

@@ -14,6 +14,11 @@ import { nameOf } from './names.ts';
 import { type FoundStandstill, standstillsIn } from './standstills.ts';
 import { unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
+/** A line, and what it proves. */
+export interface Proof extends LinePlace {
+  readonly title: string;
+}
+
 /** An outage with what caused it. */
 export interface ExplainedOutage extends ServerOutage {
   readonly cause: IncidentCause;
@@ -23,7 +28,9 @@ export interface ExplainedOutage extends ServerOutage {
   /** The cause without how one knows, where its words tell both. */
   readonly brief?: string;
   /** The first and the last line that tell of packets lost before it. */
-  readonly lostPackets?: readonly LinePlace[];
+  readonly lostPackets?: readonly Proof[];
+  /** Where its JVM came to an orderly end. */
+  readonly jvmEnd?: LinePlace;
   /** Whom it followed, where it went out for the fault of that one. */
   readonly leader?: Server;
   /** Of a process that ended: how, as far as anything tells. One that `vanished` left its connections open. */
@@ -114,7 +121,11 @@ async function cutOff(
   const brief = t('packets between it and {0} were lost', name);
   const words = [brief, beganWords(first, at)].join(t('; '));
   const fault = faultOf(outage, { kind: 'network', words, at: cut });
-  return { ...fault, brief, lostPackets: [first.at, last.at] };
+  const lostPackets = [
+    { ...first.at, title: t('packets began to be sent again') },
+    { ...last.at, title: t('packets were still sent again') },
+  ];
+  return { ...fault, brief, lostPackets };
 }
 
 type Fault = Omit<IncidentCause, 'at'> & { readonly at?: LinePlace | undefined };
@@ -180,9 +191,9 @@ async function endedOutage(
   if (failure) return faultOf(outage, crashOf(failure));
   const at = by.at && by.at.line !== undefined ? { uri: by.at.uri, line: by.at.line } : undefined;
   const ended = await endInGcLog(server, { from: shift(from, -2_000), to: shift(to, 0) }, pace);
-  if (ended === 'orderly') {
+  if (typeof ended === 'object') {
     const words = t('it was stopped: its JVM came to an orderly end');
-    return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'stopped' };
+    return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'stopped', jvmEnd: ended };
   }
   if (ended === 'abrupt') {
     const words = t('it was killed or crashed: its JVM wrote no end');
@@ -233,15 +244,15 @@ async function standstillBefore(
 }
 
 /** Whether a log has the end of its process: one that is silent about it is told by the start behind it. */
-const saysItsEnd = ({ server, by }: ServerOutage): boolean =>
+export const saysItsEnd = ({ server, by }: ServerOutage): boolean =>
   by.role === 'down' && !server.periods.some(({ role, at }) => role === 'starting' && at === by.at);
 
-/** Whether a JVM described its heap as it ended; undefined where no GC log tells. */
+/** Finds where a JVM described its heap as it ended: `abrupt` where it did not, undefined where no GC log tells. */
 async function endInGcLog(
   { gcLogs }: Server,
   span: Interval,
   pace: Pace,
-): Promise<'orderly' | 'abrupt' | undefined> {
+): Promise<LinePlace | 'abrupt' | undefined> {
   let wasWriting = false;
   let tellsEnds = false;
   for (const { log, clock } of gcLogs) {
@@ -252,20 +263,21 @@ async function endInGcLog(
     const [from, to] = [clock.toStamp(span.from), clock.toStamp(span.to)];
     if (fences.range.least <= to) wasWriting = true;
     const blocks = blocksWhere(fences, (least, greatest) => least <= to && greatest >= from);
-    const isOrderly = await log.read((source) =>
+    const line = await log.read((source) =>
       withBlocks({ source, dialect, fences, signal: pace.signal }, async (read) => {
         for (const index of blocks) {
-          const { bytes, starts, stamps } = await read.at(index);
+          const { bytes, starts, stamps, firstLine, headLines } = await read.at(index);
           for (const [head, start] of starts.entries()) {
             const stamp = stamps[head] ?? NaN;
             if (stamp < from || stamp > to) continue;
-            if (dialect.stepAt?.(bytes, start, lineEnd(bytes, start)) === ENDING) return true;
+            if (dialect.stepAt?.(bytes, start, lineEnd(bytes, start)) === ENDING)
+              return firstLine + (headLines[head] ?? 0);
           }
         }
-        return false;
+        return undefined;
       }),
     );
-    if (isOrderly) return 'orderly';
+    if (line !== undefined) return { uri: log.uri, line };
     tellsEnds ||= dialect.tellsEnd === true;
   }
   return wasWriting && tellsEnds ? 'abrupt' : undefined;

@@ -3,9 +3,10 @@ import type { Interval } from '../log/instant.ts';
 import type { TroubleKind } from '../log/trouble.ts';
 import type { Highlight, LinePlace } from '../protocol/incidents.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import { type Cluster, type DatedTrouble, periodAt, type Server, troublesBetween } from './cluster.ts';
-import { listed, nameOf } from './names.ts';
+import { type Cluster, type Server, troublesBetween } from './cluster.ts';
+import { nameOf } from './names.ts';
 import type { FoundStandstill } from './standstills.ts';
+import { type ServerTrouble, troubleWords } from './troubleWords.ts';
 
 /** What each kind of trouble tells, the causes first. */
 const WEIGHTS: Readonly<Record<TroubleKind, number>> = {
@@ -31,7 +32,7 @@ const VERY_SLOW_MS = 1_000;
 interface Told {
   readonly server: Server;
   readonly weight: number;
-  readonly troubles: { readonly server: Server; readonly trouble: DatedTrouble }[];
+  readonly troubles: ServerTrouble[];
 }
 
 /** Finds the lines of some servers that tell most of a span, best first; the line that is asked about is not among them. */
@@ -85,7 +86,7 @@ const named = ({ node, myid }: Server): Pick<Highlight, 'node' | 'myid'> => ({
 });
 
 function highlightOf({ troubles }: Told, cluster: Cluster, pivot: number): Highlight {
-  const distance = ({ trouble }: Told['troubles'][number]): number => Math.abs(trouble.at - pivot);
+  const distance = ({ trouble }: ServerTrouble): number => Math.abs(trouble.at - pivot);
   const nearest = troubles.reduce((a, b) => (distance(b) < distance(a) ? b : a));
   const { uri, line, at, text } = nearest.trouble;
   return cluster.ensemble.addresses.withNames({
@@ -94,68 +95,8 @@ function highlightOf({ troubles }: Told, cluster: Cluster, pivot: number): Highl
     ...named(nearest.server),
     instant: at,
     deltaMs: at - pivot,
-    title: titleOf(troubles, cluster),
+    title: troubleWords(troubles, cluster),
     text,
     count: troubles.length,
   });
 }
-
-/** Trouble of one kind in plain words. */
-function titleOf(told: Told['troubles'], cluster: Cluster): string {
-  const [first] = told as [Told['troubles'][number]];
-  const troubles = told.map(({ trouble }) => trouble);
-  const servers = [...new Set(told.map(({ server }) => server))];
-  const own = listed(servers);
-  const isOne = servers.length === 1;
-  const timed = (words: string): string =>
-    troubles.length > servers.length ? t('{0}, {1} ×', words, troubles.length) : words;
-  const lengths = troubles.flatMap(({ ms }) => ms ?? []);
-  const span = lengths.length === 0 ? '' : rangeOf(Math.min(...lengths), Math.max(...lengths));
-  const leader = cluster.servers.find(
-    (one) => !servers.includes(one) && periodAt(one, first.trouble.at)?.role === 'leading',
-  );
-  const theLeader = leader
-    ? isOne
-      ? t('{0}, its leader', nameOf(leader))
-      : t('{0}, their leader', nameOf(leader))
-    : isOne
-      ? t('its leader')
-      : t('their leader');
-  switch (first.trouble.is) {
-    case 'learner-silence':
-      return t('{0}, the leader, heard nothing of {1}', own, learnersOf(troubles, cluster));
-    case 'learner-hung-up':
-      return t('{0}, the leader, lost {1}', own, learnersOf(troubles, cluster));
-    case 'leader-silence':
-      return timed(t('{0} heard nothing of {1}', own, theLeader));
-    case 'leader-hung-up':
-      return timed(t('{0} lost {1}', own, theLeader));
-    case 'paused':
-      return timed(t('{0} noticed that it had stood still for {1}', own, span));
-    case 'disk-full':
-      return timed(t('{0}: no space left on its disk', own));
-    case 'disk-failed':
-      return timed(t('{0}: its disk failed', own));
-    case 'disk-slow':
-      return timed(t('{0}: fsync took {1}', own, span));
-    case 'out-of-memory':
-      return timed(t('{0} ran out of memory', own));
-    case 'too-many-clients':
-      return timed(t('{0} refused clients: too many connections', own));
-    case 'sessions-expired': {
-      const count = troubles.reduce((sum, one) => sum + (one.count ?? 1), 0);
-      return count === 1 ? t('{0} expired a session', own) : t('{0} expired {1} sessions', own, count);
-    }
-    case 'failed':
-      return timed(t('{0} reported a severe error', own));
-  }
-}
-
-function learnersOf(troubles: readonly DatedTrouble[], { servers }: Cluster): string {
-  const ids = new Set(troubles.map(({ of }) => of));
-  const known = servers.filter(({ myid }) => myid !== undefined && ids.has(myid));
-  return known.length > 0 ? listed(known) : ids.size === 1 ? t('a learner') : t('its learners');
-}
-
-const rangeOf = (least: number, most: number): string =>
-  least === most ? formatSpan(least) : t('{0} to {1}', formatSpan(least), formatSpan(most));

@@ -1,62 +1,213 @@
-import type { IncidentLine, LinePlace } from '../protocol/incidents.ts';
-import { recordAt } from '../reading/recordAt.ts';
-import type { Pace } from '../reading/lines.ts';
+import { t } from '@vscode/l10n';
+import { type Instant, shift, stamp } from '../log/instant.ts';
 import type { Place } from '../log/server.ts';
+import type { IncidentLine, LinePlace } from '../protocol/incidents.ts';
+import { withBlocks } from '../reading/blocks.ts';
+import type { Pace } from '../reading/lines.ts';
+import { nearestStamps } from '../reading/nearestStamp.ts';
+import { recordAt } from '../reading/recordAt.ts';
+import { recordsBetween } from '../reading/recordsBetween.ts';
+import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
-import { type Cluster, troublesBetween } from './cluster.ts';
+import { type ExplainedOutage, type Proof, saysItsEnd } from './causes.ts';
+import { type Cluster, type DatedTrouble, type Server, troublesBetween } from './cluster.ts';
 import { lastFailure } from './failedStarts.ts';
 import { allServers } from './leaders.ts';
+import { nameOf } from './names.ts';
+import { howOut, lasted } from './outageWords.ts';
 import type { FoundIncident } from './patterns.ts';
+import { logsReaching } from './silences.ts';
+import { type ServerTrouble, troubleWords } from './troubleWords.ts';
+import { wroteWords } from './writers.ts';
 
 /** Lines that are shown for one incident. */
 const MOST_LINES = 8;
-
 /** Those of them that tell of lost packets. */
 const MOST_OF_PACKETS = 2;
+/** Those of them that tell who took over, and who came back. */
+const MOST_OF_ROLES = 3;
 
-/** The lines that prove an incident, in time order: its cause, who noticed, who took over, and the end. Rejects with the signal's reason. */
+/** Finds the lines that prove an incident, each with what it proves, in time order. Rejects with the signal's reason. */
 export async function proofOf(
   found: FoundIncident,
   cluster: Cluster,
   pace: Pace = {},
 ): Promise<IncidentLine[]> {
-  const { first, outages, from, to } = found;
-  const { servers, ensemble } = cluster;
-  const places: LinePlace[] = [];
-  const add = (at: LinePlace | undefined): void => {
-    if (at && places.length < MOST_LINES && !places.some((one) => isSame(one, at))) places.push(at);
-  };
-  add(first.cause.at);
-  add(lastFailure(first));
-  if (found.writer) add({ uri: found.writer.first.uri, line: found.writer.first.line });
-  for (const at of outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS)) add(at);
-  for (const server of servers)
-    for (const { is, of, uri, line } of troublesBetween(server, found))
-      if (is === 'learner-silence' && of === first.server.myid) {
-        add({ uri, line });
-        break;
-      }
-  for (const outage of outages) {
-    if (places.length >= MOST_LINES - 3) break;
-    add(outage.cause.at ?? (await lineOf(outage.by.at, cluster, pace)));
-  }
-  const led = allServers(cluster).flatMap(({ periods }) =>
-    periods.filter(({ role, from: begun }) => role === 'leading' && begun >= from && begun <= to),
+  const proofs = distinct([
+    ...(await ofCause(found, cluster, pace)),
+    ...(await ofOthers(found, cluster, pace)),
+  ]).slice(0, MOST_LINES - MOST_OF_ROLES);
+  const all = [...proofs, ...(await ofRoles(found, cluster, pace)), ...(await ofSilence(found.first, pace))];
+  const lines = await Promise.all(
+    distinct(all)
+      .slice(0, MOST_LINES)
+      .map((proof) => describe(proof, cluster, pace)),
   );
-  // Who leads after the loss of one follower belongs to another incident.
-  if (found.kind !== 'follower-lost' || outages.length > 1)
-    for (const { at } of led.slice(0, 2)) add(await lineOf(at, cluster, pace));
-  const back = first.server.periods.find(
-    (period) => period.serves !== undefined && period.serves >= first.to,
-  );
-  if (back) add(await lineOf(back.at, cluster, pace));
-  const lines = await Promise.all(places.map((at) => describe(at, cluster, pace)));
   return lines
-    .flatMap((line) => (line ? ensemble.addresses.withNames(line) : []))
+    .flatMap((line) => (line ? cluster.ensemble.addresses.withNames(line) : []))
     .sort((a, b) => a.instant - b.instant);
 }
 
-const isSame = (a: LinePlace, b: LinePlace): boolean => a.uri === b.uri && a.line === b.line;
+const isSame = (a: LinePlace, b: LinePlace | undefined): boolean => a.uri === b?.uri && a.line === b.line;
+
+const distinct = (proofs: readonly (Proof | undefined)[]): Proof[] =>
+  proofs.filter(
+    (one, index): one is Proof =>
+      one !== undefined && proofs.findIndex((other) => isSame(one, other)) === index,
+  );
+
+const titled = (at: LinePlace | undefined, title: string): Proof | undefined =>
+  at && { uri: at.uri, line: at.line, title };
+
+/** What shows the fault of the first server, and where its leader noticed. */
+async function ofCause(found: FoundIncident, cluster: Cluster, pace: Pace): Promise<(Proof | undefined)[]> {
+  const { first, outages, writer } = found;
+  const name = nameOf(first.server);
+  return [
+    await ofOutage(first, cluster, pace),
+    titled(first.jvmEnd, t('the JVM of {0} came to an orderly end', name)),
+    titled(lastFailure(first), t('{0} failed to come back', name)),
+    writer && titled(writer.first, wroteWords(writer)),
+    ...outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS),
+    ...cluster.servers.map((server) => whereNoticed(server, found, cluster)),
+  ];
+}
+
+/** Where a leader gave up the first server. The line stands for all servers of the incident that it heard nothing of. */
+function whereNoticed(server: Server, found: FoundIncident, cluster: Cluster): Proof | undefined {
+  const { first, outages } = found;
+  const out = new Set(outages.map((outage) => outage.server.myid));
+  const signs = troublesBetween(server, found).filter(({ of }) => of !== undefined && out.has(of));
+  const isOfFirst = ({ of }: DatedTrouble): boolean => of === first.server.myid;
+  const silences = signs.filter(({ is }) => is === 'learner-silence');
+  const silence = silences.find(isOfFirst);
+  // The connection of a process that ended tells when it did.
+  const trouble = silence ?? (first.end && signs.find(isOfFirst));
+  if (!trouble) return undefined;
+  const told = (silence ? silences : [trouble]).map((one) => ({ server, trouble: one }));
+  return titled(trouble, troubleWords(told, cluster));
+}
+
+/** What took the other servers out. One line stands for all that lost their leader in the same way. */
+async function ofOthers(
+  { first, outages }: FoundIncident,
+  cluster: Cluster,
+  pace: Pace,
+): Promise<(Proof | undefined)[]> {
+  const losses = new Map<string, ServerTrouble[]>();
+  const others: (Proof | undefined)[] = [];
+  for (const outage of outages.filter((one) => one !== first)) {
+    const sign = signOf(outage, cluster);
+    if (sign?.trouble.is.startsWith('leader-')) {
+      const alike = losses.get(sign.trouble.is) ?? [];
+      if (!alike.some(({ server }) => server === sign.server)) losses.set(sign.trouble.is, [...alike, sign]);
+    } else if (others.length < MOST_LINES) others.push(await ofOutage(outage, cluster, pace));
+  }
+  const folded = [...losses.values()].map((signs) => titled(signs[0]?.trouble, troubleWords(signs, cluster)));
+  return [...folded, ...others];
+}
+
+/** The line of an outage's cause; else the one with which its server lost its role. */
+async function ofOutage(outage: ExplainedOutage, cluster: Cluster, pace: Pace): Promise<Proof | undefined> {
+  const sign = signOf(outage, cluster);
+  if (sign) return titled(sign.trouble, troubleWords([sign], cluster));
+  return titled(outage.cause.at ?? (await lineOf(outage.by.at, cluster, pace)), outageLineWords(outage));
+}
+
+/** Words a line of an outage that is no sign of trouble. */
+function outageLineWords(outage: ExplainedOutage): string {
+  const { server, cause, standstill, by, was, end } = outage;
+  const name = nameOf(server);
+  if (cause.at && standstill && isSame(cause.at, standstill.at))
+    return standstill.cause === 'gc'
+      ? t('a collection stopped {0} for {1}', name, lasted(standstill.to - standstill.from))
+      : t('{0}: {1}', name, standstill.how);
+  const isOwnLine = !cause.at || (by.at?.uri === cause.at.uri && by.at.line === cause.at.line);
+  if (!isOwnLine || server.noticed?.has(by)) return t('{0}: {1}', name, outage.brief ?? howOut(outage));
+  if (saysItsEnd(outage)) return t('{0} ended', name);
+  if (end === 'killed') return t('{0} started again; its JVM had written no end', name);
+  if (by.role === 'down') return t('{0} started again', name);
+  if (by.role === 'starting') return t('{0} started', name);
+  if (standstill) return t('{0} woke up, and looked for a leader', name);
+  return was.role === 'leading' ? t('{0} stopped leading', name) : t('{0} looked for a leader', name);
+}
+
+/** How long before an outage the line of its cause may stand, beside the servers' own patience, in ms. */
+const BEFORE_MS = 2_000;
+
+/** The sign of trouble that is the cause of an outage; undefined where another line is. */
+function signOf({ cause: { at }, from, to }: ExplainedOutage, cluster: Cluster): ServerTrouble | undefined {
+  const server = at && cluster.servers.find(({ logs }) => logs.some(({ log }) => log.uri === at.uri));
+  if (!server) return undefined;
+  const span = { from: shift(from, -server.timeoutMs - BEFORE_MS), to };
+  const trouble = troublesBetween(server, span).find((one) => isSame(one, at));
+  return trouble && { server, trouble };
+}
+
+const FOLLOWS: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);
+
+/** Who took over, and where the first server came back. */
+async function ofRoles(found: FoundIncident, cluster: Cluster, pace: Pace): Promise<(Proof | undefined)[]> {
+  const { first, outages, from, to } = found;
+  // Who leads after the loss of one follower belongs to another incident.
+  const hasElection = outages.some(({ server, was }) => server !== first.server || !FOLLOWS.has(was.role));
+  const led = (hasElection ? allServers(cluster) : []).flatMap((server) =>
+    server.periods
+      .filter(({ role, from: begun }) => role === 'leading' && begun >= from && begun <= to)
+      .map((period) => ({ server, period })),
+  );
+  const back = first.server.periods.find(({ serves }) => serves !== undefined && serves >= first.to);
+  const roles = [
+    ...led.slice(0, MOST_OF_ROLES - 1),
+    ...(back ? [{ server: first.server, period: back }] : []),
+  ];
+  return Promise.all(
+    roles.map(async ({ server, period }) =>
+      titled(await lineOf(period.at, cluster, pace), roleWords(server, period, found)),
+    ),
+  );
+}
+
+function roleWords(server: Server, { role }: RolePeriod, { kind }: FoundIncident): string {
+  const name = nameOf(server);
+  if (role === 'leading') return t('{0} became the leader', name);
+  return kind === 'not-joined' ? t('{0} joined', name) : t('{0} joined again', name);
+}
+
+/** The last line of a server that fell silent or ended without a word, where it stands shortly before that. */
+async function ofSilence(outage: ExplainedOutage, pace: Pace): Promise<(Proof | undefined)[]> {
+  const { server, standstill, end, jvmEnd, from } = outage;
+  const name = nameOf(server);
+  if (standstill ? standstill.at : !end || jvmEnd || saysItsEnd(outage)) return [];
+  const last = await lastLineUpTo(from, server, pace);
+  const title = standstill
+    ? t('the last line of {0} before it stood still', name)
+    : t('the last line of {0} before its process ended', name);
+  return [titled(last, title)];
+}
+
+/** Finds the last record of a server in the timeout up to an instant. */
+async function lastLineUpTo(at: Instant, server: Server, pace: Pace): Promise<LinePlace | undefined> {
+  const span = { from: shift(at, -server.timeoutMs), to: at };
+  let last: (LinePlace & { readonly before: number }) | undefined;
+  for (const { log, clock } of logsReaching(server.logs, span)) {
+    try {
+      const fences = await log.fences(pace);
+      const { before = Infinity } = await log.read((source) =>
+        withBlocks({ source, dialect: log.dialect, fences, signal: pace.signal }, (blocks) =>
+          nearestStamps(blocks, clock.toStamp(at)),
+        ),
+      );
+      if (before > Math.min(server.timeoutMs, last?.before ?? Infinity)) continue;
+      const written = stamp(clock.toStamp(at) - before);
+      for await (const batch of recordsBetween({ ...log, fences }, { from: written, to: written }))
+        for (const { record } of batch) last = { uri: log.uri, line: record.line, before };
+    } catch {
+      pace.signal?.throwIfAborted();
+    }
+  }
+  return last;
+}
 
 async function lineOf(
   place: Place | undefined,
@@ -72,7 +223,7 @@ async function lineOf(
 
 /** A line with what stands on it; undefined where it cannot be read any more. */
 async function describe(
-  { uri, line }: LinePlace,
+  { uri, line, title }: Proof,
   { logs, ensemble }: Cluster,
   pace: Pace,
 ): Promise<IncidentLine | undefined> {
@@ -91,6 +242,7 @@ async function describe(
       ...(node && { node: node.name }),
       ...(node?.myid === undefined ? {} : { myid: node.myid }),
       ...(record.level === undefined ? {} : { level: record.level }),
+      title,
       text: [record.message.trim(), record.fields['exception']].filter(Boolean).join(' ').slice(0, 300),
     };
   } catch {

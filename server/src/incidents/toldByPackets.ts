@@ -1,8 +1,7 @@
 import { t } from '@vscode/l10n';
 import { packetVerdicts } from '../correlation/packets/packetVerdicts.ts';
 import { instant, shift } from '../log/instant.ts';
-import type { PacketVerdict } from '../protocol/correlation.ts';
-import type { LinePlace } from '../protocol/incidents.ts';
+import type { PacketLine, PacketVerdict } from '../protocol/correlation.ts';
 import { tooMuchPacked } from '../workspace/packed/packedLog.ts';
 import { causeOf, type ExplainedOutage } from './causes.ts';
 import type { Cluster, Server } from './cluster.ts';
@@ -64,20 +63,30 @@ function explainedBy(
     isOwnFault: true,
     brief,
     cause: { ...cause, kind: 'network', words },
-    lostPackets: placesOf(verdict),
+    lostPackets: namedLines(verdict, cluster).map(({ uri, line, title }) => ({ uri, line, title })),
   };
 }
 
 /** The standstill that packets prove; undefined for any other silence, and where the address is of no known server. */
 export function standstillBy(verdict: PacketVerdict, cluster: Cluster): FoundStandstill | undefined {
   const server = serverAt(verdict.silent, cluster);
-  const [, at] = placesOf(verdict);
-  if (verdict.kind !== 'process-stopped' || !server || !at) return undefined;
+  const [, answer] = verdict.lines;
+  if (verdict.kind !== 'process-stopped' || !server || !answer) return undefined;
+  const at = { uri: answer.uri, line: answer.line };
   const how = t('it sent no data, while its kernel went on answering');
   return { server, from: instant(verdict.from), to: instant(verdict.to), cause: 'process', how, at };
 }
 
-const placesOf = ({ lines }: PacketVerdict): LinePlace[] => lines.map(({ uri, line }) => ({ uri, line }));
+/** The packets that prove a verdict, with servers named in place of their sockets. */
+export const namedLines = (verdict: PacketVerdict, cluster: Cluster): PacketLine[] =>
+  verdict.lines.map((line) => ({ ...line, title: withServerNames(line.title, verdict, cluster) }));
+
+/** Names the servers at both ends of a silence in place of their sockets. */
+export const withServerNames = (words: string, { silent, other }: PacketVerdict, cluster: Cluster): string =>
+  [silent, other].reduce((text, socket) => {
+    const server = serverAt(socket, cluster);
+    return server ? text.replace(socket, () => nameOf(server)) : text;
+  }, words);
 
 function serverAt(address: string, cluster: Cluster): Server | undefined {
   const found = cluster.ensemble.addresses.serverAt(address);

@@ -149,7 +149,7 @@ export const clientWords = ({ session, client }: Pick<Writer, 'session' | 'clien
   client === undefined ? session : `${session} (${client})`;
 
 /** `session 0x… wrote 811 of 846 transactions, 863 KB`. */
-function wroteWords(writer: Writer): string {
+export function wroteWords(writer: Writer): string {
   const { transactions, ofAll, bytes } = writer;
   return t(
     'session {0} wrote {1} of {2} transactions, {3} KB',

@@ -99,6 +99,8 @@ export interface IncidentLine extends LinePlace {
   node?: string;
   myid?: number;
   level?: string;
+  /** What it proves, in our words: `server 9, the leader, heard nothing of server 8`. Every line of an incident has one. */
+  title?: string;
   /** The line's own message. */
   text: string;
   /** The same with servers named behind their addresses; absent where it names none that is known. */

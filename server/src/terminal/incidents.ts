@@ -43,9 +43,10 @@ const changeRow = ({ instant, words, uri, line, before, after }: Change, zone: s
   `  ${formatMoment(instant as Instant, zone)}  ${visibleText(words)}  ${shownPath(uri)}:${line + 1}  ${t('{0} before, {1} since', before, after)}\n`;
 
 function sectionOf({ from, words, effect, lines }: Incident, number: number, zone: string): string {
-  const rows = lines.map(({ instant, uri, line, level = '', text }) => {
-    const place = `${shownPath(uri)}:${line + 1}`;
-    return `    ${formatTime(instant as Instant, zone)}  ${visibleText(place)}  ${level.padEnd(5)} ${visibleText(text)}`;
+  const rows = lines.flatMap(({ instant, uri, line, level, title = '', text }) => {
+    const time = formatTime(instant as Instant, zone);
+    const said = `${shownPath(uri)}:${line + 1}  ${level === undefined ? '' : `${level.padEnd(5)} `}${text}`;
+    return [`    ${time}  ${visibleText(title)}`, `    ${' '.repeat(time.length)}    ${visibleText(said)}`];
   });
   const head = `${number}. ${formatMoment(from as Instant, zone)}  ${visibleText(words)}`;
   return `${[head, `    ${effect}`, ...rows].join('\n')}\n`;

@@ -6,7 +6,7 @@ import { SHOW_TIMELINE } from '../../commands/ids.ts';
 import { levelIcon, WARNING } from '../icons.ts';
 import { folderOf, opening, row, sentenceRow } from '../rows.ts';
 import type { Branch, Times } from './branches.ts';
-import { periodWords, secondWords, serverTitle, serverWords, startWords, untilWords } from './words.ts';
+import { periodWords, secondWords, serverTitle, startWords, untilWords } from './words.ts';
 
 const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 
@@ -93,16 +93,14 @@ function outageItem(outage: Outage, times: Times): vscode.TreeItem {
 }
 
 function lineItem(line: IncidentLine, times: Times): vscode.TreeItem {
-  const { instant, node, level, text, uri } = line;
-  const time = timeWords(instant, times.offsetMinutes);
-  const server = node === undefined ? '' : `${serverWords({ ...line, node })}  `;
-  const item = row(`${secondWords(instant, times.offsetMinutes)}  ${server}${text}`, {
-    icon: levelIcon(level),
-  });
-  item.description = fileAndLine(uri, line);
+  const { instant, level, text, title = text, uri } = line;
+  const place = fileAndLine(uri, line);
+  const item = row(`${secondWords(instant, times.offsetMinutes)}  ${title}`, { icon: levelIcon(level) });
+  item.description = visibleText(`${place}  ${text}`);
   item.tooltip = [
-    visibleText([time, level, text].filter(Boolean).join('  ')),
-    [folderOf(uri), item.description].filter(Boolean).join('/'),
+    visibleText(title),
+    visibleText([timeWords(instant, times.offsetMinutes), level, text].filter(Boolean).join('  ')),
+    [folderOf(uri), place].filter(Boolean).join('/'),
   ].join('\n');
   item.contextValue = 'line';
   return opening(item, line, text);

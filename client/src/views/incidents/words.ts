@@ -83,7 +83,8 @@ export function incidentText(incident: Incident, times: Times): string {
     ...lines.map((line) => {
       const server = line.node === undefined ? '' : `${serverWords({ ...line, node: line.node })}  `;
       const level = line.level === undefined ? '' : `${line.level}  `;
-      return `${timeWords(line.instant, offsetMinutes)}  ${server}${level}${saidIn(line)}  (${fileAndLine(line.uri, line)})`;
+      const title = line.title === undefined ? '' : `${line.title}:  `;
+      return `${timeWords(line.instant, offsetMinutes)}  ${server}${title}${level}${saidIn(line)}  (${fileAndLine(line.uri, line)})`;
     }),
   ];
   return [

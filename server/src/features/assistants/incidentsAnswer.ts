@@ -58,19 +58,14 @@ function proofOf(question: Question, { effect, lines }: Incident, zone: string):
   return [`   ${visibleText(effect)}`, ...lines.map((line) => `   ${lineWords(question, line, zone)}`)];
 }
 
-/** A line that proves something: its time, its place, and what it says. */
-export const lineWords = (
-  question: Question,
-  {
-    instant: at,
-    level,
-    ...line
-  }: Pick<IncidentLine, 'instant' | 'level' | 'uri' | 'line' | 'text' | 'named'>,
-  zone: string,
-): string =>
+/** A line that proves something: its time, what it proves, its place, and what it says. */
+export const lineWords = (question: Question, line: IncidentLine, zone: string): string =>
   [
-    formatTime(instant(at), zone),
+    formatTime(instant(line.instant), zone),
+    line.title && visibleText(line.title),
     placeOf(question, line),
-    ...(level ? [level] : []),
+    line.level,
     quoted(saidIn(line)),
-  ].join('  ');
+  ]
+    .filter(Boolean)
+    .join('  ');

@@ -133,7 +133,7 @@ function linesOf(told: readonly (Highlight | IncidentLine)[], logs: readonly Dat
     const log = logs.find((dated) => dated.log.uri === uri);
     const key = `${uri}:${line}`;
     if (!log || lines.has(key)) continue;
-    const title = 'title' in one ? { title: one.title } : {};
+    const title = one.title === undefined ? {} : { title: one.title };
     lines.set(key, { uri, line, instant: at, written: writtenTime(at as Instant, log), ...title, text });
   }
   return [...lines.values()].sort((a, b) => a.instant - b.instant);
