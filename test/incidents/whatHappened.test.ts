@@ -13,8 +13,12 @@ const FIXTURES = join(import.meta.dirname, '..', 'fixtures', 'incidents');
 async function around(path: string, file: string, text: string): Promise<ReadonlyMap<string, string>> {
   const lines = readFileSync(join(path, file), 'utf8').split('\n');
   const line = lines.findIndex((one) => one.includes(text)) + 1;
+  return sectionsOf(path, '--at', `${file}:${line}`);
+}
+
+async function sectionsOf(...args: readonly string[]): Promise<ReadonlyMap<string, string>> {
   let printed = '';
-  await correlate(parseArguments([path, '--at', `${file}:${line}`]), (part) => (printed += part));
+  await correlate(parseArguments(args), (part) => (printed += part));
   const sections = printed.split('\n\n').map((section) => section.split('\n'));
   return new Map(sections.map(([title = '', ...rows]) => [title, rows.join('\n').trimEnd()]));
 }
@@ -51,6 +55,42 @@ describe('a correlation in the midst of an incident', () => {
     const folder = new LogFolder({ 'zk-2/zookeeper.log': log, 'zk-2/zookeeper.out': log });
     const sections = await around(folder.path, 'zk-2/zookeeper.log', 'Exception when following the leader');
     assert.match(sections.get('Lines that tell') ?? '', /^ {4}\+2\.021 s {2}server 2 lost its leader\n/);
+  });
+});
+
+describe('a correlation far from any incident', () => {
+  it('does not tell of a standstill that ends a quiet stretch much later', async () => {
+    const sample = join(FIXTURES, '../../../samples/recorded/incident');
+    const still = (await sectionsOf(sample, '--at', '17:49:10+08:00')).get('Stood still') ?? '';
+    assert.deepEqual(still.match(/for [\d.]+ s/g), ['for 0.52 s', 'for 0.507 s']);
+  });
+
+  const quiet = new LogFolder(
+    Object.fromEntries(
+      [1, 2, 3, 4, 5, 6, 7].map((id) => [
+        `zk-${id}/zookeeper.log`,
+        zookeeperLine(`10:31:0${id},000`, 'hello') + zookeeperLine('10:34:00,000', 'again'),
+      ]),
+    ),
+  );
+  const moment = [quiet.path, '--zone', 'UTC', '--at', '2023-10-24T10:32:00'];
+
+  it('says so, and has one section for all logs that are silent', async () => {
+    const sections = await sectionsOf(...moment);
+    assert.deepEqual([...sections.keys()].slice(1), [
+      'What happened',
+      'GC, per node',
+      '7 logs are silent about this moment',
+    ]);
+    assert.equal(sections.get('What happened'), '  No incident that these logs tell of.');
+    const rows = sections.get('7 logs are silent about this moment')?.split('\n') ?? [];
+    assert.match(rows[0] ?? '', /zk-7\/zookeeper\.log:1 {2}silent 2 min 53 s: 53 s before, 2 min after$/);
+    assert.deepEqual(rows.slice(5), ['  and 2 more, which --all lists']);
+  });
+
+  it('lists each of them with --all', async () => {
+    const titles = [...(await sectionsOf(...moment, '--all')).keys()];
+    assert.equal(titles.filter((title) => title.includes(' silent 2 min')).length, 7);
   });
 });
 

@@ -7,6 +7,7 @@ import {
   foldParts,
   formatDelta,
   type Highlight,
+  isSilent,
   type Landing,
   type LinePlace,
   type LogHits,
@@ -63,9 +64,7 @@ export function rowsOf(
 ): Row[] {
   const { logs, scope, gc = [], highlights } = answer;
   // Where nothing is known of the moment's trouble, each log speaks for itself.
-  const isSilent = (log: LogHits): boolean =>
-    highlights !== undefined && !log.remark && !log.clockNote && !log.zone.assumed && isMute(log);
-  const telling = logs.filter((log) => !isSilent(log));
+  const telling = highlights === undefined ? logs : logs.filter((log) => !isSilent(log));
   // Where all are silent, the nearest has a row of its own.
   const kept = telling.length + (highlights ?? []).length > 0 ? telling : logs.slice(0, 1);
   const silent = logs.filter((log) => !kept.includes(log));
@@ -87,12 +86,6 @@ export function rowsOf(
     ...unreadRow(answer),
   ];
 }
-
-/** Whether a log has nothing in the window, or only what is far from the pivot. */
-const isMute = ({ hits, landing, provisional }: LogHits): boolean =>
-  hits.length === 0 &&
-  !provisional &&
-  (landing === 'silent' || landing === 'ends-before' || landing === 'starts-after');
 
 function incidentRow({ incident }: Correlation): Row[] {
   if (!incident) return [];

@@ -2,16 +2,19 @@ import { t } from '@vscode/l10n';
 import { formatDelta } from '../protocol/spans.ts';
 import type { Instant } from '../log/instant.ts';
 import { formatMoment, formatTime } from '../log/zone.ts';
-import type { Correlation, GcVerdict, Hit, LogHits } from '../protocol/correlation.ts';
+import type { Correlation, Hit, LogHits } from '../protocol/correlation.ts';
+import { isSilent } from '../protocol/foldParts.ts';
 import { escapeMarkdown, inlineCode } from './markdown.ts';
 import { type MemberAt, nodeLabel, roleWord, saidIn } from '../protocol/member.ts';
 import { padded, textWidth } from '../protocol/textWidth.ts';
 import { visibleText } from '../protocol/visibleText.ts';
-import { summarySections } from './summary.ts';
+import { section, summarySections, whatHappenedSection } from './summary.ts';
 import { ticket } from './ticket.ts';
 
 /** More lines than these are only counted, where it is known which of them tell most. */
 const MOST_LINES = 10;
+/** Of more logs than these that are silent about the moment, the nearest have a row each, and the others are counted. */
+const MOST_SILENT = 5;
 
 /**
  * Writes a correlation as text for a terminal, or as Markdown for notes: times in the pivot's zone, each log with its zone and why. `nameOf`
@@ -30,14 +33,42 @@ export function evidence(
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   if (summary.length > 0 && !all && lines > MOST_LINES)
     return `${[heading(answer, format, nameOf), ...summary].join('\n\n')}\n`;
+  const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(isSilent);
+  const folded = new Set(silent.length > MOST_SILENT ? silent : []);
   const shownServers = new Set<string>();
-  const sections = answer.logs.map((log) => {
-    const notes = [clockNote(log, zone), ...roleChangesNote(log, shownServers)];
-    return format === 'text' ? textOf(log, notes, nameOf) : markdownOf(log, zone, notes, nameOf);
-  });
-  const gc = gcSection(answer.gc ?? [], format, nameOf);
-  return `${[heading(answer, format, nameOf), ...summary, ...gc, ...sections].join('\n\n')}\n`;
+  const sections = answer.logs
+    .filter((log) => !folded.has(log))
+    .map((log) => {
+      const notes = [clockNote(log, zone), ...roleChangesNote(log, shownServers)];
+      return format === 'text' ? textOf(log, notes, nameOf) : markdownOf(log, zone, notes, nameOf);
+    });
+  const parts = [
+    heading(answer, format, nameOf),
+    ...(summary.length === 0 && folded.size > 0 ? [whatHappenedSection(answer, format, nameOf)] : summary),
+    gcSection(answer, format, nameOf),
+    ...sections,
+    silentSection([...folded], format, nameOf),
+  ];
+  return `${parts.filter(Boolean).join('\n\n')}\n`;
 }
+
+function silentSection(
+  logs: readonly LogHits[],
+  format: 'text' | 'markdown',
+  nameOf: (uri: string) => string,
+): string {
+  if (logs.length === 0) return '';
+  const more = logs.length - MOST_SILENT;
+  const rows = [
+    ...logs.slice(0, MOST_SILENT).map((log) => landingWords(log, nameOf)),
+    format === 'text' ? t('and {0} more, which --all lists', more) : t('and {0} more', more),
+  ];
+  return section(t('{0} logs are silent about this moment', logs.length), rows, format);
+}
+
+/** `8 · 10.255.0.141 · leader · node8/zookeeper.log:12  0.6 s after`. */
+const landingWords = (log: LogHits, nameOf: (uri: string) => string): string =>
+  `${titleOf(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
 
 function heading(
   { pivot, window }: Correlation,
@@ -63,13 +94,12 @@ function heading(
 }
 
 function textOf(log: LogHits, notes: readonly string[], nameOf: (uri: string) => string): string {
-  const title = `${titleOf(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
   const hits = log.hits.map(
     (hit) =>
       `  ${formatDelta(hit.deltaMs).padStart(10)}  ${String((hit.line ?? 0) + 1).padStart(7)}  ${(hit.level ?? '').padEnd(5)}  ${oneLine(saidIn(hit))}`,
   );
   const lines = notes.map((note) => `  ${visibleText(note)}`);
-  return [visibleText(title), ...lines, ...hits, ...moreNote(log, '  ')].join('\n');
+  return [visibleText(landingWords(log, nameOf)), ...lines, ...hits, ...moreNote(log, '  ')].join('\n');
 }
 
 function markdownOf(
@@ -131,19 +161,23 @@ const lineSuffix = ({ line }: Pick<Hit, 'line'>): string => (line === undefined 
 
 const oneLine = (text: string): string => visibleText(text).replace(/\s+/g, ' ').trim();
 
-/** The section with the GC verdict of each node; none where no node is known. */
-export function gcSection(
-  verdicts: readonly GcVerdict[],
+/** The section with the GC verdict of each node; empty where no node is known. */
+function gcSection(
+  { gc = [] }: Correlation,
   format: 'text' | 'markdown',
   nameOf: (uri: string) => string,
-): string[] {
-  if (verdicts.length === 0) return [];
-  const rows = verdicts.map(({ node, logs, words }) => [node ?? nameOf(logs[0] ?? ''), words] as const);
-  if (format === 'markdown') {
-    const items = rows.map(([name, words]) => `- ${escapeMarkdown(`${name}: ${words}`)}`);
-    return [[`#### ${t('GC, per node')}`, '', ...items].join('\n')];
-  }
-  const width = Math.max(...rows.map(([name]) => textWidth(visibleText(name))));
-  const lines = rows.map(([name, words]) => `  ${padded(visibleText(name), width)}  ${visibleText(words)}`);
-  return [[t('GC, per node'), ...lines].join('\n')];
+): string {
+  const rows = gc.map(({ node, logs: own, words }) => [node ?? nameOf(own[0] ?? ''), words] as const);
+  if (format === 'markdown')
+    return section(
+      t('GC, per node'),
+      rows.map(([name, words]) => `${name}: ${words}`),
+      format,
+    );
+  const width = Math.max(0, ...rows.map(([name]) => textWidth(visibleText(name))));
+  return section(
+    t('GC, per node'),
+    rows.map(([name, words]) => `${padded(visibleText(name), width)}  ${words}`),
+    format,
+  );
 }

@@ -21,7 +21,7 @@ export function summarySections(
   if (!incident && still.length + highlights.length === 0) return [];
   const zone = pivot.zone.name;
   return [
-    section(t('What happened'), incidentRows(answer, nameOf), format),
+    whatHappenedSection(answer, format, nameOf),
     section(t('Stood still'), stillRows(still, zone), format),
     linesOf(highlights, format, zone, nameOf),
     section(t('Other logs'), restRows(answer), format),
@@ -29,7 +29,14 @@ export function summarySections(
   ].filter((one) => one !== '');
 }
 
-function section(title: string, rows: readonly string[], format: Format): string {
+export const whatHappenedSection = (
+  answer: Correlation,
+  format: Format,
+  nameOf: (uri: string) => string,
+): string => section(t('What happened'), incidentRows(answer, nameOf), format);
+
+/** A title with rows below it; empty without rows. */
+export function section(title: string, rows: readonly string[], format: Format): string {
   if (rows.length === 0) return '';
   return format === 'text'
     ? [title, ...rows.map((row) => `  ${visibleText(row)}`)].join('\n')

@@ -36,6 +36,13 @@ export function foldParts(logs: readonly LogHits[]): (LogHits | FoldedParts)[] {
   });
 }
 
+/** Whether a log has nothing near the moment, and nothing else needs to be said of it. */
+export const isSilent = ({ hits, landing, provisional, remark, clockNote, zone }: LogHits): boolean =>
+  hits.length === 0 &&
+  (landing === 'silent' || landing === 'ends-before' || landing === 'starts-after') &&
+  !(provisional ?? remark ?? clockNote) &&
+  !zone.assumed;
+
 /** Folds logs whose nearest record is that of an earlier log, to the millisecond: each server keeps the same transactions. */
 export function foldCopies(rows: readonly (LogHits | FoldedParts)[]): (LogHits | FoldedParts)[] {
   const alike = new Map<string, LogHits[]>();

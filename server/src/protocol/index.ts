@@ -36,7 +36,7 @@ export {
 export { commands, requests, notifications } from './methods.ts';
 export { memberLabel, nodeLabel, roleWord, saidIn } from './member.ts';
 export { readEnteredTime, type TimesHere } from './enteredTime.ts';
-export { foldCopies, type FoldedParts, foldParts } from './foldParts.ts';
+export { foldCopies, type FoldedParts, foldParts, isSilent } from './foldParts.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayWords, offsetWords } from './zoneWords.ts';
 export { formatDelta, formatSpan } from './spans.ts';
