@@ -1,5 +1,5 @@
 /** One row of the report; `isReached` is left out where there is no goal. */
-export const figure = (what, measured, goal = '', isReached = undefined) => ({
+export const figure = (what, measured, goal = '', isReached) => ({
   what,
   measured,
   goal,

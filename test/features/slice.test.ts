@@ -302,8 +302,8 @@ describe('in a slice', () => {
     const lensed = await editorWith({ clientCommands: true, settings: { codeLens: { enabled: true } } });
     await lensed.open(answer.uri, answer.text);
     const lenses: CodeLens[] = await lensed.connection.sendRequest('textDocument/codeLens', { textDocument });
-    assert.ok(lenses.some(({ command }) => (command?.arguments?.[0] as { line: number }).line === at));
-    assert.equal((lenses[0]?.command?.arguments?.[0] as { uri: string }).uri, answer.uri);
+    assert.ok(lenses.some(({ command }) => (command!.arguments![0] as { line: number }).line === at));
+    assert.equal((lenses[0]!.command!.arguments![0] as { uri: string }).uri, answer.uri);
   });
 
   it('correlating is correlating around the true line: the pivot is of the log, and no slice answers', async () => {

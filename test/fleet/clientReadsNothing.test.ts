@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, it } from 'node:test';
-import ts from 'typescript';
+import { parseSync, type Span, Visitor } from 'oxc-parser';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -36,29 +36,30 @@ interface Found {
 
 /** What a source of the client imports and reaches for, comments and texts aside. */
 function reached(name: string, text: string): Found {
-  const source = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022, true);
   const imports: string[] = [];
   const accesses: string[] = [];
-  const visit = (node: ts.Node): void => {
-    if ((ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) && node.moduleSpecifier)
-      imports.push((node.moduleSpecifier as ts.StringLiteral).text);
-    if (ts.isCallExpression(node) && /^(?:import|require)$/.test(node.expression.getText()))
-      imports.push(node.arguments[0]?.getText().replace(/^['"`]|['"`]$/g, '') ?? '');
-    if (ts.isPropertyAccessExpression(node) || ts.isElementAccessExpression(node)) {
-      const member = ts.isPropertyAccessExpression(node)
-        ? node.name.text
-        : node.argumentExpression.getText().replace(/^['"`]|['"`]$/g, '');
-      const owner = /(?:^|\.)(\w+)$/.exec(node.expression.getText())?.[1];
-      if (owner !== undefined) accesses.push(`${owner}.${member}`);
-    }
-    if (ts.isVariableDeclaration(node) && ts.isObjectBindingPattern(node.name) && node.initializer) {
-      const owner = /(?:^|\.)(\w+)$/.exec(node.initializer.getText())?.[1];
-      for (const { propertyName, name: bound } of node.name.elements)
-        accesses.push(`${owner ?? ''}.${(propertyName ?? bound).getText()}`);
-    }
-    ts.forEachChild(node, visit);
+  const unquoted = ({ start, end }: Span): string => text.slice(start, end).replace(/^['"`]|['"`]$/g, '');
+  const lastName = (node: Span): string => /(?:^|\.)(\w+)$/.exec(unquoted(node))?.[1] ?? '';
+  const imported = ({ source }: { readonly source: Span | null }): void => {
+    if (source) imports.push(unquoted(source));
   };
-  visit(source);
+  new Visitor({
+    ImportDeclaration: imported,
+    ImportExpression: imported,
+    ExportAllDeclaration: imported,
+    ExportNamedDeclaration: imported,
+    CallExpression({ callee, arguments: [source = null] }) {
+      if (unquoted(callee) === 'require') imported({ source });
+    },
+    MemberExpression({ object, property }) {
+      accesses.push(`${lastName(object)}.${unquoted(property)}`);
+    },
+    VariableDeclarator({ id, init }) {
+      if (id.type !== 'ObjectPattern' || !init) return;
+      for (const one of id.properties)
+        accesses.push(`${lastName(init)}.${unquoted(one.type === 'Property' ? one.key : one.argument)}`);
+    },
+  }).visit(parseSync(name, text).program);
   return { imports, accesses };
 }
 

@@ -232,7 +232,10 @@ Caused by: java.io.EOFException
   };
   for (const [line, exception] of Object.entries(exceptions)) {
     it(`give ${exception ? 'an' : 'no'} exception: ${line}`, () =>
-      assert.equal(fields(`${headLine('main', 'x')}\n${line}\n	at a.B.c(B.java:1)`)['exception'], exception));
+      assert.equal(
+        fields(`${headLine('main', 'x')}\n${line}\n	at a.B.c(B.java:1)`)['exception'],
+        exception,
+      ));
   }
 
   it('give the first exception, cut where it is very long', () => {

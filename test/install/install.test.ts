@@ -18,12 +18,14 @@ const SLOW_TOOLS = [
   '@vscode/vsce',
   'assemblyscript',
   'binaryen',
-  'eslint',
+  'eslint-plugin-regexp',
   'mocha',
+  'oxc-parser',
+  'oxfmt',
+  'oxlint',
+  'oxlint-tsgolint',
   'playwright-core',
-  'prettier',
   'typescript',
-  'typescript-eslint',
 ];
 
 const logs = new LogFolder({

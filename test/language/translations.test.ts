@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import ts from 'typescript';
+import { type Argument, parseSync, Visitor } from 'oxc-parser';
 import { HEAD_BYTES, headOf, recogniseAll } from '../../server/src/formats/detect.ts';
 import { formats } from '../../server/src/formats/index.ts';
 import { LAYOUTS, layoutWords } from '../../server/src/formats/layoutNames.ts';
@@ -23,16 +23,17 @@ function textsIn(path: string): string[] {
   const code = readFileSync(path, 'utf8');
   if (!code.includes('@vscode/l10n')) return [];
   const texts: string[] = [];
-  const collect = (node: ts.Node): void => {
-    if (ts.isStringLiteralLike(node)) texts.push(node.text);
-    else if (ts.isConditionalExpression(node)) [node.whenTrue, node.whenFalse].forEach(collect);
+  const collect = (node: Argument | undefined): void => {
+    if (node?.type === 'Literal' && typeof node.value === 'string') texts.push(node.value);
+    if (node?.type === 'TemplateLiteral' && node.expressions.length === 0)
+      texts.push(node.quasis[0]?.value.cooked ?? '');
+    if (node?.type === 'ConditionalExpression') [node.consequent, node.alternate].forEach(collect);
   };
-  const visit = (node: ts.Node): void => {
-    if (ts.isCallExpression(node) && node.expression.getText() === 't' && node.arguments[0])
-      collect(node.arguments[0]);
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.createSourceFile(path, code, ts.ScriptTarget.Latest, true));
+  new Visitor({
+    CallExpression({ callee, arguments: [text] }) {
+      if (callee.type === 'Identifier' && callee.name === 't') collect(text);
+    },
+  }).visit(parseSync(path, code).program);
   return texts;
 }
 

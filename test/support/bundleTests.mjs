@@ -19,7 +19,7 @@ export async function bundleTests(files, folder) {
     outExtension: { '.js': '.mjs' },
     bundle: true,
     splitting: true,
-    external: ['binaryen', 'esbuild', 'typescript'],
+    external: ['binaryen', 'esbuild', 'oxc-parser'],
     // CommonJS packages ask for Node's own modules by this name.
     banner: {
       js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",

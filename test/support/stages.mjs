@@ -13,8 +13,8 @@ export const stages = {
   },
   types: () => command('npx', 'tsc', '-b', 'client', 'server', 'test'),
   lint: async () => {
-    const lint = await command('npx', 'eslint', '.');
-    const form = await command('npx', 'prettier', '--check', '--log-level', 'warn', '.');
+    const lint = await command('npx', 'oxlint');
+    const form = await command('npx', 'oxfmt', '--check');
     return {
       passed: lint.passed + form.passed,
       failed: lint.failed + form.failed,

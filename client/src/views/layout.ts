@@ -8,7 +8,8 @@ export interface Layout {
     tabs: ReadonlySet<string>;
   }[];
   readonly focused:
-    { editor: vscode.TextEditor; selection: vscode.Selection; top: vscode.Range | undefined } | undefined;
+    | { editor: vscode.TextEditor; selection: vscode.Selection; top: vscode.Range | undefined }
+    | undefined;
 }
 
 /**

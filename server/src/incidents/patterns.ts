@@ -7,7 +7,12 @@ import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
 /** One incident before it is put into words. */
 export interface FoundIncident extends Interval {
   readonly kind:
-    'leader-lost' | 'quorum-lost' | 'follower-lost' | 'flapping' | 'rolling-restart' | 'not-joined';
+    | 'leader-lost'
+    | 'quorum-lost'
+    | 'follower-lost'
+    | 'flapping'
+    | 'rolling-restart'
+    | 'not-joined';
   /** The outage at fault, or the first one. */
   readonly first: ExplainedOutage;
   readonly outages: readonly ExplainedOutage[];

@@ -2,7 +2,14 @@ import type { LogRecord } from './record.ts';
 
 /** What a server of a cluster does: `starting` until its first election, `down` while there is no process. */
 export type Role =
-  'starting' | 'looking' | 'following' | 'leading' | 'observing' | 'standalone' | 'read-only' | 'down';
+  | 'starting'
+  | 'looking'
+  | 'following'
+  | 'leading'
+  | 'observing'
+  | 'standalone'
+  | 'read-only'
+  | 'down';
 
 /**
  * What a fact about a server is of. `client`, `quorum` and `election` are addresses `host:port` at which it listens; `seen` is the host

@@ -17,10 +17,7 @@ const YOUNG_MB = 12;
 const ORDER: readonly Urgency[] = ['search', 'index', 'soon', 'later', 'background'];
 
 /** Makes threads that run a bundle of worker.ts; undefined where the bundle does not exist. */
-export const threadsFor = (
-  script?: string,
-  options?: { readonly givesWay?: boolean },
-): Threads | undefined =>
+export const threadsFor = (script?: string, options?: { readonly givesWay?: boolean }): Threads | undefined =>
   script !== undefined && existsSync(script) ? new Threads(script, options) : undefined;
 
 /** Thrown where a thread ended, whatever it was doing: it had no memory left, or somebody ended it. */

@@ -142,7 +142,14 @@ export interface ZoneOfLog {
 }
 
 export type Landing =
-  'exact' | 'before' | 'after' | 'silent' | 'ends-before' | 'starts-after' | 'no-time' | 'unreadable';
+  | 'exact'
+  | 'before'
+  | 'after'
+  | 'silent'
+  | 'ends-before'
+  | 'starts-after'
+  | 'no-time'
+  | 'unreadable';
 
 /** The place of a file among those that a rotation made of one log. */
 export interface PartOfLog {

@@ -84,7 +84,7 @@ function contrast(one: string, other: string): number {
 
 describe('Colours of errors, warnings and the like', () => {
   const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
-  const defaults = (extension?.packageJSON as Manifest).contributes.configurationDefaults;
+  const defaults = (extension!.packageJSON as Manifest).contributes.configurationDefaults;
 
   it('can be read in every theme of VS Code', () => {
     assert.ok(builtIn.length > 10, `${builtIn.length} themes`);

@@ -52,7 +52,17 @@ export function parseLine(line: string): PacketLine | undefined {
 
 /** Names the parts of a line. */
 export type Part =
-  'time' | 'from' | 'to' | 'flags' | 'length' | 'window' | 'again' | 'said' | 'more' | 'zxid' | 'session';
+  | 'time'
+  | 'from'
+  | 'to'
+  | 'flags'
+  | 'length'
+  | 'window'
+  | 'again'
+  | 'said'
+  | 'more'
+  | 'zxid'
+  | 'session';
 
 /** Finds where the parts of a line stand: UTF-16 columns, the end excluded. */
 export function placesOn(line: string): Partial<Record<Part, readonly [start: number, end: number]>> {

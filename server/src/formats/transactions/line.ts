@@ -53,7 +53,15 @@ export function placesOn(line: string): Partial<Readonly<Record<Part, Place>>> {
 
 /** The parts of a line that stand for themselves. */
 export type Part =
-  'time' | 'session' | 'cxid' | 'zxid' | 'operation' | 'object' | 'bytes' | 'timeout' | 'unsound';
+  | 'time'
+  | 'session'
+  | 'cxid'
+  | 'zxid'
+  | 'operation'
+  | 'object'
+  | 'bytes'
+  | 'timeout'
+  | 'unsound';
 
 /** Operations whose object is the path of a node. */
 export const hasPath = ({ operation, object }: TransactionLine): boolean =>

@@ -1,6 +1,14 @@
 /** The kinds of decorators of -Xlog that can be told apart by their form. */
 export type DecoratorKind =
-  'date' | 'epochMillis' | 'uptime' | 'uptimeMillis' | 'nanos' | 'number' | 'level' | 'tags' | 'word';
+  | 'date'
+  | 'epochMillis'
+  | 'uptime'
+  | 'uptimeMillis'
+  | 'nanos'
+  | 'number'
+  | 'level'
+  | 'tags'
+  | 'word';
 
 /** One `[value]` before the message. Columns are those of the brackets' inside. */
 export interface Decorator {
