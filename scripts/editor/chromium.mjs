@@ -1,7 +1,9 @@
 import { chromium } from 'playwright-core';
 import { SetupError, findOnPath, runProgram } from './programs.mjs';
 
-const usualNames = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
+/** The shell has no window of its own, and takes less time to start and to draw. */
+const SHELL = 'chromium-headless-shell';
+const usualNames = [SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
 
 /**
  * Finds a Chromium to drive, and installs Debian's where that needs no question: as root, with apt-get.
@@ -21,7 +23,7 @@ export async function ensureChromium(report = console.log) {
     await runProgram(
       'apt-get',
       // A bare machine has no font at all, and then every label is drawn as empty boxes.
-      [...patience, 'install', '-y', '--no-install-recommends', 'chromium', 'fonts-dejavu-core'],
+      [...patience, 'install', '-y', '--no-install-recommends', SHELL, 'fonts-dejavu-core'],
       { env },
     );
   } catch (error) {

@@ -27,6 +27,7 @@ describe('each line of an incident says what it proves', () => {
       [
         'zk-4/capture/quorum.pcap:1474  the last data from server 5',
         'zk-4/capture/quorum.pcap:1477  sent again, since no answer came: 6 times',
+        'zk-5/zookeeper.log:311  server 5, the leader, heard nothing of server 4',
         'zk-4/zookeeper.log:344  server 4 heard nothing of server 5, its leader',
         'zk-4/zookeeper.log:442  server 4 joined again',
       ],

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { causeOf, type ExplainedOutage } from '../incidents/causes.ts';
+import { causeOf } from '../incidents/causes.ts';
+import type { ExplainedOutage } from '../incidents/explainedOutage.ts';
 import { type Cluster, isServing, type Server } from '../incidents/cluster.ts';
 import { countExpired, type ExpiredSessions } from '../incidents/expiredSessions.ts';
 import { findIncidents } from '../incidents/incidents.ts';

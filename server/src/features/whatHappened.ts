@@ -18,6 +18,8 @@ import { expiredIncident, incidentOf } from './incidents.ts';
 
 /** Effects of an incident are still written for as long after it, in ms. */
 const AFTERMATH_MS = 10_000;
+/** How far an answer looks back into an incident, in ms: one with a server that stays away lasts for weeks. */
+const LOOK_BACK_MS = 300_000;
 
 /**
  * Adds to a correlation what happened then: the incident that its line belongs to, who stood still, and the lines that tell most. Rejects
@@ -39,7 +41,7 @@ export async function withWhatHappened(
       ? await incidentOf(found, cluster, pace)
       : expiredIncident(found));
   const span: Interval = {
-    from: instant(Math.min(window.from - ahead, incident?.from ?? Infinity)),
+    from: instant(Math.min(window.from - ahead, Math.max(incident?.from ?? Infinity, at - LOOK_BACK_MS))),
     to: instant(Math.max(window.to - ahead, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),
   };
   const logged = await standstillsIn(cluster, span, pace);

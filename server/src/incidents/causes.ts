@@ -1,41 +1,18 @@
 import { t } from '@vscode/l10n';
 import { beganWords, troubleBefore } from '../correlation/window/earlierTrouble.ts';
-import { type Instant, instant, type Interval, shift } from '../log/instant.ts';
-import { ENDING } from '../log/format.ts';
-import type { LinePlace, IncidentCause } from '../protocol/incidents.ts';
+import { type Instant, instant, shift } from '../log/instant.ts';
+import type { IncidentCause } from '../protocol/incidents.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import { lineEnd } from '../reading/block.ts';
-import { withBlocks } from '../reading/blocks.ts';
-import { blocksWhere } from '../reading/findBlocks.ts';
 import type { Pace } from '../reading/lines.ts';
 import { type Cluster, type DatedTrouble, type Server, troublesBetween } from './cluster.ts';
+import { endedOutage } from './endedProcess.ts';
+import { crashOf, type ExplainedOutage, type Fault, faultOf, placeOf } from './explainedOutage.ts';
 import type { ServerOutage } from './outages.ts';
 import { nameOf } from './names.ts';
-import { type FoundStandstill, standstillsIn } from './standstills.ts';
+import { lasted } from './outageWords.ts';
+import { stallBefore } from './stalledDisk.ts';
+import { type FoundStandstill, noticedAtOnce, standstillsIn } from './standstills.ts';
 import { unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
-
-/** A line, and what it proves. */
-export interface Proof extends LinePlace {
-  readonly title: string;
-}
-
-/** An outage with what caused it. */
-export interface ExplainedOutage extends ServerOutage {
-  readonly cause: IncidentCause;
-  /** True where the fault lay with this server, and not with its leader or the others. */
-  readonly isOwnFault: boolean;
-  readonly standstill?: FoundStandstill;
-  /** The cause without how one knows, where its words tell both. */
-  readonly brief?: string;
-  /** The first and the last line that tell of packets lost before it. */
-  readonly lostPackets?: readonly Proof[];
-  /** Where its JVM came to an orderly end. */
-  readonly jvmEnd?: LinePlace;
-  /** Whom it followed, where it went out for the fault of that one. */
-  readonly leader?: Server;
-  /** Of a process that ended: how, as far as anything tells. One that `vanished` left its connections open. */
-  readonly end?: 'stopped' | 'killed' | 'unclear' | 'vanished';
-}
 
 /** How long before an outage its cause is searched, beside the servers' own patience, in ms. */
 const BEFORE_MS = 2_000;
@@ -67,9 +44,17 @@ export async function explainOutage(
   // A thread without memory takes the server out, though its process goes on.
   const failure = of('out-of-memory');
   if (failure) return faultOf(outage, crashOf(failure));
+  const usedUp = of('zxids-used-up');
+  if (usedUp) {
+    const words = t('the zxids of its epoch were used up, which forces an election');
+    return faultOf(outage, { kind: 'unknown', words, at: usedUp });
+  }
   const leader = leaderOf(outage, cluster);
   const cut = of('leader-silence', 'learner-silence', 'leader-hung-up');
-  if (cut && leader && givenUpBy(leader, server, cut.at)) return cutOff(outage, leader, cut, cluster, pace);
+  const givenUp = cut && leader && givenUpBy(leader, server, cut.at);
+  const own = ofDisk(outage, givenUp, cluster) ?? ofLargePacket(outage, troubles, leader);
+  if (own) return faultOf(outage, own);
+  if (givenUp) return cutOff(outage, leader, cut, cluster, pace);
   const lost = of('leader-silence', 'leader-hung-up', 'learner-silence', 'learner-hung-up');
   const { leader: followed, wentOn } = cluster.followed.get(was) ?? {};
   if (followed !== undefined && wentOn)
@@ -87,6 +72,43 @@ export async function explainOutage(
       words: was.role === 'leading' ? t('it lost its followers') : lostLeaderWords(lost),
       ...(lost ? { at: placeOf(lost) } : {}),
     },
+  };
+}
+
+/** A disk that stalled until others gave its server up. One that hangs for good is never logged. */
+function ofDisk(
+  { server, from }: ServerOutage,
+  givenUp: DatedTrouble | undefined,
+  cluster: Cluster,
+): Fault | undefined {
+  const missedAt = witnessBefore(shift(from, BEFORE_MS), server, cluster)?.trouble.at ?? -Infinity;
+  const stall = givenUp || missedAt >= from - server.timeoutMs ? stallBefore(from, server) : undefined;
+  if (stall)
+    return { kind: 'disk', words: t('the disk stalled for {0} in fsync', lasted(stall.ms ?? 0)), at: stall };
+  if (!givenUp || !noticedAtOnce(server, givenUp)) return undefined;
+  const words = t('it ran, but acknowledged no write: its disk hung, or its packets were lost');
+  return { kind: 'unknown', words, at: givenUp };
+}
+
+const TOO_LARGE = /Unreasonable length = (\d{1,10})/;
+
+/** A packet that a server refused to take from its leader, or its leader from it. */
+function ofLargePacket(
+  { server, from }: ServerOutage,
+  troubles: readonly DatedTrouble[],
+  leader: Server | undefined,
+): Fault | undefined {
+  const around = { from: shift(from, -BEFORE_MS), to: shift(from, BEFORE_MS) };
+  const at = [
+    ...troubles.filter(({ is }) => is === 'leader-hung-up'),
+    ...(leader ? troublesBetween(leader, around).filter(({ of }) => of === server.myid) : []),
+  ].find(({ text }) => TOO_LARGE.test(text));
+  if (!at) return undefined;
+  const kilobytes = Math.round(Number(TOO_LARGE.exec(at.text)?.[1]) / 1000);
+  return {
+    kind: 'clients',
+    words: t('a packet of {0} KB was larger than jute.maxbuffer allows', kilobytes),
+    at,
   };
 }
 
@@ -128,20 +150,6 @@ async function cutOff(
   return { ...fault, brief, lostPackets };
 }
 
-type Fault = Omit<IncidentCause, 'at'> & { readonly at?: LinePlace | undefined };
-
-function faultOf(outage: ServerOutage, { at, ...cause }: Fault): ExplainedOutage {
-  return { ...outage, isOwnFault: true, cause: { ...cause, ...(at ? { at: placeOf(at) } : {}) } };
-}
-
-const crashOf = (failure: DatedTrouble): Fault => ({
-  kind: 'crashed',
-  words: /OutOfMemoryError.*/.exec(failure.text)?.[0] ?? failure.text,
-  at: failure,
-});
-
-const placeOf = ({ uri, line }: LinePlace): LinePlace => ({ uri, line });
-
 /** A standstill as the cause of something: `stood still for 7.0 s`. */
 export function causeOf({ cause, from, to, title, at, how }: FoundStandstill): IncidentCause {
   const words =
@@ -171,41 +179,13 @@ function leaderOf({ was, from, server }: ServerOutage, { servers }: Cluster): Se
   );
 }
 
-const givenUpBy = (leader: Server, { myid }: Server, at: Instant): boolean =>
+const givenUpBy = (leader: Server, { myid }: Server, at: Instant): DatedTrouble | undefined =>
   troublesBetween(leader, {
     from: shift(at, -2 * leader.timeoutMs),
     to: shift(at, 2 * leader.timeoutMs),
-  }).some((one) => one.is === 'learner-silence' && one.of === myid);
-
-/** A process that ended: by its own words, or by whether its JVM came to an orderly end. */
-async function endedOutage(
-  outage: ServerOutage,
-  troubles: readonly DatedTrouble[],
-  pace: Pace,
-): Promise<ExplainedOutage> {
-  const { server, by, from, to } = outage;
-  // A second process that found its port taken ended only itself.
-  const failure = troubles.find(
-    ({ is, text }) => is === 'out-of-memory' || (is === 'failed' && !text.includes('BindException')),
-  );
-  if (failure) return faultOf(outage, crashOf(failure));
-  const at = by.at && by.at.line !== undefined ? { uri: by.at.uri, line: by.at.line } : undefined;
-  const ended = await endInGcLog(server, { from: shift(from, -2_000), to: shift(to, 0) }, pace);
-  if (typeof ended === 'object') {
-    const words = t('it was stopped: its JVM came to an orderly end');
-    return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'stopped', jvmEnd: ended };
-  }
-  if (ended === 'abrupt') {
-    const words = t('it was killed or crashed: its JVM wrote no end');
-    return { ...faultOf(outage, { kind: 'crashed', words, at }), end: 'killed' };
-  }
-  if (saysItsEnd(outage)) {
-    const words = t('its process says that it ends');
-    return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'stopped' };
-  }
-  const words = t('its process ended; nothing tells whether it was stopped, killed or crashed');
-  return { ...faultOf(outage, { kind: 'ended', words, at }), end: 'unclear' };
-}
+  })
+    .filter((one) => one.is === 'learner-silence' && one.of === myid)
+    .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at))[0];
 
 /** Lets the outage of a process that ended begin where others last heard of it, if they had given it up. */
 async function withSilenceBefore(
@@ -241,44 +221,4 @@ async function standstillBefore(
   return (await standstillsIn(cluster, span, pace)).find(
     (one) => one.server === server && one.to >= from - server.pingMs * 2 - 1_000,
   );
-}
-
-/** Whether a log has the end of its process: one that is silent about it is told by the start behind it. */
-export const saysItsEnd = ({ server, by }: ServerOutage): boolean =>
-  by.role === 'down' && !server.periods.some(({ role, at }) => role === 'starting' && at === by.at);
-
-/** Finds where a JVM described its heap as it ended: `abrupt` where it did not, undefined where no GC log tells. */
-async function endInGcLog(
-  { gcLogs }: Server,
-  span: Interval,
-  pace: Pace,
-): Promise<LinePlace | 'abrupt' | undefined> {
-  let wasWriting = false;
-  let tellsEnds = false;
-  for (const { log, clock } of gcLogs) {
-    const { dialect } = log;
-    if (dialect.face !== 'local' && dialect.face !== 'utc') continue;
-    const fences = await log.fences(pace).catch(() => undefined);
-    if (!fences?.range) continue;
-    const [from, to] = [clock.toStamp(span.from), clock.toStamp(span.to)];
-    if (fences.range.least <= to) wasWriting = true;
-    const blocks = blocksWhere(fences, (least, greatest) => least <= to && greatest >= from);
-    const line = await log.read((source) =>
-      withBlocks({ source, dialect, fences, signal: pace.signal }, async (read) => {
-        for (const index of blocks) {
-          const { bytes, starts, stamps, firstLine, headLines } = await read.at(index);
-          for (const [head, start] of starts.entries()) {
-            const stamp = stamps[head] ?? NaN;
-            if (stamp < from || stamp > to) continue;
-            if (dialect.stepAt?.(bytes, start, lineEnd(bytes, start)) === ENDING)
-              return firstLine + (headLines[head] ?? 0);
-          }
-        }
-        return undefined;
-      }),
-    );
-    if (line !== undefined) return { uri: log.uri, line };
-    tellsEnds ||= dialect.tellsEnd === true;
-  }
-  return wasWriting && tellsEnds ? 'abrupt' : undefined;
 }

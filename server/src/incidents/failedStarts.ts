@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { instant } from '../log/instant.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type DatedTrouble, isServing, type Server, troublesBetween } from './cluster.ts';
 import type { ServerOutage } from './outages.ts';
@@ -32,6 +33,18 @@ export function failedJoins({ server, from, to }: ServerOutage): DatedTrouble[] 
 /** Whether a server followed briefly without serving. Some versions never say that they serve, but then follow for long. */
 export const isTryToFollow = (period: RolePeriod, { timeoutMs }: Server): boolean =>
   period.role === 'following' && !isServing(period) && period.to - period.from <= 3 * timeoutMs;
+
+/** A process ends this soon after the failure that ends it, in ms. */
+const ENDING_MS = 2_000;
+
+/** The failure with which a process ended itself, while its server was out for another cause. */
+export function failureMeanwhile({ server, by, from, to }: ServerOutage): DatedTrouble | undefined {
+  if (by.role === 'down' || by.role === 'starting') return undefined;
+  const down = server.periods.find((one) => one.role === 'down' && one.from > from && one.from <= to);
+  if (!down || down.isSilence) return undefined;
+  const ending = { from: instant(Math.max(from + 1, down.from - ENDING_MS)), to: down.from };
+  return troublesBetween(server, ending).find(({ is }) => FAILURES.has(is));
+}
 
 /** The last failure that kept a server from coming back. */
 export const lastFailure = (outage: ServerOutage): DatedTrouble | undefined =>

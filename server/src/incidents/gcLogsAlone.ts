@@ -1,6 +1,7 @@
 import { byProcess } from '../correlation/pauses/otherProcesses.ts';
 import { type Interval, stamp } from '../log/instant.ts';
-import { causeOf, type ExplainedOutage } from './causes.ts';
+import { causeOf } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import type { Cluster, Server } from './cluster.ts';
 import type { ServerOutage } from './outages.ts';
 import { type FoundStandstill, longPauses } from './standstills.ts';

@@ -1,6 +1,6 @@
 import { bisect } from '../log/bisect.ts';
 import { type Instant, instant, type Interval } from '../log/instant.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import { type Cluster, isSameEpoch, isVoter } from './cluster.ts';
 import { leadsAt, nextLeaderAt } from './leaders.ts';
 

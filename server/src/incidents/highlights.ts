@@ -14,6 +14,7 @@ const WEIGHTS: Readonly<Record<TroubleKind, number>> = {
   'out-of-memory': 100,
   'disk-failed': 95,
   failed: 42,
+  'zxids-used-up': 95,
   paused: 90,
   'learner-silence': 70,
   'leader-silence': 65,

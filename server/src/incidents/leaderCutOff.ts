@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { instant, type Interval, shift } from '../log/instant.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import { type Cluster, isVoter, type Server } from './cluster.ts';
 import type { OutageGroup } from './groupOutages.ts';
 import { silencesOf } from './standstills.ts';

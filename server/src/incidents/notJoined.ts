@@ -46,6 +46,7 @@ export async function notJoined(cluster: Cluster): Promise<FoundIncident[]> {
       outages: [first],
       stillOut: [],
       noWritesMs,
+      ...(areAllTold && leadershipsOf(cluster).every((one) => endOf(one) < from) && { isLeaderless: true }),
       ...(!areAllTold && !leader && { areOthersUntold: true }),
     });
   }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../log/instant.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import { isServing, type Noticed, periodAt, type Server } from './cluster.ts';
 import { nameOf } from './names.ts';
 import type { ServerOutage } from './outages.ts';

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { formatSpan } from '../protocol/spans.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import type { FoundIncident } from './patterns.ts';
 
 /** The first outage of an incident; of a server that comes and goes also how often and over which time. */

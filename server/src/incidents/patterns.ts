@@ -1,6 +1,6 @@
 import { instant, type Interval } from '../log/instant.ts';
 import type { Writer } from '../protocol/incidents.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import { type Cluster, isVoter, type Server } from './cluster.ts';
 import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
 
@@ -24,6 +24,8 @@ export interface FoundIncident extends Interval {
   readonly place?: number;
   /** True where nothing tells whether the others could write: their logs are missing, and those at hand are of servers that were out. */
   readonly areOthersUntold?: true;
+  /** True where no server led from its beginning until the logs end. */
+  readonly isLeaderless?: true;
   /** True where a later incident cost the quorum before this one was over. */
   readonly isWorsened?: true;
   /** Who wrote most of all there was to write just before. */

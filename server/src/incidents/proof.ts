@@ -9,9 +9,10 @@ import { recordAt } from '../reading/recordAt.ts';
 import { recordsBetween } from '../reading/recordsBetween.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
-import { type ExplainedOutage, type Proof, saysItsEnd } from './causes.ts';
+import { saysItsEnd } from './endedProcess.ts';
+import type { ExplainedOutage, Proof } from './explainedOutage.ts';
 import { type Cluster, type DatedTrouble, type Server, troublesBetween } from './cluster.ts';
-import { lastFailure } from './failedStarts.ts';
+import { failureMeanwhile, lastFailure } from './failedStarts.ts';
 import { allServers } from './leaders.ts';
 import { nameOf } from './names.ts';
 import { howOut, lasted } from './outageWords.ts';
@@ -67,6 +68,9 @@ async function ofCause(found: FoundIncident, cluster: Cluster, pace: Pace): Prom
     await ofOutage(first, cluster, pace),
     titled(first.jvmEnd, t('the JVM of {0} came to an orderly end', name)),
     titled(lastFailure(first), t('{0} failed to come back', name)),
+    ...outages
+      .slice(0, MOST_LINES)
+      .map((one) => titled(failureMeanwhile(one), t('{0} ended', nameOf(one.server)))),
     writer && titled(writer.first, wroteWords(writer)),
     ...outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS),
     ...cluster.servers.map((server) => whereNoticed(server, found, cluster)),
@@ -77,7 +81,9 @@ async function ofCause(found: FoundIncident, cluster: Cluster, pace: Pace): Prom
 function whereNoticed(server: Server, found: FoundIncident, cluster: Cluster): Proof | undefined {
   const { first, outages } = found;
   const out = new Set(outages.map((outage) => outage.server.myid));
-  const signs = troublesBetween(server, found).filter(({ of }) => of !== undefined && out.has(of));
+  // A server that runs learns a moment later that it was given up.
+  const span = { from: shift(found.from, -server.pingMs), to: found.to };
+  const signs = troublesBetween(server, span).filter(({ of }) => of !== undefined && out.has(of));
   const isOfFirst = ({ of }: DatedTrouble): boolean => of === first.server.myid;
   const silences = signs.filter(({ is }) => is === 'learner-silence');
   const silence = silences.find(isOfFirst);

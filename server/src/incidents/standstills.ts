@@ -8,6 +8,7 @@ import { Yielder } from '../reading/yielder.ts';
 import { listsBy } from '../log/listsBy.ts';
 import {
   type Cluster,
+  type DatedTrouble,
   periodAt,
   isServing,
   MOST_UNLOGGED_MS,
@@ -16,6 +17,7 @@ import {
 } from './cluster.ts';
 import { nameOf } from './names.ts';
 import { logsReaching, type Silence, silencesIn } from './silences.ts';
+import { stallBefore } from './stalledDisk.ts';
 import { lossOfSuccessor, unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
 
 /** A stretch in which a server did nothing at all. */
@@ -55,6 +57,7 @@ export async function standstillsIn(
       ...silences,
       ...silencesBeforeDeaths(server, span),
     ]) {
+      if (waitsForDisk(server, silence)) continue;
       const heard = lastHeard(cluster, server, silence) ?? sleptThroughLoss(cluster, server, silence);
       // A quiet log may be silent since long before its server stood still.
       if (heard && heard.from <= span.to) found.push({ server, ...heard, to: silence.to, cause: 'process' });
@@ -183,11 +186,26 @@ function lastHeard(cluster: Cluster, server: Server, silence: Silence): Heard | 
   const { other, trouble } = witness;
   // Who lives but is cut off gives up as well, at about the same time.
   if (silence.to - trouble.at <= other.pingMs * 2 && wasCutOff(server, silence.to)) return undefined;
+  if (noticedAtOnce(server, trouble)) return undefined;
   return {
     from: instant(Math.max(silence.from, unheardSince(witness))),
     how: t('its log is silent, and {0} heard nothing of it', nameOf(other)),
   };
 }
+
+/** Whether a server wrote again while its disk was still stalled: a process that wakes in a sync ends that at once. */
+const waitsForDisk = (server: Server, { to }: Silence): boolean =>
+  (stallBefore(to, server)?.at ?? -Infinity) > to + SLACK_MS;
+
+/** A server that says within this time that its leader hung up was awake, in ms. */
+const AT_ONCE_MS = 100;
+
+/** Whether a server noticed at once that it was given up for a write that it did not acknowledge. */
+export const noticedAtOnce = (server: Server, { at, lacksAck }: DatedTrouble): boolean =>
+  lacksAck === true &&
+  troublesBetween(server, { from: shift(at, -AT_ONCE_MS), to: shift(at, AT_ONCE_MS) }).some(
+    ({ is }) => is === 'leader-hung-up',
+  );
 
 /** A silent leader without logs of the others: when it writes again, it reads that most of them look for a new one. */
 function wasLeft(

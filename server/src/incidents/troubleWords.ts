@@ -34,7 +34,9 @@ export function troubleWords(told: readonly ServerTrouble[], cluster: Cluster): 
       : t('their leader');
   switch (first.trouble.is) {
     case 'learner-silence':
-      return t('{0}, the leader, heard nothing of {1}', own, learnersOf(troubles, cluster));
+      return troubles.every(({ lacksAck }) => lacksAck)
+        ? t('{0}, the leader, got no acknowledgement from {1}', own, learnersOf(troubles, cluster))
+        : t('{0}, the leader, heard nothing of {1}', own, learnersOf(troubles, cluster));
     case 'learner-hung-up':
       return t('{0}, the leader, lost {1}', own, learnersOf(troubles, cluster));
     case 'leader-silence':
@@ -57,6 +59,8 @@ export function troubleWords(told: readonly ServerTrouble[], cluster: Cluster): 
       const count = troubles.reduce((sum, one) => sum + (one.count ?? 1), 0);
       return count === 1 ? t('{0} expired a session', own) : t('{0} expired {1} sessions', own, count);
     }
+    case 'zxids-used-up':
+      return timed(t('{0} gave up leading: its zxids were used up', own));
     case 'failed':
       return timed(t('{0} reported a severe error', own));
   }

@@ -49,7 +49,7 @@ const outageStarts = ({ members }: Ensemble): Instant[] =>
   members.flatMap(({ periods }) => periods.filter(isServing).map(({ to }) => to)).sort((a, b) => a - b);
 
 const dateTrouble = (
-  { is, stamp, line, byteOffset, of, address, ms, count, text }: Trouble,
+  { is, stamp, line, byteOffset, of, address, lacksAck, ms, count, text }: Trouble,
   { log, clock }: DatedLog,
   { addresses }: Ensemble,
 ): DatedTrouble => ({
@@ -60,6 +60,7 @@ const dateTrouble = (
   byteOffset,
   // A learner that connected before the log begins is told by its address alone.
   of: of ?? (address === undefined ? undefined : addresses.serverAt(address)?.myid),
+  lacksAck,
   ms,
   count,
   text,

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { Incident } from '../protocol/incidents.ts';
 import { roleWord } from '../protocol/member.ts';
-import type { ExplainedOutage } from './causes.ts';
+import type { ExplainedOutage } from './explainedOutage.ts';
 import type { Cluster, Server } from './cluster.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
-import { failedStartWords } from './failedStarts.ts';
+import { failedStartWords, failureMeanwhile } from './failedStarts.ts';
 import { listed, nameOf } from './names.ts';
 import { isLengthUntold } from './outages.ts';
 import type { FoundIncident } from './patterns.ts';
@@ -24,13 +24,15 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
   const length = [
     found.areOthersUntold
       ? t('nothing tells of the others')
-      : noWritesMs >= LEAST_MS
-        ? t('no writes for {0}', withoutWrites(found))
-        : cluster.voters > 1
-          ? found.isWorsened
-            ? t('quorum held at first')
-            : t('quorum held')
-          : '',
+      : found.isLeaderless
+        ? t('no leader')
+        : noWritesMs >= LEAST_MS
+          ? t('no writes for {0}', withoutWrites(found))
+          : cluster.voters > 1
+            ? found.isWorsened
+              ? t('quorum held at first')
+              : t('quorum held')
+            : '',
     isOpen
       ? t('not back where the logs end')
       : found.stillOut.length > 0 || found.kind === 'not-joined'
@@ -48,6 +50,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
   const words = [
     sentence(found, alike, out, isOpen),
     ...(inVain === undefined ? [] : [inVain]),
+    ...endedMeanwhile(found),
     ...(found.writer ? [writerWords(found.writer)] : []),
     ...(missing ? [t('Look next at the logs of {0} from then.', nameOf(missing))] : []),
   ];
@@ -56,6 +59,15 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     title: didInTitle(who, found, alike),
     effect: effect.filter(Boolean).join(' · '),
   };
+}
+
+/** Says of the first server whose process ended itself while it was out for another cause, why it did. */
+function endedMeanwhile({ outages }: FoundIncident): string[] {
+  for (const outage of outages) {
+    const why = failureMeanwhile(outage)?.text.replace(/\.$/, '');
+    if (why !== undefined) return [t('{0} ended meanwhile: {1}.', capitalised(nameOf(outage.server)), why)];
+  }
+  return [];
 }
 
 /** The server whose missing logs would say why: the one at fault, or the leader that it lost. */
@@ -127,6 +139,7 @@ function withEnd(happened: string, found: FoundIncident, isOne: boolean, isOpen:
 function couldWrite(found: FoundIncident): string {
   const { noWritesMs, areOthersUntold } = found;
   if (areOthersUntold) return t('No log here tells whether the others could write');
+  if (found.isLeaderless) return t('No server led');
   if (noWritesMs < LEAST_MS && found.isWorsened) return t('The quorum held at first');
   return noWritesMs < LEAST_MS ? t('The quorum held') : t('Nobody could write for {0}', withoutWrites(found));
 }

@@ -16,6 +16,7 @@ export type TroubleKind =
   | 'disk-slow'
   | 'out-of-memory'
   | 'failed'
+  | 'zxids-used-up'
   | 'too-many-clients'
   | 'sessions-expired';
 
@@ -30,6 +31,8 @@ export interface Trouble {
   readonly of: number | undefined;
   /** From where that learner was connected, where its id is not told. */
   readonly address: string | undefined;
+  /** Set where that learner left a write unacknowledged: it may have answered pings meanwhile. */
+  readonly lacksAck: true | undefined;
   /** How long it lasted up to this record, or the timeout that ran out, where it says so. */
   readonly ms: number | undefined;
   /** How many sessions expired within a second. */

@@ -6,6 +6,7 @@ const KINDS: ReadonlySet<string> = new Set([
   'client-port-configured',
   'critical-thread-died',
   'election-decided',
+  'election-listener-failed',
   'election-port-bound',
   'election-started',
   'election-won',

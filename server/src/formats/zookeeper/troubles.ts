@@ -11,6 +11,7 @@ import {
 import { ranOutOfTime } from './serverMessages/trace.ts';
 
 const EXPIRING = 'Expiring session ';
+const LEAVING_ELECTIONS = "As I'm leaving the listener thread";
 
 /** Texts on the lines that tell of trouble, and of who is who. */
 const TEXTS = [
@@ -33,6 +34,8 @@ const TEXTS = [
   'Got unexpected packet from leader',
   'Not able to truncate the log',
   'Too many connections',
+  '] - Shutdown called',
+  LEAVING_ELECTIONS,
   EXPIRING,
 ];
 
@@ -123,6 +126,12 @@ class Collector implements TroubleCollector {
         if (isDiskFull(record)) this.#add('disk-full', record);
         else this.#add(ranOutOfTime(record) ? 'leader-silence' : 'leader-hung-up', record);
         break;
+      case 'leader-gave-up':
+        if (String(fields['reason']).includes('rolled over')) this.#add('zxids-used-up', record);
+        break;
+      case 'election-listener-failed':
+        if (record.message.startsWith(LEAVING_ELECTIONS)) this.#add('failed', record);
+        break;
       case 'jvm-paused':
         this.#add('paused', record);
         break;
@@ -178,6 +187,7 @@ class Collector implements TroubleCollector {
       byteOffset,
       of,
       address: isOfUnknown ? address : undefined,
+      lacksAck: record.kind === 'learner-transaction-timeout' || undefined,
       ms: typeof ms === 'number' ? ms : undefined,
       count: sessions,
       text: text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text,

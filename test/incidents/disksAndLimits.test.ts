@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, it } from 'node:test';
+import type { Correlation, Incident, IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+const FIXTURES = join(import.meta.dirname, '../fixtures');
+const SLOW = join(FIXTURES, 'stalledDisks/slow');
+
+const incidentsIn = async (folder: string): Promise<Incident[]> =>
+  (JSON.parse((await lens(['incidents', folder, '--zone', 'UTC', '--json'])).out) as IncidentsAnswer)
+    .incidents;
+
+/** The logs of a folder, each changed in the same way. */
+const changed = (folder: string, change: (log: string) => string): string =>
+  new LogFolder(
+    Object.fromEntries(
+      [1, 2, 3].map((id) => {
+        const name = `zk-${id}/zookeeper.log`;
+        return [name, change(readFileSync(join(folder, name), 'utf8'))];
+      }),
+    ),
+  ).path;
+
+describe('a disk that stalls', () => {
+  it('is the cause, though its server writes nothing meanwhile', async () => {
+    assert.deepEqual(
+      (await incidentsIn(SLOW)).map(({ cause, title }) => [cause.kind, title]),
+      [
+        ['disk', 'Server 1 dropped out: the disk stalled for 7 s in fsync'],
+        ['disk', 'Servers 1 and 2 dropped out: the disk stalled for 7 s in fsync'],
+        ['disk', 'Server 3 dropped out 3 times in 26 s: the disk stalled for 6 s in fsync'],
+      ],
+    );
+  });
+
+  it('is proven by the leader and by the sync', async () => {
+    const [first] = await incidentsIn(SLOW);
+    assert.deepEqual(
+      first?.lines.map(({ title }) => title),
+      [
+        'server 3, the leader, got no acknowledgement from server 1',
+        'server 1 joined again',
+        'server 1: fsync took 7 s',
+      ],
+    );
+  });
+
+  it('is no standstill in a correlation', async () => {
+    const { out } = await lens(['correlate', SLOW, '--zone', 'UTC', '--at', '19:10:50', '--json']);
+    assert.deepEqual((JSON.parse(out) as Correlation).still, []);
+  });
+
+  it('is the cause where the clocks of servers differ a little', async () => {
+    const late = changed(SLOW, (log) => log.replace(/^(2026-12-25 19:10:50),29(\d \[myid:3\])/gm, '$1,09$2'));
+    assert.equal((await incidentsIn(late))[0]?.cause.kind, 'disk');
+  });
+
+  it('is not blamed where a process was frozen in a sync, which ends as it wakes', async () => {
+    const frozen = changed(SLOW, (log) =>
+      log.replace(/^2026-12-25 19:10:50,\d{3}(?= \[myid:1\])/gm, '2026-12-25 19:10:52,810'),
+    );
+    assert.equal((await incidentsIn(frozen))[0]?.cause.kind, 'stood-still');
+  });
+
+  it('is suspected where it hangs for good, so that no sync is logged', async () => {
+    const last = (await incidentsIn(join(FIXTURES, 'stalledDisks/hung'))).at(-1);
+    assert.equal(
+      last?.title,
+      'Server 1 dropped out: it ran, but acknowledged no write: its disk hung, or its packets were lost',
+    );
+  });
+});
+
+describe('a limit that is reached is named:', () => {
+  const LIMITS = join(FIXTURES, 'limits');
+
+  it('jute.maxbuffer', async () => {
+    assert.match(
+      (await incidentsIn(LIMITS))[0]?.words ?? '',
+      /^Servers 1 and 2 dropped out: a packet of 3000 KB was larger than jute.maxbuffer allows; server 3, the leader, lost its quorum/,
+    );
+  });
+
+  const USED_UP =
+    'Server 3 (leader) dropped out: the zxids of its epoch were used up, which forces an election';
+
+  it('the zxids of an epoch', async () => {
+    assert.equal((await incidentsIn(LIMITS))[2]?.title, USED_UP);
+  });
+
+  it('the same where the reason stands in the line below, as up to 3.5', async () => {
+    const old = changed(LIMITS, (log) =>
+      log.replaceAll('. For the reason ', '\njava.lang.Exception: shutdown Leader! reason: '),
+    );
+    assert.equal((await incidentsIn(old))[2]?.title, USED_UP);
+  });
+
+  it('what ends a server while it looks for a new leader', async () => {
+    assert.match(
+      (await incidentsIn(LIMITS))[3]?.words ?? '',
+      / Server 3 ended meanwhile: As I'm leaving the listener thread/,
+    );
+  });
+});
+
+it('no quorum held where no server could start', async () => {
+  const failing = (id: number): string =>
+    `2023-10-24 10:00:0${id},000 [myid:] - INFO  [main:QuorumPeerConfig@177] - Reading configuration from: zoo.cfg
+2023-10-24 10:00:0${id},030 [myid:] - ERROR [main:QuorumPeerMain@114] - Unexpected exception, exiting abnormally
+java.lang.IllegalArgumentException: myid file is missing
+`;
+  const files = [1, 2, 3].flatMap((id): [string, string][] => [
+    [`zk-${id}/zookeeper.log`, failing(id)],
+    [`zk-${id}/myid`, String(id)],
+  ]);
+  const found = await incidentsIn(new LogFolder(Object.fromEntries(files)).path);
+  assert.equal(found.length, 3);
+  for (const { words } of found)
+    assert.match(words, /it could not start\. No server led, and it was not over/);
+});
