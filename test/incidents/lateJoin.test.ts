@@ -58,3 +58,18 @@ it('a leader that learns late that it was left belongs to the same incident', as
     /it left its leader \(changes proposed in reconfig\).*\n +3 of 3 out/,
   );
 });
+
+it('a server that serves reads alone did not join either', async () => {
+  const readOnly = (time: string, source: string, message: string): string =>
+    `2026-12-25 05:30:${time} [myid:1] - INFO  [main:${source}@7] - ${message}\n`;
+  const log = [
+    readOnly('00,000', 'QuorumPeerConfig', 'Reading configuration from: zoo.cfg'),
+    readOnly('01,000', 'QuorumPeer', 'LOOKING'),
+    readOnly('01,001', 'QuorumPeer', 'Attempting to start ReadOnlyZooKeeperServer'),
+    readOnly('03,000', 'ReadOnlyZooKeeperServer', 'Read-only server started'),
+    readOnly('59,000', 'FastLeaderElection', 'Notification time out: 25600 ms'),
+  ];
+  const { path } = new LogFolder({ 'zk1/zookeeper.log': log.join('') });
+  assert.match(await told(path), /Server 1 did not join: it found no leader\./);
+  assert.match((await lens(['nodes', path])).out, /looking +2 s .*\n.* read-only +56 s/);
+});

@@ -6,10 +6,16 @@ import { formatSpan } from '../protocol/spans.ts';
 import type { Pace } from '../reading/lines.ts';
 import { type Cluster, type DatedTrouble, type Server, troublesBetween } from './cluster.ts';
 import { endedOutage } from './endedProcess.ts';
-import { crashOf, type ExplainedOutage, type Fault, faultOf, placeOf } from './explainedOutage.ts';
+import {
+  crashOf,
+  type ExplainedOutage,
+  type Fault,
+  faultOf,
+  faultOfDisk,
+  placeOf,
+} from './explainedOutage.ts';
 import type { ServerOutage } from './outages.ts';
 import { nameOf } from './names.ts';
-import { lasted } from './outageWords.ts';
 import { stallBefore } from './stalledDisk.ts';
 import { type FoundStandstill, noticedAtOnce, standstillsIn } from './standstills.ts';
 import { unheardSince, witnessAfter, witnessBefore } from './witnesses.ts';
@@ -83,8 +89,7 @@ function ofDisk(
 ): Fault | undefined {
   const missedAt = witnessBefore(shift(from, BEFORE_MS), server, cluster)?.trouble.at ?? -Infinity;
   const stall = givenUp || missedAt >= from - server.timeoutMs ? stallBefore(from, server) : undefined;
-  if (stall)
-    return { kind: 'disk', words: t('the disk stalled for {0} in fsync', lasted(stall.ms ?? 0)), at: stall };
+  if (stall) return faultOfDisk(stall);
   if (!givenUp || !noticedAtOnce(server, givenUp)) return undefined;
   const words = t('it ran, but acknowledged no write: its disk hung, or its packets were lost');
   return { kind: 'unknown', words, at: givenUp };

@@ -1,5 +1,7 @@
+import { t } from '@vscode/l10n';
 import type { IncidentCause, LinePlace } from '../protocol/incidents.ts';
 import type { DatedTrouble, Server } from './cluster.ts';
+import { lasted } from './names.ts';
 import type { ServerOutage } from './outages.ts';
 import type { FoundStandstill } from './standstills.ts';
 
@@ -38,6 +40,12 @@ export const crashOf = (failure: DatedTrouble): Fault => ({
   kind: 'crashed',
   words: /OutOfMemoryError.*/.exec(failure.text)?.[0] ?? failure.text,
   at: failure,
+});
+
+export const faultOfDisk = (sync: DatedTrouble): Fault => ({
+  kind: 'disk',
+  words: t('the disk stalled for {0} in fsync', lasted(sync.ms ?? 0)),
+  at: sync,
 });
 
 export const placeOf = ({ uri, line }: LinePlace): LinePlace => ({ uri, line });

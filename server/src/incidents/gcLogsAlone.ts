@@ -49,7 +49,7 @@ function serversWithoutOtherLogs({ ensemble, logs, servers }: Cluster): Server[]
 }
 
 /** All long pauses in the GC logs of a server, which are read part by part. */
-async function pausesOf(server: Server): Promise<FoundStandstill[]> {
+export async function pausesOf(server: Server): Promise<FoundStandstill[]> {
   const all: FoundStandstill[] = [];
   for (const one of server.gcLogs) {
     // A log that cannot be read is named among the others.
@@ -74,7 +74,9 @@ const isSame = (told: Server, { node, myid }: Server): boolean =>
 const isMostly = (outage: Interval, pause: Interval): boolean =>
   Math.min(outage.to, pause.to) - Math.max(outage.from, pause.from) > (outage.to - outage.from) / 2;
 
-const blameOf = (pause: FoundStandstill): Pick<ExplainedOutage, 'isOwnFault' | 'cause' | 'standstill'> => ({
+export const blameOf = (
+  pause: FoundStandstill,
+): Pick<ExplainedOutage, 'isOwnFault' | 'cause' | 'standstill'> => ({
   isOwnFault: true,
   cause: causeOf(pause),
   standstill: pause,

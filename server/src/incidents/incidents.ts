@@ -20,6 +20,7 @@ import { notJoined } from './notJoined.ts';
 import { outagesOf, withoutTheEnd } from './outages.ts';
 import { type FoundIncident, incidentsFrom } from './patterns.ts';
 import { readCluster } from './readCluster.ts';
+import { stallsOfStandalone } from './standalone.ts';
 import { withPackets } from './toldByPackets.ts';
 import { isBurst, writerBefore } from './writers.ts';
 
@@ -97,6 +98,7 @@ async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<C
     const noticed = outage.server.noticed?.get(outage.by);
     explained.push(noticed ? explainNoticed(outage, noticed) : await explainOutage(outage, cluster));
   }
+  for (const server of cluster.servers) explained.push(...(await stallsOfStandalone(server)));
   const outages = await withPackets(await withGcLogsAlone(explained, cluster), cluster);
   const groups = await mapConcurrently(groupOutages(outages, cluster), 1, (one) =>
     withLeaderCutOff(one, cluster),

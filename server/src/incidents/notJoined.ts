@@ -16,7 +16,7 @@ const STARTING_MS = 60_000;
 /** Servers that are told of. */
 const MOST = 100;
 
-const WITHOUT_LEADER: ReadonlySet<RolePeriod['role']> = new Set(['starting', 'looking', 'down']);
+const WITHOUT_LEADER: ReadonlySet<RolePeriod['role']> = new Set(['starting', 'looking', 'read-only', 'down']);
 
 /** Finds the servers that came to serve late or never: they lost no role, so no outage tells of them. */
 export async function notJoined(cluster: Cluster): Promise<FoundIncident[]> {
@@ -85,8 +85,11 @@ async function causeOf(wait: ServerOutage, leader: Server | undefined): Promise<
     return { kind: 'crashed', words: t('it could not start'), at: { uri: failure.uri, line: failure.line } };
   if (failedJoins(wait).length > 0)
     return { kind: 'unknown', words: t('it could not synchronise with its leader') };
-  const looking = wait.server.periods.find(({ role, from }) => role === 'looking' && from <= wait.to);
-  if (!looking || looking.to - looking.from < wait.server.timeoutMs)
+  const { periods, timeoutMs } = wait.server;
+  const looking = periods.find(({ role, from }) => role === 'looking' && from <= wait.to);
+  // It goes on looking while it serves reads alone.
+  const next = looking && periods[periods.indexOf(looking) + 1];
+  if (!looking || (next?.role === 'read-only' ? next : looking).to - looking.from < timeoutMs)
     return { kind: 'unknown', words: t('it was starting or down') };
   const words = leader ? t('it found no leader, though {0} led', nameOf(leader)) : t('it found no leader');
   // A log that cannot be read is named already.

@@ -1,14 +1,10 @@
 import { t } from '@vscode/l10n';
-import { formatSpan } from '../protocol/spans.ts';
 import type { ExplainedOutage } from './explainedOutage.ts';
+import { lasted } from './names.ts';
 import type { FoundIncident } from './patterns.ts';
 
 /** The first outage of an incident; of a server that comes and goes also how often and over which time. */
 type Told = Pick<FoundIncident, 'first'> & Partial<Pick<FoundIncident, 'kind' | 'times' | 'to'>>;
-
-/** Seconds as people say them of an incident: `7 s`, `12.9 s`, `3 min 2 s`. */
-export const lasted = (ms: number): string =>
-  ms < 60_000 ? `${Number((ms / 1000).toFixed(1))} s` : formatSpan(ms);
 
 /** `Server 7 stood still for 12.9 s: Full GC (Ergonomics)`; with `alike`, what several did that went out together. */
 export function didInWords(who: string, told: Told, alike: readonly ExplainedOutage[] = []): string {

@@ -50,7 +50,8 @@ export async function readCluster(
     const tick = tickTime?.value ?? USUAL.tickTime;
     return {
       node: node.name,
-      myid: node.myid,
+      // A server by itself calls itself 0.
+      myid: node.myid === 0 && periods.some(({ role }) => role === 'standalone') ? undefined : node.myid,
       periods,
       logs: own,
       isObserver: isObserver(member),

@@ -114,7 +114,7 @@ export async function longPauses(server: Server, span: Interval): Promise<FoundS
 }
 
 /** Pauses that the server itself noticed. */
-function toldPauses(server: Server, span: Interval): FoundStandstill[] {
+export function toldPauses(server: Server, span: Interval): FoundStandstill[] {
   return server.pauses.flatMap(({ ms = 0, at, uri, line }): FoundStandstill[] => {
     const from = shift(at, -ms);
     if (ms < LEAST_MS || from > span.to || at < span.from) return [];

@@ -5,11 +5,11 @@ import type { ExplainedOutage } from './explainedOutage.ts';
 import type { Cluster, Server } from './cluster.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
 import { failedStartWords, failureMeanwhile } from './failedStarts.ts';
-import { listed, nameOf } from './names.ts';
+import { lasted, listed, nameOf } from './names.ts';
 import { isLengthUntold } from './outages.ts';
 import type { FoundIncident } from './patterns.ts';
 import { writerWords } from './writers.ts';
-import { didInTitle, didInWords, lasted } from './outageWords.ts';
+import { didInTitle, didInWords } from './outageWords.ts';
 
 /** The words of an incident: a sentence, and its two halves for a row of a list. */
 export type IncidentWords = Pick<Incident, 'words' | 'title' | 'effect'>;

@@ -13,6 +13,7 @@ const ROLE_CHANGE_TEXTS = [
   '] - LEADING',
   '] - OBSERVING',
   'ReadOnlyZooKeeperServer',
+  '] - Read-only server started',
   '] - Exception when following',
   '] - Exception when observing',
   '] - Shutdown called',
@@ -72,6 +73,8 @@ function roleChangeOf({ kind = '', message, fields }: LogRecord): RoleChange | u
   }
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
     return { is: 'end', isOfStart: true, isPortTaken: true };
+  // A server that may serve reads alone prepares for that in each election.
+  if (kind === 'read-only-mode' && message.startsWith('Attempting')) return { is: 'role', role: 'looking' };
   if (kind === 'election-decided') {
     const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
     // ZooKeeper 3.4 writes no unit behind the time that the election took.

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+const line = (time: string, source: string, message: string, level = 'INFO '): string =>
+  `2023-10-24 10:${time},000 [myid:] - ${level} [${source}@7] - ${message}\n`;
+
+const fsync = (time: string, ms: number): string =>
+  line(
+    time,
+    'SyncThread:0:FileTxnLog',
+    `fsync-ing the write ahead log in SyncThread:0 took ${ms}ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide`,
+    'WARN ',
+  );
+
+const FULL_GC =
+  '[2023-10-24T10:05:30.000+0000][330.000s][info][gc] GC(1) Pause Full (Allocation Failure) 900M->800M(999M) 20000.000ms\n';
+
+/** The sentences of the incidents of a server by itself, which wrote these lines after its start. */
+async function told(lines: readonly string[], beside: Record<string, string> = {}): Promise<string[]> {
+  const log = [
+    line('00:00', 'main:QuorumPeerConfig', 'Reading configuration from: zoo.cfg'),
+    line('00:01', 'main:ZooKeeperServerMain', 'Starting server'),
+    line(
+      '00:02',
+      'ProcessThread(sid:0 cport:2181)::PrepRequestProcessor',
+      'PrepRequestProcessor (sid:0) started',
+    ),
+    ...lines,
+    line('09:00', 'NIOWorkerThread-1:NIOServerCnxn', 'Processing srvr command from /127.0.0.1:4711'),
+  ];
+  const { path } = new LogFolder({ 'solo/zookeeper.log': log.join(''), ...beside });
+  const { out } = await lens(['incidents', path, '--zone', 'UTC', '--json']);
+  return (JSON.parse(out) as IncidentsAnswer).incidents.map(({ words }) => words);
+}
+
+describe('a server by itself loses no role, yet serves nobody', () => {
+  it('while its disk stalls', async () => {
+    assert.deepEqual(await told([fsync('02:00', 1_500), fsync('05:30', 30_000)]), [
+      'solo dropped out: the disk stalled for 30 s in fsync. Nobody could write for 30 s, and it served again after 30 s.',
+    ]);
+  });
+
+  it('in a long collection, which is one incident with the sync that it falls into', async () => {
+    assert.deepEqual(await told([fsync('05:30', 20_010)], { 'solo/gc.log': FULL_GC }), [
+      'solo stood still for 20 s: Full GC (Allocation Failure). Nobody could write for 20 s, and it served again after 20 s.',
+    ]);
+  });
+});
