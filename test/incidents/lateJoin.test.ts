@@ -73,3 +73,15 @@ it('a server that serves reads alone did not join either', async () => {
   assert.match(await told(path), /Server 1 did not join: it found no leader\./);
   assert.match((await lens(['nodes', path])).out, /looking +2 s .*\n.* read-only +56 s/);
 });
+
+it('a server that runs again, but finds no leader, says so with the address that it does not reach', async () => {
+  const incidents = await told(join(FIXTURES, 'wrongPorts'));
+  assert.match(
+    incidents,
+    /Server 1 stopped or crashed\..* It ran again, but found no leader for 1\d(?:\.\d)? s\./,
+  );
+  assert.match(
+    incidents,
+    /server 1 found no leader\n.* Cannot open channel to \d at election address \S+2264/,
+  );
+});

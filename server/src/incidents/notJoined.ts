@@ -1,10 +1,8 @@
 import { t } from '@vscode/l10n';
-import { shift } from '../log/instant.ts';
-import { weightOf } from '../log/record.ts';
-import type { IncidentCause, LinePlace } from '../protocol/incidents.ts';
-import { recordsBetween } from '../reading/recordsBetween.ts';
+import type { IncidentCause } from '../protocol/incidents.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from './cluster.ts';
+import { firstWarning, longestElection } from './elections.ts';
 import { failedJoins, failedStarts, isTryToFollow, lastFailure } from './failedStarts.ts';
 import { leadershipsOf } from './leaders.ts';
 import { nameOf } from './names.ts';
@@ -85,28 +83,11 @@ async function causeOf(wait: ServerOutage, leader: Server | undefined): Promise<
     return { kind: 'crashed', words: t('it could not start'), at: { uri: failure.uri, line: failure.line } };
   if (failedJoins(wait).length > 0)
     return { kind: 'unknown', words: t('it could not synchronise with its leader') };
-  const { periods, timeoutMs } = wait.server;
-  const looking = periods.find(({ role, from }) => role === 'looking' && from <= wait.to);
-  // It goes on looking while it serves reads alone.
-  const next = looking && periods[periods.indexOf(looking) + 1];
-  if (!looking || (next?.role === 'read-only' ? next : looking).to - looking.from < timeoutMs)
+  const looking = longestElection(wait);
+  if (!looking || looking.to - looking.from < wait.server.timeoutMs)
     return { kind: 'unknown', words: t('it was starting or down') };
   const words = leader ? t('it found no leader, though {0} led', nameOf(leader)) : t('it found no leader');
   // A log that cannot be read is named already.
   const at = await firstWarning(wait.server, looking).catch(() => undefined);
   return { kind: 'unknown', words, ...(at && { at }) };
-}
-
-/** The first warning of an election: it usually names the address that was not reached. */
-async function firstWarning(
-  { logs, timeoutMs }: Server,
-  { from }: RolePeriod,
-): Promise<LinePlace | undefined> {
-  for (const { log, clock } of logs) {
-    const window = { from: clock.toStamp(from), to: clock.toStamp(shift(from, timeoutMs)) };
-    for await (const batch of recordsBetween({ ...log, fences: await log.fences() }, window))
-      for (const { record } of batch)
-        if (weightOf(record.level) >= weightOf('WARN')) return { uri: log.uri, line: record.line };
-  }
-  return undefined;
 }

@@ -9,6 +9,7 @@ import { recordAt } from '../reading/recordAt.ts';
 import { recordsBetween } from '../reading/recordsBetween.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { lineAt } from '../workspace/slices/sliceText.ts';
+import { electionInVain, firstWarning } from './elections.ts';
 import { saysItsEnd } from './endedProcess.ts';
 import type { ExplainedOutage, Proof } from './explainedOutage.ts';
 import { type Cluster, type DatedTrouble, type Server, troublesBetween } from './cluster.ts';
@@ -64,6 +65,9 @@ const titled = (at: LinePlace | undefined, title: string): Proof | undefined =>
 async function ofCause(found: FoundIncident, cluster: Cluster, pace: Pace): Promise<(Proof | undefined)[]> {
   const { first, outages, writer } = found;
   const name = nameOf(first.server);
+  const election = electionInVain(found);
+  // A log that cannot be read is named already.
+  const warning = election && (await firstWarning(first.server, election).catch(() => undefined));
   return [
     await ofOutage(first, cluster, pace),
     titled(first.jvmEnd, t('the JVM of {0} came to an orderly end', name)),
@@ -71,6 +75,7 @@ async function ofCause(found: FoundIncident, cluster: Cluster, pace: Pace): Prom
     ...outages
       .slice(0, MOST_LINES)
       .map((one) => titled(failureMeanwhile(one), t('{0} ended', nameOf(one.server)))),
+    titled(warning, t('{0} found no leader', name)),
     writer && titled(writer.first, wroteWords(writer)),
     ...outages.flatMap(({ lostPackets }) => lostPackets ?? []).slice(0, MOST_OF_PACKETS),
     ...cluster.servers.map((server) => whereNoticed(server, found, cluster)),

@@ -3,6 +3,7 @@ import type { Incident } from '../protocol/incidents.ts';
 import { roleWord } from '../protocol/member.ts';
 import type { ExplainedOutage } from './explainedOutage.ts';
 import type { Cluster, Server } from './cluster.ts';
+import { electionInVain } from './elections.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
 import { failedStartWords, failureMeanwhile } from './failedStarts.ts';
 import { lasted, listed, nameOf } from './names.ts';
@@ -46,7 +47,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     ...(isLengthUntold(outages) ? [t('nothing tells for how long')] : length),
   ];
   const missing = whoKnowsMore(found, cluster);
-  const inVain = failedStartWords(first);
+  const inVain = failedStartWords(first) ?? electionWords(found);
   const words = [
     sentence(found, alike, out, isOpen),
     ...(inVain === undefined ? [] : [inVain]),
@@ -59,6 +60,11 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentWords {
     title: didInTitle(who, found, alike),
     effect: effect.filter(Boolean).join(' · '),
   };
+}
+
+function electionWords(found: FoundIncident): string | undefined {
+  const election = electionInVain(found);
+  return election && t('It ran again, but found no leader for {0}.', lasted(election.to - election.from));
 }
 
 /** Says of the first server whose process ended itself while it was out for another cause, why it did. */
