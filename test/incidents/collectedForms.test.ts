@@ -83,6 +83,15 @@ const BROKER = written(
 ).repeat(30);
 const byTime = (a: Line, b: Line): number => Number(a['epoch']) - Number(b['epoch']);
 
+/** All servers in one file, a JSON object for each line. */
+const exported = (objectOf: (line: Line) => object): Files => ({
+  'all.json': logs()
+    .flat()
+    .sort(byTime)
+    .map((line) => `${JSON.stringify(objectOf(line))}\n`)
+    .join(''),
+});
+
 const FORMS: Record<string, () => Files> = {
   'one server after the other in a file': () => ({ 'all.log': written(logs(200).flat(), COMPOSE) }),
   'the same, packed': () => ({ 'all.log.gz': gzipSync(written(logs(200).flat(), COMPOSE)) }),
@@ -100,6 +109,14 @@ const FORMS: Record<string, () => Files> = {
       .map(({ line, server }) => JSON.stringify({ log: line, kubernetes: { pod_name: `zk-${server!}` } }))
       .join('\n'),
   }),
+  'an export of Splunk': () =>
+    exported(({ line, iso, server }) => ({
+      result: { _raw: line, _time: iso && `${iso}+0000`, host: `zk-${server!}` },
+    })),
+  'hits of Elasticsearch': () =>
+    exported(({ line, server }) => ({ _source: { message: line, host: { name: `zk-${server!}` } } })),
+  "Spring Boot's layout, with a package that is shortened in part": () =>
+    inLayout('{iso}Z {level} 4711 --- [{thread}] o.a.z.server.quorum.{class}    : {message}'),
   CSV: () =>
     eachServer(
       'export.csv',
@@ -226,6 +243,17 @@ describe('no incident is made up, and the answer says why', () => {
       () => inLayout(`05/06/{year} {time},{ms} ${REST}`),
       /whether the day or the month stands first/,
     ],
+    [
+      'one JSON text of many lines',
+      () => ({
+        'export.json': JSON.stringify(
+          logOf(1, 0).map(({ line }) => ({ textPayload: line })),
+          undefined,
+          2,
+        ),
+      }),
+      /one JSON text: write one a line/,
+    ],
     ['a layout that is not understood', () => inLayout(`{epoch} ${REST}`), /put its log4j.properties/],
   ];
   for (const [name, files, why] of cases)
@@ -234,6 +262,34 @@ describe('no incident is made up, and the answer says why', () => {
       assert.deepEqual(incidents, []);
       assert.match([...notes, ...unread.map(({ reason }) => reason)].join('\n'), why);
     });
+});
+
+it('GELF tells its levels by numbers, and repeats the message before its exception', async () => {
+  const event = (level: number, message: string, below = ''): string =>
+    `${JSON.stringify({
+      timestamp: 1698143551.666,
+      level,
+      short_message: message,
+      full_message: message + below,
+      _logger: 'org.apache.zookeeper.server.quorum.Follower',
+    })}\n`;
+  const lost = event(
+    4,
+    'Exception when following the leader',
+    '\njava.net.SocketTimeoutException: Read timed out',
+  );
+  const { out } = await lens(['records', folderOf({ 'gelf.json': lost + event(6, 'shutdown Follower') })]);
+  const records = out
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { level: string; fields: { exception?: string } });
+  assert.deepEqual(
+    records.map(({ level, fields }) => [level, fields.exception]),
+    [
+      ['WARN', 'java.net.SocketTimeoutException: Read timed out'],
+      ['INFO', undefined],
+    ],
+  );
 });
 
 it('an afternoon is no morning', async () => {

@@ -2,27 +2,33 @@ import type { Collector, OwnLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { ownStart } from './ownStart.ts';
 
-/** Names under which loggers and collectors write the parts of a record; the last part of a nested name counts. */
+/** Names under which loggers and collectors write the parts of a record, with or without `_` in front; the end of a nested name counts. */
 const NAMES = {
-  time: /^@?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|__realtime_timestamp)$/i,
-  level: /^(?:(?:log)?_?level|levelname|severity|lvl)$/i,
-  className: /^(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
-  thread: /^(?:thread(?:_?name)?|process\.thread\.name)$/i,
-  message: /^(?:message|msg|log|text|line|body|textpayload)$/i,
+  time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|_realtime_timestamp)$/i,
+  level: /^(?:(?:log)?_?level|_?levelname|severity|lvl)$/i,
+  className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
+  thread: /^_?thread(?:[_.]?name)?$/i,
+  message: /^(?:(?:short_)?message|msg|log|text|line|body|textpayload|_raw)$/i,
   nanos: /^nanoofsecond$/i,
-  source: /^(?:pod(?:_?name)?|_?host(?:_?name)?)$/i,
-  trace: /^(?:stack_?trace|extendedstacktrace|throwable|exception)$/i,
+  source: /^(?:pod(?:[_.]?name)?|_?host(?:[_.]?name)?)$/i,
+  trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
 } as const;
+
+/** The levels of syslog, by their numbers, as GELF has them. */
+const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
 
 type Name = keyof typeof NAMES;
 
 /** The value under one of the names above: whole names before the ends of nested ones. */
 function valueOf(values: readonly JsonValue[], name: Name): JsonValue | undefined {
   const pattern = NAMES[name];
-  return (
-    values.find((value) => pattern.test(value.name)) ??
-    values.find((value) => pattern.test(value.name.slice(value.name.lastIndexOf('.') + 1)))
-  );
+  const endsSo = (path: string): boolean => {
+    const last = path.lastIndexOf('.');
+    return (
+      pattern.test(path.slice(last + 1)) || pattern.test(path.slice(path.lastIndexOf('.', last - 1) + 1))
+    );
+  };
+  return values.find((value) => pattern.test(value.name)) ?? values.find((value) => endsSo(value.name));
 }
 
 /** Takes lines out of JSON: the text that a collector put into it, or the parts that a logger wrote one by one. */
@@ -46,16 +52,30 @@ export const jsonLine: Collector = (line) => {
   return assembled(source, [
     { text: date, value: time },
     { text: ' ' },
-    { text: level.text.toUpperCase(), value: level },
+    { text: NUMBERED_LEVELS[Number.parseInt(level.text)] ?? level.text.toUpperCase(), value: level },
     { text: ' [' },
     { text: thread?.text ?? '', value: thread },
     { text: '] ' },
     { text: className?.text ?? '?', value: className },
     { text: ' - ' },
     { text: message.text, value: message },
-    ...(trace && /\S/.test(trace.text) ? [{ text: '\n' }, { text: trace.text.trimEnd(), value: trace }] : []),
+    ...traceParts(message, trace),
   ]);
 };
+
+/** The stack trace below a message. GELF's full message repeats the short one before it. */
+function traceParts(message: JsonValue, trace: JsonValue | undefined): Part[] {
+  if (!trace) return [];
+  const skipped =
+    trace.name === 'full_message' && trace.text.startsWith(message.text) ? message.text.length + 1 : 0;
+  const text = trace.text.slice(skipped).trimEnd();
+  const value = {
+    ...trace,
+    text: trace.text.slice(skipped),
+    columnOf: (index: number) => trace.columnOf(skipped + index),
+  };
+  return text === '' ? [] : [{ text: '\n' }, { text, value }];
+}
 
 /** A date as text; a number counts seconds, or parts of one, since the epoch. */
 function dateOf(text: string, nanos: number): string | undefined {
@@ -67,11 +87,13 @@ function dateOf(text: string, nanos: number): string | undefined {
   return /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d/.test(text) ? text : undefined;
 }
 
+interface Part {
+  readonly text: string;
+  readonly value?: JsonValue | undefined;
+}
+
 /** Puts a line together from values; what stands between them is written nowhere. */
-function assembled(
-  source: string,
-  parts: readonly { readonly text: string; readonly value?: JsonValue | undefined }[],
-): OwnLine {
+function assembled(source: string, parts: readonly Part[]): OwnLine {
   const starts: number[] = [];
   let text = '';
   for (const part of parts) {

@@ -62,8 +62,9 @@ const KIN_CLASSES: Names = {
 const isOf = ({ whole, begin }: Names, name: string): boolean =>
   whole.has(name) || (begin.some((one) => name.startsWith(one)) && /^\w+$/.test(name));
 
-const OWN_PACKAGE = /^(?:o\.a\.z|org\.apache\.zookeeper)\./;
-const SERVER_PACKAGE = /^(?:o\.a\.z\.s|org\.apache\.zookeeper\.server)\./;
+/** Logback shortens the parts of a package one by one until it fits: `o.a.zookeeper.server.ZKDatabase`. */
+const OWN_PACKAGE = /^o(?:rg)?\.a(?:pache)?\.z(?:ookeeper)?\./;
+const SERVER_PACKAGE = new RegExp(`${OWN_PACKAGE.source}s(?:erver)?\\.`);
 
 /** The last parts of the server's packages, as a layout of `%c{2}` prints them: `quorum.Follower`. */
 const CUT_PACKAGE =
