@@ -29,8 +29,8 @@ describe('a disk that stalls', () => {
     assert.deepEqual(
       (await incidentsIn(SLOW)).map(({ cause, title }) => [cause.kind, title]),
       [
-        ['disk', 'Server 1 dropped out: the disk stalled for 7 s in fsync'],
-        ['disk', 'Servers 1 and 2 dropped out: the disk stalled for 7 s in fsync'],
+        ['disk', 'Server 1: the disk stalled for 7 s in fsync'],
+        ['disk', 'Servers 1 and 2: the disk stalled for 7 s in fsync'],
         ['disk', 'Server 3 dropped out 3 times in 26 s: the disk stalled for 6 s in fsync'],
       ],
     );

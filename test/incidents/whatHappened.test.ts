@@ -50,6 +50,14 @@ describe('a correlation in the midst of an incident', () => {
     );
   });
 
+  it('names the servers whose packets tell', async () => {
+    const sample = join(FIXTURES, '../../../samples/recorded/incident');
+    const lines =
+      (await around(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('Lines that tell') ?? '';
+    assert.match(lines, / The process at server 4 stood still: no data from it for 16\.5 s/);
+    assert.match(lines, / the next data from server 4\n/);
+  });
+
   it('counts once what two logs of a server tell', async () => {
     const log = readFileSync(join(FIXTURES, 'clocks-off/zk-2/zookeeper.log'), 'utf8');
     const folder = new LogFolder({ 'zk-2/zookeeper.log': log, 'zk-2/zookeeper.out': log });

@@ -64,31 +64,33 @@ export async function correlateAndPick(
   if (choice === undefined) return;
   if (choice === 'workspace') return correlateAndPick(services, { ...params, scope: 'workspace' }, undefined);
   services.correlations.moveTo(choice.uri);
+  const landing = vscode.window.activeTextEditor;
   await vscode.commands.executeCommand(`${services.viewId}.focus`, { preserveFocus: true });
-  centreAgain(answer);
+  centreAgain(answer, choice.place, landing);
 }
 
 /** Puts pivot and landing back into the middle of their editors, from which the view has taken height. */
-function centreAgain({ pivot, logs }: Correlation): void {
-  const places = new Map([
-    ...logs.flatMap(({ uri, nearest }) =>
-      nearest?.line === undefined ? [] : [[key(uri), nearest] as const],
-    ),
-    // The line asked about is known: its time and level stay in view.
-    ...(pivot.uri === undefined ? [] : [[key(pivot.uri), { ...pivot, text: '' }] as const]),
-  ]);
+function centreAgain(
+  { pivot }: Correlation,
+  chosen: Place | undefined,
+  landing: vscode.TextEditor | undefined,
+): void {
+  // The line asked about is known: its time and level stay in view.
+  const asked =
+    pivot.uri === undefined ? undefined : { uri: fileOf(pivot.uri), line: pivot.line, message: '' };
   for (const editor of vscode.window.visibleTextEditors) {
     const log = placeInLog(editor.document.uri, 0);
-    const place = places.get(log.uri.toString());
+    const isOfLog = (one: typeof asked | Place): boolean => one?.uri.toString() === log.uri.toString();
+    // Both may be lines of the same log.
+    const place = (editor === landing ? [chosen, asked] : [asked, chosen]).find(isOfLog);
     const line = (place?.line ?? NaN) - log.line;
-    if (line >= 0 && line < editor.document.lineCount) {
-      const message = messageIn(editor.document, line, place?.text);
-      editor.revealRange(message, vscode.TextEditorRevealType.InCenter);
-    }
+    if (line >= 0 && line < editor.document.lineCount)
+      editor.revealRange(
+        messageIn(editor.document, line, place?.message),
+        vscode.TextEditorRevealType.InCenter,
+      );
   }
 }
-
-const key = (uri: string): string => fileOf(uri).toString();
 
 function originOf(argument: CorrelateArgument): Place | undefined {
   if (argument && 'lineNumber' in argument) return place(argument.uri, argument.lineNumber - 1);

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
+  type Correlation,
   type FoldedParts,
   foldParts,
   formatDelta,
@@ -76,14 +77,14 @@ export function showCorrelatedLogs(correlations: Correlations): vscode.TreeView<
 
 function children(branch: Branch | undefined, current: Current | undefined): Branch[] {
   if (!current) return [];
-  const { logs, gc = [], incident, highlights = [] } = current.answer;
+  const { gc = [], incident, highlights = [] } = current.answer;
   const unread = unreadIn(current.answer);
   if (!branch)
     return [
       { kind: 'pivot' },
       ...(incident ? [{ kind: 'incident' as const, incident }] : []),
       ...highlights.map((highlight) => ({ kind: 'highlight' as const, highlight })),
-      ...nodesOf(logs, gc),
+      ...nodesOf(current.answer),
       ...(unread.length > 0 ? [{ kind: 'unread' as const, text: unreadWords(unread) }] : []),
     ];
   if (branch.kind === 'node') {
@@ -106,7 +107,7 @@ const gcBranches = (gc: readonly GcVerdict[], node: string | undefined): Branch[
   gc.filter((verdict) => verdict.node === node).map((verdict) => ({ kind: 'gc', verdict }));
 
 /** Groups logs by node, the nearest first; nodes with only GC logs follow. Logs of no known node stand by themselves. */
-function nodesOf(logs: readonly LogHits[], gc: readonly GcVerdict[]): Branch[] {
+function nodesOf({ logs, gc = [], pivot }: Correlation): Branch[] {
   const byNode = new Map<string, LogHits[]>();
   const alone = logBranches(logs.filter((log) => nodeLabel(log) === undefined)).values();
   const branches: Branch[] = [];
@@ -127,7 +128,13 @@ function nodesOf(logs: readonly LogHits[], gc: readonly GcVerdict[]): Branch[] {
   }
   const named = new Set(logs.map(({ node }) => node));
   for (const { node } of gc)
-    if (node !== undefined && !named.has(node)) branches.push({ kind: 'node', label: node, node, logs: [] });
+    if (node !== undefined && !named.has(node))
+      branches.push({
+        kind: 'node',
+        label: (node === pivot.node && nodeLabel(pivot)) || node,
+        node,
+        logs: [],
+      });
   return [...branches, ...gcBranches(gc, undefined)];
 }
 

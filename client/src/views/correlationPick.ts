@@ -21,8 +21,8 @@ const AS_SLICE: vscode.QuickInputButton = {
 /** Wait before a row is previewed, so that holding an arrow key does not open every log on the way. */
 const PREVIEW_DELAY_MS = 80;
 
-/** What the user chose: a log to go to, to ask all logs of the workspace, or nothing. */
-export type Choice = { readonly uri: string } | 'workspace' | undefined;
+/** What the user chose: a line of a log to go to, to ask all logs of the workspace, or nothing. */
+export type Choice = { readonly uri: string; readonly place?: Place } | 'workspace' | undefined;
 
 /**
  * Lets the user pick a log, with a preview of the selected one beside. Escape puts all editors back as they were.
@@ -115,7 +115,7 @@ export async function pickLanding(
   const beside = { viewColumn: preview.column() ?? columnBeside(), preview: true };
   const shown = await openAt(slices, chosen.place, beside);
   await closeOpenedSince(layout, shown);
-  return { uri: chosen.uri };
+  return { uri: chosen.uri, place: chosen.place };
 }
 
 /** What was asked; the cause where a pause tells it, and no row does. */

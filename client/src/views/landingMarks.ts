@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { formatDelta, sliceOf } from '#protocol';
+import { formatDelta, sliceOf, visibleText } from '#protocol';
 import type { Correlations } from '../correlations.ts';
 import { firstLineShown } from '../slices.ts';
 import { fileAndLine } from '../words.ts';
 
-/** Marks the pivot and the landings in every visible editor for as long as the correlation lives. */
+/** Marks the pivot, the landings and the lines that tell in every visible editor for as long as the correlation lives. */
 export function markLandings(
   context: vscode.ExtensionContext,
   correlations: Correlations,
@@ -51,13 +51,14 @@ interface Marks {
 function marksIn(document: vscode.TextDocument, { current }: Correlations): Marks {
   const marks: Marks = { records: [], heads: [], others: [] };
   if (!current) return marks;
-  const { pivot, logs } = current.answer;
+  const { pivot, logs, incident, highlights = [] } = current.answer;
   const isThis = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
   const first = sliceOf(document.uri.toString())?.fromLine ?? 0;
   const add = (lineOfLog: number, endLineOfLog: number, words: string): void => {
     const [line, endLine] = [lineOfLog - first, endLineOfLog - first];
-    if (line < 0 || line >= document.lineCount) return;
+    const isMarked = marks.records.some(({ start }) => start.line === line);
+    if (line < 0 || line >= document.lineCount || isMarked) return;
     marks.records.push(document.validateRange(new vscode.Range(line, 0, endLine, Number.MAX_SAFE_INTEGER)));
     const end = document.lineAt(line).range.end;
     marks.heads.push({ range: new vscode.Range(end, end), renderOptions: { after: { contentText: words } } });
@@ -84,5 +85,7 @@ function marksIn(document: vscode.TextDocument, { current }: Correlations): Mark
       if (line >= 0 && line < document.lineCount) marks.others.push(document.lineAt(line).range);
     }
   }
+  for (const { uri, line, title = '' } of [...(incident?.lines ?? []), ...highlights])
+    if (isThis(uri)) add(line, line, visibleText(title));
   return marks;
 }

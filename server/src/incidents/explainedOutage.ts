@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { IncidentCause, LinePlace } from '../protocol/incidents.ts';
+import { lasted } from '../protocol/spans.ts';
 import type { DatedTrouble, Server } from './cluster.ts';
-import { lasted } from './names.ts';
 import type { ServerOutage } from './outages.ts';
 import type { FoundStandstill } from './standstills.ts';
 

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { formatSpan } from '../protocol/spans.ts';
 import type { Server } from './cluster.ts';
 
 /** `server 8`, or what folders call it. */
@@ -21,7 +20,3 @@ function numbered(servers: readonly Server[]): string {
   const last = names.pop() ?? '';
   return names.length > 0 ? t('{0} and {1}', names.join(t(', ')), last) : last;
 }
-
-/** Seconds as people say them of an incident: `7 s`, `12.9 s`, `3 min 2 s`. */
-export const lasted = (ms: number): string =>
-  ms < 60_000 ? `${Number((ms / 1000).toFixed(1))} s` : formatSpan(ms);

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
+import { lasted } from '../protocol/spans.ts';
 import type { ExplainedOutage } from './explainedOutage.ts';
-import { lasted } from './names.ts';
 import type { FoundIncident } from './patterns.ts';
 
 /** The first outage of an incident; of a server that comes and goes also how often and over which time. */
@@ -43,6 +43,8 @@ export function didInTitle(who: string, told: Told, alike: readonly ExplainedOut
       return t('{0} stood still {1}: {2}', who, span, unbracketed(pauseOf(first)));
     case 'stood-still':
       return first.end ? t('{0} was silent {1}, then ended', who, span) : t('{0} stood still {1}', who, span);
+    case 'disk':
+      return t('{0}: {1}', who, unbracketed(causeOf(first)));
     default:
       return endedWords(who, first, unbracketed(causeOf(first)), alike.length > 0);
   }

@@ -86,7 +86,8 @@ export const namedLines = (verdict: PacketVerdict, cluster: Cluster): PacketLine
 export const withServerNames = (words: string, { silent, other }: PacketVerdict, cluster: Cluster): string =>
   [silent, other].reduce((text, socket) => {
     const server = serverAt(socket, cluster);
-    return server ? text.replace(socket, () => nameOf(server)) : text;
+    const named = cluster.ensemble.addresses.named(socket);
+    return server ? text.replace(text.includes(named) ? named : socket, () => nameOf(server)) : text;
   }, words);
 
 function serverAt(address: string, cluster: Cluster): Server | undefined {

@@ -1,12 +1,13 @@
 import { t } from '@vscode/l10n';
 import type { Incident } from '../protocol/incidents.ts';
 import { roleWord } from '../protocol/member.ts';
+import { lasted } from '../protocol/spans.ts';
 import type { ExplainedOutage } from './explainedOutage.ts';
 import type { Cluster, Server } from './cluster.ts';
 import { electionInVain } from './elections.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
 import { failedStartWords, failureMeanwhile } from './failedStarts.ts';
-import { lasted, listed, nameOf } from './names.ts';
+import { listed, nameOf } from './names.ts';
 import { isLengthUntold } from './outages.ts';
 import type { FoundIncident } from './patterns.ts';
 import { writerWords } from './writers.ts';

@@ -39,7 +39,7 @@ export { readEnteredTime, type TimesHere } from './enteredTime.ts';
 export { foldCopies, type FoldedParts, foldParts, isSilent } from './foldParts.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayWords, offsetWords } from './zoneWords.ts';
-export { formatDelta, formatSpan } from './spans.ts';
+export { formatDelta, formatSpan, lasted } from './spans.ts';
 export type * from './methods.ts';
 export { visibleText } from './visibleText.ts';
 export { type PacketQuestion, wiresharkFilter } from './wireshark.ts';

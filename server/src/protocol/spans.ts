@@ -30,3 +30,7 @@ export function formatDelta(ms: number): string {
 function trimmed(value: number, digits: number): string {
   return String(Number(value.toFixed(digits)));
 }
+
+/** A span as people say it of an incident: `7 s`, `12.9 s`, `3 min 2 s`. */
+export const lasted = (ms: number): string =>
+  ms < 60_000 ? `${Number((ms / 1000).toFixed(1))} s` : formatSpan(ms);

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { formatSpan, type Incident, type IncidentLine, type Outage, visibleText } from '#protocol';
+import { formatSpan, type Incident, type IncidentLine, lasted, type Outage, visibleText } from '#protocol';
 import { countWords, fileAndLine, timeWords } from '../../words.ts';
 import { SHOW_TIMELINE } from '../../commands/ids.ts';
 import { levelIcon, WARNING } from '../icons.ts';
@@ -86,7 +86,10 @@ function incidentItem(
 function outageItem(outage: Outage, times: Times): vscode.TreeItem {
   const { from, to, how, at, node } = outage;
   const period = periodWords(from, to, times);
-  const item = row(t('{0} was out {1}', serverTitle(outage), formatSpan(to - from)), { icon: OUT });
+  const item = row(
+    t('{0} was out {1}', serverTitle(outage), to - from < 100 ? formatSpan(to - from) : lasted(to - from)),
+    { icon: OUT },
+  );
   item.description = visibleText(`${untilWords(from, to, times)} · ${how}`);
   item.tooltip = visibleText(t('{0} was out {1}: {2}', node, period, how));
   return at ? opening(item, at) : item;

@@ -1,0 +1,40 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { eventually } from './eventually.mjs';
+
+export const name = 'Somebody goes from an effect to its cause far down in the same log, and stays there';
+
+const LOGS = path.join(import.meta.dirname, '../fixtures/stalledDisks/slow');
+const FRAMES = '\tat org.apache.zookeeper.server.quorum.Learner.readPacket(Learner.java:228)\n'.repeat(100);
+
+export default async (open) => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-cause-'));
+  try {
+    fs.cpSync(LOGS, folder, { recursive: true });
+    const file = path.join(folder, 'zk-1/zookeeper.log');
+    const text = fs.readFileSync(file, 'utf8').replace('java.io.EOFException\n', `$&${FRAMES}`);
+    fs.writeFileSync(file, text);
+    const lineWith = (words) => text.split('\n').findIndex((line) => line.includes(words)) + 1;
+    const workbench = await open({ folder, openFile: file, line: lineWith('Exception when following') });
+    await eventually(workbench.statusBarText, (shown) => shown.includes('3 incidents'), 'the incidents');
+
+    await workbench.press('Control+Alt+k');
+    await eventually(workbench.pickItems, ([first]) => first.label.includes('the disk stalled'), 'the cause');
+    await workbench.press('Enter');
+    await workbench.page
+      .locator('[role="tree"][aria-label="Correlated Logs"] .monaco-list-row')
+      .first()
+      .waitFor();
+    // The view takes height from the editors, which scroll once more then.
+    await workbench.page.waitForTimeout(1_000);
+    await eventually(
+      () => workbench.lineText(lineWith('fsync-ing')),
+      (line) => line?.includes('fsync-ing'),
+      'the slow sync in view',
+    );
+    await workbench.screenshot('cause-in-same-log');
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+};
