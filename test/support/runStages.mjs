@@ -46,8 +46,7 @@ function runStage(name, options, print) {
     const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {};
     const stage = fork(path.join(import.meta.dirname, 'stage.mjs'), {
       silent: true,
-      // Tests make much garbage in little time: with more room for it they take a tenth less.
-      execArgv: ['--enable-source-maps', '--min-semi-space-size=16'],
+      execArgv: ['--enable-source-maps'],
       env: { ...process.env, ...colours },
     });
     let result = { passed: 0, failed: 1, failures: [`The stage ${name} broke off.`] };
