@@ -36,6 +36,11 @@ describe('a disk that stalls', () => {
     );
   });
 
+  it('is the cause by the log of its server alone', async () => {
+    const [first] = await incidentsIn(join(SLOW, 'zk-1'));
+    assert.equal(first?.title, 'Server 1: the disk stalled for 7 s in fsync');
+  });
+
   it('is proven by the leader and by the sync', async () => {
     const [first] = await incidentsIn(SLOW);
     assert.deepEqual(

@@ -51,14 +51,14 @@ export async function explainOutage(
   const failure = of('out-of-memory');
   if (failure) return faultOf(outage, crashOf(failure));
   const usedUp = of('zxids-used-up');
-  if (usedUp) {
+  if (usedUp && was.role !== 'following') {
     const words = t('the zxids of its epoch were used up, which forces an election');
     return faultOf(outage, { kind: 'unknown', words, at: usedUp });
   }
   const leader = leaderOf(outage, cluster);
   const cut = of('leader-silence', 'learner-silence', 'leader-hung-up');
   const givenUp = cut && leader && givenUpBy(leader, server, cut.at);
-  const own = ofDisk(outage, givenUp, cluster) ?? ofLargePacket(outage, troubles, leader);
+  const own = ofDisk(outage, givenUp, cluster) ?? ofLargePacket(outage, leader);
   if (own) return faultOf(outage, own);
   if (givenUp) return cutOff(outage, leader, cut, cluster, pace);
   const lost = of('leader-silence', 'leader-hung-up', 'learner-silence', 'learner-hung-up');
@@ -83,12 +83,15 @@ export async function explainOutage(
 
 /** A disk that stalled until others gave its server up. One that hangs for good is never logged. */
 function ofDisk(
-  { server, from }: ServerOutage,
+  outage: ServerOutage,
   givenUp: DatedTrouble | undefined,
   cluster: Cluster,
 ): Fault | undefined {
+  const { server, from, was } = outage;
   const missedAt = witnessBefore(shift(from, BEFORE_MS), server, cluster)?.trouble.at ?? -Infinity;
-  const stall = givenUp || missedAt >= from - server.timeoutMs ? stallBefore(from, server) : undefined;
+  const lacksLeadersLog = was.role === 'following' && !leaderOf(outage, cluster);
+  const mayBeGivenUp = givenUp !== undefined || missedAt >= from - server.timeoutMs || lacksLeadersLog;
+  const stall = mayBeGivenUp ? stallBefore(from, server) : undefined;
   if (stall) return faultOfDisk(stall);
   if (!givenUp || !noticedAtOnce(server, givenUp)) return undefined;
   const words = t('it ran, but acknowledged no write: its disk hung, or its packets were lost');
@@ -98,14 +101,10 @@ function ofDisk(
 const TOO_LARGE = /Unreasonable length = (\d{1,10})/;
 
 /** A packet that a server refused to take from its leader, or its leader from it. */
-function ofLargePacket(
-  { server, from }: ServerOutage,
-  troubles: readonly DatedTrouble[],
-  leader: Server | undefined,
-): Fault | undefined {
+function ofLargePacket({ server, from }: ServerOutage, leader: Server | undefined): Fault | undefined {
   const around = { from: shift(from, -BEFORE_MS), to: shift(from, BEFORE_MS) };
   const at = [
-    ...troubles.filter(({ is }) => is === 'leader-hung-up'),
+    ...troublesBetween(server, around).filter(({ is }) => is === 'leader-hung-up'),
     ...(leader ? troublesBetween(leader, around).filter(({ of }) => of === server.myid) : []),
   ].find(({ text }) => TOO_LARGE.test(text));
   if (!at) return undefined;
