@@ -123,3 +123,27 @@ describe('the real ensemble, told without any help', { skip: !existsSync(corpus)
     assert.ok(all.every(({ syncLimit, roles }) => syncLimit === 5 && roles.length > 3));
   });
 });
+
+describe('the address in the name of the main thread', () => {
+  const cases: [printed: string, addresses: string[]][] = [
+    ['10.0.0.4', ['10.0.0.4']],
+    ['/10.0.0.4', ['10.0.0.4']],
+    ['zk4/10.0.0.4', ['10.0.0.4']],
+    ['/0:0:0:0:0:0:0:0', []],
+    ['/0.0.0.0', []],
+    ['0.0.0.0/0.0.0.0', []],
+    ['zk4/<unresolved>', []],
+  ];
+  for (const [printed, addresses] of cases)
+    it(`is ${addresses[0] ?? 'none'} for ${printed}`, async () => {
+      const thread = `QuorumPeer[myid=4](plain=${printed}:2181)(secure=disabled)`;
+      const line = `2023-10-25 06:00:10,000 [myid:4] - INFO  [${thread}:QuorumPeer@1129] - LOOKING\n`;
+      const folder = new PackedFolder();
+      folder.put('zookeeper.log', Buffer.from(line.repeat(2)));
+      const { nodes: all } = await answerOf(folder);
+      assert.deepEqual(
+        all.map((node) => [node.myid, node.addresses]),
+        [[4, addresses]],
+      );
+    });
+});

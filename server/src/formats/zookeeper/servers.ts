@@ -228,10 +228,13 @@ function addLearner(fields: Fields, add: AddFact): void {
   if (typeof address === 'string') add('seen', address.replace(/:\d+$/, ''), peer);
 }
 
-/** The client address in the name of a server's main thread: `QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)`. */
+/**
+ * The client address in the name of a server's main thread: `QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)`. Java may print a
+ * host name and a slash before it.
+ */
 function clientOfThread(thread: unknown): string | undefined {
   if (typeof thread !== 'string' || !thread.startsWith('QuorumPeer')) return undefined;
-  return /^QuorumPeer(?:\[myid=\d{1,20}\])?(?:\(plain=|:?\/)([^()]{1,200}?:\d{1,5})(?:\)|$)/.exec(
+  return /^QuorumPeer(?:\[myid=\d{1,20}\])?(?:\(plain=(?:[^()/]{0,200}\/)?|:?\/)([^()/<]{1,200}?:\d{1,5})(?:\)|$)/.exec(
     thread,
   )?.[1];
 }
