@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { changesIn, changesInTranscript, isTranscript } from '../../server/src/changes/changesIn.ts';
 import { minutesOf } from '../../server/src/changes/writtenTime.ts';
 
 const NOTES = join(import.meta.dirname, '../../../shared/seed/incident-notes.md');
+const skip = existsSync(NOTES) ? false : 'no notes beside the project';
 
 /** Reads notes, and writes a line for each change: line, wall clock, zone, host and words. */
 const told = (text: string): string[] =>
@@ -14,7 +15,7 @@ const told = (text: string): string[] =>
   );
 
 describe('what people changed', () => {
-  it('is read from the notes of an incident, with instants and hosts', () => {
+  it('is read from the notes of an incident, with instants and hosts', { skip }, () => {
     assert.deepEqual(told(readFileSync(NOTES, 'utf8')), [
       '50 2023-10-19T12:50:52 CST - 变更: 去掉了 `ss -4`',
       '75 2023-10-23T18:18:03 CST dogfood-idc-elf-96 更新到 v19',

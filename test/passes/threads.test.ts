@@ -45,14 +45,27 @@ describe('threads that read', () => {
   });
 
   it('take the most urgent job first', async () => {
-    const threads = new Threads(bundle('indexer.js'));
+    // One thread is held, so that jobs end in the order in which the other takes them.
+    const holding = new LogFolder();
+    holding.write(
+      'worker.js',
+      `const { existsSync } = require('node:fs');
+      const { parentPort } = require('node:worker_threads');
+      parentPort.on('message', function answer(order) {
+        if (order.job.path === 'held' && !existsSync(__dirname + '/free')) setTimeout(answer, 10, order);
+        else parentPort.postMessage({ answer: 'read' });
+      });`,
+    );
+    const threads = new Threads(holding.at('worker.js'));
+    const held = threads.run({ ...job, path: 'held' }, 'index');
     const order: string[] = [];
     const run = (urgency: Urgency): Promise<unknown> =>
       threads.run(job, urgency).then(() => order.push(urgency));
-    const waiting = (['index', 'index', 'later', 'later', 'later', 'search'] as const).map(run);
-    await Promise.all(waiting);
+    await Promise.all((['index', 'later', 'later', 'later', 'search'] as const).map(run));
+    holding.write('free', '');
+    await held;
     threads.dispose();
-    assert.ok(order.indexOf('search') <= 3, order.join(' '));
+    assert.deepEqual(order, ['index', 'search', 'later', 'later', 'later']);
   });
 
   it('are replaced where one ends in the middle of a job', async () => {
