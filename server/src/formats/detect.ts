@@ -8,7 +8,7 @@ import { recognisePasted } from './pasted.ts';
 export { layoutWords } from './layoutNames.ts';
 export { partsIn } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
-export { isChatter, marksOf, Sample } from './sample.ts';
+export { isChatter, isOfOneLogger, marksOf, Sample } from './sample.ts';
 export { CONFIGURATION_FILES } from './layouts/configuration.ts';
 export { causeOf, refusalOf } from './refusal.ts';
 
@@ -92,7 +92,8 @@ export const HEAD_BYTES = 64 * 1024;
  * is cut there is dropped unless it is the only one.
  */
 export function headOf(name: string, bytes: Uint8Array, whole: boolean): FileHead {
-  const lines = decoder.decode(bytes).split(/\r?\n/);
+  const text = decoder.decode(bytes);
+  const lines = text.split(text.includes('\r') ? /\r?\n/ : '\n');
   if (!whole && lines.length > 1) lines.pop();
   return { name, lines };
 }

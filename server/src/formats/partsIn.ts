@@ -93,7 +93,7 @@ function partsOfSource(head: FileHead, part: LogPart, among: readonly LogFormat[
 
 /** Whether a record begins on a line. */
 function begins(finder: HeadFinder, line: string): boolean {
-  const bytes = encoder.encode(line);
+  const bytes = Buffer.from(line);
   return !Number.isNaN(finder.stampAt(bytes, 0, bytes.length));
 }
 
@@ -123,4 +123,3 @@ const MAY_BEGIN = /^[[\d]/;
 const MAY_BEGIN_BEHIND = /^\S.{0,200}?[:|] {1,9}[[\d]/;
 /** Lines of a stack trace, whatever stands in front. */
 const OF_TRACE = /\s(?:at [\w$.<>/@]+\(|\.\.\. \d+ more)/;
-const encoder = new TextEncoder();

@@ -13,7 +13,7 @@ const MOST_LINES = 200;
 export function recognisePasted(format: LogFormat, head: FileHead): Recognition {
   const recognition = format.recognise(head);
   const { dialect } = recognition;
-  const changed = head.lines.filter(mayBeChanged).filter((line) => {
+  const changed = suspectsIn(head.lines).filter((line) => {
     const { text } = asWritten(line);
     // Blanks at the end of a line may be its own.
     return text !== line && !(dialect && text === line.trimEnd());
@@ -25,6 +25,15 @@ export function recognisePasted(format: LogFormat, head: FileHead): Recognition 
     written !== undefined &&
     !isSame(dialect && recordOn(dialect, line), recordOn(written, asWritten(line).text));
   return changed.slice(0, MOST_LINES).some(saysMore) ? readPasted(found) : recognition;
+}
+
+const suspects = new WeakMap<readonly string[], readonly string[]>();
+
+/** The lines that may have been changed; found once, since every format asks about the same head. */
+function suspectsIn(lines: readonly string[]): readonly string[] {
+  const found = suspects.get(lines) ?? lines.filter(mayBeChanged);
+  suspects.set(lines, found);
+  return found;
 }
 
 /** The record that a line by itself makes. */

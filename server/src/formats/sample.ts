@@ -1,6 +1,7 @@
 import type { FileHead, LogFormat } from '../log/format.ts';
 import { formats } from './index.ts';
-import { LEVEL } from './layouts/ownStart.ts';
+import { firstOf } from './layouts/learnCollector.ts';
+import { jsonStart, LEVEL, ownStart } from './layouts/ownStart.ts';
 
 /** The texts by which our logs are found behind other lines, without those of one format. */
 export const marksOf = (but?: LogFormat): readonly string[] =>
@@ -9,6 +10,15 @@ export const marksOf = (but?: LogFormat): readonly string[] =>
 /** Whether a head is no logger's: a script may say anything before it starts the server, and however much. */
 export const isChatter = ({ lines }: FileHead): boolean =>
   lines.filter((line) => LEVEL.test(line)).length * 10 < lines.length;
+
+/** Lines with a level that show whether a collector put something in front of them. */
+const TELLING_LINES = 10;
+
+/** Whether one logger wrote a head, with nothing in front of its lines: no other log begins later in such a file. */
+export function isOfOneLogger(head: FileHead): boolean {
+  const logged = firstOf(head.lines, TELLING_LINES, (line) => LEVEL.test(line));
+  return !isChatter(head) && logged.every((line) => jsonStart(line) === undefined && ownStart(line) === 0);
+}
 
 /** Lines that are kept of a source: with the mark of another format, with a level, and all others. */
 const MOST_LINES = { marked: 30, logged: 100, other: 20 } as const;

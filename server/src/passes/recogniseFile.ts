@@ -4,6 +4,7 @@ import {
   HEAD_BYTES,
   headOf,
   isChatter,
+  isOfOneLogger,
   marksOf,
   type Recognised,
   Sample,
@@ -47,7 +48,7 @@ export async function recogniseFile(
   const isWhole = bytes.length === source.size;
   const first = await withConfiguration(judge(headOf(name, bytes, isWhole)), path);
   const found = foundIn(first);
-  if (isWhole || (found ? !found.format.marks : bytes.includes(0))) return first;
+  if (isWhole || (found ? !found.format.marks : bytes.includes(0) || isOfOneLogger(first.head))) return first;
   if (!source.unpack) return lookBehindHead(first, source);
   const mostUnpacked = found?.sourceOf ? MOST_UNPACKED : found ? 0 : SMALL_BYTES;
   return source.size <= mostUnpacked ? source.unpack((whole) => lookBehindHead(first, whole)) : first;

@@ -120,10 +120,8 @@ function matches(bytes: Uint8Array, at: number, end: number, wanted: Uint8Array)
   return true;
 }
 
-const encoder = new TextEncoder();
-
 /** The stamp of a head line as text; NaN for other lines. */
 export function stampOf(line: string): Stamp {
-  const bytes = encoder.encode(line);
+  const bytes = Buffer.from(line);
   return heads.stampAt(bytes, 0, bytes.length);
 }

@@ -29,6 +29,7 @@ const AUDIT_HEAD = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3} ([A-Z]+) +([\w.$
 
 /** Counts the lines of an audit log among those that begin with a date, as a share from 0 to 1. */
 export function auditShare({ lines }: FileHead): number {
+  if (!lines.some((line) => line.includes('result='))) return 0;
   const dated = lines
     .map((line) => line.slice(nulsBefore(line)))
     .filter((line) => /^\d{4}-\d\d-\d\d[T ]/.test(line));
