@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { awaitedUris, type Correlation, type MemberAt, type Settled } from '#protocol';
+import { awaitedUris, type Correlation, LOGS_IN_PART, type MemberAt, type Settled } from '#protocol';
 import type { Correlations, Current } from './correlations.ts';
 import type { Server } from './languageClient.ts';
 import { Renewals } from './renewals.ts';
@@ -13,7 +13,9 @@ export function renewCorrelation(server: Server, correlations: Correlations): vs
   const renewals = new Renewals(correlations);
   return vscode.Disposable.from(
     correlations.onDidChange(() =>
-      renewals.add(({ answer }) => (answer.membersPending ? requestMembers(server, answer) : undefined)),
+      renewals.add((current) =>
+        current.answer.membersPending ? requestServers(server, current) : undefined,
+      ),
     ),
     server.onDidSettle((settled) => renewals.add((current) => requestBetter(server, current, settled))),
   );
@@ -29,9 +31,18 @@ function requestBetter(
   const wasRead = awaitedUris(answer).some((uri) => uris.includes(uri));
   if (wasRead) return requestRenewal(server, { ...params, provisional: false });
   return members && (lacksRole(answer) || answer.still === undefined)
-    ? requestMembers(server, answer)
+    ? requestServers(server, { answer, params })
     : undefined;
 }
+
+/** Requests a correlation with the servers of its logs. One of thousands of logs is asked anew: it is too long to be sent back. */
+const requestServers = (
+  server: Server,
+  { answer, params }: Pick<Current, 'answer' | 'params'>,
+): Promise<Correlation | null> =>
+  answer.logs.length > LOGS_IN_PART
+    ? requestRenewal(server, { ...params, provisional: false })
+    : requestMembers(server, answer);
 
 const isAbout = ({ pivot, logs }: Correlation, uris: readonly string[]): boolean =>
   [pivot, ...logs].some(({ uri }) => uri !== undefined && uris.includes(uri));

@@ -1,12 +1,14 @@
+import { randomUUID } from 'node:crypto';
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { ExecuteCommandRequest } from 'vscode-languageclient/node';
+import { ExecuteCommandRequest, ProgressType } from 'vscode-languageclient/node';
 import {
   type ClocksAnswer,
   commands,
   type CorrelateParams,
   type Correlation,
   type IncidentsAnswer,
+  type LogHits,
   type MembersParams,
   type NodesAnswer,
   type NodesParams,
@@ -37,10 +39,19 @@ export async function requestRenewal(
   token?: vscode.CancellationToken,
 ): Promise<Correlation> {
   const client = await server.client();
-  const request = { command: commands.correlate, arguments: [params] };
-  const answer: unknown = await client.sendRequest(ExecuteCommandRequest.type, request, token);
-  return answer as Correlation;
+  const partialResultToken = randomUUID();
+  const parts: LogHits[][] = [];
+  const listener = client.onProgress(LOGS, partialResultToken, (part) => void parts.push(part));
+  try {
+    const request = { command: commands.correlate, arguments: [{ ...params, partialResultToken }] };
+    const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
+    return { ...answer, logs: [...parts.flat(), ...answer.logs] };
+  } finally {
+    listener.dispose();
+  }
 }
+
+const LOGS = new ProgressType<LogHits[]>();
 
 /** Requests how the clocks of the servers stand to each other. Rejects with the server's message, or when cancelled. */
 export async function requestClocks(server: Server, token: vscode.CancellationToken): Promise<ClocksAnswer> {

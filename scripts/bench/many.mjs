@@ -39,8 +39,11 @@ async function correlateAmong(program, { folder, logs }) {
   if (!(await server.request('textDocument/hover', onClass))) throw new Error('a class should be explained');
   const begun = performance.now();
   let took;
+  // As the extension asks.
+  let answered = 0;
+  server.heard = (method, params) => (answered += method === '$/progress' ? params.value.length : 0);
   const correlation = server
-    .execute('logLens.correlate', { uri, line: 0, provisional: false })
+    .execute('logLens.correlate', { uri, line: 0, provisional: false, partialResultToken: 'logs' })
     .finally(() => (took = performance.now() - begun));
   let longestWait = 0;
   while (took === undefined) {
@@ -49,7 +52,8 @@ async function correlateAmong(program, { folder, logs }) {
     longestWait = Math.max(longestWait, performance.now() - asked);
     await setTimeout(BETWEEN_HOVERS_MS);
   }
-  if ((await correlation).logs.length !== logs.length - 1) throw new Error('all other logs should answer');
+  if ((await correlation).logs.length + answered !== logs.length - 1)
+    throw new Error('all other logs should answer');
   await server.stop();
   return { took, longestWait };
 }

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import {
   type Location,
   LSPErrorCodes,
+  ProgressType,
   ResponseError,
   type SymbolInformation,
   type TextDocumentPositionParams,
@@ -39,7 +40,10 @@ import {
   type Correlation,
   type IncidentsAnswer,
   type IncidentsParams,
+  type InParts,
   type InventoryAnswer,
+  type LogHits,
+  LOGS_IN_PART,
   type MembersParams,
   type NamedLog,
   type NodesAnswer,
@@ -58,6 +62,7 @@ import {
   type UnreadFile,
   type ZoneOfLog,
 } from '../protocol/index.ts';
+import { yieldToOthers } from '../reading/yieldToOthers.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import { FileNames } from '../workspace/fileNames.ts';
 import { isLog } from '../workspace/logFile.ts';
@@ -66,7 +71,7 @@ import type { Context } from './context.ts';
 
 // What is asked of all logs together: each question looks at them once, and passes on what it saw.
 
-export async function correlateLine(
+async function correlateLine(
   { editor, followUp }: Context,
   params: CorrelateParams,
   signal: AbortSignal,
@@ -79,8 +84,30 @@ export async function correlateLine(
   void followUp.after(answer, snapshot, editor.asksForIds);
   const known =
     params.provisional === false ? await findIncidents(snapshot, { signal }) : incidentsKnown(snapshot);
-  return known ? withWhatHappened(answer, known, { signal }) : answer;
+  if (!known) return answer;
+  // Who finds the incidents has found the servers.
+  const named = answer.membersPending ? await withMembers(answer, snapshot.ensembleKnown) : answer;
+  return withWhatHappened(named, known, { signal });
 }
+
+/** Answers `logLens.correlate`. Thousands of logs are megabytes, which would keep both ends from all else if they came at once. */
+export async function correlateInParts(
+  context: Context,
+  { partialResultToken, ...params }: CorrelateParams & InParts,
+  signal: AbortSignal,
+): Promise<Correlation> {
+  const answer = await correlateLine(context, params, signal);
+  if (partialResultToken === undefined || answer.logs.length <= LOGS_IN_PART) return answer;
+  for (let from = 0; from < answer.logs.length; from += LOGS_IN_PART) {
+    signal.throwIfAborted();
+    const part = answer.logs.slice(from, from + LOGS_IN_PART);
+    await context.connection.sendProgress(LOGS, partialResultToken, part);
+    await yieldToOthers();
+  }
+  return { ...answer, logs: [] };
+}
+
+const LOGS = new ProgressType<LogHits[]>();
 
 /** Where to go from a line to see what other logs say of its moment, for editors that have no view for a correlation. */
 export async function otherLogsAt(

@@ -28,7 +28,7 @@ import { hoverAt } from './hovers.ts';
 import {
   addMembers,
   answerAssistant,
-  correlateLine,
+  correlateInParts,
   countLogs,
   explainSession,
   findSymbols,
@@ -133,7 +133,7 @@ export const requests: Readonly<Record<string, Request>> = {
 
 /** What `workspace/executeCommand` answers, by command. */
 export const commandRequests: Readonly<Record<string, Request>> = {
-  [commands.correlate]: request(correlateLine),
+  [commands.correlate]: request(correlateInParts),
   [commands.records]: request(recordsBetween),
   [commands.session]: request(explainSession),
   [commands.sessions]: request(listSessions),

@@ -9,6 +9,14 @@ import type { UnreadFile } from './unread.ts';
 export type CorrelateParams = CorrelateOptions &
   ({ uri: string; line: number; text?: string } | { time: string });
 
+/** Asks for the `logs` of a long answer in parts, as `$/progress` with this token; other answers come in between. */
+export interface InParts {
+  partialResultToken?: string | number;
+}
+
+/** An answer with more logs comes in parts of as many, where the client asks for that. Its own `logs` are empty then. */
+export const LOGS_IN_PART = 500;
+
 export interface CorrelateOptions {
   /** Half the width of the window, in ms; 5,000 when left out. */
   windowMs?: number;

@@ -22,7 +22,7 @@ export type * from './session.ts';
 export type * from './slice.ts';
 export type * from './timeline.ts';
 export type * from './unread.ts';
-export { awaitedUris } from './correlation.ts';
+export { awaitedUris, LOGS_IN_PART } from './correlation.ts';
 export { bundleRequests } from './bundle.ts';
 export {
   BUNDLE_ENDING,

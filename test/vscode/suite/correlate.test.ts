@@ -1,4 +1,5 @@
 import * as assert from 'node:assert/strict';
+import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation, LogHits } from '#protocol';
@@ -63,6 +64,17 @@ describe('Correlate Around This Line', () => {
       /^12\.9 s Full GC \(Allocation Failure\) covering this moment/,
     );
     assert.match(words.get('zk-2-node-96') ?? '', /^no pause over 50 ms in the 10 s before/);
+  });
+
+  it('puts an answer together that comes in parts', async () => {
+    const line = readLog(pivot.file).split('\n')[pivot.line - 1];
+    const uris = Array.from({ length: 510 }, (_, at) => writeLog(`many/zookeeper.log.${at}`, `${line}\n`));
+    try {
+      const { logs } = await correlate({ uri: logUri(pivot.file).toString(), line: pivot.line - 1 });
+      assert.equal(new Set(logs.map(({ uri }) => uri)).size, 11 + uris.length);
+    } finally {
+      fs.rmSync(path.dirname(uris[0]?.fsPath ?? assert.fail()), { recursive: true });
+    }
   });
 
   it('asks open tabs alone where that is set', async () => {

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+import { type Correlation, type LogHits, LOGS_IN_PART } from '../../server/src/protocol/index.ts';
+import { type Client, connected } from '../support/connected.ts';
+import { zookeeperLine } from '../support/lines.ts';
+import { LogFolder } from '../support/logFolder.ts';
+
+const TEXT = zookeeperLine('10:32:31,100', 'LOOKING');
+
+describe('a correlation among hundreds of logs', () => {
+  const names = Array.from({ length: LOGS_IN_PART + 3 }, (_, at) => `zk-${at % 5}/zookeeper.log.${at}`);
+  const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, TEXT])));
+  const question = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
+  let client: Client;
+  before(async () => (client = await connected({ folders: [folder] })));
+  after(() => client.dispose());
+
+  const ask = async (more: object): Promise<{ answer: Correlation; parts: LogHits[][] }> => {
+    const parts: LogHits[][] = [];
+    client.connection.onNotification(
+      '$/progress',
+      ({ token, value }: { token: string; value: LogHits[] }) => {
+        if (token === 'logs') parts.push(value);
+      },
+    );
+    const answer = (await client.execute('logLens.correlate', { ...question, ...more })) as Correlation;
+    return { answer, parts };
+  };
+
+  it('names the servers at once where it is not provisional', async () => {
+    const { answer } = await ask({});
+    assert.equal(answer.membersPending, undefined);
+    assert.ok(answer.logs.every(({ member }) => member !== undefined));
+  });
+
+  it('comes in parts for a client that asks for that, which together are the whole answer', async () => {
+    const whole = await ask({});
+    const { answer, parts } = await ask({ partialResultToken: 'logs' });
+    assert.deepEqual(whole.parts, []);
+    assert.deepEqual(
+      [...parts, answer.logs].map(({ length }) => length),
+      [LOGS_IN_PART, 2, 0],
+    );
+    assert.deepEqual({ ...answer, logs: parts.flat() }, whole.answer);
+  });
+
+  it('comes whole where few logs are asked', async () => {
+    await client.open(folder.uri('zk-1/zookeeper.log.1'), TEXT);
+    const { answer, parts } = await ask({ partialResultToken: 'logs', scope: 'open' });
+    assert.deepEqual([parts.length, answer.logs.length], [0, 1]);
+  });
+});
