@@ -67,7 +67,7 @@ describe('a session in the logs', () => {
     const earlier = session(sessionId(8, BOOT_8, '09:00:00.000'), all);
     assert.equal(
       earlier?.logs?.noRoleStart,
-      "cannot tell: no log of server 8 covers it: no role that they tell fits the id's clock bits",
+      "cannot tell: no log of server 8 covers it; the id's clock fits none of its known roles",
     );
     assert.equal(earlier.logs.seen, undefined);
   });

@@ -88,7 +88,7 @@ describe('a hover on a session, with the logs', () => {
       ],
       ['Copy', 'logLens.copyText', [{ text: ids.expired }]],
       [
-        'Correlate around its first line',
+        'Correlate its first line',
         'logLens.correlateAroundThisLine',
         [{ uri: editor.folder.uri(EIGHT), line: 12 }],
       ],

@@ -20,7 +20,7 @@ export const htmlOf = (markdown: string): string => renderer.render(markdown);
 /** What a reader sees of Markdown: a line for each paragraph and heading, cells of a row joined with ` | `. */
 export function shown(markdown: string): string[] {
   return htmlOf(markdown)
-    .replace(/<\/t[dh]>\s*<t[dh][^>]*>/g, ' | ')
+    .replace(/(?:&nbsp;|\u00a0)?<\/t[dh]>\s*<t[dh][^>]*>/g, ' | ')
     .replace(/<hr\s*\/?>/g, '')
     .split(/\n|<\/(?:p|h\d|tr)>/)
     .map((line) => decoded(line.replace(/<[^>]*>/g, '')).trim())

@@ -30,19 +30,32 @@ export function inlineCode(text: string): string {
 /** Makes a table of two columns without a header; escapes both. */
 export function rowsTable(rows: readonly (readonly [label: string, value: string])[]): string {
   if (rows.length === 0) return '';
-  const lines = rows.map(([label, value]) => `| ${escapeMarkdown(label)} | ${escapeMarkdown(value)} |`);
+  const lines = rows.map(([label, value]) => `| ${unbroken(label)} | ${escapeMarkdown(value)} |`);
   return ['| | |', '| :-- | :-- |', ...lines].join('\n');
 }
 
-/** Makes the text of a hover: a title with a remark, rows of label and value, and notes. Escapes all of it. */
+const LONGEST_UNBROKEN = 24;
+
+/** Escapes a label, and keeps one of some words on one line, clear of its value: a hover is only some lines high. */
+const unbroken = (label: string): string =>
+  label.length > LONGEST_UNBROKEN || !label.includes(' ')
+    ? escapeMarkdown(label)
+    : `${escapeMarkdown(label)} `.replaceAll(' ', '&nbsp;');
+
+/**
+ * Makes the text of a hover: a title with a remark, rows of label and value, and notes. Escapes all of it. `links` are Markdown; they stand
+ * behind the title, since the end of a long hover is out of sight.
+ */
 export function card(
   title: string,
   remark: string,
   rows: readonly (readonly [label: string, value: string])[],
   notes: readonly string[] = [],
+  links: readonly string[] = [],
 ): string {
   const heading = `**${escapeMarkdown(title)}**${remark ? ` · ${escapeMarkdown(remark)}` : ''}`;
-  return [heading, '---', rowsTable(rows), ...notes.map(escapeMarkdown)].filter(Boolean).join('\n\n');
+  const top = [heading, ...links].join(' · ');
+  return [top, '---', rowsTable(rows), ...notes.map(escapeMarkdown)].filter(Boolean).join('\n\n');
 }
 
 /** The client's command that correlates; its arguments are `{uri, line}`. */

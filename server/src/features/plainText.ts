@@ -17,18 +17,18 @@ export const tablesAsLists = (markdown: string): string =>
   markdown
     .split('\n')
     .filter((line) => line === '---' || !FRAME.test(line))
-    .map((line) => (line.startsWith('| ') ? `- ${rowText(line, withoutFirstEscape)}` : line))
+    .map((line) => (line.startsWith('| ') ? `- ${rowText(line, inList)}` : line))
     .join('\n');
 
-/** A sign such as `+` needs its backslash only where a line begins. */
-const withoutFirstEscape = (cell: string): string => cell.replace(/^\\(?=[-+#>=])/, '');
+/** Drops what a cell needs in a table only: blanks that do not break, and the backslash of a sign such as `+` at its beginning. */
+const inList = (cell: string): string => cell.replace(/^\\(?=[-+#>=])/, '').replaceAll('&nbsp;', ' ');
 
 /** A row of two cells is a label and its value; without a label it goes on with the row before. */
 function rowText(line: string, read = unescaped): string {
   const cells = line
     .slice(1, -1)
     .split(/(?<!\\)\|/)
-    .map((cell) => read(cell.trim()));
+    .map((cell) => read(cell.trim()).trimEnd());
   const [label, value] = cells;
   if (cells.length !== 2) return cells.join(' · ');
   return label ? `${label}: ${value}` : `  ${value}`;

@@ -31,7 +31,7 @@ describe('Hover', () => {
     const text = await hoverOn(logUri(file), line, '0x80000af480856bb');
     assert.match(text, /Session 0x80000af480856bb/);
     assert.match(text, /minted by server 8/);
-    assert.match(text, /\| Number in its tenure \| 22203 \|/);
+    assert.match(text, /\| Number&nbsp;in&nbsp;its&nbsp;tenure&nbsp; \| 22203 \|/);
     assert.match(text, /host uptime 03:11:27\.240/);
     assert.match(text, /not a date/);
   });

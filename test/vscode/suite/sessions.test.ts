@@ -37,7 +37,7 @@ describe('Sessions', () => {
     const links = [...text.matchAll(/\[([^\]]*)\]\(command:([\w.]+)\?([^)]*)\)/g)];
     assert.deepEqual(
       links.map(([, words]) => words),
-      ['Go to references', 'Copy', 'Correlate around its first line'],
+      ['Go to references', 'Copy', 'Correlate its first line'],
     );
     const [references, copy] = links;
     const run = ([, , command = '', query = '']: string[]): Thenable<unknown> =>

@@ -38,8 +38,7 @@ export function explainSession(
   ];
   const notes = [answer.reason, ...(logs?.notes ?? []), ...unreadNotes(sessions, logs)];
   const minter = answer.isOfAnyServer ? '' : t('minted by server {0}', answer.myid);
-  const links = linksOf(answer, place, sessions);
-  return card(t('Session {0}', answer.id), minter, rows, notes) + links;
+  return card(t('Session {0}', answer.id), minter, rows, notes, linksOf(answer, place, sessions));
 }
 
 function minterWords({ myid, isOfAnyServer, logs }: SessionAnswer): string {
@@ -150,16 +149,13 @@ function linksOf(
   { id, logs }: SessionAnswer,
   { line, character }: { readonly line: number; readonly character: number },
   sessions: HoverContext['sessions'],
-): string {
+): string[] {
   const links = sessions?.links;
-  if (!links) return '';
+  if (!links) return [];
   const first = logs?.seen?.first;
-  const shown = [
+  return [
     `[${t('Go to references')}](${links.references(line, character)})`,
     `[${t('Copy')}](${links.copy(id)})`,
-    ...(first
-      ? [`[${t('Correlate around its first line')}](${links.correlate(first.uri, first.line)})`]
-      : []),
+    ...(first ? [`[${t('Correlate its first line')}](${links.correlate(first.uri, first.line)})`] : []),
   ];
-  return `\n\n${shown.join(' · ')}`;
 }

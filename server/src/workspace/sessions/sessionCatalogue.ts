@@ -185,7 +185,7 @@ export class SessionCatalogue {
     const { entries } = found.roles;
     if (boots.length > 0 || entries === 0)
       return t(
-        "cannot tell: no log of server {0} covers it: no role that they tell fits the id's clock bits",
+        "cannot tell: no log of server {0} covers it; the id's clock fits none of its known roles",
         myid,
       );
     return entries === 1
