@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { connected } from '../support/connected.ts';
+import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
 
 const RECORDED = join(import.meta.dirname, '../fixtures/cutAndFrozen');
@@ -41,6 +43,18 @@ it('the sample incident is told by its collection, its packets and its transacti
   assert.match(out, /no data from it for 16\.5 s, while its kernel answered/);
   const session = await lens(['session', '0x400021d7c6d0000', '.'], { cwd });
   assert.match(session.out, /version-2\/log\.100000001:118/);
+});
+
+it('an answer that is renewed in an editor names no server twice', async () => {
+  const folder = new LogFolder({});
+  cpSync(join(import.meta.dirname, '../../samples/recorded/incident'), folder.path, { recursive: true });
+  const client = await connected({ folders: [folder] });
+  const question = { uri: folder.uri('zk-5/zookeeper.log'), line: 285, provisional: false };
+  const correlation = (await client.execute('logLens.correlate', question)) as Correlation;
+  const renewed = await client.connection.sendRequest<Correlation>('logLens/members', { correlation });
+  client.dispose();
+  assert.match(renewed.highlights?.[0]?.title ?? '', /^The process at server 4 stood still/);
+  assert.deepEqual(renewed, correlation);
 });
 
 describe('provoked incidents', { skip: existsSync(CORPUS) ? false : 'no corpus here' }, () => {

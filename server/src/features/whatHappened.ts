@@ -159,10 +159,14 @@ export function withoutAllClear(
 ): GcVerdict {
   if (verdict.verdict === 'paused') return verdict;
   const still = standstills.find(({ server, cause }) => server.node === verdict.node && cause !== 'gc');
-  if (!still)
-    return verdict.verdict === 'none' && quiet?.has(verdict.node)
-      ? { ...verdict, words: t('{0}; its log is too quiet to rule out a short freeze', verdict.words) }
-      : verdict;
+  if (!still) {
+    const doubted = (words: string): string =>
+      t('{0}; its log is too quiet to rule out a short freeze', words);
+    // An answer on show may say so already.
+    const isNew =
+      verdict.verdict === 'none' && quiet?.has(verdict.node) && !verdict.words.endsWith(doubted(''));
+    return isNew ? { ...verdict, words: doubted(verdict.words) } : verdict;
+  }
   return {
     ...verdict,
     words: t('stood still for {0}, but not for a collection', formatSpan(still.to - still.from)),

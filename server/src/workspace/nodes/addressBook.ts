@@ -58,8 +58,10 @@ export class AddressBook {
     for (const { end, endpoint } of endpointsIn(text)) {
       // `10.255.0.141:2888:3888:participant` goes on.
       const server = text[end] === ':' ? undefined : this.serverAt(showEndpoint(endpoint));
-      if (!server) continue;
-      named += `${text.slice(from, end)} (${serverWords(server)})`;
+      const name = server && ` (${serverWords(server)})`;
+      // An answer on show gets its names again when more is known.
+      if (name === undefined || text.startsWith(name, end)) continue;
+      named += text.slice(from, end) + name;
       from = end;
     }
     return named + text.slice(from);
