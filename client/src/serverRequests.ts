@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { ExecuteCommandRequest, ProgressType } from 'vscode-languageclient/node';
@@ -39,7 +38,7 @@ export async function requestRenewal(
   token?: vscode.CancellationToken,
 ): Promise<Correlation> {
   const client = await server.client();
-  const partialResultToken = randomUUID();
+  const partialResultToken = `logs ${++correlations}`;
   const parts: LogHits[][] = [];
   const listener = client.onProgress(LOGS, partialResultToken, (part) => void parts.push(part));
   try {
@@ -52,6 +51,8 @@ export async function requestRenewal(
 }
 
 const LOGS = new ProgressType<LogHits[]>();
+/** Requested so far. */
+let correlations = 0;
 
 /** Requests how the clocks of the servers stand to each other. Rejects with the server's message, or when cancelled. */
 export async function requestClocks(server: Server, token: vscode.CancellationToken): Promise<ClocksAnswer> {

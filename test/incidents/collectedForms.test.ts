@@ -92,6 +92,27 @@ const exported = (objectOf: (line: Line) => object): Files => ({
     .join(''),
 });
 
+/** All servers in one JSON text, as a cloud exports them. */
+const inOneText = (textOf: (lines: Line[]) => unknown, indent?: number): string =>
+  JSON.stringify(textOf(logs().flat().sort(byTime)), undefined, indent);
+
+const ofGoogle = (lines: Line[]): object[] =>
+  lines.reverse().map(({ line, iso, server }) => ({
+    resource: { labels: { container_name: 'zookeeper', pod_name: `zk-${server!}` }, type: 'k8s_container' },
+    severity: 'INFO',
+    textPayload: line,
+    timestamp: `${iso!}123456Z`,
+  }));
+
+const ofAmazon = (lines: Line[]): object => ({
+  events: lines.map(({ line, epoch, server }) => ({
+    logStreamName: `ecs/zookeeper/task-${server!}`,
+    timestamp: Number(epoch),
+    message: line,
+  })),
+  searchedLogStreams: [],
+});
+
 const FORMS: Record<string, () => Files> = {
   'one server after the other in a file': () => ({ 'all.log': written(logs(200).flat(), COMPOSE) }),
   'the same, packed': () => ({ 'all.log.gz': gzipSync(written(logs(200).flat(), COMPOSE)) }),
@@ -115,6 +136,29 @@ const FORMS: Record<string, () => Files> = {
     })),
   'hits of Elasticsearch': () =>
     exported(({ line, server }) => ({ _source: { message: line, host: { name: `zk-${server!}` } } })),
+  "a download of Google's Logs Explorer, the newest first": () => ({ 'logs.json': inOneText(ofGoogle, 2) }),
+  'the same download, packed': () => ({ 'logs.json.gz': gzipSync(inOneText(ofGoogle, 2)) }),
+  'events of CloudWatch, saved by PowerShell': () => ({
+    'events.json': Buffer.from(`\ufeff${inOneText(ofAmazon, 4).replaceAll('\n', '\r\n')}`, 'utf16le'),
+  }),
+  'an answer of Elasticsearch on one line, server by server': () => ({
+    'search.json': inOneText((lines) => ({
+      hits: {
+        hits: lines
+          .sort((a, b) => Number(b['server']) - Number(a['server']))
+          .map(({ line, iso, server }) => ({
+            _source: { '@timestamp': `${iso!}Z`, message: line, host: { name: `zk-${server!}` } },
+          })),
+      },
+    })),
+  }),
+  'what `jq .` makes of JSON lines, the newest first': () =>
+    eachServer('zookeeper.json', (lines) =>
+      lines
+        .reverse()
+        .map(({ line }) => JSON.stringify({ log: `${line!}\n` }, undefined, 2))
+        .join('\n'),
+    ),
   "Spring Boot's layout, with a package that is shortened in part": () =>
     inLayout('{iso}Z {level} 4711 --- [{thread}] o.a.z.server.quorum.{class}    : {message}'),
   CSV: () =>
@@ -242,17 +286,6 @@ describe('no incident is made up, and the answer says why', () => {
       'day or month',
       () => inLayout(`05/06/{year} {time},{ms} ${REST}`),
       /whether the day or the month stands first/,
-    ],
-    [
-      'one JSON text of many lines',
-      () => ({
-        'export.json': JSON.stringify(
-          logOf(1, 0).map(({ line }) => ({ textPayload: line })),
-          undefined,
-          2,
-        ),
-      }),
-      /one JSON text: write one a line/,
     ],
     ['a layout that is not understood', () => inLayout(`{epoch} ${REST}`), /put its log4j.properties/],
   ];

@@ -1,6 +1,7 @@
 import { answerProperties } from './answers.ts';
 import { binaryProperties } from './binaryFiles.ts';
 import { dateProperties } from './dates.ts';
+import { exportProperties } from './exports.ts';
 import { logProperties } from './logs.ts';
 import type { Property } from './property.ts';
 import { writtenTextProperties } from './writtenTexts.ts';
@@ -10,6 +11,7 @@ export const properties: readonly Property[] = [
   ...dateProperties,
   ...writtenTextProperties,
   ...logProperties,
+  ...exportProperties,
   ...binaryProperties,
   ...answerProperties,
 ];

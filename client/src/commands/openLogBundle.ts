@@ -34,6 +34,7 @@ async function askForFiles(): Promise<readonly vscode.Uri[]> {
         'tar',
         'zip',
       ],
+      [t('Exports in JSON')]: ['json'],
       [t('All files')]: ['*'],
     },
   });

@@ -10,6 +10,14 @@ export { partsIn } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
 export { isChatter, isOfOneLogger, marksOf, Sample } from './sample.ts';
 export { CONFIGURATION_FILES } from './layouts/configuration.ts';
+export { isMessageName } from './layouts/json.ts';
+export {
+  beginsAsJson,
+  exportedLines,
+  type ExportedMessage,
+  exportedMessage,
+  isJsonExport,
+} from './layouts/jsonExport.ts';
 export { causeOf, refusalOf } from './refusal.ts';
 
 /** Asks every format about a file's head, and returns the answers, the most confident first. */

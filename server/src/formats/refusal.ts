@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { FileHead, Recognition } from '../log/format.ts';
+import { isJsonExport } from './layouts/jsonExport.ts';
 
 /** Why a file is none of our logs. */
 export interface Refusal {
@@ -34,7 +35,7 @@ function causeIn(written: readonly string[]): Refusal | undefined {
   if (written.length === 0) return { reason: t('it is empty'), isLog: false };
   if (written.slice(0, 5).some((line) => line.includes('<verbosegc')))
     return { reason: t('it is a GC log of OpenJ9, in XML, which is not read'), isLog: true };
-  if (isOneJsonText(written))
+  if (isJsonExport({ name: '', lines: written }))
     return {
       reason: t('its records are one JSON text: write one a line, the oldest first, as `jq -c` does'),
       isLog: true,
@@ -52,18 +53,6 @@ function causeIn(written: readonly string[]): Refusal | undefined {
   if (timesOfDay.length > 1 && timesOfDay.length >= written.length / 2)
     return { reason: t('its lines have a time of day ({0}) but no date', timesOfDay[0] ?? ''), isLog: true };
   return undefined;
-}
-
-const MESSAGE_MEMBER = /"(?:textPayload|message|msg|log|_raw)": ?"/g;
-
-/** Whether the lines together are a list in JSON of dated messages, as the consoles of clouds export them. */
-function isOneJsonText(written: readonly string[]): boolean {
-  const [first = ''] = written;
-  const isOneValue = written.length === 1 ? /^\s?[[{]/.test(first) : /^\s?[[{]\s?$/.test(first);
-  const messages = written.reduce((sum, line) => sum + (line.match(MESSAGE_MEMBER)?.length ?? 0), 0);
-  return (
-    isOneValue && messages > 2 && written.some((line) => TIME.test(line) || /\dT\d\d:\d\d:\d\d/.test(line))
-  );
 }
 
 function noneOf(refusals: readonly Recognition[]): string {

@@ -62,7 +62,6 @@ import {
   type UnreadFile,
   type ZoneOfLog,
 } from '../protocol/index.ts';
-import { yieldToOthers } from '../reading/yieldToOthers.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import { FileNames } from '../workspace/fileNames.ts';
 import { isLog } from '../workspace/logFile.ts';
@@ -102,7 +101,7 @@ export async function correlateInParts(
     signal.throwIfAborted();
     const part = answer.logs.slice(from, from + LOGS_IN_PART);
     await context.connection.sendProgress(LOGS, partialResultToken, part);
-    await yieldToOthers();
+    await new Promise((resolve) => setImmediate(resolve));
   }
   return { ...answer, logs: [] };
 }

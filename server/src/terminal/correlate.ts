@@ -110,7 +110,7 @@ async function lineStart({ path, others, line }: Place, { snapshot, unusable }: 
   const log = uris.map((uri) => snapshot.findAny(uri)).find((one) => one && isLog(one));
   if (log && isLog(log)) return { log: await partAt(log, line), line };
   const uri = uriOfPath(path);
-  const why = unusable.find((one) => one.uri === uri)?.reason;
+  const why = [...unusable, ...snapshot.foreign].find((one) => one.uri === uri)?.reason;
   throw new Misuse(`${shownPath(uri)} is not a log that we read${why ? `: ${why}` : ''}`);
 }
 

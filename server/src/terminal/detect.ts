@@ -24,7 +24,7 @@ import type { Settings } from '../workspace/settings.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { clocksOf } from '../workspace/clocks/zones.ts';
 import { type Arguments, Misuse } from './arguments.ts';
-import { detectInside, type Detection } from './detectInside.ts';
+import { detectExported, detectInside, type Detection } from './detectInside.ts';
 import { isPipe } from './insidePath.ts';
 import { openPaths } from './openPaths.ts';
 
@@ -44,7 +44,9 @@ const isStream = (path: string): boolean => path === '-' || isPipe(path);
 /** Detects a file, or everything in a packed one that may be a log. */
 async function detectPath(path: string, settings: Settings): Promise<Detection[]> {
   const inside = isStream(path) ? undefined : await detectInside(path, settings);
-  return inside ?? [await detectFile(path, settings)];
+  if (inside) return inside;
+  const own = await detectFile(path, settings);
+  return (own.format === null && !isStream(path) ? await detectExported(path, settings) : undefined) ?? [own];
 }
 
 async function detectFile(file: string, settings: Settings): Promise<Detection> {

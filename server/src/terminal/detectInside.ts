@@ -4,7 +4,7 @@ import { HEAD_BYTES, headOf } from '../formats/detect.ts';
 import { bundleOf } from '../protocol/documentUris.ts';
 import { Catalogue } from '../workspace/catalogue.ts';
 import { isPacked } from '../workspace/discover.ts';
-import type { LogFile, Unusable } from '../workspace/logFile.ts';
+import { isLog, type LogFile, type Unusable } from '../workspace/logFile.ts';
 import type { Settings } from '../workspace/settings.ts';
 import { clocksOf } from '../workspace/clocks/zones.ts';
 import { filesUnder, uriOfPath } from './insidePath.ts';
@@ -21,7 +21,17 @@ export async function detectInside(path: string, settings: Settings): Promise<De
   const { logs, unusable: others } = await catalogue.findAll(uris);
   const clocks = await clocksOf(logs, settings);
   const detected = await Promise.all(logs.map((log) => detectionOf(log, clocks)));
-  return [...detected, ...others.map(refused)].sort((a, b) => (a.file < b.file ? -1 : 1));
+  return [...detected, ...others.filter(({ readAs }) => readAs === undefined).map(refused)].sort((a, b) =>
+    a.file < b.file ? -1 : 1,
+  );
+}
+
+/** Detects the log in an export in JSON; undefined for any other file. */
+export async function detectExported(path: string, settings: Settings): Promise<Detection[] | undefined> {
+  const file = await new Catalogue().find(uriOfPath(path));
+  return isLog(file) || file.readAs === undefined
+    ? undefined
+    : detectInside(shownPath(file.readAs), settings);
 }
 
 async function detectionOf(log: LogFile, clocks: Awaited<ReturnType<typeof clocksOf>>): Promise<Detection> {

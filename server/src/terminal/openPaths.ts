@@ -68,7 +68,9 @@ export async function openPaths(
       beside.push(...(await discoverBeside(resolve(path))).uris);
     unusable.push(
       ...expanded.unusable,
-      ...files.unusable.filter(({ uri, problem }) => uri === named || problem === 'unreadable'),
+      ...files.unusable.filter(
+        ({ uri, problem, readAs }) => (uri === named && readAs === undefined) || problem === 'unreadable',
+      ),
     );
   }
   const all = [...logs.values()];
@@ -79,9 +81,10 @@ export async function openPaths(
   const parts = all.flatMap((log) => log.parts ?? [log]);
   const others = [...parts.filter(isOfOtherProgram), ...foreign.flatMap(({ dated }) => dated ?? [])];
   const around = await catalogue.findAll([...new Set(beside)].filter((uri) => !logs.has(uri)));
-  foreign.push(...around.unusable.filter(({ problem }) => problem === 'foreign'));
+  const seen = new Set(foreign.map(({ uri }) => uri));
+  foreign.push(...around.unusable.filter(({ problem, uri }) => problem === 'foreign' && !seen.has(uri)));
   const snapshot = new Snapshot(
-    { logs: [...all, ...around.logs], unusable: foreign, notes },
+    { logs: [...all, ...around.logs.filter(({ uri }) => !logs.has(uri))], unusable: foreign, notes },
     { settings, bundles: catalogue.bundles, nameOf: shownPath, limits },
   );
   return { snapshot, logs: parts.filter((log) => !isOfOtherProgram(log)), others, unusable, unread };

@@ -1,7 +1,15 @@
 import { t } from '@vscode/l10n';
 import { createReadStream } from 'node:fs';
 import type { RecordSource } from '../features/records.ts';
-import { datedLog, detect, HEAD_BYTES, headOf, partsIn, type Recognised } from '../formats/detect.ts';
+import {
+  causeOf,
+  datedLog,
+  detect,
+  HEAD_BYTES,
+  headOf,
+  partsIn,
+  type Recognised,
+} from '../formats/detect.ts';
 import { type Clock, localClock, writtenClock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import { systemZone } from '../log/zone.ts';
@@ -40,7 +48,10 @@ export async function openStream(path: string, args: Arguments): Promise<Input[]
   const { head, verdict } = await recogniseFile('', text);
   const found = 'found' in verdict ? verdict.found : datedLog(head);
   const what = path === INPUT ? 'standard input' : 'what comes through this pipe';
-  if (!found) throw new Misuse(`${path}: ${what} is not a log that we read`);
+  if (!found)
+    throw new Misuse(
+      [`${path}: ${what} is not a log that we read`, causeOf(head)].filter(Boolean).join(': '),
+    );
   const sourceOf = (recognition: Recognised, node?: string): RecordSource => {
     const { dialect } = recognition;
     return { file: path, log: { dialect, recognition }, clock: clockOf(dialect, first, path, args), node };

@@ -69,14 +69,17 @@ export class Catalogue {
     return this.#remember(found);
   }
 
-  /** The logs among these uris, in their order, and what is none; `known` has been looked at already. */
+  /** The logs among these uris, in their order, then those in exports, and what is none; `known` has been looked at already. */
   async findAll(
     uris: readonly string[],
     { known, bundles }: { readonly known?: LogFile | undefined; readonly bundles?: Bundles | undefined } = {},
   ): Promise<{ logs: LogFile[]; unusable: Unusable[] }> {
-    const files = await mapConcurrently(uris, AT_ONCE, (uri) =>
-      known?.uri === uri ? Promise.resolve(known) : this.find(uri, bundles),
-    );
+    const find = (uri: string): Promise<LogFile | Unusable> =>
+      known?.uri === uri ? Promise.resolve(known) : this.find(uri, bundles);
+    const named = await mapConcurrently(uris, AT_ONCE, find);
+    const exported = named.flatMap((file) => (isLog(file) ? [] : (file.readAs ?? [])));
+    const unnamed = exported.filter((uri) => !uris.includes(uri));
+    const files = [...named, ...(await mapConcurrently(unnamed, 1, find))];
     return { logs: files.filter(isLog), unusable: files.filter((file): file is Unusable => !isLog(file)) };
   }
 

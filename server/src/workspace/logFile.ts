@@ -16,6 +16,7 @@ import { isUnread, MAGIC_BYTES, packingOf, unpackByProgram } from '../unpack/pac
 import type { Decoded } from './binary/binaryKind.ts';
 import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
+import { exportIn } from './packed/exportedLog.ts';
 import { runOnce } from './runOnce.ts';
 
 export { recogniseFile };
@@ -96,6 +97,8 @@ export interface Unusable {
   readonly looksLikeLog?: boolean;
   /** The same file as a log of another program, where its lines have dates: it may say what happened beside the servers. */
   readonly dated?: LogFile;
+  /** Of an export in JSON, the uri of the log in it, which is read instead. */
+  readonly readAs?: string;
 }
 
 export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' in found;
@@ -146,6 +149,16 @@ export async function logOf(
       : t('it is packed ({0} data): open it as a log bundle', packing);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
+  const exported = await exportIn(uri, name, source, bytes);
+  if (exported)
+    return {
+      uri,
+      problem: 'foreign',
+      fingerprint,
+      isKnown: true,
+      looksLikeLog: !exported.readAs,
+      ...exported,
+    };
   const { head, verdict } = await recogniseFile(name, source, path);
   const logAs = (recognition: Recognised): LogFile => {
     const { dialect } = recognition;

@@ -101,6 +101,19 @@ describe('Log bundles', function () {
     assert.equal(found.landing, 'exact');
   });
 
+  it('include exports in JSON, whose log answers and opens as itself', async () => {
+    const lines = fs.readFileSync(log.fsPath, 'utf8').trimEnd().split('\n');
+    const entries = lines.map((textPayload) => ({ textPayload })).reverse();
+    fs.writeFileSync(path.join(folder, 'export.json'), JSON.stringify(entries, undefined, 2));
+    const { logs } = await vscode.commands.executeCommand<Correlation>('logLens.correlate', {
+      uri: log.toString(),
+      line: pivot.line - 1,
+    });
+    const found = logs.find(({ uri }) => uri.endsWith('/export.log')) ?? assert.fail('it should answer');
+    const { document } = await openLog(vscode.Uri.parse(found.uri));
+    assert.equal(document.getText(), `${lines.filter(Boolean).join('\n')}\n`);
+  });
+
   it('say in words what is not there', async () => {
     const missing = inside.with({ path: `${file.path}!/none.log` });
     await assert.rejects(

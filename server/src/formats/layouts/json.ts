@@ -8,11 +8,13 @@ const NAMES = {
   level: /^(?:(?:log)?_?level|_?levelname|severity|lvl)$/i,
   className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
   thread: /^_?thread(?:[_.]?name)?$/i,
-  message: /^(?:(?:short_)?message|msg|log|text|line|body|textpayload|_raw)$/i,
+  message: /^(?:(?:short_|@)?message|msg|log|text|line|body|textpayload|_raw)$/i,
   nanos: /^nanoofsecond$/i,
-  source: /^(?:pod(?:[_.]?name)?|_?host(?:[_.]?name)?)$/i,
+  source: /^(?:pod(?:[_.]?name)?|_?host(?:[_.]?name)?|@?logstream(?:name)?)$/i,
   trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
 } as const;
+
+export const isMessageName = (name: string): boolean => NAMES.message.test(name);
 
 /** The levels of syslog, by their numbers, as GELF has them. */
 const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];

@@ -8,8 +8,10 @@ import { unpackDeflate } from '../../unpack/inflate.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import { storedIn, type TarEntry } from '../../unpack/tar.ts';
 import { type StreamPacking, unpackStream } from '../../unpack/unpackers.ts';
+import { withinLimits } from '../../unpack/withinLimits.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { checkedBytes, packedBytesOf, type ZipEntry } from '../../unpack/zip.ts';
+import { unpackExport } from './exportedLog.ts';
 import type { Unpack, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
 
 /** The bytes of a file, on disk or packed: unpacked when somebody reads them. */
@@ -108,6 +110,14 @@ export async function textContent(
   const lend: Content['lend'] = (use, pace) =>
     of.lend(async ({ source, problem }) => use({ source: await asText(source), problem }), pace);
   return { ...of, lend, head: (count) => plainContent(of.key, of.size, lend).head(count) };
+}
+
+/** The log in an export in JSON, given as text. Its first bytes take as long as all of it, which is therefore kept. */
+export function exportedContent(of: Content, store: UnpackedStore, limits = BUNDLE_LIMITS): Content {
+  const unpack = withinLimits(unpackExport);
+  const content = storedContent(`${of.key}\nexport`, of, same, unpack, { store, size: of.size, limits });
+  const lend: Content['lend'] = (use, pace) => content.lend(use, pace);
+  return { ...content, head: (count) => plainContent(content.key, of.size, lend).head(count) };
 }
 
 /** Unpacks a file of a zip. */

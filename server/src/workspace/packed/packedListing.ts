@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { HEAD_BYTES } from '../../formats/detect.ts';
 import type { Pace } from '../../reading/lines.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import {
@@ -13,7 +14,15 @@ import { isStream, type StreamPacking } from '../../unpack/unpackers.ts';
 import { zipEntries } from '../../unpack/zip.ts';
 import { unpackedName } from './bundleName.ts';
 import { byHand, type UnpackedStore } from './unpackedStore.ts';
-import { partContent, unpackedContent, type Content, zipContent } from './packedContent.ts';
+import { exportedName, isExport } from './exportedLog.ts';
+import {
+  exportedContent,
+  partContent,
+  textContent,
+  unpackedContent,
+  type Content,
+  zipContent,
+} from './packedContent.ts';
 
 /** The files in a packed file. */
 export interface Listing {
@@ -51,10 +60,9 @@ export async function listPacked(
   const packing = packingOf(await content.head(MAGIC_BYTES));
   if (packing === 'tar') return listTar(content, pace, limits);
   if (packing === 'zip') return listZip(content, store, pace, limits);
-  if (!isStream(packing))
-    throw packing === undefined
-      ? new CannotList(t('its content is not packed, whatever its name says'), true)
-      : new CannotList(unpackByProgram(packing));
+  if (packing === undefined)
+    return listExport(await textContent(content, store, limits), name, store, limits);
+  if (!isStream(packing)) throw new CannotList(unpackByProgram(packing));
   const inner = unpackedContent(content, packing, store, await unpackedSizeOf(content, packing), limits);
   const head = await inner.head(MAGIC_BYTES).catch((error: unknown) => {
     if (error instanceof Damaged || error instanceof LimitReached) throw new CannotList(error.message);
@@ -82,6 +90,18 @@ async function unpackedSizeOf(content: Content, packing: StreamPacking): Promise
     await source.read(end, source.size - 4);
     return Math.max(content.size, new DataView(end.buffer).getUint32(0, true));
   });
+}
+
+async function listExport(
+  text: Content,
+  name: string,
+  store: UnpackedStore,
+  limits: Limits,
+): Promise<Listing> {
+  if (!isExport(await text.head(HEAD_BYTES)))
+    throw new CannotList(t('its content is not packed, whatever its name says'), true);
+  const log = exportedContent(text, store, limits);
+  return { files: new Map([[exportedName(name), log]]), isSingle: true, notes: [] };
 }
 
 async function listTar(content: Content, pace: Pace, limits: Limits): Promise<Listing> {

@@ -1,0 +1,72 @@
+import type { FileHead } from '../../log/format.ts';
+import { ANY_DATE, styleOf } from './dates.ts';
+import { jsonLine } from './json.ts';
+import { jsonValuesIn } from './jsonLine.ts';
+
+// Consoles and commands of clouds export logs as one JSON text: many lines for each message, often the newest first.
+
+const MESSAGE = /"(?:textPayload|@?message|MESSAGE|msg|log|line|_raw)" ?: ?"/g;
+const TIME = /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3}){0,3}\b/;
+const LEAST_MESSAGES = 3;
+/** Lines that show how a file begins: `[`, `{`, and a name. */
+const FIRST_LINES = 3;
+
+/** Whether a text begins as a JSON object does, or a list of them. */
+export const beginsAsJson = (text: string): boolean => /^\s{0,80}(?:\[\s{0,80})?\{\s{0,80}"/.test(text);
+
+/** Whether a file is a JSON text of dated messages, and not a log with an object on each line. */
+export function isJsonExport({ lines }: FileHead): boolean {
+  const first = lines.filter((line) => line.trim() !== '').slice(0, FIRST_LINES);
+  if (!beginsAsJson(first.join(''))) return false;
+  if (first.length > 1 && first.some((line) => line.startsWith('{') && jsonValuesIn(line))) return false;
+  const messages = lines.reduce((sum, line) => sum + (line.match(MESSAGE)?.length ?? 0), 0);
+  return messages >= LEAST_MESSAGES && lines.some((line) => TIME.test(line));
+}
+
+/** One message of an export. */
+export interface ExportedMessage {
+  readonly text: string;
+  /** Its pod, host or stream; '' where it names none. */
+  readonly source: string;
+  /** True time at which its collector took it, in ms. */
+  readonly taken: number | undefined;
+  /** By which it is put in order: that time, or else the first date in its text. NaN where it has neither. */
+  readonly time: number;
+}
+
+/** Reads the message in one object of an export. */
+export function exportedMessage(json: string): ExportedMessage {
+  const { text, source, taken } = jsonLine(json);
+  return { text, source, taken, time: taken ?? firstTimeIn(text) };
+}
+
+const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
+/** Columns in which a message has its own date. */
+const REACH = 200;
+
+function firstTimeIn(text: string): number {
+  const [written = ''] = FIRST_DATE.exec(text.slice(0, REACH)) ?? [];
+  const date = styleOf(written)?.read(written);
+  return date ? date.wall - (date.offset ?? 0) * 60_000 : NaN;
+}
+
+/** Characters of a source that stand before each of its lines. */
+const LONGEST_SOURCE = 120;
+
+/** Writes the messages of an export as the lines of a log, the oldest first, each behind its source and its collector's time. */
+export function* exportedLines(messages: readonly ExportedMessage[]): Generator<string> {
+  const hasSources = messages.some(({ source }) => source !== messages[0]?.source);
+  for (const { text, source, taken } of oldestFirst(messages)) {
+    const from = hasSources ? `${source.slice(-LONGEST_SOURCE).replace(/[\s|]/g, '_') || '_'} | ` : '';
+    const time = taken === undefined ? '' : `${new Date(taken).toISOString()} `;
+    for (const [line] of text.matchAll(/[^\r\n]+/g)) yield `${from}${time}${line}\n`;
+  }
+}
+
+/** Turns messages around where most go back in time. Sorts them only where all have a time: a line of a stack trace has none of its own. */
+function oldestFirst(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
+  const times = messages.map(({ time }) => time).filter((time) => !Number.isNaN(time));
+  const direction = times.reduce((sum, time, at) => sum + Math.sign(time - (times[at - 1] ?? time)), 0);
+  const turned = direction < 0 ? messages.toReversed() : messages;
+  return times.length === messages.length ? turned.toSorted((a, b) => a.time - b.time) : turned;
+}

@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, it } from 'node:test';
+import { bytesSource } from '../../server/src/reading/byteSource.ts';
+import { isExport, unpackExport } from '../../server/src/workspace/packed/exportedLog.ts';
+import { zookeeperLine } from '../support/lines.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
+
+/** The log that a JSON text is read as, and behind it what is wrong. */
+async function logOf(json: string): Promise<string> {
+  let text = '';
+  try {
+    for await (const piece of unpackExport(bytesSource(Buffer.from(json)), {}))
+      text += Buffer.from(piece).toString();
+    return text;
+  } catch (error) {
+    return `${text}(${(error as Error).message})`;
+  }
+}
+
+const pretty = (value: unknown): string => JSON.stringify(value, undefined, 2);
+const at = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
+
+describe('an export in JSON', () => {
+  it('is a log with the oldest line first, each behind its pod and its time', async () => {
+    const entries = [
+      { textPayload: '\tat Leader.lead', timestamp: at(2), resource: { labels: { pod_name: 'zk-1' } } },
+      { textPayload: 'two "lines"\nof one', timestamp: at(2), resource: { labels: { pod_name: 'zk-1' } } },
+      { textPayload: 'first } ]', timestamp: at(1), resource: { labels: { pod_name: 'zk-0' } } },
+    ];
+    assert.equal(
+      await logOf(pretty(entries)),
+      [
+        `zk-0 | ${at(1)} first } ]`,
+        `zk-1 | ${at(2)} two "lines"`,
+        `zk-1 | ${at(2)} of one`,
+        `zk-1 | ${at(2)} \tat Leader.lead`,
+        '',
+      ].join('\n'),
+    );
+  });
+
+  it('is found inside an envelope that has a message itself', async () => {
+    const data = [1, 2, 3].map((second) => ({ line: `line ${second}` }));
+    assert.equal(await logOf(pretty({ message: 'success', data })), 'line 1\nline 2\nline 3\n');
+  });
+
+  it('keeps the message of an entry that lists others', async () => {
+    assert.equal(await logOf(pretty([{ causes: [{ message: 'inner' }], message: 'outer' }])), 'outer\n');
+  });
+
+  it('has the parts that a logger wrote one by one on a line', async () => {
+    const entry = { timestamp: at(1), level: 'WARN', thread: 'main', logger: 'Leader', message: 'late' };
+    assert.equal(await logOf(pretty([entry])), `${at(1)} WARN [main] Leader - late\n`);
+  });
+
+  it('is read up to where it is cut off, or too deep, which is said', async () => {
+    assert.equal(await logOf('[{"log":"whole"},{"log":"ha'), 'whole\n(its JSON is cut off)');
+    assert.equal(await logOf(`[{"log":"whole"},${'['.repeat(99)}`), 'whole\n(its JSON is more than 64 deep)');
+  });
+
+  it('is neither a log with an object on each line, nor a configuration', () => {
+    const line = `${JSON.stringify({ time: at(1), log: 'LOOKING' })}\n`;
+    const texts = [line.repeat(4), `{"time":"20\n${line.repeat(4)}`, pretty({ name: 'x', version: '1.0.0' })];
+    assert.deepEqual(
+      texts.map((text) => isExport(Buffer.from(text))),
+      [false, false, false],
+    );
+  });
+});
+
+describe('the terminal, with an export named', () => {
+  const messages = ['10:32:33,000', '10:32:32,000', '10:32:31,000'].map((time) => ({
+    message: zookeeperLine(time, 'LOOKING'),
+  }));
+  const { path: cwd } = new LogFolder({ 'export.json': pretty(messages) });
+
+  it('prints each record once, at its place in the log', async () => {
+    const { code, out } = await lens(['records', 'export.json', '--zone', 'UTC'], { cwd });
+    const records = out.trimEnd().split('\n');
+    assert.deepEqual(
+      records.map((record) =>
+        /"file":"(.*?)","line":(\d).*"time":".{11}(.{8})/.exec(record)?.slice(1).join(' '),
+      ),
+      ['1 10:32:31', '2 10:32:32', '3 10:32:33'].map((rest) => `export.json!/export.log ${rest}`),
+    );
+    assert.equal(code, 0);
+  });
+
+  it('detects that log', async () => {
+    assert.match(
+      (await lens(['detect', 'export.json'], { cwd })).out,
+      /^export\.json!\/export\.log: zookeeper/,
+    );
+  });
+
+  it('takes no line of the JSON for one of the log', async () => {
+    const { err } = await lens(['correlate', '.', '--at', 'export.json:3'], { cwd });
+    assert.match(err, /whose messages are read as the log export\.json!\/export\.log/);
+  });
+
+  it('refuses one that is too large at once, and says what to do', async () => {
+    const { path } = new LogFolder({ 'export.json': pretty(messages) });
+    truncateSync(join(path, 'export.json'), 257 * 2 ** 20);
+    const { err } = await lens(['incidents', '.'], { cwd: path });
+    assert.match(
+      err,
+      /export\.json: not read: an export in JSON is read up to 256 MiB: write one record a line/,
+    );
+  });
+});
