@@ -12,6 +12,15 @@ java.lang.IllegalStateException: no lock
     `2023-10-25T14:17:47.301 ERROR [worker-1] c.e.Orders - order 2 failed
 2023-10-25T14:18:10.100 INFO [worker-1] c.e.Orders - order 3 accepted`,
   ],
+  'java.util.logging, on two lines': [
+    `Oct 25, 2023 2:17:47 PM org.apache.catalina.core.StandardWrapperValve invoke
+SEVERE: Servlet.service() threw exception
+java.lang.IllegalStateException: no lock
+Oct 25, 2023 2:18:10 PM org.apache.catalina.startup.Catalina start
+INFO: Server startup in 812 ms`,
+    `2023-10-25T14:17:47.000 ERROR Servlet.service() threw exception
+2023-10-25T14:18:10.000 INFO Server startup in 812 ms`,
+  ],
   'more lines of causes than records': [
     ['46', '47']
       .map(

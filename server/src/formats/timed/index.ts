@@ -7,7 +7,7 @@ import { formatOffset, isOffset } from '../../log/zone.ts';
 import { NO_YEAR } from '../layouts/dates.ts';
 import { type DatePlace, learnDatePlace } from './datePlace.ts';
 import { learnEpochPlace } from './epochPlace.ts';
-import { readJournalEntry, readTimedLine } from './timedLine.ts';
+import { readJournalEntry, readLineBelow, readTimedLine } from './timedLine.ts';
 
 /** Logs of any program whose lines have dates: they say what happened beside the servers. Asked where no other format fits. */
 export const timed: LogFormat = {
@@ -69,7 +69,8 @@ function recordsOf({ firstLine, lines, offsets }: Section, place: DatePlace): Lo
     if (!date) continue;
     const { level, message } = line.startsWith('__REALTIME_TIMESTAMP=')
       ? readJournalEntry(lines.slice(index, end + 1))
-      : readTimedLine(line, date.start, date.end);
+      : (readLineBelow(line, index < end ? lines[index + 1] : undefined) ??
+        readTimedLine(line, date.start, date.end));
     records.push({
       line: firstLine + index,
       endLine: firstLine + end,

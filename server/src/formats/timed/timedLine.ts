@@ -68,6 +68,15 @@ export function readJournalEntry(lines: readonly string[]): TimedLine {
   return { level: PRIORITIES[Number(field('PRIORITY'))], message: field('MESSAGE') ?? '' };
 }
 
+const BELOW = /^(SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): (.*)$/;
+
+/** Reads a record of `java.util.logging`: below a line with its date and class stand its level and message. Undefined for any other. */
+export function readLineBelow(head: string, below = ''): TimedLine | undefined {
+  const [, word, message] = BELOW.exec(below) ?? [];
+  if (word === undefined || message === undefined || IN_CAPITALS.test(head)) return undefined;
+  return { level: lookUp(LEVELS, word.toLowerCase()) ?? 'DEBUG', message };
+}
+
 function levelIn(ahead: string, rest: string): Level | undefined {
   const letter = /(?:^|\s)([IWEFD])$/.exec(ahead)?.[1];
   if (letter !== undefined) return LETTERS[letter];
