@@ -159,6 +159,32 @@ const FORMS: Record<string, () => Files> = {
         .map(({ line }) => JSON.stringify({ log: `${line!}\n` }, undefined, 2))
         .join('\n'),
     ),
+  'the newest line first': () => eachServer('zookeeper.log', (lines) => written(lines.reverse(), '')),
+  'the newest record first, as Splunk exports them': () =>
+    eachServer('zookeeper.log', (lines) =>
+      written(lines, '')
+        .split(/^(?=\d{4}-)/m)
+        .reverse()
+        .join(''),
+    ),
+  'all servers in one file of Grafana, the newest first': () => ({
+    'explore.txt': `Line limit: 5000\n\n${written(logs().flat().sort(byTime).reverse(), '{iso}Z\tzk-{server}\t')}`,
+  }),
+  'JSON lines, the newest first, packed': () => ({
+    'all.json.gz': gzipSync(
+      logs()
+        .flat()
+        .sort(byTime)
+        .reverse()
+        .map(({ line, server }) => JSON.stringify({ log: line, host: `zk-${server!}` }))
+        .join('\n'),
+    ),
+  }),
+  'CSV, the newest first': () =>
+    eachServer(
+      'export.csv',
+      (lines) => `Date,Message\n${written(lines.reverse(), '{iso}Z,"').replaceAll('\n', '"\n')}`,
+    ),
   "Spring Boot's layout, with a package that is shortened in part": () =>
     inLayout('{iso}Z {level} 4711 --- [{thread}] o.a.z.server.quorum.{class}    : {message}'),
   CSV: () =>
@@ -278,8 +304,11 @@ describe('no incident is made up, and the answer says why', () => {
       /joins the logs of servers 1, 2, 3, 4, 5/,
     ],
     [
-      'the newest line first',
-      () => eachServer('zookeeper.log', (lines) => written(lines.reverse(), '')),
+      'the newest line first, with dates that only the configuration explains',
+      () => ({
+        ...eachServer('zookeeper.log', (lines) => written(lines.reverse(), '', `{epoch} ${REST}`)),
+        ...eachServer('log4j2.xml', () => '<PatternLayout pattern="%d{UNIX_MILLIS} %-5p [%t] %c - %m%n"/>'),
+      }),
       /newest lines first/,
     ],
     [

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { bytesSource } from '../../server/src/reading/byteSource.ts';
 import { Damaged } from '../../server/src/unpack/limits.ts';
-import { unpackExport } from '../../server/src/workspace/packed/exportedLog.ts';
+import { jsonLog } from '../../server/src/workspace/packed/jsonLog.ts';
+import { turnedLog } from '../../server/src/workspace/packed/turnedLog.ts';
 import { damagedText } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
 
 async function linesOf(json: string): Promise<string[]> {
   const pieces: Uint8Array[] = [];
   try {
-    for await (const piece of unpackExport(bytesSource(Buffer.from(json)), {})) pieces.push(piece);
+    for await (const piece of jsonLog(Buffer.from(json))) pieces.push(piece);
   } catch (error) {
     if (!(error instanceof Damaged)) throw error;
   }
@@ -25,7 +25,16 @@ const exportOf = (messages: readonly string[], isNewestFirst: boolean, indent: n
 
 const message = fc.string({ minLength: 1, unit: fc.constantFrom(...Array.from('ab "\\{}[]:,é€𝄞\t')) });
 
-/** Properties of exports in JSON. */
+const TRACE = [
+  `${timeOf(0)} WARN lost`,
+  'java.io.EOFException',
+  '\tat A.b(A.java:1)',
+  `${timeOf(1)} INFO é`,
+  '{',
+  '',
+];
+
+/** Properties of exports. */
 export const exportProperties: readonly Property[] = [
   property(
     'an export gives its messages back, the oldest first; one that is cut off, some of them',
@@ -42,4 +51,11 @@ export const exportProperties: readonly Property[] = [
     damagedText(exportOf(['LOOKING', 'a "b"\n\tat c', '2023-10-24 10:32:31,666 INFO'], true, 1).split('\n')),
     linesOf,
   ),
+  property('a log that is turned around keeps every line', damagedText(TRACE), async (text) => {
+    const bytes = Buffer.from(`${text}\n`);
+    const pieces: Uint8Array[] = [];
+    for await (const piece of turnedLog(bytes, {})) pieces.push(piece);
+    const sorted = (all: Buffer): string[] => all.toString('latin1').split('\n').sort();
+    assert.deepEqual(sorted(Buffer.concat(pieces)), sorted(bytes));
+  }),
 ];

@@ -2,8 +2,12 @@ import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { bytesSource } from '../../server/src/reading/byteSource.ts';
-import { isExport, unpackExport } from '../../server/src/workspace/packed/exportedLog.ts';
+import { exportKindOf } from '../../server/src/workspace/packed/exports.ts';
+import { jsonLog } from '../../server/src/workspace/packed/jsonLog.ts';
+import type { Correlation, CursorAnswer, RecordsAnswer } from '../../server/src/protocol/index.ts';
+import { turnedLog } from '../../server/src/workspace/packed/turnedLog.ts';
+import { deskOf } from '../support/desk.ts';
+import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
@@ -12,8 +16,7 @@ import { lens } from '../support/terminal.ts';
 async function logOf(json: string): Promise<string> {
   let text = '';
   try {
-    for await (const piece of unpackExport(bytesSource(Buffer.from(json)), {}))
-      text += Buffer.from(piece).toString();
+    for await (const piece of jsonLog(Buffer.from(json))) text += Buffer.from(piece).toString();
     return text;
   } catch (error) {
     return `${text}(${(error as Error).message})`;
@@ -65,8 +68,8 @@ describe('an export in JSON', () => {
     const line = `${JSON.stringify({ time: at(1), log: 'LOOKING' })}\n`;
     const texts = [line.repeat(4), `{"time":"20\n${line.repeat(4)}`, pretty({ name: 'x', version: '1.0.0' })];
     assert.deepEqual(
-      texts.map((text) => isExport(Buffer.from(text))),
-      [false, false, false],
+      texts.map((text) => exportKindOf(Buffer.from(text))),
+      [undefined, undefined, undefined],
     );
   });
 });
@@ -105,9 +108,49 @@ describe('the terminal, with an export named', () => {
     const { path } = new LogFolder({ 'export.json': pretty(messages) });
     truncateSync(join(path, 'export.json'), 257 * 2 ** 20);
     const { err } = await lens(['incidents', '.'], { cwd: path });
-    assert.match(
-      err,
-      /export\.json: not read: an export in JSON is read up to 256 MiB: write one record a line/,
-    );
+    assert.match(err, /export\.json: not read: an export is read up to 256 MiB: write one record a line/);
+  });
+});
+
+describe('a log with its newest line first', () => {
+  const turned = async (lines: readonly string[]): Promise<string[]> => {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of turnedLog(Buffer.from(lines.join('\n')), {})) pieces.push(piece);
+    return Buffer.concat(pieces).toString().split('\n').slice(0, -1);
+  };
+  const [early, late] = [`${at(1)} INFO early`, `${at(3)} INFO late`];
+
+  for (const [name, record] of Object.entries({
+    'a stack trace': [`${at(2)} INFO lost`, 'java.io.EOFException', '\tat Leader.lead(Leader.java:1)'],
+    'an exception without frames': [`${at(2)} WARN lost`, 'java.io.EOFException'],
+  }))
+    it(`is turned around with ${name}, be it exported by records or by lines`, async () => {
+      const inOrder = [early, ...record, late];
+      assert.deepEqual(await turned(['Date,Message', late, ...record, early]), ['Date,Message', ...inOrder]);
+      assert.deepEqual(await turned(inOrder.toReversed()), inOrder);
+    });
+
+  it('has hovers, its role and its records in an editor, and its lines lead to the same in order', async () => {
+    const name = 'node9/zookeeper.log';
+    const inOrder = incident[name].trimEnd().split('\n');
+    const lines = inOrder.toReversed();
+    const isGoodbye = (text: string): boolean => text.includes('GOODBYE');
+    const { client, folder, hover } = await deskOf({ ...incident, [name]: `${lines.join('\n')}\n` });
+    const place = { uri: folder.uri(name), line: lines.findIndex(isGoodbye) };
+    const { pivot, logs } = (await client.execute('logLens.correlate', {
+      ...place,
+      provisional: false,
+      scope: 'open',
+    })) as Correlation;
+    assert.match(pivot.uri ?? '', /zookeeper\.log%21\/zookeeper\.log$/);
+    assert.deepEqual([pivot.line, pivot.member?.role], [inOrder.findIndex(isGoodbye), 'leading']);
+    assert.ok(logs.length > 0 && logs.every(({ node }) => node !== 'node9'), 'it does not answer itself');
+    assert.match(await hover(name, place.line, '10.255.0.141'), /^Whose \| server 8$/m);
+    const cursor: CursorAnswer = await client.connection.sendRequest('logLens/cursor', place);
+    assert.equal(cursor.member?.role, 'leading');
+    const asked = { uri: place.uri, fromLine: place.line, limit: 1 };
+    const { records } = (await client.execute('logLens.records', asked)) as RecordsAnswer;
+    assert.match(records[0]?.message ?? '', /GOODBYE/);
+    client.dispose();
   });
 });

@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { correlateLogs, type Scope, type Start } from '../correlation/correlateLogs.ts';
 import { withMembers } from '../correlation/members.ts';
-import { fileOf, partAt } from '../workspace/partAt.ts';
+import { answeringLine } from '../workspace/answeringLine.ts';
+import { fileOf } from '../workspace/partAt.ts';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import type { GetEnsemble } from '../correlation/window/pivotWindow.ts';
 import type { CorrelateParams, Correlation } from '../protocol/correlation.ts';
@@ -46,7 +47,7 @@ export async function correlate(
 async function startOf(snapshot: Snapshot, params: CorrelateParams, pace: Pace): Promise<Start> {
   if ('time' in params) return { time: params.time };
   const log = snapshot.findAny(params.uri);
-  if (log && isLog(log)) return { log: await partAt(log, params.line, pace), line: params.line };
+  if (log && isLog(log)) return answeringLine(snapshot, log, params.line, pace);
   const written = params.text === undefined ? undefined : timeOnLine(params.text, params.line);
   if (written !== undefined) return { time: written };
   const why =
@@ -66,7 +67,7 @@ function scopeOf(
   const all = [...snapshot.logs, ...snapshot.others];
   const name = params.scope ?? snapshot.settings.scope;
   if (name === 'open') {
-    const open = new Set([own, ...openUris]);
+    const open = new Set([own, ...openUris].flatMap((uri) => [uri, snapshot.find(uri)?.readAs ?? uri]));
     const isOpen = ({ uri }: LogFile | Unusable): boolean => open.has(uri) || open.has(fileOf(uri));
     const logs = all.filter(isOpen);
     if (params.scope === 'open' || logs.some(({ uri }) => uri !== own)) {

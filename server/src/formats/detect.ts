@@ -18,6 +18,13 @@ export {
   exportedMessage,
   isJsonExport,
 } from './layouts/jsonExport.ts';
+export {
+  endsEarlier,
+  isNewestFirst,
+  kindOfLine,
+  type LineKind,
+  turnedAround,
+} from './layouts/newestFirst.ts';
 export { causeOf, refusalOf } from './refusal.ts';
 
 /** Asks every format about a file's head, and returns the answers, the most confident first. */

@@ -119,5 +119,6 @@ export async function cursorAt(
   const { snapshot } = own;
   if (!snapshot.ensembleKnown) background.whenIdle('servers', () => followUp.findServers(snapshot));
   const servers = snapshot.ensembleKnown;
-  return cursor({ ...own, member: servers?.memberOf(own.log.uri), addresses: servers?.addresses }, params);
+  const member = servers?.memberOf(own.log.readAs ?? own.log.uri);
+  return cursor({ ...own, member, addresses: servers?.addresses }, params);
 }

@@ -5,6 +5,7 @@ import type { Clock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import { type Slice, sliceOf } from '../protocol/documentUris.ts';
 import type { OpenTexts } from '../workspace/catalogue.ts';
+import { datedAs } from '../workspace/clocks/datedLogs.ts';
 import { isLog, type LogFile } from '../workspace/logFile.ts';
 import { partAt } from '../workspace/partAt.ts';
 import { viewThrough } from '../workspace/slices/sliceView.ts';
@@ -92,8 +93,7 @@ const NEIGHBOURS_MS = 20;
 export async function dated(document: DocumentInLog, snapshot: Snapshot): Promise<DatedDocument | undefined> {
   const needsDates = document.log.dialect.face === 'uptime';
   const logs = await snapshot.datedWithin(needsDates ? DATES_MS : NEIGHBOURS_MS);
-  const { uri } = document.log.parts?.[0] ?? document.log;
-  const own = logs.find(({ log }) => log.uri === uri);
+  const own = datedAs(document.log.parts?.[0] ?? document.log, logs);
   if (!own) return undefined;
   const { clock } = own;
   const log = document.log.parts ? document.log : own.log;

@@ -13,7 +13,7 @@ import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
 import { type Arguments, Misuse } from './arguments.ts';
 import { isPacked } from '../workspace/discover.ts';
 import { isLog } from '../workspace/logFile.ts';
-import { partAt } from '../workspace/partAt.ts';
+import { answeringLine } from '../workspace/answeringLine.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
 import { uriOfPath } from './insidePath.ts';
 import { incidentFromOne, placeFromOne } from './incidents.ts';
@@ -108,7 +108,7 @@ function placeOf(at: string, paths: readonly string[]): Place | undefined {
 async function lineStart({ path, others, line }: Place, { snapshot, unusable }: OpenedPaths): Promise<Start> {
   const uris = [path, ...others].map(uriOfPath);
   const log = uris.map((uri) => snapshot.findAny(uri)).find((one) => one && isLog(one));
-  if (log && isLog(log)) return { log: await partAt(log, line), line };
+  if (log && isLog(log)) return answeringLine(snapshot, log, line);
   const uri = uriOfPath(path);
   const why = [...unusable, ...snapshot.foreign].find((one) => one.uri === uri)?.reason;
   throw new Misuse(`${shownPath(uri)} is not a log that we read${why ? `: ${why}` : ''}`);

@@ -8,7 +8,7 @@ import type { UnreadFile } from '../protocol/unread.ts';
 import { Catalogue } from '../workspace/catalogue.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { discoverBeside, MOST_FILES } from '../workspace/discover.ts';
-import { isOfOtherProgram, type LogFile, type Unusable } from '../workspace/logFile.ts';
+import { isOfOtherProgram, type LogFile, type Unusable, withoutReplaced } from '../workspace/logFile.ts';
 import { LogReader } from '../workspace/logReader.ts';
 import type { EnsembleLimits } from '../workspace/nodes/ensemble.ts';
 import { nodeNames } from '../workspace/nodes/nodeNames.ts';
@@ -64,7 +64,7 @@ export async function openPaths(
     foreign.push(...files.unusable.filter(({ problem }) => problem === 'foreign'));
     leftOut.push(...expanded.leftOut);
     notes.push(...expanded.notes);
-    if (files.logs.length === 1 && uris[0] === named && !bundleOf(named))
+    if (withoutReplaced(files.logs).length === 1 && uris[0] === named && !bundleOf(named))
       beside.push(...(await discoverBeside(resolve(path))).uris);
     unusable.push(
       ...expanded.unusable,
@@ -78,7 +78,7 @@ export async function openPaths(
   // Beside logs, other files are named for what they tell of the servers.
   const named = all.length === 0 ? unusable : unusable.filter(({ problem }) => problem === 'unreadable');
   const unread = unreadAmong([...foreign, ...named], leftOut, named);
-  const parts = all.flatMap((log) => log.parts ?? [log]);
+  const parts = withoutReplaced(all).flatMap((log) => log.parts ?? [log]);
   const others = [...parts.filter(isOfOtherProgram), ...foreign.flatMap(({ dated }) => dated ?? [])];
   const around = await catalogue.findAll([...new Set(beside)].filter((uri) => !logs.has(uri)));
   const seen = new Set(foreign.map(({ uri }) => uri));

@@ -16,7 +16,7 @@ import { isUnread, MAGIC_BYTES, packingOf, unpackByProgram } from '../unpack/pac
 import type { Decoded } from './binary/binaryKind.ts';
 import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
-import { exportIn } from './packed/exportedLog.ts';
+import { jsonExportIn, turnedUri } from './packed/exports.ts';
 import { runOnce } from './runOnce.ts';
 
 export { recogniseFile };
@@ -57,6 +57,8 @@ export interface LogFile {
   readonly parts?: readonly LogFile[];
   /** Of such a log, whether a line may be its own; only of others that is certain. */
   readonly isOwn?: (line: string) => boolean;
+  /** Where its newest line is first: the uri of the same turned around, which answers in its place. */
+  readonly readAs?: string;
 }
 
 /** Reads all of a large log in threads. */
@@ -107,6 +109,12 @@ export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' 
 export const isOfOtherProgram = ({ recognition }: LogFile): boolean =>
   recognition.format.isOfAnyProgram === true;
 
+/** Leaves out the logs in whose place another one among them answers. */
+export function withoutReplaced(logs: readonly LogFile[]): LogFile[] {
+  const uris = new Set(logs.map(({ uri }) => uri));
+  return logs.filter(({ readAs }) => readAs === undefined || !uris.has(readAs));
+}
+
 /** The same file as a log of another program, where it is one; else as it is. */
 export const orDated = (file: LogFile | Unusable): LogFile | Unusable =>
   isLog(file) ? file : (file.dated ?? file);
@@ -149,7 +157,7 @@ export async function logOf(
       : t('it is packed ({0} data): open it as a log bundle', packing);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
-  const exported = await exportIn(uri, name, source, bytes);
+  const exported = await jsonExportIn({ uri, name, source }, bytes);
   if (exported)
     return {
       uri,
@@ -174,7 +182,11 @@ export async function logOf(
     };
     return reader.isLarge(file) ? { ...log, search: searchOf(file, reader) } : log;
   };
-  if ('found' in verdict) return logAs(verdict.found);
+  if ('found' in verdict)
+    return withReadAs(
+      logAs(verdict.found),
+      await turnedUri({ uri, name, source }, head, verdict.found.dialect),
+    );
   const { refusals } = verdict;
   const { reason, isLog: isLogOf } = refusalOf(head, refusals);
   const dated = datedLog(head);
@@ -188,6 +200,13 @@ export async function logOf(
     ...(looksLikeLog === undefined ? {} : { looksLikeLog }),
     ...(dated && { dated: logAs(dated) }),
   };
+}
+
+/** Names the log that is read in place of one, and of each of its parts. */
+function withReadAs(log: LogFile, readAs: string | undefined): LogFile {
+  if (readAs === undefined) return log;
+  const parts = log.parts?.map((part) => ({ ...part, readAs: readAs + part.uri.slice(log.uri.length) }));
+  return { ...log, readAs, ...(parts && { parts }) };
 }
 
 /** The logs that share a file. */

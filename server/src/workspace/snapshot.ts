@@ -1,9 +1,9 @@
 import { bundleOf } from '../protocol/documentUris.ts';
-import { type DatedLog, datedLogs } from './clocks/datedLogs.ts';
+import { datedAs, type DatedLog, datedLogs } from './clocks/datedLogs.ts';
 import type { ServerOfLog } from './clocks/zones.ts';
 import type { Pace } from '../reading/lines.ts';
 import { datedOthers } from './clocks/datedOthers.ts';
-import { isOfOtherProgram, type LogFile, type Unusable } from './logFile.ts';
+import { isLog, isOfOtherProgram, type LogFile, type Unusable, withoutReplaced } from './logFile.ts';
 import type { LogReader } from './logReader.ts';
 import { dateLogs } from './dating/dating.ts';
 import { type Ensemble, ensembleOf, type EnsembleLimits } from './nodes/ensemble.ts';
@@ -90,7 +90,7 @@ export class Snapshot {
   ) {
     const parts = logs.flatMap((log) => log.parts ?? []);
     this.#files = new Map([...logs, ...parts, ...unusable].map((file) => [file.uri, file]));
-    const all = logs.flatMap((log) => log.parts ?? [log]);
+    const all = withoutReplaced(logs).flatMap((log) => log.parts ?? [log]);
     this.logs = all.filter((log) => !isOfOtherProgram(log));
     this.unreadable = unusable.filter(({ problem, uri }) => problem === 'unreadable' && isOnDisk(uri));
     this.notes = notes;
@@ -175,8 +175,9 @@ export class Snapshot {
 
   /** A log with its clock, be it of another program; undefined where there is none. Rejects with the signal's reason. */
   async datedLog(uri: string, pace?: Pace): Promise<DatedLog | undefined> {
-    const isIt = ({ log }: DatedLog): boolean => log.uri === uri;
-    return (await this.dated(pace)).find(isIt) ?? (await this.datedOthers()).find(isIt);
+    const file = this.find(uri);
+    const own = file && isLog(file) ? datedAs(file, await this.dated(pace)) : undefined;
+    return own ?? (await this.datedOthers()).find(({ log }) => log.uri === uri);
   }
 
   /** As {@link dated}, for an answer that cannot wait longer: then logs that count uptime only stay undated. */

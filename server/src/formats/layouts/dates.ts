@@ -178,3 +178,14 @@ export const ANY_DATE = new RegExp(`(?<!\\d)(?:(?:${ANY_DAY})${TIME_AND_OFFSET}|
 /** The style of a date that {@link ANY_DATE} found. */
 export const styleOf = (text: string): DateStyle | undefined =>
   DATE_STYLES.find((one) => one.isStyleOf(text));
+
+export const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
+/** Columns in which a line has its own date. */
+const REACH = 300;
+
+/** The first date on a line, in ms; as if it were UTC where it has no offset. NaN where there is none. */
+export function firstTimeIn(line: string): number {
+  const written = FIRST_DATE.exec(line.slice(0, REACH))?.[0];
+  const date = written === undefined ? undefined : styleOf(written)?.read(written);
+  return date ? date.wall - (date.offset ?? 0) * 60_000 : NaN;
+}

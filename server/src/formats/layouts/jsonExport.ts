@@ -1,5 +1,5 @@
 import type { FileHead } from '../../log/format.ts';
-import { ANY_DATE, styleOf } from './dates.ts';
+import { firstTimeIn } from './dates.ts';
 import { jsonLine } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 
@@ -38,16 +38,6 @@ export interface ExportedMessage {
 export function exportedMessage(json: string): ExportedMessage {
   const { text, source, taken } = jsonLine(json);
   return { text, source, taken, time: taken ?? firstTimeIn(text) };
-}
-
-const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
-/** Columns in which a message has its own date. */
-const REACH = 200;
-
-function firstTimeIn(text: string): number {
-  const [written = ''] = FIRST_DATE.exec(text.slice(0, REACH)) ?? [];
-  const date = styleOf(written)?.read(written);
-  return date ? date.wall - (date.offset ?? 0) * 60_000 : NaN;
 }
 
 /** Characters of a source that stand before each of its lines. */

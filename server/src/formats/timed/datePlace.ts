@@ -1,5 +1,5 @@
 import { type Stamp, stamp } from '../../log/instant.ts';
-import { ANY_DATE, type DateStyle, decideOrder, styleOf, YEARLESS_STYLES } from '../layouts/dates.ts';
+import { type DateStyle, decideOrder, FIRST_DATE, styleOf, YEARLESS_STYLES } from '../layouts/dates.ts';
 
 /** Where the dates of a log stand on its lines. */
 export interface DatePlace {
@@ -65,7 +65,6 @@ function placeOfHeadings(seen: readonly Seen[]): DatePlace | undefined {
   return stamps.every((one, index) => one >= (stamps[index - 1] ?? one)) ? place : undefined;
 }
 
-const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
 const ANY_YEARLESS = new RegExp(YEARLESS_STYLES.map(({ source }) => source).join('|'));
 const yearlessStyleOf = (text: string): DateStyle | undefined =>
   YEARLESS_STYLES.find((style) => style.isStyleOf(text));

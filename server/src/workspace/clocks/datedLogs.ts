@@ -40,6 +40,12 @@ export async function datedLogs(
   });
 }
 
+/** Finds a log among dated ones; one in whose place another answers has the clock of that. */
+export function datedAs(log: LogFile, all: readonly DatedLog[]): DatedLog | undefined {
+  const found = all.find((one) => one.log.uri === log.uri || one.log.uri === log.readAs);
+  return found && found.log.uri !== log.uri ? { ...found, log } : found;
+}
+
 /** The clocks of dated logs by the uris of these. */
 export const clocksByUri = (logs: readonly DatedLog[]): ReadonlyMap<string, Clock> =>
   new Map(logs.map(({ log, clock }) => [log.uri, clock]));

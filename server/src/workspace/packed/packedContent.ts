@@ -11,7 +11,7 @@ import { type StreamPacking, unpackStream } from '../../unpack/unpackers.ts';
 import { withinLimits } from '../../unpack/withinLimits.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { checkedBytes, packedBytesOf, type ZipEntry } from '../../unpack/zip.ts';
-import { unpackExport } from './exportedLog.ts';
+import { type ExportKind, wholeExport } from './exports.ts';
 import type { Unpack, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
 
 /** The bytes of a file, on disk or packed: unpacked when somebody reads them. */
@@ -112,9 +112,16 @@ export async function textContent(
   return { ...of, lend, head: (count) => plainContent(of.key, of.size, lend).head(count) };
 }
 
-/** The log in an export in JSON, given as text. Its first bytes take as long as all of it, which is therefore kept. */
-export function exportedContent(of: Content, store: UnpackedStore, limits = BUNDLE_LIMITS): Content {
-  const unpack = withinLimits(unpackExport);
+/** The log in an export, given as text. Its first bytes take as long as all of it, which is therefore kept. */
+export function exportedContent(
+  of: Content,
+  kind: ExportKind,
+  store: UnpackedStore,
+  limits = BUNDLE_LIMITS,
+): Content {
+  const unpack = withinLimits(async function* (source, pace) {
+    yield* kind.write(await wholeExport(source), pace);
+  });
   const content = storedContent(`${of.key}\nexport`, of, same, unpack, { store, size: of.size, limits });
   const lend: Content['lend'] = (use, pace) => content.lend(use, pace);
   return { ...content, head: (count) => plainContent(content.key, of.size, lend).head(count) };

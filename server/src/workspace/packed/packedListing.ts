@@ -14,7 +14,7 @@ import { isStream, type StreamPacking } from '../../unpack/unpackers.ts';
 import { zipEntries } from '../../unpack/zip.ts';
 import { unpackedName } from './bundleName.ts';
 import { byHand, type UnpackedStore } from './unpackedStore.ts';
-import { exportedName, isExport } from './exportedLog.ts';
+import { exportKindOf } from './exports.ts';
 import {
   exportedContent,
   partContent,
@@ -98,10 +98,10 @@ async function listExport(
   store: UnpackedStore,
   limits: Limits,
 ): Promise<Listing> {
-  if (!isExport(await text.head(HEAD_BYTES)))
-    throw new CannotList(t('its content is not packed, whatever its name says'), true);
-  const log = exportedContent(text, store, limits);
-  return { files: new Map([[exportedName(name), log]]), isSingle: true, notes: [] };
+  const kind = exportKindOf(await text.head(HEAD_BYTES));
+  if (!kind) throw new CannotList(t('its content is not packed, whatever its name says'), true);
+  const log = exportedContent(text, kind, store, limits);
+  return { files: new Map([[kind.logName(name), log]]), isSingle: true, notes: [] };
 }
 
 async function listTar(content: Content, pace: Pace, limits: Limits): Promise<Listing> {

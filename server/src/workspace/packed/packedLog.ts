@@ -45,7 +45,7 @@ export async function openPackedLog(
   const lending = { read };
   const log = await logOf(uri, undefined, basename(path), fingerprint, head, lending, new LogReader(), path);
   // Without `settled`: a probe would have to unpack it as well.
-  const unpacked = ({ uri: own, recognition, dialect, isOwn, ...one }: LogFile): LogFile => ({
+  const unpacked = ({ uri: own, recognition, dialect, isOwn, readAs, ...one }: LogFile): LogFile => ({
     uri: own,
     recognition,
     dialect,
@@ -64,6 +64,7 @@ export async function openPackedLog(
       problem: () => problem,
     },
     ...(isOwn && { isOwn }),
+    ...(readAs !== undefined && { readAs }),
   });
   if (!isLog(log)) return { ...log, ...(log.dated && { dated: unpacked(log.dated) }) };
   return { ...unpacked(log), ...(log.parts && { parts: log.parts.map(unpacked) }) };

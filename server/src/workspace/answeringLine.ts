@@ -1,0 +1,33 @@
+import type { Pace } from '../reading/lines.ts';
+import { isLog, type LogFile } from './logFile.ts';
+import { wholeExport } from './packed/exports.ts';
+import { linesInOrder } from './packed/turnedLog.ts';
+import { partAt } from './partAt.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** A 0-based line of a log. */
+export interface LineOfLog {
+  readonly log: LogFile;
+  readonly line: number;
+}
+
+/** Finds a line of a file in the log that answers for it: one of its parts, or the same turned around. Rejects as reading does. */
+export async function answeringLine(
+  snapshot: Snapshot,
+  file: LogFile,
+  line: number,
+  pace?: Pace,
+): Promise<LineOfLog> {
+  const turned = file.readAs === undefined ? undefined : snapshot.find(file.readAs);
+  if (!turned || !isLog(turned)) return { log: await partAt(file, line, pace), line };
+  const order =
+    orders.get(file) ??
+    (await file.read(async (source) => linesInOrder(await wholeExport(source), pace))).order;
+  orders.set(file, order);
+  // Editors show an empty line behind the last one.
+  const moved = order.indexOf(line === order.length ? line - 1 : line);
+  return answeringLine(snapshot, turned, moved < 0 ? line : moved, pace);
+}
+
+/** The order of each log's lines, which takes a second for each hundred megabytes. */
+const orders = new WeakMap<LogFile, readonly number[]>();

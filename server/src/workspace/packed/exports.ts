@@ -1,0 +1,100 @@
+import { t } from '@vscode/l10n';
+import {
+  beginsAsJson,
+  endsEarlier,
+  HEAD_BYTES,
+  headOf,
+  isJsonExport,
+  isNewestFirst,
+} from '../../formats/detect.ts';
+import type { Dialect, FileHead } from '../../log/format.ts';
+import { bundleOf, bundleUri } from '../../protocol/documentUris.ts';
+import type { ByteSource } from '../../reading/byteSource.ts';
+import type { Pace } from '../../reading/lines.ts';
+import { LimitReached, mebibytes } from '../../unpack/limits.ts';
+import { jsonLog } from './jsonLog.ts';
+import { turnedLog } from './turnedLog.ts';
+
+// An export is read as a packed file that holds one log, whose oldest line is first: `export.json!/export.log`.
+
+/** An export is held in memory whole, since its oldest line may be its last. */
+const MOST_BYTES = 256 * 2 ** 20;
+
+/** A kind of file that a log is made of. */
+export interface ExportKind {
+  readonly fits: (head: FileHead) => boolean;
+  /** The name of the log in a file of this name. */
+  readonly logName: (name: string) => string;
+  readonly write: (bytes: Buffer, pace: Pace) => AsyncIterable<Uint8Array>;
+}
+
+const JSON_TEXT: ExportKind = {
+  fits: isJsonExport,
+  logName: (name) => `${name.replace(/\.(?:json|txt|log)$/i, '')}.log`,
+  write: jsonLog,
+};
+
+const NEWEST_FIRST: ExportKind = { fits: isNewestFirst, logName: (name) => name, write: turnedLog };
+
+/** The kind of export that has these first bytes; undefined for any other file. */
+export function exportKindOf(bytes: Uint8Array): ExportKind | undefined {
+  const head = headOf('', bytes, bytes.length < HEAD_BYTES);
+  return [JSON_TEXT, NEWEST_FIRST].find(({ fits }) => fits(head));
+}
+
+/** A file that may be an export: on disk, or in a packed one. */
+interface Candidate {
+  readonly uri: string;
+  readonly name: string;
+  readonly source: ByteSource;
+}
+
+/** What there is to say of an export in JSON, and the uri of its log where that is read. */
+interface JsonExport {
+  readonly reason: string;
+  readonly readAs?: string;
+}
+
+/** Finds out whether a file is an export in JSON; `first` are some of its first bytes. Rejects with the system's error. */
+export async function jsonExportIn(file: Candidate, first: Uint8Array): Promise<JsonExport | undefined> {
+  const readAs = beginsAsJson(decoder.decode(first)) ? await uriOfLogIn(file, JSON_TEXT) : undefined;
+  if (readAs === undefined) return undefined;
+  if (file.source.size > MOST_BYTES) return { reason: tooLargeWords() };
+  const log = `${file.name}!/${JSON_TEXT.logName(file.name)}`;
+  return { reason: t('it is an export in JSON, whose messages are read as the log {0}', log), readAs };
+}
+
+/**
+ * The uri of a server's log turned around, where it has its newest line first: roles and incidents need them in order. Rejects with the system's
+ * error.
+ */
+export async function turnedUri(
+  file: Candidate,
+  head: FileHead,
+  dialect: Dialect,
+): Promise<string | undefined> {
+  const mayBe = dialect.troubles && file.source.size <= MOST_BYTES && endsEarlier(head, dialect);
+  return mayBe ? uriOfLogIn(file, NEWEST_FIRST) : undefined;
+}
+
+async function uriOfLogIn({ uri, name, source }: Candidate, kind: ExportKind): Promise<string | undefined> {
+  const place = bundleOf(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
+  if (!place || exportKindOf(await bytesOf(source, HEAD_BYTES)) !== kind) return undefined;
+  return bundleUri({ ...place, inside: [...place.inside, kind.logName(name)] });
+}
+
+/** Reads all of an export. Rejects with LimitReached or the system's error. */
+export async function wholeExport(source: ByteSource): Promise<Buffer> {
+  if (source.size > MOST_BYTES) throw new LimitReached(tooLargeWords());
+  return bytesOf(source, source.size);
+}
+
+const tooLargeWords = (): string =>
+  t('an export is read up to {0}: write one record a line, the oldest first', mebibytes(MOST_BYTES));
+
+async function bytesOf(source: ByteSource, most: number): Promise<Buffer> {
+  const bytes = Buffer.allocUnsafe(Math.min(most, source.size));
+  return bytes.subarray(0, await source.read(bytes, 0));
+}
+
+const decoder = new TextDecoder();
