@@ -51,6 +51,10 @@ INFO: Server startup in 812 ms`,
     `{"a":"${'x'.repeat(900)}","__REALTIME_TIMESTAMP":"1698243466100999","PRIORITY":"4","MESSAGE":"a"}\n{"level":50,"time":1698243467100,"msg":"b"}`,
     '2023-10-25T14:17:46.100 WARN a\n2023-10-25T14:17:47.100 ERROR b',
   ],
+  'JSON with a short name for its time': [
+    '{"t":1698243466100,"msg":"a"}\n{"t":1698243467100,"msg":"b"}',
+    '2023-10-25T14:17:46.100 - a\n2023-10-25T14:17:47.100 - b',
+  ],
   'ping -D': [
     '[1698243466.1] 64 bytes\n[1698243467.123456] no answer',
     '2023-10-25T14:17:46.100 - 64 bytes\n2023-10-25T14:17:47.123 - no answer',

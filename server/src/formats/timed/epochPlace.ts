@@ -9,7 +9,7 @@ const PLACES = (
   [
     // `journalctl -o export` writes a line for each field.
     ['^__REALTIME_TIMESTAMP=', 0.01],
-    [String.raw`"(?:ts|time|@?timestamp|timeMillis|__REALTIME_TIMESTAMP)" ?: ?"?`, 0.5],
+    [String.raw`"(?:t|ts|time|@?timestamp|timeMillis|__REALTIME_TIMESTAMP)" ?: ?"?`, 0.5],
     [String.raw`\b(?:ts=|time=|audit\()`, 0.5],
     [String.raw`^\[?(?=[\d.]{10,20}[\]:]? )`, 0.5],
   ] as const
