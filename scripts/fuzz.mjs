@@ -18,8 +18,13 @@ const { values } = parseArgs({
     minutes: { type: 'string', default: '10' },
     only: { type: 'string', default: '' },
     guided: { type: 'boolean' },
+    help: { type: 'boolean' },
   },
 });
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
+}
 const minutes = Number(values.minutes);
 const folder = path.join(root, 'dist-test', `fuzz-${process.pid}`);
 process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));

@@ -79,7 +79,8 @@ function visitWhole(
   offset: number,
   visit: LineVisitor,
 ): number {
-  const full = bytes.subarray(0, filled);
+  // A Buffer finds a byte four times as fast.
+  const full = Buffer.from(bytes.buffer, bytes.byteOffset, filled);
   let start = 0;
   let end = full.indexOf(LF, searched);
   while (end >= 0) {
