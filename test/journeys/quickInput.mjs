@@ -100,7 +100,8 @@ export function quickInput(page) {
       await page.keyboard.press('Control+o');
       await eventually(
         () => input.inputValue().catch(() => ''),
-        (value) => value.endsWith('/'),
+        // The folder of the file opened last; without a slash at its end where that is gone.
+        (value) => value.startsWith('/'),
         'the dialog that asks for a file',
       );
       // It still lists the folder that it begins with, and writes that folder's name over an early answer.
