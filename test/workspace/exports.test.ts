@@ -2,10 +2,18 @@ import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import { exportKindOf } from '../../server/src/workspace/packed/exports.ts';
 import { jsonLog } from '../../server/src/workspace/packed/jsonLog.ts';
-import type { Correlation, CursorAnswer, RecordsAnswer } from '../../server/src/protocol/index.ts';
+import {
+  bundleRequests,
+  type Correlation,
+  type CursorAnswer,
+  type OpenedBundle,
+  type RecordsAnswer,
+} from '../../server/src/protocol/index.ts';
 import { turnedLog } from '../../server/src/workspace/packed/turnedLog.ts';
+import { connected } from '../support/connected.ts';
 import { deskOf } from '../support/desk.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
@@ -129,6 +137,18 @@ describe('a log with its newest line first', () => {
       assert.deepEqual(await turned(['Date,Message', late, ...record, early]), ['Date,Message', ...inOrder]);
       assert.deepEqual(await turned(inOrder.toReversed()), inOrder);
     });
+
+  it('counts once among the logs of a bundle', async () => {
+    const folder = new LogFolder();
+    const lines = incident['node9/zookeeper.log'].trimEnd().split('\n');
+    folder.write('zookeeper.log.gz', gzipSync(lines.reverse().join('\n')));
+    const client = await connected();
+    const opened: OpenedBundle = await client.connection.sendRequest(bundleRequests.open, {
+      uri: folder.uri('zookeeper.log.gz'),
+    });
+    client.dispose();
+    assert.deepEqual([opened.files, opened.logs], [1, 1]);
+  });
 
   it('has hovers, its role and its records in an editor, and its lines lead to the same in order', async () => {
     const name = 'node9/zookeeper.log';

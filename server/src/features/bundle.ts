@@ -11,7 +11,7 @@ import type {
 import { BUNDLE_ENDING, bundleOf, type BundlePlace, bundleUri } from '../protocol/documentUris.ts';
 import type { Pace } from '../reading/lines.ts';
 import { logsInside } from '../workspace/packed/bundleDiscovery.ts';
-import { readingProblem } from '../workspace/logFile.ts';
+import { readingProblem, withoutReplaced } from '../workspace/logFile.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** Bytes in one answer. */
@@ -37,7 +37,7 @@ export async function openBundle(
       uri: bundleUri({ file, inside: [''] }),
       name: workspace.shownPath(file),
       files: files.size,
-      logs: logs.length,
+      logs: withoutReplaced(logs).length,
       notes: [
         ...inside.notes.map(({ uri, words }) => note(uri, words)),
         ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),

@@ -2,7 +2,7 @@ import type { Dialect, FileHead, HeadFinder, LogFormat, LogPart } from '../log/f
 import { isRecognised, type Recognised } from './recognised.ts';
 import { formats } from './index.ts';
 import { isOfSource } from './layouts/collector.ts';
-import { LEVEL } from './layouts/ownStart.ts';
+import { FRAME, LEVEL } from './layouts/ownStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { timed } from './timed/index.ts';
 
@@ -20,7 +20,7 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
   const finder = found.dialect.heads();
   // A line with a level is the logger's, which is quicker to see than whether a record begins there.
   const lines = found.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
-  const strange = lines.filter((line) => !OF_TRACE.test(line) && !begins(finder, line));
+  const strange = lines.filter((line) => !FRAME.test(line) && !begins(finder, line));
   const plain = strange.filter((line) => MAY_BEGIN.test(line));
   const others = plain.length > 0 ? plain : strange.filter((line) => MAY_BEGIN_BEHIND.test(line));
   if (others.length === 0) return [];
@@ -121,5 +121,3 @@ function datedBetween(dialect: Dialect, others: readonly Dialect[]): Dialect {
 const MAY_BEGIN = /^[[\d]/;
 /** The same behind what a collector puts in front. */
 const MAY_BEGIN_BEHIND = /^\S.{0,200}?[:|] {1,9}[[\d]/;
-/** Lines of a stack trace, whatever stands in front. */
-const OF_TRACE = /\s(?:at [\w$.<>/@]+\(|\.\.\. \d+ more)/;

@@ -84,7 +84,7 @@ async function correlateLine(
   const known =
     params.provisional === false ? await findIncidents(snapshot, { signal }) : incidentsKnown(snapshot);
   if (!known) return answer;
-  // Who finds the incidents has found the servers.
+  // The servers are known by now: incidents are found from them.
   const named = answer.membersPending ? await withMembers(answer, snapshot.ensembleKnown) : answer;
   return withWhatHappened(named, known, { signal });
 }

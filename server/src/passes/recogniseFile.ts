@@ -12,7 +12,7 @@ import {
   verdictOn,
 } from '../formats/detect.ts';
 import type { FileHead } from '../log/format.ts';
-import { type ByteSource, withFile } from '../reading/byteSource.ts';
+import { type ByteSource, bytesAt, withFile } from '../reading/byteSource.ts';
 import { linesWith } from '../reading/lines.ts';
 import { statOf } from '../reading/smallCalls.ts';
 import { Yielder } from '../reading/yielder.ts';
@@ -165,11 +165,6 @@ const windowsIn = ({ size }: ByteSource): number[] =>
   Array.from({ length: WINDOWS }, (_, at) =>
     Math.floor(((at + 1) * Math.max(0, size - WINDOW_BYTES)) / WINDOWS),
   );
-
-async function bytesAt(source: ByteSource, from: number, count: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafe(Math.min(count, source.size - from));
-  return bytes.subarray(0, await source.read(bytes, from));
-}
 
 /** Reads some bytes, without the lines that are cut at their ends. */
 async function wholeLinesAt(source: ByteSource, from: number, count: number): Promise<Buffer> {

@@ -44,6 +44,12 @@ export const yieldingSource = (source: ByteSource): ByteSource => ({
   },
 });
 
+/** Reads `count` bytes from a place on; fewer where the source ends before. Rejects as reading does. */
+export async function bytesAt(source: ByteSource, from: number, count: number): Promise<Buffer> {
+  const bytes = Buffer.allocUnsafe(Math.min(count, source.size - from));
+  return bytes.subarray(0, await source.read(bytes, from));
+}
+
 /** Reads a text held in memory. */
 export const textSource = (text: string): ByteSource => bytesSource(new TextEncoder().encode(text));
 

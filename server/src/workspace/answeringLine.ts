@@ -29,5 +29,5 @@ export async function answeringLine(
   return answeringLine(snapshot, turned, moved < 0 ? line : moved, pace);
 }
 
-/** The order of each log's lines, which takes a second for each hundred megabytes. */
+/** Caches the order of each log's lines: to find it, all of the log is read. */
 const orders = new WeakMap<LogFile, readonly number[]>();

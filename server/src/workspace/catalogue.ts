@@ -77,9 +77,10 @@ export class Catalogue {
     const find = (uri: string): Promise<LogFile | Unusable> =>
       known?.uri === uri ? Promise.resolve(known) : this.find(uri, bundles);
     const named = await mapConcurrently(uris, AT_ONCE, find);
-    const exported = named.flatMap((file) => file.readAs ?? []);
-    const unnamed = exported.filter((uri) => !uris.includes(uri));
-    const files = [...named, ...(await mapConcurrently(unnamed, 1, find))];
+    const asked = new Set(uris);
+    const inExports = named.flatMap((file) => file.readAs ?? []).filter((uri) => !asked.has(uri));
+    // One at a time: each export is held in memory whole.
+    const files = [...named, ...(await mapConcurrently(inExports, 1, find))];
     return { logs: files.filter(isLog), unusable: files.filter((file): file is Unusable => !isLog(file)) };
   }
 

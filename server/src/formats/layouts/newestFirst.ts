@@ -1,6 +1,7 @@
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { firstTimeIn } from './dates.ts';
 import { exportedMessage } from './jsonExport.ts';
+import { FRAME } from './ownStart.ts';
 
 // Splunk, Kibana, Grafana and their like export a log with its newest record first.
 
@@ -30,8 +31,6 @@ export function isNewestFirst({ lines }: FileHead): boolean {
 /** What a line is for the order: the head of a warning or worse, that of any other record, a frame of a stack trace, or more of a record. */
 export type LineKind = 'warning' | 'record' | 'frame' | 'more';
 
-const FRAME = /\s(?:at [\w$.<>/@]{1,300}\(|\.\.\. \d{1,9} (?:more|common))/;
-
 /** Tells the kind of a line by its beginning. */
 export function kindOfLine(line: string): LineKind {
   if (!line.startsWith('{') && Number.isNaN(firstTimeIn(line))) return FRAME.test(line) ? 'frame' : 'more';
@@ -41,7 +40,7 @@ export function kindOfLine(line: string): LineKind {
 const isHead = (kind: LineKind | undefined): boolean => kind === 'record' || kind === 'warning';
 
 /**
- * Lists the numbers of the lines of such a log, the oldest first. Records are kept whole, and lines before the first one stay in front, unless
+ * Lists the numbers of the lines of a newest-first log, the oldest first. Records are kept whole, and lines before the first one stay in front, unless
  * exceptions show that each line was exported by itself.
  */
 export function turnedAround(kinds: readonly LineKind[]): number[] {

@@ -2,6 +2,8 @@ import { ANY_DATE } from './dates.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 
 export const LEVEL = /(?<![\w-])(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE)(?![\w-])/;
+/** A frame of a stack trace, whatever stands in front. */
+export const FRAME = /\s(?:at [\w$.<>/@]+\(|\.\.\. \d+ more)/;
 /** Columns in which a prefix may lie. */
 const REACH = 400;
 /** Columns after the date in which a line must name its level. */

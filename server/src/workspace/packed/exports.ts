@@ -9,7 +9,7 @@ import {
 } from '../../formats/detect.ts';
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { bundleOf, bundleUri } from '../../protocol/documentUris.ts';
-import type { ByteSource } from '../../reading/byteSource.ts';
+import { type ByteSource, bytesAt } from '../../reading/byteSource.ts';
 import type { Pace } from '../../reading/lines.ts';
 import { LimitReached, mebibytes } from '../../unpack/limits.ts';
 import { jsonLog } from './jsonLog.ts';
@@ -20,7 +20,7 @@ import { turnedLog } from './turnedLog.ts';
 /** An export is held in memory whole, since its oldest line may be its last. */
 const MOST_BYTES = 256 * 2 ** 20;
 
-/** A kind of file that a log is made of. */
+/** One form of export: how it is recognised, and how its log is named and written. */
 export interface ExportKind {
   readonly fits: (head: FileHead) => boolean;
   /** The name of the log in a file of this name. */
@@ -79,22 +79,17 @@ export async function turnedUri(
 
 async function uriOfLogIn({ uri, name, source }: Candidate, kind: ExportKind): Promise<string | undefined> {
   const place = bundleOf(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
-  if (!place || exportKindOf(await bytesOf(source, HEAD_BYTES)) !== kind) return undefined;
+  if (!place || exportKindOf(await bytesAt(source, 0, HEAD_BYTES)) !== kind) return undefined;
   return bundleUri({ ...place, inside: [...place.inside, kind.logName(name)] });
 }
 
 /** Reads all of an export. Rejects with LimitReached or the system's error. */
 export async function wholeExport(source: ByteSource): Promise<Buffer> {
   if (source.size > MOST_BYTES) throw new LimitReached(tooLargeWords());
-  return bytesOf(source, source.size);
+  return bytesAt(source, 0, source.size);
 }
 
 const tooLargeWords = (): string =>
   t('an export is read up to {0}: write one record a line, the oldest first', mebibytes(MOST_BYTES));
-
-async function bytesOf(source: ByteSource, most: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafe(Math.min(most, source.size));
-  return bytes.subarray(0, await source.read(bytes, 0));
-}
 
 const decoder = new TextDecoder();

@@ -10,7 +10,7 @@ const TELLING_BYTES = 400;
 const LF = 0x0a;
 const LINE_END = Buffer.of(LF);
 
-/** The lines of a log that has its newest first, the oldest first. Rejects with LimitReached or the signal's reason. */
+/** Finds where the lines of a newest-first log begin, and their order from the oldest on. Rejects with LimitReached or the signal's reason. */
 export async function linesInOrder(
   bytes: Buffer,
   pace: Pace = {},
@@ -30,7 +30,7 @@ export async function linesInOrder(
 
 const LINES_AT_ONCE = 1_000;
 
-/** Writes such a log with its oldest line first. Rejects as {@link linesInOrder}. */
+/** Writes a newest-first log with its oldest line first. Rejects as {@link linesInOrder}. */
 export async function* turnedLog(bytes: Buffer, pace: Pace): AsyncGenerator<Uint8Array> {
   const { order, starts } = await linesInOrder(bytes, pace);
   for (let from = 0; from < order.length; from += LINES_AT_ONCE) {
