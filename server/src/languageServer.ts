@@ -1,7 +1,35 @@
 import { join } from 'node:path';
-import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
+import { parentPort } from 'node:worker_threads';
+import {
+  type Connection,
+  createConnection,
+  ProposedFeatures,
+  type StreamMessageReader,
+  StreamMessageWriter,
+} from 'vscode-languageserver/node';
 import { serve } from './lsp/server.ts';
+import { encodeMessage } from './thread/encodedResult.ts';
+import { serveInThread } from './thread/serveInThread.ts';
+import { WorkspaceThread } from './thread/workspaceThread.ts';
 
-const connection = createConnection(ProposedFeatures.all);
-serve(connection, join(__dirname, 'indexer.js'));
-connection.listen();
+/** Connects as the arguments say. */
+function connect(): Connection {
+  if (!process.argv.includes('--stdio')) return createConnection(ProposedFeatures.all);
+  const writer = new StreamMessageWriter(process.stdout, {
+    contentTypeEncoder: {
+      name: 'application/json',
+      encode: (message) => Promise.resolve(encodeMessage(message)),
+    },
+  });
+  // Given the stream itself, the library ends the server when the stream ends; its types know that only for a pair of streams.
+  return createConnection(ProposedFeatures.all, process.stdin as unknown as StreamMessageReader, writer);
+}
+
+const indexer = join(__dirname, 'indexer.js');
+if (parentPort) serveInThread(parentPort, indexer);
+else {
+  const connection = connect();
+  const script = join(__dirname, 'server.js');
+  serve(connection, { indexer, delegateFor: (editor) => new WorkspaceThread(script, connection, editor) });
+  connection.listen();
+}

@@ -32,14 +32,15 @@ export async function acrossLogs(
     const { endpoint: end, peer } = token;
     const at = clock.toInstant(stamp);
     const question = { end, at, ...(peer ? { peer } : {}) };
-    const reading = snapshot.dated().then(async (dated) => {
+    const reading = snapshot.whole().then(async (all) => {
+      const dated = await all.dated();
       const logs = dated.map(({ log }) => log);
       const [around, packets] = await Promise.all([
         connectionsAround(logs, clocksByUri(dated), question),
         // A capture that cannot be read says so among the logs.
         connectionStory(dated, question).catch(() => undefined),
       ]);
-      return { ...around, passedOver: snapshot.left, ...(packets ? { packets } : {}) };
+      return { ...around, passedOver: all.left, ...(packets ? { packets } : {}) };
     });
     const [connection, ensemble] = await Promise.all([
       soon(reading),

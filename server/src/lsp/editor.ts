@@ -27,6 +27,9 @@ import { Documents } from './documents.ts';
 /** Opening the logs waits this long, so that the editor's first requests go first. */
 const OPEN_LOGS_AFTER_MS = 250;
 
+/** What an editor has open and set, as plain data. */
+export type EditorState = Pick<Workspace, 'folders' | 'openUris' | 'openBundles' | 'settings'>;
+
 /** The editor at the other end: what it can do, and what it has open. */
 export class Editor {
   readonly documents = new Documents();
@@ -43,6 +46,10 @@ export class Editor {
   nestsSymbols = true;
   /** Requests are answered only between the editor's `initialize` and its `shutdown`. */
   state: 'expected' | 'here' | 'leaving' = 'expected';
+  /** Its `initialize`, without what only the main thread follows: its process, folders and settings. */
+  greeting: InitializeParams | undefined;
+  /** Called when it is time to open the logs, so that the first question finds them opened. */
+  onReady: (() => void) | undefined;
   readonly #connection: Connection;
   readonly #reader: LogReader;
   #answersConfiguration = false;
@@ -75,12 +82,29 @@ export class Editor {
     this.documents.all.listen(connection);
   }
 
+  /** What it has open and set now. */
+  current(): EditorState {
+    const { folders, openUris, openBundles, settings } = this.workspace;
+    return { folders, openUris, openBundles, settings };
+  }
+
+  /** Takes over what another thread knows of the editor. */
+  adopt({ folders, openUris, openBundles, settings }: EditorState): void {
+    const { workspace } = this;
+    workspace.folders = folders;
+    workspace.openUris = this.#tabs = openUris;
+    workspace.openBundles = openBundles;
+    // What was derived from the logs is kept only while the settings are the same object.
+    if (JSON.stringify(settings) !== JSON.stringify(workspace.settings)) workspace.settings = settings;
+  }
+
   #initialize(params: InitializeParams): InitializeResult | ResponseError<InitializeError> {
     if (this.state !== 'expected')
       return new ResponseError(ErrorCodes.InvalidRequest, 'This server is initialized already.', {
         retry: false,
       });
     this.state = 'here';
+    this.greeting = { ...params, processId: null, capabilities: { ...params.capabilities, workspace: {} } };
     if (params.locale !== undefined) useLanguage(params.locale);
     const options = params.initializationOptions as InitializationOptions | undefined;
     if (options?.storage !== undefined) {
@@ -123,8 +147,7 @@ export class Editor {
   }
 
   async #initialized(): Promise<void> {
-    // The first question finds the workspace's logs opened already.
-    setTimeout(() => void this.workspace.snapshot().catch(() => undefined), OPEN_LOGS_AFTER_MS).unref();
+    setTimeout(() => this.onReady?.(), OPEN_LOGS_AFTER_MS).unref();
     if (this.#tellsFolders) this.#followFolders();
     if (this.#answersConfiguration) this.workspace.configured = this.#readSettings();
     if (!this.#registersConfiguration) return;

@@ -71,11 +71,11 @@ export async function definitionAt(
   const document = await documentInLog(editor, textDocument.uri, position.line);
   const found = document && tokenAt(document.source, document.dialect, position);
   if (!found) return [];
+  const { log } = document;
+  const snapshot = await editor.workspace.snapshot(log, signal);
   const bar = connection.window.attachWorkDoneProgress(workDoneToken);
   bar.begin(t('Searching logs'), undefined, undefined, true);
   try {
-    const { log } = document;
-    const snapshot = await editor.workspace.snapshot(log, signal);
     return await definition(found.token, snapshot, { log, stamp: found.place?.record.stamp }, { signal });
   } finally {
     bar.done();

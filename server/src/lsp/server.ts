@@ -3,39 +3,81 @@ import {
   type CancellationToken,
   type Connection,
   ErrorCodes,
-  type ExecuteCommandParams,
+  ExecuteCommandRequest,
   LSPErrorCodes,
   ResponseError,
 } from 'vscode-languageserver/node';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import type { SystemProblem } from '../protocol/bundle.ts';
+import { TooManyFiles } from '../workspace/workspace.ts';
 import { Background } from './background.ts';
 import type { Context, Handler } from './context.ts';
 import { Editor } from './editor.ts';
 import { FollowUp } from './followUp.ts';
 import { commandRequests, type Request, requests } from './requests.ts';
 
-/**
- * Registers on the connection everything that the server answers. The caller listens. `indexer` is the bundle that reads large files
- * in a thread.
- */
-export function serve(connection: Connection, indexer?: string): void {
+/** A request as the editor sent it. */
+export interface RawRequest {
+  readonly method: string;
+  readonly params: unknown;
+}
+
+/** Answers in this server's place whatever needs all logs, once there are `fileLimit` files or more. */
+export interface Delegate {
+  readonly fileLimit: number;
+  /** Opens the logs before anybody asks. */
+  start(): void;
+  answer(request: RawRequest, token: CancellationToken): Promise<unknown>;
+}
+
+/** What runs in threads; without it, all is done where it is asked for. */
+export interface ServerOptions {
+  /** The bundle that reads large files. */
+  readonly indexer?: string;
+  readonly delegateFor?: (editor: Editor) => Delegate;
+}
+
+/** Registers on the connection everything that the server answers, and returns the editor at its other end. The caller listens. */
+export function serve(connection: Connection, { indexer, delegateFor }: ServerOptions = {}): Editor {
   const background = new Background();
   const editor = new Editor(connection, indexer);
   const context = { connection, editor, background, followUp: new FollowUp(connection, background) };
+  const delegate = delegateFor?.(editor);
+  if (delegate) editor.workspace.fileLimit = delegate.fileLimit;
+  editor.onReady = () =>
+    void editor.workspace.snapshot().catch((error: unknown) => {
+      if (error instanceof TooManyFiles) delegate?.start();
+    });
+
+  /** Passes a request on where its handler finds too many files. */
+  const orDelegated = ({ handler, failed }: Request, raw: RawRequest, token: CancellationToken): Request => ({
+    failed,
+    handler: async (...args) => {
+      try {
+        return await handler(...args);
+      } catch (error) {
+        if (delegate && error instanceof TooManyFiles) return delegate.answer(raw, token);
+        throw error;
+      }
+    },
+  });
+
   for (const [method, request] of Object.entries(requests))
-    // A request without parameters comes with its token alone.
-    connection.onRequest(method, (first: unknown, token?: CancellationToken) =>
-      token
-        ? answer(context, method, request, first, token)
-        : answer(context, method, request, {}, first as CancellationToken),
-    );
-  connection.onExecuteCommand(({ command, arguments: [argument] = [] }: ExecuteCommandParams, token) => {
+    connection.onRequest(method, (first: unknown, second?: CancellationToken) => {
+      // A request without parameters comes with its token alone.
+      const [params, token] = second ? [first, second] : [{}, first as CancellationToken];
+      return answer(context, method, orDelegated(request, { method, params }, token), params, token);
+    });
+  connection.onExecuteCommand((params, token) => {
+    const { command } = params;
+    const argument: unknown = params.arguments?.[0] ?? {};
     const request = commandRequests[command];
+    const raw = { method: ExecuteCommandRequest.method, params };
     return request
-      ? answer(context, command, request, argument ?? {}, token)
+      ? answer(context, command, orDelegated(request, raw, token), argument, token)
       : new ResponseError(LSPErrorCodes.RequestFailed, `There is no command ${command}`);
   });
+  return editor;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { threadId } from 'node:worker_threads';
 import { type Fences, fencesOf } from '../reading/fences.ts';
 import { makeFolder } from './makeFolder.ts';
 import { type KeptIndex, keyOf } from './indexCache.ts';
@@ -26,8 +27,8 @@ export class IndexStore {
 
   async save(index: KeptIndex): Promise<void> {
     const entry = join(this.#folder, entryName(index));
-    // Another window may read the entry while it is written.
-    const draft = `${entry}.${process.pid}`;
+    // Another window or thread may read the entry while it is written.
+    const draft = `${entry}.${process.pid}-${threadId}`;
     try {
       await makeFolder(this.#folder);
       await writeFile(draft, encode(index));

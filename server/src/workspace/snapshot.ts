@@ -45,6 +45,8 @@ export interface SnapshotContext {
   readonly limits?: EnsembleLimits;
   /** The server of each log, as snapshots before found it: it tells zones until the servers are known anew. */
   readonly servers?: { ofLog: ServerOfLog | undefined };
+  /** Set where only a part of the files has been looked at yet: the snapshot of all. */
+  readonly whole?: Promise<Snapshot> | undefined;
 }
 
 /** What the dates of logs were found out from. */
@@ -77,8 +79,11 @@ export class Snapshot {
   readonly #reader: LogReader | undefined;
   readonly #limits: EnsembleLimits;
   readonly #servers: { ofLog: ServerOfLog | undefined };
+  readonly #whole: Promise<Snapshot> | undefined;
   readonly #files: ReadonlyMap<string, LogFile | Unusable>;
   #dated: { readonly basis: DatingBasis; readonly logs: readonly DatedLog[] } | undefined;
+  /** Shared by answers that cannot wait. */
+  #dating: Promise<readonly DatedLog[]> | undefined;
   #othersDated: Promise<readonly DatedLog[]> | undefined;
   #making: Promise<Ensemble> | undefined;
   #isMaking = false;
@@ -104,8 +109,14 @@ export class Snapshot {
     this.bundles = context.bundles;
     this.nameOf = context.nameOf;
     this.#reader = context.reader;
+    this.#whole = context.whole;
     this.#limits = context.limits ?? {};
     this.#servers = context.servers ?? { ofLog: undefined };
+  }
+
+  /** This snapshot, or that of all files where this holds a part: a part must not tell what all logs say. */
+  async whole(): Promise<Snapshot> {
+    return this.#whole ?? this;
   }
 
   /** The file behind a uri; undefined where it was not looked at. */
@@ -180,11 +191,13 @@ export class Snapshot {
     return own ?? (await this.datedOthers()).find(({ log }) => log.uri === uri);
   }
 
-  /** As {@link dated}, for an answer that cannot wait longer: then logs that count uptime only stay undated. */
+  /** As {@link dated}, for an answer that cannot wait longer: then the dates found before, or logs that count uptime only stay undated. */
   async datedWithin(patienceMs: number): Promise<readonly DatedLog[]> {
     const servers = this.#servers.ofLog;
+    this.#dating ??= this.dated().finally(() => (this.#dating = undefined));
     return (
-      (await within(patienceMs, this.dated())) ??
+      (await within(patienceMs, this.#dating)) ??
+      this.#dated?.logs ??
       datedLogs(this.logs, this.settings, { servers, datesUptimes: false })
     );
   }
@@ -206,6 +219,7 @@ export class Snapshot {
    * Rejects with the signal's reason.
    */
   async ensemble(signal?: AbortSignal): Promise<Ensemble> {
+    if (this.#whole) return (await this.#whole).ensemble(signal);
     if (!this.#isMaking && this.#made?.pending.some((log) => isReadWhole(log))) this.#making = undefined;
     this.#making ??= this.#makeEnsemble();
     const ensemble = await this.#making;

@@ -4,11 +4,13 @@ import type { ServerOfLog } from './clocks/zones.ts';
 import { Catalogue, type OpenTexts } from './catalogue.ts';
 import { discover, discoverBeside, type Discovery, Listings } from './discover.ts';
 import { pathOfUri } from './fileUris.ts';
+import { LatestSnapshot } from './latestSnapshot.ts';
 import { closedFolder, type LogFile } from './logFile.ts';
 import { leftOut, type LogsInside, logsInside, notOpenedWords } from './packed/bundleDiscovery.ts';
+import { fileOf } from './partAt.ts';
 import type { LogReader } from './logReader.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
-import { type FilesSeen, Snapshot } from './snapshot.ts';
+import { type FilesSeen, Snapshot, type SnapshotContext } from './snapshot.ts';
 import { within } from '../reading/promises.ts';
 
 const NOTHING: Omit<Discovery, 'cut'> = { uris: [], packed: [], notes: [], closed: [], links: [] };
@@ -17,6 +19,22 @@ const NOTHING: Omit<Discovery, 'cut'> = { uris: [], packed: [], notes: [], close
 const PATIENCE_MS = 500;
 /** Snapshots kept: who asks in a log outside the folders sees more than who does not. */
 const MOST_KEPT = 3;
+
+/** From so many files on, to look at each takes longer than a hover should, and what is derived from them takes seconds. */
+export const MANY_FILES = 1_000;
+/** Logs beside its own that an answer knows before a look at all files has ended. */
+const MOST_BESIDE = 100;
+
+/** Thrown by a workspace that sees more files than it may look at: another thread has to. */
+export class TooManyFiles extends Error {
+  override name = 'TooManyFiles';
+}
+
+/** A look at all files that is under way. */
+interface Look {
+  readonly begun: number;
+  readonly snapshot: Promise<Snapshot>;
+}
 
 /** What the editor has open: folders, tabs, settings; and the logs behind them. */
 export class Workspace {
@@ -30,12 +48,17 @@ export class Workspace {
   settings: Settings = DEFAULT_SETTINGS;
   /** Resolves when the settings are those of the user; no snapshot is made before. */
   configured: Promise<void> = Promise.resolve();
+  /** Once it has seen so many files, every look rejects with {@link TooManyFiles}. */
+  fileLimit = Infinity;
+  /** The most files that one look saw. */
+  #mostFiles = 0;
+  readonly #latest = new LatestSnapshot();
   readonly #listings = new Listings();
   /** The last used stands first. */
   #snapshots: readonly Snapshot[] = [];
   readonly #servers: { ofLog: ServerOfLog | undefined } = { ofLog: undefined };
   /** Looks under way for answers that cannot wait, by the log that these are about: they share one. */
-  readonly #looks = new Map<string, Promise<Snapshot | undefined>>();
+  readonly #looks = new Map<string, Look>();
   #walk: Promise<unknown> | undefined;
   #nextWalk: Promise<Discovery> | undefined;
 
@@ -51,8 +74,10 @@ export class Workspace {
    */
   async snapshot(own: string | LogFile = '', signal?: AbortSignal): Promise<Snapshot> {
     await this.configured;
+    this.#count(0);
     const [uri, known] = typeof own === 'string' ? [own, undefined] : [own.uri, own];
     const { uris: walked, cut, packed, notes, closed, links } = await this.#walked();
+    this.#count(walked.length);
     const file = bundleOf(uri)?.file ?? uri;
     const beside = this.#isInFolders(file) ? NOTHING : await discoverBeside(placeOf(file), this.#listings);
     signal?.throwIfAborted();
@@ -61,8 +86,9 @@ export class Workspace {
     const bundles = named.length + found.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
     const inside = bundles && (await logsInside(bundles, { named, others: found }, { signal }));
     const uris = distinct(walked, beside.uris, inside?.uris ?? [], this.openUris, [uri]);
+    this.#count(uris.length);
     const { logs, unusable } = await this.catalogue.findAll(uris, { known, bundles });
-    return this.#snapshotOf({
+    const snapshot = this.#snapshotOf({
       logs,
       unusable: [
         ...unusable,
@@ -74,6 +100,17 @@ export class Workspace {
       left: inside ? this.#leftIn(inside) : '',
       leftOut: [...(inside ? leftOut(inside) : []), ...links.filter((link) => !uris.includes(link.uri))],
     });
+    if (this.#isMany) this.#latest.offer(snapshot);
+    return snapshot;
+  }
+
+  get #isMany(): boolean {
+    return this.#mostFiles >= MANY_FILES;
+  }
+
+  #count(files: number): void {
+    this.#mostFiles = Math.max(this.#mostFiles, files);
+    if (this.#mostFiles >= this.fileLimit) throw new TooManyFiles();
   }
 
   /** What of packed files was not looked at, in words. */
@@ -82,17 +119,47 @@ export class Workspace {
     return [notOpenedWords(notOpened.length), ...words].filter(Boolean).join('; ');
   }
 
-  /** As {@link snapshot}, for an answer that cannot wait: after a moment it holds the logs known by then. Never rejects. */
+  /**
+   * As {@link snapshot}, for an answer that cannot wait. Among thousands of logs it is the latest one, and changes are looked for in the
+   * background. Where a look takes more than a moment, it holds a part of the logs. Rejects only with {@link TooManyFiles}.
+   */
   async snapshotSoon(own: string | LogFile = ''): Promise<Snapshot> {
     await this.configured;
+    const latest = this.#latest.holding(own, this.settings);
+    if (latest) {
+      this.#latest.refresh(() => this.snapshot(own));
+      return latest;
+    }
     const uri = typeof own === 'string' ? own : own.uri;
-    const look =
-      this.#looks.get(uri) ??
-      this.snapshot(own)
-        .catch(() => undefined)
-        .finally(() => this.#looks.delete(uri));
+    const look = this.#looks.get(uri) ?? this.#beginLook(uri, own);
+    // A look at thousands of files that has outlasted one answer's patience will outlast the next one's.
+    const waited = this.#isMany ? performance.now() - look.begun : 0;
+    const snapshot = await within(PATIENCE_MS - waited, look.snapshot).catch((error: unknown) => {
+      if (error instanceof TooManyFiles) throw error;
+    });
+    return snapshot ?? new Snapshot({ logs: this.#knownBeside(own) }, this.#context(look.snapshot));
+  }
+
+  #beginLook(uri: string, own: string | LogFile): Look {
+    const dated = async (snapshot: Snapshot): Promise<Snapshot> => {
+      // To find the clocks of thousands of logs takes as long again.
+      if (this.#isMany) await snapshot.datedWithin(0);
+      return snapshot;
+    };
+    const look = { begun: performance.now(), snapshot: this.snapshot(own).then(dated) };
     this.#looks.set(uri, look);
-    return (await within(PATIENCE_MS, look)) ?? this.#snapshotOf({ logs: this.catalogue.known() });
+    void look.snapshot.catch(() => undefined).then(() => this.#looks.delete(uri));
+    return look;
+  }
+
+  /** The logs that are known by now; of many, the own one and some that lie beside it. */
+  #knownBeside(own: string | LogFile): LogFile[] {
+    const known = this.catalogue.known();
+    if (known.length <= MOST_BESIDE) return known;
+    if (typeof own === 'string') return [];
+    const folder = own.uri.slice(0, own.uri.lastIndexOf('/') + 1);
+    const isBeside = ({ uri }: LogFile): boolean => uri.startsWith(folder) && uri !== fileOf(own.uri);
+    return [own, ...known.filter(isBeside).slice(0, MOST_BESIDE)];
   }
 
   /** A uri as a person in this workspace calls it: the path within its folder. */
@@ -106,16 +173,21 @@ export class Workspace {
 
   /** The one that saw the same before, with all that was found out from it; else a new one. */
   #snapshotOf(seen: FilesSeen): Snapshot {
-    const made = new Snapshot(seen, {
+    const made = new Snapshot(seen, this.#context());
+    const snapshot = this.#snapshots.find((one) => one.isSame(made)) ?? made;
+    this.#snapshots = [snapshot, ...this.#snapshots.filter((one) => one !== snapshot)].slice(0, MOST_KEPT);
+    return snapshot;
+  }
+
+  #context(whole?: Promise<Snapshot>): SnapshotContext {
+    return {
       settings: this.settings,
       bundles: this.catalogue.bundles,
       reader: this.catalogue.reader,
       nameOf: (uri) => this.shownPath(uri),
       servers: this.#servers,
-    });
-    const snapshot = this.#snapshots.find((one) => one.isSame(made)) ?? made;
-    this.#snapshots = [snapshot, ...this.#snapshots.filter((one) => one !== snapshot)].slice(0, MOST_KEPT);
-    return snapshot;
+      whole,
+    };
   }
 
   /** Also true of what is on no disk: nothing lies beside that. */

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
+import { TooManyFiles } from '../../workspace/workspace.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
 import { checkedInput, type Input } from './input.ts';
@@ -25,7 +26,7 @@ const isTool = (name: string): name is ToolName => Object.hasOwn(tools, name);
 
 /**
  * Answers an assistant's question in words, also where there is no answer. `look` is called once the question is known to be a sound one.
- * Rejects only with the signal's reason.
+ * Rejects only with the signal's reason, or with {@link TooManyFiles}.
  */
 export async function ask(look: () => Promise<Question>, { tool, input }: AskParams): Promise<AskAnswer> {
   let question: Question | undefined;
@@ -40,6 +41,7 @@ export async function ask(look: () => Promise<Question>, { tool, input }: AskPar
     return { text: await answers[tool](question, checked) };
   } catch (error) {
     question?.pace.signal?.throwIfAborted();
+    if (error instanceof TooManyFiles) throw error;
     const words = error instanceof Error ? error.message : String(error);
     return { text: words.split('\n').map(visibleText).join('\n'), isError: true };
   }

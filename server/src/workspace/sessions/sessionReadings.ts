@@ -13,6 +13,7 @@ const PATIENCE_MS = 1_000;
 /** Bytes of logs that are read in about that time. For more no hover waits: it tells what is known. */
 const MOST_AWAITED = 64 << 20;
 const AT_ONCE = 2;
+const FEW_SERVERS = 16;
 
 /** Reads logs for the sessions that they name, when somebody first asks; each once, as long as it stays as it is. */
 export class SessionReadings {
@@ -66,8 +67,8 @@ export class SessionReadings {
 
   /** Reads in the background what has not been read, small logs first. */
   #readOn(): void {
-    const missing = this.#missing();
-    if (missing.length === 0 || this.#reading) return;
+    const missing = this.#reading ? [] : this.#missing();
+    if (missing.length === 0) return;
     this.#reading = this.#readAndPrepare(missing.sort((a, b) => a.size - b.size)).finally(() => {
       this.#reading = undefined;
       if (this.#missing().length > 0) this.#readOn();
@@ -82,11 +83,12 @@ export class SessionReadings {
     );
   }
 
-  /** Also finds out when each host booted, which takes a moment where there are many roles. */
+  /** Also finds out when each host booted, which takes a moment where there are many roles; of many hosts only when one is asked for. */
   async #readAndPrepare(logs: readonly LogFile[]): Promise<void> {
     await this.#read(logs);
     const catalogue = this.#ensemble && this.#catalogueOf(this.#ensemble);
-    for (const { node } of catalogue?.ensemble.members ?? []) {
+    const members = catalogue?.ensemble.members ?? [];
+    for (const { node } of members.length <= FEW_SERVERS ? members : []) {
       if (node.myid !== undefined) catalogue?.rolesOf(node.myid & 0xff);
       await new Promise((resolve) => setImmediate(resolve));
     }

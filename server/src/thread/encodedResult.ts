@@ -1,0 +1,55 @@
+import type { Message, ResponseMessage } from 'vscode-languageserver/node';
+import { Yielder } from '../reading/yielder.ts';
+
+/** The result of a request as JSON in UTF-8, which the main thread passes on without parsing it. */
+export class EncodedResult {
+  readonly bytes: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  /** For connections that do not write with {@link encodeMessage}. */
+  toJSON(): unknown {
+    return JSON.parse(new TextDecoder().decode(this.bytes));
+  }
+}
+
+/** Encodes a message as JSON; a result that is encoded already is copied. */
+export function encodeMessage(message: Message): Uint8Array {
+  const { result, ...rest } = message as ResponseMessage;
+  if (!(result instanceof EncodedResult)) return Buffer.from(JSON.stringify(message));
+  const head = `${JSON.stringify(rest).slice(0, -1)},"result":`;
+  return Buffer.concat([Buffer.from(head), result.bytes, Buffer.from('}')]);
+}
+
+/** Items of a list that are encoded without a break. */
+const AT_ONCE = 200;
+
+const isLongList = (value: unknown): value is unknown[] => Array.isArray(value) && value.length > AT_ONCE;
+
+/** Encodes plain data as `JSON.stringify` does, and lets others have their turn within its long lists. */
+export async function encodeResult(result: unknown): Promise<Uint8Array> {
+  const yielder = new Yielder();
+  const chunks: Buffer[] = [];
+  for (const text of jsonInPieces(result)) {
+    chunks.push(Buffer.from(text));
+    await yielder.yieldIfDue();
+  }
+  return Buffer.concat(chunks);
+}
+
+function* jsonInPieces(value: unknown): Generator<string> {
+  if (isLongList(value)) {
+    for (let from = 0; from < value.length; from += AT_ONCE)
+      yield (from === 0 ? '[' : ',') + JSON.stringify(value.slice(from, from + AT_ONCE)).slice(1, -1);
+    yield ']';
+  } else if (value instanceof Object && !Array.isArray(value) && Object.values(value).some(isLongList)) {
+    const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+    for (const [index, [name, field]] of fields.entries()) {
+      yield `${index === 0 ? '{' : ','}${JSON.stringify(name)}:`;
+      yield* jsonInPieces(field);
+    }
+    yield '}';
+  } else yield JSON.stringify(value);
+}

@@ -1,0 +1,44 @@
+import {
+  type Connection,
+  type MessageConnection,
+  type ProgressToken,
+  ProgressType,
+  type WorkDoneProgressBegin,
+  WorkDoneProgressCancelNotification,
+  WorkDoneProgressCreateRequest,
+  type WorkDoneProgressEnd,
+  type WorkDoneProgressReport,
+  type WorkDoneProgressServerReporter,
+} from 'vscode-languageserver/node';
+
+type Step = WorkDoneProgressBegin | WorkDoneProgressReport | WorkDoneProgressEnd;
+
+const ANY_VALUE = new ProgressType<unknown>();
+
+/**
+ * Passes a thread's progress bars and partial results on to the editor, and tells the thread when the user cancels a bar. Ends its bars
+ * when the thread ends.
+ */
+export function relayProgress(thread: MessageConnection, editor: Connection): void {
+  const bars = new Map<ProgressToken, WorkDoneProgressServerReporter>();
+  thread.onRequest(WorkDoneProgressCreateRequest.type, async ({ token }) => {
+    const bar = await editor.window.createWorkDoneProgress();
+    bars.set(token, bar);
+    bar.token.onCancellationRequested(() => {
+      if (bars.has(token)) void thread.sendNotification(WorkDoneProgressCancelNotification.type, { token });
+    });
+  });
+  thread.onUnhandledProgress(({ token, value }: { token: ProgressToken; value: unknown }) => {
+    const bar = bars.get(token);
+    // Any other token came from the editor, with a request.
+    if (!bar) return void editor.sendProgress(ANY_VALUE, token, value).catch(() => undefined);
+    const step = value as Step;
+    if (step.kind === 'begin') bar.begin(step.title, step.percentage, step.message, step.cancellable);
+    else if (step.kind === 'report') bar.report(step.percentage ?? 0);
+    else if (bars.delete(token)) bar.done();
+  });
+  thread.onDispose(() => {
+    for (const bar of bars.values()) bar.done();
+    bars.clear();
+  });
+}

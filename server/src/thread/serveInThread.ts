@@ -1,0 +1,32 @@
+import type { MessagePort } from 'node:worker_threads';
+import {
+  createConnection,
+  Message,
+  PortMessageReader,
+  PortMessageWriter,
+  ProposedFeatures,
+} from 'vscode-languageserver/node';
+import { serve } from '../lsp/server.ts';
+import { encodeResult } from './encodedResult.ts';
+import { EDITOR_STATE } from './workspaceThread.ts';
+
+/** Sends results as bytes: the main thread would take longer to copy their objects than to write them. */
+class EncodingWriter extends PortMessageWriter {
+  override async write(message: Message): Promise<void> {
+    if (!Message.isResponse(message) || message.result === undefined) return super.write(message);
+    const encoded = { ...message, result: await encodeResult(message.result) };
+    return super.write(encoded);
+  }
+}
+
+/** Runs the server of a workspace thread, whose client is the main thread at the other end of the port. */
+export function serveInThread(port: MessagePort, indexer: string): void {
+  const connection = createConnection(
+    ProposedFeatures.all,
+    new PortMessageReader(port),
+    new EncodingWriter(port),
+  );
+  const editor = serve(connection, { indexer });
+  connection.onNotification(EDITOR_STATE, (state) => editor.adopt(state));
+  connection.listen();
+}

@@ -1,0 +1,127 @@
+import { Worker } from 'node:worker_threads';
+import {
+  type CancellationToken,
+  type Connection,
+  createMessageConnection,
+  DidCloseTextDocumentNotification,
+  DidOpenTextDocumentNotification,
+  ErrorCodes,
+  type MessageConnection,
+  NotificationType,
+  PortMessageReader,
+  PortMessageWriter,
+  ResponseError,
+} from 'vscode-languageserver/node';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
+import type { Editor, EditorState } from '../lsp/editor.ts';
+import type { Delegate, RawRequest } from '../lsp/server.ts';
+import { MANY_FILES } from '../workspace/workspace.ts';
+import { EncodedResult } from './encodedResult.ts';
+import { relayProgress } from './progressRelay.ts';
+
+/** Sent to the thread before a request, where it has changed. */
+export const EDITOR_STATE = new NotificationType<EditorState>('logLens/editorState');
+
+/** Where requests name the document that they are about. */
+interface About {
+  readonly uri?: string;
+  readonly textDocument?: About;
+  readonly arguments?: readonly (About | null)[];
+}
+
+function documentOf(params: unknown): string | undefined {
+  const about = params as About;
+  return (about.textDocument ?? about.arguments?.[0] ?? about).uri;
+}
+
+interface Running {
+  readonly connection: MessageConnection;
+  /** The documents that the thread has open, with the version that it was sent. */
+  readonly documents: Map<TextDocument, number>;
+  /** The state that it was sent last, as JSON. */
+  state?: string;
+}
+
+/**
+ * Runs a second server in a thread, which answers whatever needs all logs where these are thousands. It keeps the snapshots and all
+ * that is derived from them, so the main thread stays free.
+ */
+export class WorkspaceThread implements Delegate {
+  readonly fileLimit: number;
+  readonly #script: string;
+  readonly #client: Connection;
+  readonly #editor: Editor;
+  #running: Running | undefined;
+
+  /** `script` is the bundle that calls `serveInThread`. */
+  constructor(script: string, client: Connection, editor: Editor, fileLimit = MANY_FILES) {
+    this.fileLimit = fileLimit;
+    this.#script = script;
+    this.#client = client;
+    this.#editor = editor;
+  }
+
+  /** Starts the thread, which opens the logs. */
+  start(): void {
+    this.#update(undefined);
+  }
+
+  /** Has the thread answer a request, and a new one where that ends first. Rejects where both end. */
+  async answer(request: RawRequest, token: CancellationToken): Promise<EncodedResult | ResponseError> {
+    const { method, params } = request;
+    const uri = documentOf(params);
+    for (let attempt = 1; ; attempt++) {
+      await this.#editor.workspace.configured;
+      try {
+        return new EncodedResult(await this.#update(uri).sendRequest<Uint8Array>(method, params, token));
+      } catch (error) {
+        if (!(error instanceof ResponseError)) throw error;
+        if (error.code !== ErrorCodes.PendingResponseRejected) return error as ResponseError;
+        if (attempt === 2) throw new Error('the workspace thread has ended twice', { cause: error });
+      }
+    }
+  }
+
+  /** Tells the thread what the editor has open now. Of files it gets the text of `asked` only: it reads others from disk. */
+  #update(asked: string | undefined): MessageConnection {
+    const running = (this.#running ??= this.#startThread());
+    const { connection, documents } = running;
+    const open = this.#editor.documents.all;
+    for (const [document, version] of documents) {
+      const { uri } = document;
+      if (open.get(uri) === document && document.version === version) continue;
+      documents.delete(document);
+      void connection.sendNotification(DidCloseTextDocumentNotification.type, { textDocument: { uri } });
+    }
+    for (const document of open.all()) {
+      const { uri, languageId, version } = document;
+      if (documents.has(document) || (uri !== asked && uri.startsWith('file:'))) continue;
+      documents.set(document, version);
+      const textDocument = { uri, languageId, version, text: document.getText() };
+      void connection.sendNotification(DidOpenTextDocumentNotification.type, { textDocument });
+    }
+    const state = this.#editor.current();
+    if (running.state !== JSON.stringify(state)) void connection.sendNotification(EDITOR_STATE, state);
+    running.state = JSON.stringify(state);
+    return connection;
+  }
+
+  #startThread(): Running {
+    const worker = new Worker(this.#script, { execArgv: [] });
+    const connection = createMessageConnection(new PortMessageReader(worker), new PortMessageWriter(worker));
+    worker.on('error', (error) => this.#client.console.error(`workspace thread: ${error.stack}`));
+    worker.on('exit', () => {
+      this.#running = undefined;
+      connection.dispose();
+    });
+    worker.unref();
+    relayProgress(connection, this.#client);
+    connection.onNotification((method, params) =>
+      this.#client.sendNotification(method, params).catch(() => undefined),
+    );
+    connection.listen();
+    connection.sendRequest('initialize', this.#editor.greeting).catch(() => undefined);
+    void connection.sendNotification('initialized', {});
+    return { connection, documents: new Map() };
+  }
+}
