@@ -13,6 +13,7 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { serve } from '../../server/src/lsp/server.ts';
+import { WorkspaceThread } from '../../server/src/thread/workspaceThread.ts';
 import type { LogFolder } from './logFolder.ts';
 
 /** What an editor is and does, as far as the server can tell. */
@@ -28,6 +29,8 @@ export interface Editor {
   readonly capabilities?: ClientCapabilities;
   /** Milliseconds that the editor takes to answer for its configuration. */
   readonly slowMs?: number;
+  /** The bundle of a thread that answers about all logs, however few they are. */
+  readonly thread?: string;
 }
 
 /** A client connected to a server of its own. */
@@ -48,17 +51,20 @@ export interface Client {
 }
 
 /** Real connections of client and server over two streams in memory. Nothing has been said; the caller listens. */
-export function joined(): { connection: ProtocolConnection; dispose: () => void } {
+export function joined(thread?: string): { connection: ProtocolConnection; dispose: () => void } {
   const [up, down] = [new PassThrough(), new PassThrough()];
   const server = createConnection(
     ProposedFeatures.all,
     new StreamMessageReader(up),
     new StreamMessageWriter(down),
   );
-  serve(server);
+  serve(server, thread ? { delegateFor: (editor) => new WorkspaceThread(thread, server, editor, 0) } : {});
   server.listen();
   const connection = createProtocolConnection(new StreamMessageReader(down), new StreamMessageWriter(up));
+  // Neither that thread nor streams in memory keep the process alive.
+  const alive = thread ? setInterval(() => undefined, 60_000) : undefined;
   const dispose = (): void => {
+    clearInterval(alive);
     connection.dispose();
     server.dispose();
   };
@@ -67,7 +73,7 @@ export function joined(): { connection: ProtocolConnection; dispose: () => void 
 
 /** A client of a server of its own, which has answered `initialize`. */
 export function connected(editor: Editor = {}): Promise<Client> {
-  const { connection, dispose } = joined();
+  const { connection, dispose } = joined(editor.thread);
   return initialize(connection, editor, dispose);
 }
 

@@ -66,19 +66,17 @@ export class WorkspaceThread implements Delegate {
     this.#update(undefined);
   }
 
-  /** Has the thread answer a request, and a new one where that ends first. Rejects where both end. */
+  /** Has the thread answer a request. Rejects where it ends first, as without memory; the next request starts a new one. */
   async answer(request: RawRequest, token: CancellationToken): Promise<EncodedResult | ResponseError> {
     const { method, params } = request;
-    const uri = documentOf(params);
-    for (let attempt = 1; ; attempt++) {
-      await this.#editor.workspace.configured;
-      try {
-        return new EncodedResult(await this.#update(uri).sendRequest<Uint8Array>(method, params, token));
-      } catch (error) {
-        if (!(error instanceof ResponseError)) throw error;
-        if (error.code !== ErrorCodes.PendingResponseRejected) return error as ResponseError;
-        if (attempt === 2) throw new Error('the workspace thread has ended twice', { cause: error });
-      }
+    await this.#editor.workspace.configured;
+    try {
+      const thread = this.#update(documentOf(params));
+      return new EncodedResult(await thread.sendRequest<Uint8Array>(method, params, token));
+    } catch (error) {
+      if (error instanceof ResponseError && error.code !== ErrorCodes.PendingResponseRejected)
+        return error as ResponseError;
+      throw new Error('the workspace thread has ended', { cause: error });
     }
   }
 

@@ -40,7 +40,7 @@ export class LatestSnapshot {
   /** Prepares a snapshot to be the latest. One that is offered meanwhile waits, and replaces others that wait. */
   offer(snapshot: Snapshot): void {
     this.#offered = snapshot;
-    this.#preparing ??= this.#prepare().finally(() => (this.#preparing = undefined));
+    this.#preparing ??= this.#prepare();
   }
 
   async #prepare(): Promise<void> {
@@ -55,5 +55,6 @@ export class LatestSnapshot {
         this.#ready = undefined;
       }
     }
+    this.#preparing = undefined;
   }
 }

@@ -87,6 +87,8 @@ export class Workspace {
     const inside = bundles && (await logsInside(bundles, { named, others: found }, { signal }));
     const uris = distinct(walked, beside.uris, inside?.uris ?? [], this.openUris, [uri]);
     this.#count(uris.length);
+    // These tell the zone of the own log to an answer that cannot wait for all.
+    if (known && this.#isMany) await this.catalogue.findAll(besideOf(known, uris), { bundles });
     const { logs, unusable } = await this.catalogue.findAll(uris, { known, bundles });
     const snapshot = this.#snapshotOf({
       logs,
@@ -157,9 +159,9 @@ export class Workspace {
     const known = this.catalogue.known();
     if (known.length <= MOST_BESIDE) return known;
     if (typeof own === 'string') return [];
-    const folder = own.uri.slice(0, own.uri.lastIndexOf('/') + 1);
-    const isBeside = ({ uri }: LogFile): boolean => uri.startsWith(folder) && uri !== fileOf(own.uri);
-    return [own, ...known.filter(isBeside).slice(0, MOST_BESIDE)];
+    const uris = known.map(({ uri }) => uri);
+    const beside = new Set(besideOf(own, uris));
+    return [own, ...known.filter(({ uri }) => beside.has(uri))];
   }
 
   /** A uri as a person in this workspace calls it: the path within its folder. */
@@ -224,6 +226,13 @@ export class Workspace {
       links: found.flatMap(({ links }) => links),
     };
   }
+}
+
+/** The first of these uris that lie in the folder of a log, without its own. */
+function besideOf(log: LogFile, uris: readonly string[]): string[] {
+  const own = fileOf(log.uri);
+  const folder = own.slice(0, own.lastIndexOf('/') + 1);
+  return uris.filter((uri) => uri.startsWith(folder) && uri !== own).slice(0, MOST_BESIDE);
 }
 
 /** The path behind a `file:` uri of this machine; undefined for any other. */
