@@ -11,7 +11,7 @@ const COUNTS = [1_000, 4_000, 10_000];
 const BETWEEN_HOVERS_MS = 20;
 const LONGEST_WAIT_MS = 200;
 
-/** The first correlation among thousands of logs, with its incident, and how long a hover waits meanwhile. */
+/** The first correlation among thousands of logs, with its incident, and how long hovers wait meanwhile. */
 export async function many({ dir, server: program, rounds }) {
   const figures = [];
   for (const count of COUNTS) {
@@ -23,7 +23,8 @@ export async function many({ dir, server: program, rounds }) {
         `Correlate: first whole answer among ${count.toLocaleString('en')} small logs`,
         of('took'),
       ),
-      durationFigure('The longest wait of a hover meanwhile', of('longestWait'), LONGEST_WAIT_MS),
+      durationFigure('The longest wait of a hover on a class meanwhile', of('onClass'), LONGEST_WAIT_MS),
+      durationFigure('The same on a time, which needs the clocks of all', of('onTime'), LONGEST_WAIT_MS),
     );
   }
   return figures;
@@ -35,25 +36,30 @@ async function correlateAmong(program, { folder, logs }) {
   server.notify('textDocument/didOpen', {
     textDocument: { uri, languageId: 'zookeeper-log', version: 1, text },
   });
-  const onClass = { textDocument: { uri }, position: { line: 0, character: text.indexOf('@') - 2 } };
-  if (!(await server.request('textDocument/hover', onClass))) throw new Error('a class should be explained');
+  const hoverAt = (character) => async () => {
+    const position = { line: 0, character };
+    if (!(await server.request('textDocument/hover', { textDocument: { uri }, position })))
+      throw new Error('a hover should be answered');
+  };
+  const hovers = [hoverAt(text.indexOf('@') - 2), hoverAt(text.indexOf(':'))];
+  for (const hover of hovers) await hover();
   const begun = performance.now();
   let took;
-  // As the extension asks.
-  let answered = 0;
-  server.heard = (method, params) => (answered += method === '$/progress' ? params.value.length : 0);
   const correlation = server
-    .execute('logLens.correlate', { uri, line: 0, provisional: false, partialResultToken: 'logs' })
+    .execute('logLens.correlate', { uri, line: 0, provisional: false })
     .finally(() => (took = performance.now() - begun));
-  let longestWait = 0;
-  while (took === undefined) {
-    const asked = performance.now();
-    await server.request('textDocument/hover', onClass);
-    longestWait = Math.max(longestWait, performance.now() - asked);
-    await setTimeout(BETWEEN_HOVERS_MS);
-  }
-  if ((await correlation).logs.length + answered !== logs.length - 1)
-    throw new Error('all other logs should answer');
+  const longestWait = async (hover) => {
+    let longest = 0;
+    while (took === undefined) {
+      const asked = performance.now();
+      await hover();
+      longest = Math.max(longest, performance.now() - asked);
+      await setTimeout(BETWEEN_HOVERS_MS);
+    }
+    return longest;
+  };
+  const [onClass, onTime] = await Promise.all(hovers.map(longestWait));
+  if ((await correlation).logs.length !== logs.length - 1) throw new Error('all other logs should answer');
   await server.stop();
-  return { took, longestWait };
+  return { took, onClass, onTime };
 }

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { EncodedResult, encodeMessage, encodeResult } from '../../server/src/thread/encodedResult.ts';
+
+const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
+const list = (length: number): unknown[] => Array.from({ length }, (_, at) => ({ at, text: '"服务器" 🦓' }));
+
+describe('a result that a thread encodes', () => {
+  const results = {
+    nothing: null,
+    'a text': 'a "line"\n',
+    'an empty object': {},
+    'a short list': list(3),
+    'a list of whole pieces': list(400),
+    'long lists among other fields': {
+      gone: undefined,
+      logs: list(401),
+      inner: { still: list(201) },
+      n: NaN,
+    },
+  };
+  for (const [name, result] of Object.entries(results))
+    it(`is written as JSON.stringify writes it: ${name}`, async () => {
+      const message = { jsonrpc: '2.0', id: 7, result };
+      const encoded = { ...message, result: new EncodedResult(await encodeResult(result)) };
+      const written = [
+        textOf(encodeMessage(encoded)),
+        JSON.stringify(encoded),
+        textOf(encodeMessage(message)),
+      ];
+      assert.deepEqual(written, Array(3).fill(JSON.stringify(message)));
+    });
+
+  it('lets others have their turn within a long list', async () => {
+    let turns = 0;
+    const timer = setInterval(() => turns++, 0);
+    await encodeResult({ logs: list(300_000) });
+    clearInterval(timer);
+    assert.ok(turns > 0);
+  });
+});

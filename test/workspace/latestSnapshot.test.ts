@@ -1,0 +1,88 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { isLog, type LogFile } from '../../server/src/workspace/logFile.ts';
+import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
+import { MANY_FILES, TooManyFiles, type Workspace } from '../../server/src/workspace/workspace.ts';
+import { workspaceOn } from '../support/answering.ts';
+import { gcLog, zookeeperLine } from '../support/lines.ts';
+import { LogFolder } from '../support/logFolder.ts';
+
+const LINE = zookeeperLine('10:32:31,100', 'LOOKING');
+const OWN = 'zk-9/zookeeper.log';
+
+function manyLogs(): LogFolder {
+  const names = Array.from({ length: MANY_FILES }, (_, at) => `zk-${at % 9}/zookeeper.log.${at}`);
+  return new LogFolder({
+    ...Object.fromEntries(names.map((name) => [name, LINE])),
+    [OWN]: LINE,
+    'zk-9/gc.log': gcLog('10:32:31.000'),
+  });
+}
+
+async function logAt(workspace: Workspace, uri: string): Promise<LogFile> {
+  const log = await workspace.catalogue.find(uri);
+  assert.ok(isLog(log));
+  return log;
+}
+
+describe('an answer that cannot wait, among a thousand logs', () => {
+  it('does not wait for a look at them, and learns of a new log once its server is known', async () => {
+    const folder = manyLogs();
+    const workspace = workspaceOn(folder);
+    const own = await logAt(workspace, folder.uri(OWN));
+    const first = await workspace.snapshot(own);
+    await first.ensemble();
+    const added = folder.write('zk-10/zookeeper.log', LINE);
+    let latest: Snapshot = await workspace.snapshotSoon(own);
+    assert.equal(latest, first);
+    for (; latest === first; latest = await workspace.snapshotSoon(own)) await setTimeout(20);
+    assert.ok(latest.ensembleKnown?.memberOf(added));
+  });
+
+  it('never answers from an earlier state of its own log, or from earlier settings', async () => {
+    const folder = manyLogs();
+    const workspace = workspaceOn(folder);
+    await (await workspace.snapshot()).ensemble();
+    const grown = await logAt(workspace, folder.write(OWN, LINE + LINE));
+    assert.equal((await workspace.snapshotSoon(grown)).find(grown.uri), grown);
+    workspace.settings = { ...workspace.settings };
+    assert.equal((await workspace.snapshotSoon(grown)).settings, workspace.settings);
+  });
+
+  it('knows the logs beside its own before all others, and tells of servers only from all', async (context) => {
+    const folder = manyLogs();
+    const workspace = workspaceOn(folder);
+    const { catalogue } = workspace;
+    const own = await logAt(workspace, folder.uri(OWN));
+    const find = catalogue.find.bind(catalogue);
+    let recover = (): void => undefined;
+    const recovered = new Promise<void>((resolve) => (recover = resolve));
+    const stalled = new Promise<void>((resolve) => {
+      context.mock.method(catalogue, 'find', async (uri: string) => {
+        if (!uri.includes('/zk-8/')) return find(uri);
+        resolve();
+        return recovered.then(() => find(uri));
+      });
+    });
+    await Promise.all([workspace.snapshotSoon(own), stalled]);
+
+    const part = await workspace.snapshotSoon(own);
+    assert.deepEqual(
+      part.logs.map(({ uri }) => part.nameOf(uri).replace('\\', '/')),
+      [OWN, 'zk-9/gc.log'],
+    );
+    assert.equal((await part.datedLog(own.uri))?.clock.zone.assumed, false);
+    const servers = part.ensemble();
+    recover();
+    assert.equal((await servers).clocks.size, MANY_FILES + 2);
+  });
+});
+
+it('a workspace with a limit opens none of more files than that', async () => {
+  const workspace = workspaceOn(new LogFolder({ 'a.log': LINE, 'b.log': LINE }));
+  workspace.fileLimit = 2;
+  await assert.rejects(workspace.snapshot(), TooManyFiles);
+  await assert.rejects(workspace.snapshotSoon(), TooManyFiles);
+  assert.deepEqual(workspace.catalogue.known(), []);
+});
