@@ -111,7 +111,7 @@ const RULES: Record<string, readonly string[]> = {
   ],
   'server/src/thread': [
     'server/src/reading/yielder.ts',
-    'server/src/workspace/workspace.ts',
+    'server/src/workspace/discover.ts',
     'server/src/lsp',
     'vscode-languageserver/node',
     'vscode-languageserver-textdocument',

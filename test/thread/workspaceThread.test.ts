@@ -10,7 +10,7 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import type { Correlation, LogHits, Settled } from '../../server/src/protocol/index.ts';
-import { MANY_FILES } from '../../server/src/workspace/workspace.ts';
+import { MANY_FILES } from '../../server/src/workspace/discover.ts';
 import { bundle } from '../support/bundles.ts';
 import { type Client, connected, initialize } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';

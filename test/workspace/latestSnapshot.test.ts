@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { MANY_FILES } from '../../server/src/workspace/discover.ts';
 import { isLog, type LogFile } from '../../server/src/workspace/logFile.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
-import { MANY_FILES, TooManyFiles, type Workspace } from '../../server/src/workspace/workspace.ts';
+import { TooManyFiles, type Workspace } from '../../server/src/workspace/workspace.ts';
 import { workspaceOn } from '../support/answering.ts';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -73,6 +74,7 @@ describe('an answer that cannot wait, among a thousand logs', () => {
       [OWN, 'zk-9/gc.log'],
     );
     assert.equal((await part.datedLog(own.uri))?.clock.zone.assumed, false);
+    assert.equal(await part.sessionsSoon(), undefined);
     const servers = part.ensemble();
     recover();
     assert.equal((await servers).clocks.size, MANY_FILES + 2);

@@ -48,7 +48,7 @@ const lineInLog = (uri: string, line: number): number => line + (sliceOf(uri)?.f
 
 /** What the logs tell of sessions by now, and links for an editor that has the commands. */
 async function sessionsIn({ uri, snapshot }: DatedDocument, hasLinks: boolean): Promise<HoverSessions> {
-  const catalogue = await snapshot.sessions.soon();
+  const catalogue = await snapshot.sessionsSoon();
   const links = {
     references: (line: number, character: number): string => referencesLink(uri, line, character),
     copy: copyLink,

@@ -15,7 +15,7 @@ import {
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Editor, EditorState } from '../lsp/editor.ts';
 import type { Delegate, RawRequest } from '../lsp/server.ts';
-import { MANY_FILES } from '../workspace/workspace.ts';
+import { MANY_FILES } from '../workspace/discover.ts';
 import { EncodedResult } from './encodedResult.ts';
 import { relayProgress } from './progressRelay.ts';
 

@@ -11,6 +11,8 @@ import { isGeneric } from './nodes/nodeNames.ts';
 
 /** Files looked at in one folder tree, at most: a folder of collected logs holds some hundreds. */
 export const MOST_FILES = 10_000;
+/** From so many files on, to look at each takes longer than a hover should, and what is derived from them takes seconds. */
+export const MANY_FILES = 1_000;
 
 const SKIPPED_FOLDERS = new Set(['node_modules', '.git', '.svn', '.hg', '.vscode', '.idea', '__pycache__']);
 

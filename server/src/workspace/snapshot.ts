@@ -9,6 +9,8 @@ import { dateLogs } from './dating/dating.ts';
 import { type Ensemble, ensembleOf, type EnsembleLimits } from './nodes/ensemble.ts';
 import { isReadWhole } from './nodes/logFacts.ts';
 import type { Bundles } from './packed/bundles.ts';
+import { MANY_FILES } from './discover.ts';
+import type { SessionCatalogue } from './sessions/sessionCatalogue.ts';
 import { SessionReadings } from './sessions/sessionReadings.ts';
 import type { Settings } from './settings.ts';
 import { within } from '../reading/promises.ts';
@@ -245,6 +247,13 @@ export class Snapshot {
     } finally {
       this.#isMaking = false;
     }
+  }
+
+  /** What all logs tell of sessions by now, as {@link SessionReadings.soon}. Nobody waits for thousands of logs. Never rejects. */
+  async sessionsSoon(): Promise<SessionCatalogue | undefined> {
+    if (!this.#whole) return this.sessions.soon({ waits: this.logs.length < MANY_FILES });
+    void this.#whole.then((whole) => whole.sessionsSoon()).catch(() => undefined);
+    return undefined;
   }
 
   /** The servers, where they have been found out already. */

@@ -2,7 +2,7 @@ import { basename, sep } from 'node:path';
 import { bundleOf, bundleUri } from '../protocol/documentUris.ts';
 import type { ServerOfLog } from './clocks/zones.ts';
 import { Catalogue, type OpenTexts } from './catalogue.ts';
-import { discover, discoverBeside, type Discovery, Listings } from './discover.ts';
+import { discover, discoverBeside, type Discovery, Listings, MANY_FILES } from './discover.ts';
 import { pathOfUri } from './fileUris.ts';
 import { LatestSnapshot } from './latestSnapshot.ts';
 import { closedFolder, type LogFile } from './logFile.ts';
@@ -20,8 +20,6 @@ const PATIENCE_MS = 500;
 /** Snapshots kept: who asks in a log outside the folders sees more than who does not. */
 const MOST_KEPT = 3;
 
-/** From so many files on, to look at each takes longer than a hover should, and what is derived from them takes seconds. */
-export const MANY_FILES = 1_000;
 /** Logs beside its own that an answer knows before a look at all files has ended. */
 const MOST_BESIDE = 100;
 

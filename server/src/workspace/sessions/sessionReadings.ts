@@ -39,20 +39,25 @@ export class SessionReadings {
     return this.#catalogueOf(ensemble);
   }
 
-  /** Tells what is known within a second, and has the rest read; undefined as long as not even the servers are known. Never rejects. */
-  async soon(): Promise<SessionCatalogue | undefined> {
+  /**
+   * Tells what is known within a second, or at once unless it `waits`, and has the rest read; undefined as long as not even the servers
+   * are known. Never rejects.
+   */
+  async soon({ waits = true } = {}): Promise<SessionCatalogue | undefined> {
     const begun = performance.now();
     const asked = this.#servers().then(
       (ensemble) => (this.#ensemble = ensemble),
       () => undefined,
     );
-    const ensemble = (await within(PATIENCE_MS, asked)) ?? this.#ensemble;
+    const ensemble = (await within(waits ? PATIENCE_MS : 0, asked)) ?? this.#ensemble;
     if (!ensemble) {
       void asked.then(() => this.#readOn());
       return undefined;
     }
-    if (this.#last?.ensemble === ensemble && this.#last.isComplete) return this.#last.catalogue;
+    if (this.#last?.ensemble === ensemble && (this.#last.isComplete || (this.#reading && !waits)))
+      return this.#last.catalogue;
     this.#readOn();
+    if (!waits) return this.#catalogueOf(ensemble);
     const missing = this.#missing().reduce((sum, { size }) => sum + size, 0);
     if (missing <= MOST_AWAITED) await within(begun + PATIENCE_MS - performance.now(), this.#reading);
     return this.#catalogueOf(ensemble);
