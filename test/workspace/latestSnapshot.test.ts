@@ -81,6 +81,13 @@ describe('an answer that cannot wait, among a thousand logs', () => {
   });
 });
 
+it('an answer that cannot wait for a slow disk knows the servers from the look before', async (context) => {
+  const workspace = workspaceOn(new LogFolder({ [OWN]: LINE }));
+  const servers = await (await workspace.snapshot()).ensemble();
+  context.mock.method(workspace.catalogue, 'find', () => new Promise(() => undefined));
+  assert.equal((await workspace.snapshotSoon()).ensembleKnown, servers);
+});
+
 it('a workspace with a limit opens none of more files than that', async () => {
   const workspace = workspaceOn(new LogFolder({ 'a.log': LINE, 'b.log': LINE }));
   workspace.fileLimit = 2;

@@ -3,6 +3,7 @@ import {
   type MessageConnection,
   type ProgressToken,
   ProgressType,
+  RequestType,
   type WorkDoneProgressBegin,
   WorkDoneProgressCancelNotification,
   WorkDoneProgressCreateRequest,
@@ -12,6 +13,11 @@ import {
 } from 'vscode-languageserver/node';
 
 type Step = WorkDoneProgressBegin | WorkDoneProgressReport | WorkDoneProgressEnd;
+
+/** A part of a result, answered once it is written: parts that piled up would stand before the answers to other requests. */
+export const PARTIAL_RESULT = new RequestType<{ token: ProgressToken; value: unknown }, void, void>(
+  'logLens/partialResult',
+);
 
 const ANY_VALUE = new ProgressType<unknown>();
 
@@ -28,10 +34,13 @@ export function relayProgress(thread: MessageConnection, editor: Connection): vo
       if (bars.has(token)) void thread.sendNotification(WorkDoneProgressCancelNotification.type, { token });
     });
   });
+  const send = (token: ProgressToken, value: unknown): Promise<void> =>
+    editor.sendProgress(ANY_VALUE, token, value).catch(() => undefined);
+  thread.onRequest(PARTIAL_RESULT, ({ token, value }) => send(token, value));
   thread.onUnhandledProgress(({ token, value }: { token: ProgressToken; value: unknown }) => {
     const bar = bars.get(token);
     // Any other token came from the editor, with a request.
-    if (!bar) return void editor.sendProgress(ANY_VALUE, token, value).catch(() => undefined);
+    if (!bar) return void send(token, value);
     const step = value as Step;
     if (step.kind === 'begin') bar.begin(step.title, step.percentage, step.message, step.cancellable);
     else if (step.kind === 'report') bar.report(step.percentage ?? 0);

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import {
+  type Connection,
   createConnection,
   Message,
   PortMessageReader,
@@ -8,6 +9,7 @@ import {
 } from 'vscode-languageserver/node';
 import { serve } from '../lsp/server.ts';
 import { encodeResult } from './encodedResult.ts';
+import { PARTIAL_RESULT } from './progressRelay.ts';
 import { EDITOR_STATE } from './workspaceThread.ts';
 
 /** Sends results as bytes: the main thread would take longer to copy their objects than to write them. */
@@ -26,7 +28,9 @@ export function serveInThread(port: MessagePort, indexer: string): void {
     new PortMessageReader(port),
     new EncodingWriter(port),
   );
-  const editor = serve(connection, { indexer });
+  const sendProgress: Connection['sendProgress'] = (_, token, value) =>
+    connection.sendRequest(PARTIAL_RESULT, { token, value });
+  const editor = serve({ ...connection, sendProgress }, { indexer });
   connection.onNotification(EDITOR_STATE, (state) => editor.adopt(state));
   connection.listen();
 }

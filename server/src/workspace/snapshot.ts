@@ -196,12 +196,18 @@ export class Snapshot {
   /** As {@link dated}, for an answer that cannot wait longer: then the dates found before, or logs that count uptime only stay undated. */
   async datedWithin(patienceMs: number): Promise<readonly DatedLog[]> {
     const servers = this.#servers.ofLog;
+    // To date thousands of logs anew whenever one more has been read would keep the thread from all else.
+    if (this.#isMany && this.#dated && this.#dated.basis.servers === servers) return this.#dated.logs;
     this.#dating ??= this.dated().finally(() => (this.#dating = undefined));
     return (
       (await within(patienceMs, this.#dating)) ??
       this.#dated?.logs ??
       datedLogs(this.logs, this.settings, { servers, datesUptimes: false })
     );
+  }
+
+  get #isMany(): boolean {
+    return this.logs.length >= MANY_FILES;
   }
 
   /** Whether dates would be found out from the same again. */
@@ -251,7 +257,7 @@ export class Snapshot {
 
   /** What all logs tell of sessions by now, as {@link SessionReadings.soon}. Nobody waits for thousands of logs. Never rejects. */
   async sessionsSoon(): Promise<SessionCatalogue | undefined> {
-    if (!this.#whole) return this.sessions.soon({ waits: this.logs.length < MANY_FILES });
+    if (!this.#whole) return this.sessions.soon({ waits: !this.#isMany });
     void this.#whole.then((whole) => whole.sessionsSoon()).catch(() => undefined);
     return undefined;
   }

@@ -137,7 +137,11 @@ export class Workspace {
     const snapshot = await within(PATIENCE_MS - waited, look.snapshot).catch((error: unknown) => {
       if (error instanceof TooManyFiles) throw error;
     });
-    return snapshot ?? new Snapshot({ logs: this.#knownBeside(own) }, this.#context(look.snapshot));
+    if (snapshot) return snapshot;
+    // On a slow disk no look ends in time, but the earlier ones have found all logs.
+    if (!this.#isMany && this.#snapshots.length > 0)
+      return this.#snapshotOf({ logs: this.catalogue.known() });
+    return new Snapshot({ logs: this.#knownBeside(own) }, this.#context(look.snapshot));
   }
 
   #beginLook(uri: string, own: string | LogFile): Look {
@@ -155,7 +159,7 @@ export class Workspace {
   /** The logs that are known by now; of many, the own one and some that lie beside it. */
   #knownBeside(own: string | LogFile): LogFile[] {
     const known = this.catalogue.known();
-    if (known.length <= MOST_BESIDE) return known;
+    if (!this.#isMany) return known;
     if (typeof own === 'string') return [];
     const uris = known.map(({ uri }) => uri);
     const beside = new Set(besideOf(own, uris));

@@ -1,0 +1,36 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import type { Correlation } from '#protocol';
+import { openLog, until, writeLog } from './incident';
+
+const LINE = '2021-03-04 10:32:31,100 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n';
+const COUNT = 1_000;
+
+// Runs last: a server that has seen so many logs keeps its thread.
+describe('A thousand logs', () => {
+  let logs: vscode.Uri[] = [];
+  before(() => {
+    logs = Array.from({ length: COUNT }, (_, at) => writeLog(`many/zk-${at % 5}/zookeeper.log.${at}`, LINE));
+  });
+  after(async () => {
+    await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+    await vscode.workspace.fs.delete(vscode.Uri.joinPath(logs[0]!, '../..'), { recursive: true });
+  });
+
+  it('are correlated and explained as few are', async () => {
+    const uri = writeLog('many/zk-0/zookeeper.log', LINE);
+    await openLog(uri);
+    await until('a hover on a time', async () => {
+      const position = new vscode.Position(0, 12);
+      const [hover] = await vscode.commands.executeCommand<vscode.Hover[]>(
+        'vscode.executeHoverProvider',
+        uri,
+        position,
+      );
+      return (hover?.contents[0] as vscode.MarkdownString | undefined)?.value.includes('2021');
+    });
+    const params = { uri: uri.toString(), line: 0, provisional: false };
+    const answer = await vscode.commands.executeCommand<Correlation>('logLens.correlate', params);
+    assert.equal(answer.logs.filter((log) => log.uri.includes('/many/')).length, COUNT);
+  });
+});
