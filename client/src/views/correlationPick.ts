@@ -137,7 +137,7 @@ function tellingRow(rows: readonly Row[], { pivot, logs, scope, highlights }: Co
 
 /** What to press comes first: the box cuts off what is long. */
 function placeholder({ scope, logs }: Correlation): string {
-  const keys = t('Move to preview, Enter to go there, Escape to stay.');
+  const keys = t('Move to preview, Enter to go, Escape to stay.');
   const count = t(logs.length === 1 ? '{0} other log' : '{0} other logs', logs.length);
   return `${keys} ${t('{0}: {1}', count, scope.reason)}`;
 }
