@@ -32,7 +32,7 @@ export async function acrossLogs(
     const { endpoint: end, peer } = token;
     const at = clock.toInstant(stamp);
     const question = { end, at, ...(peer ? { peer } : {}) };
-    const reading = snapshot.whole().then(async (all) => {
+    const reading = snapshot.complete().then(async (all) => {
       const dated = await all.dated();
       const logs = dated.map(({ log }) => log);
       const [around, packets] = await Promise.all([

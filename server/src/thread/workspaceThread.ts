@@ -34,6 +34,7 @@ function documentOf(params: unknown): string | undefined {
   return (about.textDocument ?? about.arguments?.[0] ?? about).uri;
 }
 
+/** A thread that runs, with what it has been told. */
 interface Running {
   readonly connection: MessageConnection;
   /** The documents that the thread has open, with the version that it was sent. */
@@ -63,7 +64,7 @@ export class WorkspaceThread implements Delegate {
 
   /** Starts the thread, which opens the logs. */
   start(): void {
-    this.#update(undefined);
+    this.#synchronise();
   }
 
   /** Has the thread answer a request. Rejects where it ends first, as without memory; the next request starts a new one. */
@@ -71,7 +72,7 @@ export class WorkspaceThread implements Delegate {
     const { method, params } = request;
     await this.#editor.workspace.configured;
     try {
-      const thread = this.#update(documentOf(params));
+      const thread = this.#synchronise(documentOf(params));
       return new EncodedResult(await thread.sendRequest<Uint8Array>(method, params, token));
     } catch (error) {
       if (error instanceof ResponseError && error.code !== ErrorCodes.PendingResponseRejected)
@@ -80,8 +81,11 @@ export class WorkspaceThread implements Delegate {
     }
   }
 
-  /** Tells the thread what the editor has open now. Of files it gets the text of `asked` only: it reads others from disk. */
-  #update(asked: string | undefined): MessageConnection {
+  /**
+   * Tells the thread what the editor has open now, and starts it first where none runs. Of files it gets the text of `asked` only: it
+   * reads others from disk.
+   */
+  #synchronise(asked?: string): MessageConnection {
     const running = (this.#running ??= this.#startThread());
     const { connection, documents } = running;
     const open = this.#editor.documents.all;
@@ -99,8 +103,9 @@ export class WorkspaceThread implements Delegate {
       void connection.sendNotification(DidOpenTextDocumentNotification.type, { textDocument });
     }
     const state = this.#editor.current();
-    if (running.state !== JSON.stringify(state)) void connection.sendNotification(EDITOR_STATE, state);
-    running.state = JSON.stringify(state);
+    const json = JSON.stringify(state);
+    if (running.state !== json) void connection.sendNotification(EDITOR_STATE, state);
+    running.state = json;
     return connection;
   }
 

@@ -48,7 +48,7 @@ export interface SnapshotContext {
   /** The server of each log, as snapshots before found it: it tells zones until the servers are known anew. */
   readonly servers?: { ofLog: ServerOfLog | undefined };
   /** Set where only a part of the files has been looked at yet: the snapshot of all. */
-  readonly whole?: Promise<Snapshot> | undefined;
+  readonly complete?: Promise<Snapshot> | undefined;
 }
 
 /** What the dates of logs were found out from. */
@@ -81,7 +81,7 @@ export class Snapshot {
   readonly #reader: LogReader | undefined;
   readonly #limits: EnsembleLimits;
   readonly #servers: { ofLog: ServerOfLog | undefined };
-  readonly #whole: Promise<Snapshot> | undefined;
+  readonly #complete: Promise<Snapshot> | undefined;
   readonly #files: ReadonlyMap<string, LogFile | Unusable>;
   #dated: { readonly basis: DatingBasis; readonly logs: readonly DatedLog[] } | undefined;
   /** Shared by answers that cannot wait. */
@@ -111,14 +111,14 @@ export class Snapshot {
     this.bundles = context.bundles;
     this.nameOf = context.nameOf;
     this.#reader = context.reader;
-    this.#whole = context.whole;
+    this.#complete = context.complete;
     this.#limits = context.limits ?? {};
     this.#servers = context.servers ?? { ofLog: undefined };
   }
 
-  /** This snapshot, or that of all files where this holds a part: a part must not tell what all logs say. */
-  async whole(): Promise<Snapshot> {
-    return this.#whole ?? this;
+  /** The snapshot of all files: this one, unless it holds only a part. A part must not tell what all logs say. */
+  async complete(): Promise<Snapshot> {
+    return this.#complete ?? this;
   }
 
   /** The file behind a uri; undefined where it was not looked at. */
@@ -227,7 +227,7 @@ export class Snapshot {
    * Rejects with the signal's reason.
    */
   async ensemble(signal?: AbortSignal): Promise<Ensemble> {
-    if (this.#whole) return (await this.#whole).ensemble(signal);
+    if (this.#complete) return (await this.#complete).ensemble(signal);
     if (!this.#isMaking && this.#made?.pending.some((log) => isReadWhole(log))) this.#making = undefined;
     this.#making ??= this.#makeEnsemble();
     const ensemble = await this.#making;
@@ -257,8 +257,8 @@ export class Snapshot {
 
   /** What all logs tell of sessions by now, as {@link SessionReadings.soon}. Nobody waits for thousands of logs. Never rejects. */
   async sessionsSoon(): Promise<SessionCatalogue | undefined> {
-    if (!this.#whole) return this.sessions.soon({ waits: !this.#isMany });
-    void this.#whole.then((whole) => whole.sessionsSoon()).catch(() => undefined);
+    if (!this.#complete) return this.sessions.soon({ waits: !this.#isMany });
+    void this.#complete.then((all) => all.sessionsSoon()).catch(() => undefined);
     return undefined;
   }
 

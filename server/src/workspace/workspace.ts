@@ -72,10 +72,10 @@ export class Workspace {
    */
   async snapshot(own: string | LogFile = '', signal?: AbortSignal): Promise<Snapshot> {
     await this.configured;
-    this.#count(0);
+    this.#checkFileLimit();
     const [uri, known] = typeof own === 'string' ? [own, undefined] : [own.uri, own];
     const { uris: walked, cut, packed, notes, closed, links } = await this.#walked();
-    this.#count(walked.length);
+    this.#checkFileLimit(walked.length);
     const file = bundleOf(uri)?.file ?? uri;
     const beside = this.#isInFolders(file) ? NOTHING : await discoverBeside(placeOf(file), this.#listings);
     signal?.throwIfAborted();
@@ -84,7 +84,7 @@ export class Workspace {
     const bundles = named.length + found.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
     const inside = bundles && (await logsInside(bundles, { named, others: found }, { signal }));
     const uris = distinct(walked, beside.uris, inside?.uris ?? [], this.openUris, [uri]);
-    this.#count(uris.length);
+    this.#checkFileLimit(uris.length);
     // These tell the zone of the own log to an answer that cannot wait for all.
     if (known && this.#isMany) await this.catalogue.findAll(besideOf(known, uris), { bundles });
     const { logs, unusable } = await this.catalogue.findAll(uris, { known, bundles });
@@ -108,7 +108,8 @@ export class Workspace {
     return this.#mostFiles >= MANY_FILES;
   }
 
-  #count(files: number): void {
+  /** Notes how many files a look has found, and throws where this or an earlier one reached the limit. */
+  #checkFileLimit(files = 0): void {
     this.#mostFiles = Math.max(this.#mostFiles, files);
     if (this.#mostFiles >= this.fileLimit) throw new TooManyFiles();
   }
@@ -183,14 +184,14 @@ export class Workspace {
     return snapshot;
   }
 
-  #context(whole?: Promise<Snapshot>): SnapshotContext {
+  #context(complete?: Promise<Snapshot>): SnapshotContext {
     return {
       settings: this.settings,
       bundles: this.catalogue.bundles,
       reader: this.catalogue.reader,
       nameOf: (uri) => this.shownPath(uri),
       servers: this.#servers,
-      whole,
+      complete,
     };
   }
 

@@ -13,6 +13,7 @@ const PATIENCE_MS = 1_000;
 /** Bytes of logs that are read in about that time. For more no hover waits: it tells what is known. */
 const MOST_AWAITED = 64 << 20;
 const AT_ONCE = 2;
+/** Of more servers, a host's boots are found only when asked for: each takes a look at all logs. */
 const FEW_SERVERS = 16;
 
 /** Reads logs for the sessions that they name, when somebody first asks; each once, as long as it stays as it is. */
@@ -88,7 +89,7 @@ export class SessionReadings {
     );
   }
 
-  /** Also finds out when each host booted, which takes a moment where there are many roles; of many hosts only when one is asked for. */
+  /** Also finds out when each host booted, which takes a moment where there are many roles. */
   async #readAndPrepare(logs: readonly LogFile[]): Promise<void> {
     await this.#read(logs);
     const catalogue = this.#ensemble && this.#catalogueOf(this.#ensemble);
