@@ -399,7 +399,7 @@ describe('the dependency rule', () => {
     const categories = [...new Set(rules.map(({ id }) => id.split('/')[0]))].join('|');
     const namesId = new RegExp(`['(|:^](?:${categories})\\\\?/`);
     const testsKind =
-      /\b(?:cause|finding|stayedOut)\??\.kind [!=]== '|\bkind [!=]== '(?:stood-still|jvm-pause|crashed)'/;
+      /\b(?:cause|finding|joinFailure)\??\.kind [!=]== '|\bkind [!=]== '(?:stood-still|jvm-pause|crashed)'/;
     const offences = sources
       .filter((file) => !/^server\/src\/(?:diagnosis\/|formats\/|protocol\/causeTraits)/.test(file))
       .flatMap((file) =>

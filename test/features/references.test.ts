@@ -138,7 +138,7 @@ describe('the references to an id in a large log', () => {
     const line = zookeeperLine('10:32:31,666', messages(ID)[0] ?? '');
     const log = await logAt(folder.write('zookeeper.log', line.repeat(32_000)));
     assert.equal((await findReferences([log], session(ID))).length, MAX_PLACES);
-    const pace = { signal: AbortSignal.abort(new Error('enough')) };
-    await assert.rejects(findReferences([log], session(ID), undefined, pace), /enough/);
+    const control = { signal: AbortSignal.abort(new Error('enough')) };
+    await assert.rejects(findReferences([log], session(ID), undefined, control), /enough/);
   });
 });

@@ -57,7 +57,7 @@ describe('two recordings in one folder', () => {
       ),
       NAMES.map(() => 'cluster node node node'),
     );
-    const text = await nodesAnswer({ snapshot, names: new FileNames([folder.uri()]), pace: {} }, {});
+    const text = await nodesAnswer({ snapshot, names: new FileNames([folder.uri()]), control: {} }, {});
     assert.match(text, /failedStarts · 1 · zk1[^]*lateJoin · 1 · zk1/);
   });
 

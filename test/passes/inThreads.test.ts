@@ -16,7 +16,7 @@ import type { ResumePoint } from '../../server/src/passes/seal.ts';
 import { Threads } from '../../server/src/passes/threads.ts';
 import { findText, type FoundLine, type OnLines } from '../../server/src/reading/search/findText.ts';
 import { withFile } from '../../server/src/reading/source/byteSource.ts';
-import type { Pace } from '../../server/src/reading/yielder.ts';
+import type { TaskControl } from '../../server/src/reading/yielder.ts';
 import { dialect, generateLog, sourceOf } from '../reading/generatedLog.ts';
 import { bundle } from '../support/bundles.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -30,9 +30,14 @@ after(() => threads.dispose());
 
 const PART = 262_144;
 
-const scannerAt = (path: string, partBytes = PART, pace: Pace = {}, scanDialect = dialect): Scanner => {
+const scannerAt = (
+  path: string,
+  partBytes = PART,
+  control: TaskControl = {},
+  scanDialect = dialect,
+): Scanner => {
   const { ino, size } = statSync(path);
-  return threadScanner(threads, { path, ino, size, dialect: scanDialect }, 'index', pace, partBytes);
+  return threadScanner(threads, { path, ino, size, dialect: scanDialect }, 'index', control, partBytes);
 };
 
 const indexAt = (

@@ -125,9 +125,9 @@ describe('finding a text in a file of any size', () => {
 
   it('finds nothing in an empty file, and stops when cancelled', async () => {
     assert.deepEqual(await find('', [ID]), []);
-    const pace = { signal: AbortSignal.abort(new Error('enough')) };
+    const control = { signal: AbortSignal.abort(new Error('enough')) };
     await assert.rejects(
-      findText(sourceOf(Buffer.from(ID)), [Buffer.from(ID)], () => undefined, pace),
+      findText(sourceOf(Buffer.from(ID)), [Buffer.from(ID)], () => undefined, control),
       /enough/,
     );
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { eachLine, MAX_LINE_BYTES } from '../../server/src/reading/text/lines.ts';
-import type { Pace } from '../../server/src/reading/yielder.ts';
+import type { TaskControl } from '../../server/src/reading/yielder.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { sourceOf } from './generatedLog.ts';
 
@@ -9,7 +9,7 @@ import { sourceOf } from './generatedLog.ts';
 async function visited(
   bytes: Uint8Array,
   maxRead?: number,
-  range: Pace & { from?: number; to?: number } = {},
+  range: TaskControl & { from?: number; to?: number } = {},
 ) {
   const lines: string[] = [];
   await eachLine(

@@ -8,7 +8,7 @@ import type { LogHits } from '../protocol/correlation.ts';
 import { lookAroundUnindexed } from '../reading/around/lookAroundUnindexed.ts';
 import { type StampWindow, lookAround, type Neighbourhood } from '../reading/around/neighbourhood.ts';
 import { ProbedHeads } from '../reading/around/probedHeads.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { describeAnswer, emptyAnswer, type LogAnswer, toLogHits } from './logAnswer.ts';
 import type { ArchivesNotNeeded, Question } from './question.ts';
@@ -20,7 +20,7 @@ import type { ArchivesNotNeeded, Question } from './question.ts';
 export async function askLog(
   datedLog: DatedLog,
   question: Question,
-  pace: Pace = {},
+  control: TaskControl = {},
   notNeeded: ArchivesNotNeeded = new Map(),
 ): Promise<LogHits> {
   const { log, clock } = datedLog;
@@ -33,11 +33,11 @@ export async function askLog(
   }
   const known = notNeeded.get(log.uri);
   if (known) return toLogHits(datedLog, emptyAnswer(known.landing, known.explanation));
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   try {
-    return toLogHits(datedLog, await neighbours(datedLog, question, pace));
+    return toLogHits(datedLog, await neighbours(datedLog, question, control));
   } catch (error) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return toLogHits(datedLog, emptyAnswer('unreadable', t('cannot be read: {0}', readingProblem(error))));
   }
 }
@@ -47,12 +47,12 @@ const noTimeText = (timeBase: 'uptime' | 'none'): string =>
     ? t('has only uptimes, no dates; no other log shows when this JVM started')
     : t('has no timestamps');
 
-async function neighbours(datedLog: DatedLog, question: Question, pace: Pace): Promise<LogAnswer> {
+async function neighbours(datedLog: DatedLog, question: Question, control: TaskControl): Promise<LogAnswer> {
   const { log, clock } = datedLog;
   const around = stampWindowOf(clock, question);
-  const probed = question.provisional && isUnread(log) ? await lookInUnread(log, around, pace) : undefined;
-  const found = probed ?? (await lookInRead(log, around, pace));
-  const damage = damageText(log, probed ? (probed.notes ?? []) : await log.printed?.notes(pace));
+  const probed = question.provisional && isUnread(log) ? await lookInUnread(log, around, control) : undefined;
+  const found = probed ?? (await lookInRead(log, around, control));
+  const damage = damageText(log, probed ? (probed.notes ?? []) : await log.printed?.notes(control));
   if (!found) return emptyAnswer('no-time', [t('no line has a date'), ...damage].join(t('; ')));
   if (found.before === undefined && found.after === undefined) {
     // The index of a capture also counts non-TCP packets, which do not become records.
@@ -92,21 +92,31 @@ interface ProbeResult extends Neighbourhood {
   readonly notes?: readonly string[];
 }
 
-function lookInUnread(log: LogFile, around: StampWindow, pace: Pace): Promise<ProbeResult | undefined> {
+function lookInUnread(
+  log: LogFile,
+  around: StampWindow,
+  control: TaskControl,
+): Promise<ProbeResult | undefined> {
   return log.printed
-    ? lookInPart(log, around, pace)
-    : log.read((source) => lookAroundUnindexed(source, log.dialect, around, probedHeadsOf(log), pace.signal));
+    ? lookInPart(log, around, control)
+    : log.read((source) =>
+        lookAroundUnindexed(source, log.dialect, around, probedHeadsOf(log), control.signal),
+      );
 }
 
 /**
  * Reads the part of a decoded binary file around a time. Its records are identified by byte offset, since its
  * lines have not been counted.
  */
-async function lookInPart(log: LogFile, around: StampWindow, pace: Pace): Promise<ProbeResult | undefined> {
-  const part = await log.printed?.partAround?.(around, pace);
+async function lookInPart(
+  log: LogFile,
+  around: StampWindow,
+  control: TaskControl,
+): Promise<ProbeResult | undefined> {
+  const part = await log.printed?.partAround?.(around, control);
   if (!part?.fences.range) return undefined;
   const found = await part.read((source) =>
-    lookAround(source, log.dialect, part.fences, around, pace.signal),
+    lookAround(source, log.dialect, part.fences, around, control.signal),
   );
   const placed = (record: LogRecord): LogRecord => ({
     ...record,
@@ -121,10 +131,14 @@ async function lookInPart(log: LogFile, around: StampWindow, pace: Pace): Promis
 }
 
 /** Reads around a time through the index. Returns undefined if no record has a timestamp. */
-async function lookInRead(log: LogFile, around: StampWindow, pace: Pace): Promise<Neighbourhood | undefined> {
-  const fences = await log.fences(pace);
+async function lookInRead(
+  log: LogFile,
+  around: StampWindow,
+  control: TaskControl,
+): Promise<Neighbourhood | undefined> {
+  const fences = await log.fences(control);
   if (!fences.range) return undefined;
-  return log.read((source) => lookAround(source, log.dialect, fences, around, pace.signal));
+  return log.read((source) => lookAround(source, log.dialect, fences, around, control.signal));
 }
 
 const probedHeadsOf = cached(() => new ProbedHeads());

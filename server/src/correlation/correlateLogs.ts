@@ -14,7 +14,7 @@ import type {
   PivotHit,
 } from '../protocol/correlation.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { withClockNotes } from '../workspace/clocks/clockNotes.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
@@ -65,11 +65,11 @@ export async function correlateLogs(
   start: Start,
   { snapshot, logs, unusable, ensemble, scope, lookBack }: Scope,
   options: CorrelateOptions = {},
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Correlation> {
   const { settings } = snapshot;
   const queriedUris = new Set([...logs, ...('log' in start ? [start.log] : [])].map(({ uri }) => uri));
-  const all = await snapshot.dated(pace);
+  const all = await snapshot.dated(control);
   const others = await snapshot.dateOtherLogs();
   const excerpt =
     'log' in start && snapshot.unusedExcerpts.includes(start.log)
@@ -78,12 +78,12 @@ export async function correlateLogs(
   const datedLogs = [...all, ...others, ...(excerpt ? [excerpt] : [])].filter(({ log }) =>
     queriedUris.has(log.uri),
   );
-  const pivot = await pivotOf(start, datedLogs, all, pace);
+  const pivot = await pivotOf(start, datedLogs, all, control);
   const { windowMs } = options;
   const window = await pivotWindow(
     pivot,
     { windowMs, usualMs: settings.windowMs, logs: datedLogs, ensemble, lookBack },
-    pace,
+    control,
   );
   const question: Question = {
     pivot: pivot.instant,
@@ -99,13 +99,18 @@ export async function correlateLogs(
   );
   const notNeeded = await archivesNotNeeded(datedLogs, question);
   const answers = await mapConcurrently(toAsk, CONCURRENCY, (datedLog) =>
-    askLog(datedLog, question, pace, notNeeded),
+    askLog(datedLog, question, control, notNeeded),
   );
   // With thousands of logs, each of the following steps takes long enough to yield in between.
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const parts = await withRotationParts(answers, datedLogs, pivot.instant, notNeeded);
   await yielder.yieldIfDue();
-  const verdicts = await gcVerdicts(all, { ...question, pivot: pivot.instant }, pace, snapshot.serverOfLog);
+  const verdicts = await gcVerdicts(
+    all,
+    { ...question, pivot: pivot.instant },
+    control,
+    snapshot.serverOfLog,
+  );
   const gc = withoutIdleClients(verdicts, snapshot.ensembleKnown, pivot.hit.uri);
   // A log that was only probed is queried again once it has been indexed.
   const captures = datedLogs.filter(
@@ -114,7 +119,7 @@ export async function correlateLogs(
   const hasPackets = isTrouble(pivot) && captures.some(({ log }) => log.dialect.connections?.segment);
   const known = hasPackets ? await ensemble?.() : undefined;
   const servers = typeof known === 'object' ? { ensemble: known, logs: all } : undefined;
-  const packets = hasPackets ? await packetVerdicts(captures, question.window, servers, pace) : [];
+  const packets = hasPackets ? await packetVerdicts(captures, question.window, servers, control) : [];
   await yielder.yieldIfDue();
   // Logs of other programs come after those of the servers.
   const isOther = new Set(others.map(({ log }) => log.uri));
@@ -165,7 +170,7 @@ async function pivotOf(
   start: Start,
   datedLogs: readonly DatedLog[],
   all: readonly DatedLog[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<ResolvedPivot> {
   if ('time' in start) {
     const { instant: moment, zone } = pivotTime(start.time, all);
@@ -181,14 +186,14 @@ async function pivotOf(
     );
   const pivotLog = datedLogs.find(({ log }) => log.uri === start.log.uri);
   if (!pivotLog) throw new CannotAnswer(t("This line's log is not among the logs being searched."));
-  const found = await pivotAt(pivotLog.log, pivotLog.clock, start.line, pace);
+  const found = await pivotAt(pivotLog.log, pivotLog.clock, start.line, control);
   const cut =
     start.line < found.record.line
-      ? await findCutRecord(pivotLog, datedLogs, found.record.byteOffset, pace)
+      ? await findCutRecord(pivotLog, datedLogs, found.record.byteOffset, control)
       : undefined;
   const datedLog = cut?.dated ?? pivotLog;
   const { record, instant: moment } = cut
-    ? await pivotAt(cut.dated.log, cut.dated.clock, cut.line, pace)
+    ? await pivotAt(cut.dated.log, cut.dated.clock, cut.line, control)
     : found;
   const reason = cut?.reason ?? found.reason;
   const { eventPeriod, timeout } = record;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { nameOf } from '../workspace/rotation/rotation.ts';
 import { missingBetween, rotatedLogs } from '../workspace/rotation/rotationParts.ts';
@@ -29,7 +29,7 @@ export async function findCutRecord(
   pivotLog: DatedLog,
   logs: readonly DatedLog[],
   byteOffset: number,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<CutRecord | undefined> {
   if (!(await beginsWithinTrace(pivotLog, byteOffset))) return undefined;
   for (const log of await rotatedLogs(logs)) {
@@ -37,7 +37,7 @@ export async function findCutRecord(
     const [part, before] = [log.parts[index], log.parts[index - 1]];
     if (!part || !before || missingBetween(log, before, part).length > 0) continue;
     const { log: cut, clock } = before.dated;
-    const { range, lines, count } = await cut.fences(pace);
+    const { range, lines, count } = await cut.fences(control);
     if (!range || part.from - clock.toInstant(range.max) > MAX_GAP_MS) return undefined;
     const reason = t(
       'the first lines of {0} belong to this entry, because {1} was rotated in the middle of it',

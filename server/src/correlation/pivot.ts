@@ -4,7 +4,7 @@ import type { Clock } from '../log/clock.ts';
 import type { Instant } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 
 /** The record and the instant that a correlation starts from. */
 export interface Pivot {
@@ -20,8 +20,13 @@ export class CannotAnswer extends Error {
 }
 
 /** Finds the pivot on a 0-based line of a log. Rejects with {@link CannotAnswer}, or an I/O error. */
-export async function pivotAt(log: LogFile, clock: Clock, line: number, pace?: Pace): Promise<Pivot> {
-  const fences = await log.fences(pace);
+export async function pivotAt(
+  log: LogFile,
+  clock: Clock,
+  line: number,
+  control?: TaskControl,
+): Promise<Pivot> {
+  const fences = await log.fences(control);
   const lineCount = fences.lines[fences.count] ?? 0;
   // Editors show an empty line after the last line end.
   const wanted = line === lineCount ? line - 1 : line;

@@ -61,9 +61,9 @@ const isProvenCause = ({ certainty, isSymptom }: Finding): boolean => certainty 
  * Finds out why a server stayed out, best first. Each run of its process is judged by the logs up to its end, so a repair does not hide the
  * fault. If the server is still out, the causes of its last run come first.
  */
-async function whyStayedOut(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
+async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
   const causesIn = async (run: ServerOutage): Promise<Diagnosed<Finding>[]> =>
-    (await ask((rule) => rule.stayedOut?.(run, cluster), sceneOf(run, run, cluster))).map((finding) =>
+    (await ask((rule) => rule.whyNotJoined?.(run, cluster), sceneOf(run, run, cluster))).map((finding) =>
       withRepair(finding, run, outage, cluster),
     );
   const earlier: Diagnosed<Finding>[] = [];
@@ -98,7 +98,7 @@ async function whyStayedOut(outage: ServerOutage, cluster: Cluster): Promise<Dia
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
 export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Promise<DiagnosedOutage> {
   const findings = await ask(
-    (rule) => rule.wentOut?.(outage, cluster),
+    (rule) => rule.whyDown?.(outage, cluster),
     sceneOf(outage, onsetOf(outage), cluster),
   );
   // The last rules always answer.
@@ -106,8 +106,8 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     Diagnosed<Finding>,
     ...Diagnosed<Finding>[],
   ];
-  const later = hasStayedOut(outage) ? await whyStayedOut(outage, cluster) : [];
-  const [stayedOut, ...laterOthers] = later.filter(
+  const later = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
+  const [joinFailure, ...laterOthers] = later.filter(
     // Without the server's own log, only a real cause is worth naming.
     ({ id, isSymptom }) => id !== cause.id && (isInOwnLog(outage) || !isSymptom),
   );
@@ -117,15 +117,15 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     from,
     ...(outage.dropout && outage.isEndUnknown && { to: from }),
     cause,
-    ...(stayedOut && { stayedOut }),
-    ...(stayedOut?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
+    ...(joinFailure && { joinFailure }),
+    ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
     alsoSeen: [...others, ...laterOthers].filter(isProvenCause),
     isOwnFault: !cause.isEffect,
   };
 }
 
 /** An election takes less than a timeout, and the errors that it logs on the way mean nothing. */
-const hasStayedOut = (outage: ServerOutage): boolean =>
+const failedToJoin = (outage: ServerOutage): boolean =>
   !outage.stall &&
   !outage.dropout &&
   (outage.isOpen === true ||
@@ -137,7 +137,7 @@ export async function diagnoseWait(
   wait: ServerOutage,
   cluster: Cluster,
 ): Promise<DiagnosedOutage | undefined> {
-  const [cause, ...others] = await whyStayedOut(wait, cluster);
+  const [cause, ...others] = await findJoinFailures(wait, cluster);
   return cause && { ...wait, cause, alsoSeen: others.filter(isProvenCause), isOwnFault: true };
 }
 

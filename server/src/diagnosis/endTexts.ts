@@ -28,9 +28,9 @@ export const reportEvidence = (reports: readonly EndReport[], title: string): (E
 export function fromEndReports(
   how: EndReport['how'],
   describe: Describe,
-): Required<Pick<Rule, 'wentOut' | 'problems'>> {
+): Required<Pick<Rule, 'whyDown' | 'problems'>> {
   return {
-    async wentOut(outage: ServerOutage, cluster: Cluster) {
+    async whyDown(outage: ServerOutage, cluster: Cluster) {
       const end = await reportedEndOf(outage, cluster);
       if (end?.report.how !== how) return undefined;
       const { server } = outage;

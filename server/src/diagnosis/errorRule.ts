@@ -80,11 +80,11 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
 
   return {
     ...rule,
-    async wentOut(outage, cluster) {
+    async whyDown(outage, cluster) {
       const error = isOnlyAtJoin ? undefined : (await errorsAtOnset(outage)).find(matches);
       return error && explain(outage, cluster, { reason: error.reason, error });
     },
-    async stayedOut(outage, cluster) {
+    async whyNotJoined(outage, cluster) {
       const errors = await errorsDuring(outage);
       const matching = errors.filter(matches);
       const last = matching.at(-1);

@@ -25,9 +25,9 @@ export interface Rule {
     readonly fix: string;
   };
   /** Why did the server stop being available? */
-  wentOut?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
+  whyDown?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
   /** Why did it not join, or not come back? */
-  stayedOut?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
+  whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
   /** Which cause do outages that began together share? It is asked once their own causes are known. */
   shared?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
   /** Why did many sessions expire although no server dropped out? */
@@ -127,8 +127,8 @@ export interface DiagnosedOutage extends ServerOutage {
   /** Why it began; for a server that never joined, why that is so. */
   readonly cause: Diagnosed<Finding>;
   /** Why it lasted, if that is another cause. */
-  readonly stayedOut?: Diagnosed<Finding>;
-  /** True if it tries to come back and cannot, and `stayedOut` only describes that. */
+  readonly joinFailure?: Diagnosed<Finding>;
+  /** True if it tries to come back and cannot, and `joinFailure` only describes that. */
   readonly isStuck?: true;
   /** What else is proven. */
   readonly alsoSeen: readonly Diagnosed<Finding>[];

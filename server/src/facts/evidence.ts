@@ -4,7 +4,7 @@ import { type Instant, shift } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import type { IncidentLine, LinePlace } from '../protocol/incidents.ts';
 import { blocksWhere } from '../reading/indexing/findBlocks.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { Cluster, Server } from './cluster.ts';
 import { logsReaching } from './pauses/logSilences.ts';
@@ -73,10 +73,10 @@ export async function lastLineUpTo(at: Instant, server: Server): Promise<LinePla
 export async function readEvidence(
   evidence: readonly (Evidence | undefined)[],
   cluster: Cluster,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<IncidentLine[]> {
   const distinct = distinctLines(evidence);
-  const lines = (await Promise.all(distinct.map((line) => readLine(line, cluster, pace))))
+  const lines = (await Promise.all(distinct.map((line) => readLine(line, cluster, control))))
     .flatMap((line) => (line ? cluster.ensemble.addresses.withNames(line) : []))
     .sort((a, b) => a.instant - b.instant);
   const instant = lines.at(-1)?.instant ?? cluster.span?.from ?? 0;
@@ -91,7 +91,7 @@ export async function readEvidence(
 async function readLine(
   { uri, line, title, count, quote }: Evidence,
   { logs, ensemble }: Cluster,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<IncidentLine | undefined> {
   if (quote)
     return quote.instant === undefined
@@ -109,7 +109,7 @@ async function readLine(
   const node = ensemble.memberOf(uri)?.node;
   const { log, clock } = found;
   try {
-    await log.fences(pace);
+    await log.fences(control);
     const record = await recordOnLine(log, line);
     if (!record || !Number.isFinite(record.stamp)) return undefined;
     return {
@@ -124,7 +124,7 @@ async function readLine(
       ...(count !== undefined && { count }),
     };
   } catch {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return undefined;
   }
 }

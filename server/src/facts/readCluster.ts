@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { readingProblem } from '../files/logFile.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { writersOf } from '../workspace/nodes/logFacts.ts';
@@ -39,7 +39,7 @@ export async function readCluster(
   ensemble: Ensemble,
   dated: readonly DatedLog[],
   nameOf: (uri: string) => string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Clusters> {
   const omissions = new Omissions();
   const byUri = new Map(dated.map((datedLog) => [datedLog.log.uri, datedLog]));
@@ -60,7 +60,7 @@ export async function readCluster(
     const read: TroubleMessage[] = [];
     for (const datedLog of serverLogs) {
       try {
-        const troubles = await readTroubles(datedLog, ensemble, omissions, pace);
+        const troubles = await readTroubles(datedLog, ensemble, omissions, control);
         const isMixed =
           excerpts.has(datedLog.log.uri) &&
           writersOf(ensemble.roster.factsByLog.get(datedLog.log.uri)?.facts ?? []).length > 1;
@@ -68,7 +68,7 @@ export async function readCluster(
         for (const trouble of isMixed ? [] : troubles)
           if (trouble.of === undefined || trouble.of !== node.myid) read.push(trouble);
       } catch (error) {
-        pace.signal?.throwIfAborted();
+        control.signal?.throwIfAborted();
         omissions.add(t('{0}: cannot be read: {1}.', nameOf(datedLog.log.uri), readingProblem(error)));
       }
     }
@@ -102,7 +102,7 @@ export async function readCluster(
   const fromPeers = await inferFromPeers(
     real.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
     servers,
-    pace,
+    control,
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
   );
   const withoutLogs = fromPeers.withoutLogs.map((server) => {

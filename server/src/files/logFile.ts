@@ -12,7 +12,7 @@ import type { Fences } from '../reading/indexing/fences.ts';
 import type { IdFilters } from '../reading/indexing/idFilters.ts';
 import type { OnLines } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt, textSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { isUnread, MAGIC_BYTES, packingOf, unpackByProgram } from '../unpack/packing.ts';
 import { type Attachment, describeForeign } from './attachment.ts';
 import type { Decoded } from './binary/binaryKind.ts';
@@ -51,7 +51,7 @@ export interface LogFile {
    * Returns the file's fences, which are built on first use. Rejects with an I/O error or the signal's
    * reason.
    */
-  fences(pace?: Pace): Promise<Fences>;
+  fences(control?: TaskControl): Promise<Fences>;
   /** Returns the fences if they are already built. Absent if building them needs no pass over a text. */
   readonly builtFences?: () => Fences | undefined;
   /** Present for a large log on disk: searches all of it in threads. */
@@ -62,7 +62,7 @@ export interface LogFile {
    */
   readonly inThread?: <Name extends PassName>(
     pass: Name,
-    pace?: Pace,
+    control?: TaskControl,
   ) => Promise<PassResult<Name> | undefined>;
   /** Present if the text is decoded from a binary file. */
   readonly printed?: Decoded;
@@ -91,7 +91,7 @@ export interface LogFile {
 /** Searches all of a large log in threads. */
 export interface LargeSearch {
   /** Finds every line that contains a needle, in order. Behaves and rejects like `findText`. */
-  find(needles: readonly Uint8Array[], onLines: OnLines, pace?: Pace): Promise<void>;
+  find(needles: readonly Uint8Array[], onLines: OnLines, control?: TaskControl): Promise<void>;
   /**
    * Returns the id filters and the fences, if both exist. Waits while they are being built, since a search
    * without them would read as much. Rejects with an I/O error or the signal's reason.
@@ -101,7 +101,7 @@ export interface LargeSearch {
    * Builds the id filters once, in the same scan as the fences or in a later one. Rejects like
    * {@link LogFile.fences}.
    */
-  indexIds(pace?: Pace): Promise<void>;
+  indexIds(control?: TaskControl): Promise<void>;
 }
 
 /** The state of a log in an archive or compressed file. */
@@ -220,7 +220,7 @@ export async function logOf(
     const fromFile = isReadOften ? keptIfSmall(access.read) : access.read;
     const read: SourceAccess['read'] = text ? (use) => use(text) : fromFile;
     const file = { path, fingerprint, dialect, size: (text ?? source).size, ...access, read };
-    const fences = runOnce((pace) => reader.fencesOf(file, pace));
+    const fences = runOnce((control) => reader.fencesOf(file, control));
     const log = {
       uri,
       recognition,
@@ -269,7 +269,7 @@ function partsOf(
     parts: parts.map(({ name, recognition, isOwn, isFromOwnServer }): LogFile => {
       const { dialect } = recognition;
       const withDialect = { ...file, dialect };
-      const fences = runOnce((pace) => reader.fencesOf(withDialect, pace));
+      const fences = runOnce((control) => reader.fencesOf(withDialect, control));
       const path = place === undefined || !isFromOwnServer ? place : join(`${place}!`, name, 'zookeeper.log');
       return {
         ...file,
@@ -288,18 +288,18 @@ function partsOf(
 
 const inThreads = (file: LogOnDisk, reader: LogReader): Pick<LogFile, 'search' | 'inThread'> => ({
   search: searchOf(file, reader),
-  inThread: (pass, pace) => unlessRewritten(reader.run(pass, file, pace)),
+  inThread: (pass, control) => unlessRewritten(reader.run(pass, file, control)),
 });
 
 function searchOf(file: LogOnDisk, reader: LogReader): LargeSearch {
   let running: Promise<void> | undefined;
-  const indexIds = runOnce((pace) => {
-    const indexing = reader.indexIds(file, pace).finally(() => (running = undefined));
+  const indexIds = runOnce((control) => {
+    const indexing = reader.indexIds(file, control).finally(() => (running = undefined));
     running = indexing;
     return indexing;
   });
   return {
-    find: (needles, onLines, pace) => reader.find(file, needles, onLines, pace),
+    find: (needles, onLines, control) => reader.find(file, needles, onLines, control),
     knownIds: async (signal) => {
       // A failure shows as missing filters in `knownIds` below.
       if (running)

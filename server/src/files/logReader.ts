@@ -29,7 +29,7 @@ import type { OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { withLog } from '../reading/source/hole.ts';
 import { parseFingerprint, statOf } from '../reading/source/smallCalls.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { KeyedQueue } from './keyedQueue.ts';
 
 /** A log as it was when it was opened. */
@@ -99,27 +99,32 @@ export class LogReader {
   }
 
   /** Builds the fences of a log that passes {@link isLargeExtract}. Rejects like {@link run}. */
-  fencesOfExtract(log: FileToRead, pace?: Pace): Promise<Fences> {
+  fencesOfExtract(log: FileToRead, control?: TaskControl): Promise<Fences> {
     if (!this.#threads) throw new Error(noThreads());
-    return fencesBy(threadScanner(this.#threads, log, 'index', pace), log.dialect);
+    return fencesBy(threadScanner(this.#threads, log, 'index', control), log.dialect);
   }
 
   /** Runs a pass over a large log, in a thread. Rejects like {@link PassRunner.run}. */
-  run<Name extends PassName>(name: Name, log: FileToRead, pace?: Pace): Promise<PassResult<Name>> {
+  run<Name extends PassName>(name: Name, log: FileToRead, control?: TaskControl): Promise<PassResult<Name>> {
     if (!this.#runner) throw new Error(noThreads());
-    return this.#runner.run(name, log, pace);
+    return this.#runner.run(name, log, control);
   }
 
   /** Runs {@link findInThreads} on a log that passes {@link isLarge}. */
-  find(log: LogOnDisk, needles: readonly Uint8Array[], onLines: OnLines, pace?: Pace): Promise<void> {
+  find(
+    log: LogOnDisk,
+    needles: readonly Uint8Array[],
+    onLines: OnLines,
+    control?: TaskControl,
+  ): Promise<void> {
     if (!this.#threads) throw new Error(noThreads());
-    return findInThreads(this.#threads, log, needles, onLines, pace);
+    return findInThreads(this.#threads, log, needles, onLines, control);
   }
 
   /** Groups logs by server, in a thread if there are many. Rejects with the signal's reason. */
-  async group(ungrouped: Ungrouped, pace?: Pace): Promise<Grouped> {
+  async group(ungrouped: Ungrouped, control?: TaskControl): Promise<Grouped> {
     return this.#threads && ungrouped.logs.length >= FEW_LOGS
-      ? this.#threads.run({ kind: 'group', ungrouped }, 'search', pace)
+      ? this.#threads.run({ kind: 'group', ungrouped }, 'search', control)
       : groupByServer(ungrouped);
   }
 
@@ -127,15 +132,15 @@ export class LogReader {
    * Returns the fences of a log, reading only the part that is not indexed yet. Rejects with an I/O
    * error or the signal's reason.
    */
-  async fencesOf(log: OpenedLog, pace: Pace = {}): Promise<Fences> {
+  async fencesOf(log: OpenedLog, control: TaskControl = {}): Promise<Fences> {
     const { path, size } = log;
     // A file smaller than the head used for recognition may still change its dialect, and is cheap to reread.
     if (size < HEAD_BYTES)
-      return log.read((source) => timed('pass', 'index', () => fencesIn(source, log.dialect, pace)));
+      return log.read((source) => timed('pass', 'index', () => fencesIn(source, log.dialect, control)));
     const index =
       path === undefined
-        ? this.#read(log, undefined, false, pace)
-        : this.#indexOf({ ...log, path }, false, pace);
+        ? this.#read(log, undefined, false, control)
+        : this.#indexOf({ ...log, path }, false, control);
     return (await index).fences;
   }
 
@@ -143,16 +148,16 @@ export class LogReader {
    * Adds id filters to the index of a log that passes {@link isLarge}, in the same scan as the fences or in a
    * later one. Rejects like {@link fencesOf}.
    */
-  async indexIds(log: LogOnDisk, pace: Pace = {}): Promise<void> {
+  async indexIds(log: LogOnDisk, control: TaskControl = {}): Promise<void> {
     if (!log.dialect.ids) return;
-    const index = (await this.#currentIndexOf(log)) ?? (await this.#indexOf(log, true, pace));
+    const index = (await this.#currentIndexOf(log)) ?? (await this.#indexOf(log, true, control));
     if (index.ids) return;
-    const ids = await this.#inThreads(log, 'later', pace, async (scanner, source) =>
+    const ids = await this.#inThreads(log, 'later', control, async (scanner, source) =>
       (await isGrownFrom(index, source)) ? idsFrom(scanner, 0) : undefined,
     );
     if (!ids) return;
     const identity = await identityOf(log);
-    await this.#queue.run(queueKeyOf(identity), pace.signal, async () => {
+    await this.#queue.run(queueKeyOf(identity), control.signal, async () => {
       // It may have grown meanwhile.
       const latest = this.#cache.find({ ...identity, size: Infinity });
       const complete = latest && !latest.ids && (await withIds(latest, index, ids, log.dialect));
@@ -192,15 +197,15 @@ export class LogReader {
     return index?.fingerprint === log.fingerprint ? index : undefined;
   }
 
-  async #indexOf(log: LogOnDisk, ids: boolean, pace: Pace): Promise<KeptIndex> {
+  async #indexOf(log: LogOnDisk, ids: boolean, control: TaskControl): Promise<KeptIndex> {
     const { path, fingerprint } = log;
     const identity = await identityOf(log);
-    return this.#queue.run(queueKeyOf(identity), pace.signal, async () => {
+    return this.#queue.run(queueKeyOf(identity), control.signal, async () => {
       const found = await this.#find(identity);
       if (found?.fingerprint === fingerprint) return found;
       const earlier = found && wasEdited(found, log) ? undefined : found;
       if (!earlier) this.#saved.delete(keyOf(identity));
-      const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, pace);
+      const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, control);
       const index: KeptIndex = { ...joined(earlier, read), path, fingerprint };
       this.#cache.keep(index);
       await this.#save(index);
@@ -212,20 +217,25 @@ export class LogReader {
    * Indexes a log, resuming from an earlier index if the log has only grown. Retries if the file is replaced
    * meanwhile.
    */
-  async #read(log: OpenedLog, earlier: KeptIndex | undefined, ids: boolean, pace: Pace): Promise<LogIndex> {
+  async #read(
+    log: OpenedLog,
+    earlier: KeptIndex | undefined,
+    ids: boolean,
+    control: TaskControl,
+  ): Promise<LogIndex> {
     const { dialect } = log;
     const resume = earlier && { ...resumeAt(earlier.fences), seal: earlier.seal };
     const isLarge = this.isLarge(log) && log.size - (resume?.byte ?? 0) >= SMALL_BYTES;
     for (let attempt = 1; ; attempt++) {
       try {
         if (isLarge && attempt === 1)
-          return await this.#inThreads(log, 'index', pace, (scanner, source) =>
+          return await this.#inThreads(log, 'index', control, (scanner, source) =>
             indexLog(source, dialect, { resume, ids }, scanner),
           );
         return await log.read(async (source) => {
           if (attempt > 1 && !(await dialectOf(log.path ?? '', source, dialect.name))) throw new Rewritten();
           return timed('pass', 'index', () =>
-            indexLog(source, dialect, { resume, ids }, scannerOf(source, dialect, pace)),
+            indexLog(source, dialect, { resume, ids }, scannerOf(source, dialect, control)),
           );
         });
       } catch (error) {
@@ -238,7 +248,7 @@ export class LogReader {
   async #inThreads<Result>(
     log: LogOnDisk,
     urgency: Urgency,
-    pace: Pace,
+    control: TaskControl,
     use: (scanner: Scanner, source: ByteSource) => Promise<Result>,
   ): Promise<Result> {
     const { path, size } = log;
@@ -246,7 +256,7 @@ export class LogReader {
     if (!threads) throw new Error(noThreads());
     const { ino } = await statOf(path);
     return withLog(path, (source) =>
-      use(threadScanner(threads, { ...log, ino }, urgency, pace), { ...source, size }),
+      use(threadScanner(threads, { ...log, ino }, urgency, control), { ...source, size }),
     );
   }
 

@@ -3,7 +3,7 @@ import { type Stamp, stamp } from '../log/instant.ts';
 import type { Measure } from '../log/measure.ts';
 import { searchRecords } from '../passes/searchRecords.ts';
 import { yieldingSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 import { type RunOnce, runOnce } from './runOnce.ts';
 
@@ -36,17 +36,21 @@ const runsOf = cached(() => new Map<string, RunOnce<Measured | 'too-large'>>());
 export function measuredIn(
   log: LogFile,
   name: string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Measured | 'too-large' | undefined> {
   const measure = log.dialect.measure?.(name);
   if (!measure) return Promise.resolve(undefined);
   const runs = runsOf(log);
-  const run = runs.get(name) ?? runOnce((runPace) => read(log, measure, runPace));
+  const run = runs.get(name) ?? runOnce((runControl) => read(log, measure, runControl));
   runs.set(name, run);
-  return run(pace);
+  return run(control);
 }
 
-async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Measured | 'too-large'> {
+async function read(
+  log: LogFile,
+  measure: Measure,
+  control: TaskControl = {},
+): Promise<Measured | 'too-large'> {
   const { kind, unit, texts } = measure;
   const seconds = new Map<number, MeasuredValue>();
   const before = new Map<string, number>();
@@ -80,7 +84,7 @@ async function read(log: LogFile, measure: Measure, pace: Pace = {}): Promise<Me
           if (rise > 0) seconds.set(second, { at: stamp(second * 1000), value: (known?.value ?? 0) + rise });
         } else if (!known || value > known.value) seconds.set(second, { at: record.stamp, value });
       },
-      pace,
+      control,
     );
     return true;
   });

@@ -1,28 +1,28 @@
 import { readLineByNumber } from '../reading/records/lineText.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
  * Returns the log that a 0-based line belongs to, if the file holds several, or else the file itself. Rejects
  * if reading fails.
  */
-export async function partAt(log: LogFile, line: number, pace?: Pace): Promise<LogFile> {
+export async function partAt(log: LogFile, line: number, control?: TaskControl): Promise<LogFile> {
   if (!log.parts) return log;
   if (log.quoted) return log.parts.find(({ quoted }) => quoted?.has(line)) ?? log;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const text = (await log.read((source) => readLineByNumber(source, fences, line))) ?? '';
   let nearest: { readonly part: LogFile; readonly line: number } | undefined;
   for (const part of log.parts.filter(({ isOwn }) => isOwn?.(text) !== false)) {
-    const head = await headLine(part, line, pace);
+    const head = await headLine(part, line, control);
     if (!nearest || head > nearest.line) nearest = { part, line: head };
   }
   return nearest?.part ?? log.parts[0] ?? log;
 }
 
 /** Returns the first line of the last record that begins at or before `line`, or -1 if there is none. */
-async function headLine(log: LogFile, line: number, pace?: Pace): Promise<number> {
-  const fences = await log.fences(pace);
+async function headLine(log: LogFile, line: number, control?: TaskControl): Promise<number> {
+  const fences = await log.fences(control);
   const record = await log.read((source) => recordAt(source, log.dialect, fences, line));
   return record && record.line <= line ? record.line : -1;
 }

@@ -3,7 +3,7 @@ import { timed } from '../log/timings.ts';
 import type { Pass } from '../passes/pass.ts';
 import { type PassName, type PassResult, passes } from '../passes/registry.ts';
 import { yieldingSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 import { type RunOnce, runOnce } from './runOnce.ts';
 
@@ -17,12 +17,12 @@ const runsOf = cached(() => new Map<PassName, RunOnce<unknown>>());
 export function readOnce<Name extends PassName>(
   log: LogFile,
   name: Name,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<PassResult<Name>> {
   const runs = runsOf(log);
-  const run = runs.get(name) ?? runOnce((runPace) => read(log, name, runPace));
+  const run = runs.get(name) ?? runOnce((runControl) => read(log, name, runControl));
   runs.set(name, run);
-  return run(pace) as Promise<PassResult<Name>>;
+  return run(control) as Promise<PassResult<Name>>;
 }
 
 /** Returns the result of a pass if it has already finished. */
@@ -33,15 +33,15 @@ export const alreadyRead = <Name extends PassName>(log: LogFile, name: Name): Pa
 async function read<Name extends PassName>(
   log: LogFile,
   name: Name,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<PassResult<Name>> {
   const { dialect } = log;
   const pass: Pass<PassResult<Name>> = passes[name];
   // A thread detects the dialect from the file alone, so it would miss corrected stamps.
   const fromThread =
-    dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, pace);
+    dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control);
   return (
     fromThread ??
-    log.read((source) => timed('pass', name, () => pass.read(yieldingSource(source), dialect, pace)))
+    log.read((source) => timed('pass', name, () => pass.read(yieldingSource(source), dialect, control)))
   );
 }

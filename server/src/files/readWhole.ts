@@ -1,4 +1,4 @@
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
@@ -6,8 +6,12 @@ import type { LogFile } from './logFile.ts';
  * log again. Ids are skipped if the log is already indexed by time. Rejects with an I/O error or the
  * signal's reason.
  */
-export async function readWhole(log: LogFile, pace: Pace, { ids }: { readonly ids: boolean }): Promise<void> {
+export async function readWhole(
+  log: LogFile,
+  control: TaskControl,
+  { ids }: { readonly ids: boolean },
+): Promise<void> {
   const isUnread = log.builtFences !== undefined && log.builtFences() === undefined;
-  if (ids && isUnread) await log.search?.indexIds(pace);
-  await log.fences(pace);
+  if (ids && isUnread) await log.search?.indexIds(control);
+  await log.fences(control);
 }

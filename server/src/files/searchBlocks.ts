@@ -2,7 +2,7 @@ import type { SearchText } from '../log/catalogue.ts';
 import type { MessageTable } from '../passes/messageTable.ts';
 import { searchMessages } from '../passes/searchMessages.ts';
 import { yieldingSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
@@ -13,9 +13,9 @@ export async function searchBlocks(
   log: LogFile,
   blocks: readonly number[],
   texts: readonly SearchText[],
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<MessageTable[]> {
-  const { offsets, lines, count } = await log.fences(pace);
+  const { offsets, lines, count } = await log.fences(control);
   const tables: MessageTable[] = [];
   for (const { first, last } of runsOf(blocks)) {
     // The last line of the file may have no line end.
@@ -27,7 +27,7 @@ export async function searchBlocks(
       endLine,
     };
     const { table } = await log.read((source) =>
-      searchMessages(yieldingSource(source), log.dialect, texts, range, pace),
+      searchMessages(yieldingSource(source), log.dialect, texts, range, control),
     );
     tables.push(table);
   }

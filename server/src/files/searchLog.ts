@@ -3,7 +3,7 @@ import type { Fences } from '../reading/indexing/fences.ts';
 import { CELL_BYTES, CELL_MARGIN, cellsWith } from '../reading/indexing/idFilters.ts';
 import { findText, type FoundLine, type SearchRange, type OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
@@ -18,26 +18,26 @@ export async function searchLog(
   log: LogFile,
   needles: readonly Uint8Array[],
   onLines: OnLines,
-  pace: Pace = {},
+  control: TaskControl = {},
   wanted?: bigint | Endpoint,
 ): Promise<void> {
-  const index = typeof wanted === 'bigint' ? await log.search?.knownIds(pace.signal) : undefined;
-  const blocks = wanted === undefined ? undefined : await log.printed?.blocksWith?.(wanted, pace);
+  const index = typeof wanted === 'bigint' ? await log.search?.knownIds(control.signal) : undefined;
+  const blocks = wanted === undefined ? undefined : await log.printed?.blocksWith?.(wanted, control);
   if (blocks) {
-    const fences = await log.fences(pace);
+    const fences = await log.fences(control);
     await log.read((source) =>
-      searchRanges(source, wholeBlocks(blocks, fences), fences, needles, onLines, pace),
+      searchRanges(source, wholeBlocks(blocks, fences), fences, needles, onLines, control),
     );
-    pace.progress?.(log.size);
+    control.progress?.(log.size);
   } else if (index && typeof wanted === 'bigint') {
     const cells = cellsWith(index.ids, wanted);
     await log.read((source) => {
       const ranges = rangesOf(cells, index.fences, source.size);
-      return searchRanges(source, ranges, index.fences, needles, onLines, pace);
+      return searchRanges(source, ranges, index.fences, needles, onLines, control);
     });
-    pace.progress?.(log.size);
-  } else if (log.search) await log.search.find(needles, onLines, pace);
-  else await log.read((source) => findText(source, needles, onLines, pace));
+    control.progress?.(log.size);
+  } else if (log.search) await log.search.find(needles, onLines, control);
+  else await log.read((source) => findText(source, needles, onLines, control));
 }
 
 async function searchRanges(
@@ -46,7 +46,7 @@ async function searchRanges(
   fences: Fences,
   needles: readonly Uint8Array[],
   onLines: OnLines,
-  { signal }: Pace,
+  { signal }: TaskControl,
 ): Promise<void> {
   const wants = { more: true };
   for (const { block, from, to } of ranges) {

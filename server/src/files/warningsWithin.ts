@@ -2,7 +2,7 @@ import type { Dialect } from '../log/format.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
 import { searchRecords } from '../passes/searchRecords.ts';
 import { yieldingSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 const LEVELS = ['WARN', 'ERROR', 'FATAL'];
@@ -16,9 +16,9 @@ export async function warningsWithin(
   first: number,
   last: number,
   minLevel: 'WARN' | 'ERROR',
-  pace: Pace,
+  control: TaskControl,
 ): Promise<LogRecord[]> {
-  const { offsets, lines } = await log.fences(pace);
+  const { offsets, lines } = await log.fences(control);
   const dialect: Dialect = { ...log.dialect, read: (section) => log.dialect.read(section, undefined, 'row') };
   const from = { byte: offsets[first] ?? 0, line: lines[first] ?? 0 };
   const wanted = {
@@ -37,7 +37,7 @@ export async function warningsWithin(
         const record = head.record();
         if (record && weightOf(record.level) >= weightOf(minLevel)) found.push(record);
       },
-      pace,
+      control,
     ),
   );
   return found;

@@ -24,7 +24,7 @@ import { shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { FoundIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
@@ -44,13 +44,13 @@ type Lines = (Evidence | undefined)[];
 export async function evidenceOf(
   found: FoundIncident,
   cluster: Cluster,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<IncidentLine[]> {
-  if (found.first.dropout) return byEventStart(await dropoutLines(found, cluster, pace), found);
+  if (found.first.dropout) return byEventStart(await dropoutLines(found, cluster, control), found);
   const lines = found.restarts
     ? (await mapConcurrently(found.restarts, 1, (restart) => restartLines(restart, cluster))).flat()
     : await incidentLines(found, cluster);
-  return byEventStart(await readEvidence(lines, cluster, pace), found);
+  return byEventStart(await readEvidence(lines, cluster, control), found);
 }
 
 /** A pause or a slow fsync is logged when it ends. Its line gets the time at which it began, and so precedes the timeout that it caused. */
@@ -73,7 +73,7 @@ function byEventStart(lines: readonly IncidentLine[], { first, outages }: FoundI
 async function dropoutLines(
   { first, outages }: FoundIncident,
   cluster: Cluster,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<IncidentLine[]> {
   const faults = [...new Set([first, ...outages])]
     .filter(({ isOwnFault }) => isOwnFault)
@@ -84,7 +84,7 @@ async function dropoutLines(
   const lines = await readEvidence(
     [...faults.flatMap(({ cause }) => cause.evidence), ...lost],
     cluster,
-    pace,
+    control,
   );
   return lines.map((line) => {
     const { node: _node, myid: _myid, ...rest } = line;
@@ -96,7 +96,7 @@ async function dropoutLines(
 async function incidentLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
   const { first, outages, writer } = found;
   const { cause, outage: explained, otherFaults } = mainCauseOf(found);
-  const ofOthers = otherFaults.slice(0, MAX_FAULTS).map(({ stayedOut }) => stayedOut?.evidence[0]);
+  const ofOthers = otherFaults.slice(0, MAX_FAULTS).map(({ joinFailure }) => joinFailure?.evidence[0]);
   // How the outage began matters less than why it lasted.
   if (cause !== first.cause)
     return [
@@ -109,7 +109,7 @@ async function incidentLines(found: FoundIncident, cluster: Cluster): Promise<Li
     ...cause.evidence,
     await firstLineOf(first, cluster),
     ...first.cause.evidence,
-    ...stayedOutLines(found),
+    ...joinFailureLines(found),
     ...ofOthers,
     ...outages
       .slice(0, MAX_LINES)
@@ -128,7 +128,7 @@ const KEY_THREADS = ['QuorumPeer', 'SyncThread', 'CommitProcessor'];
 async function threadLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
   const { cause, outage } = mainCauseOf(found);
   const [dump] =
-    isUnknownCause(cause) || found.first.stayedOut?.isSymptom ? await dumpsDuring(outage, cluster) : [];
+    isUnknownCause(cause) || found.first.joinFailure?.isSymptom ? await dumpsDuring(outage, cluster) : [];
   return (dump?.threads ?? [])
     .filter(({ name }) => KEY_THREADS.includes(name))
     .map(({ name, frames }) =>
@@ -143,13 +143,13 @@ async function threadLines(found: FoundIncident, cluster: Cluster): Promise<Line
 /** One step of a rolling restart: the shutdown, any failed start, the new leader and the rejoin. */
 async function restartLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
   const shutdown = found.first.cause.evidence.findLast(Boolean);
-  return [shutdown, stayedOutLines(found).find(Boolean), ...(await roleLines(found, cluster))];
+  return [shutdown, joinFailureLines(found).find(Boolean), ...(await roleLines(found, cluster))];
 }
 
 /** What prevented the first server from rejoining. */
-function stayedOutLines(found: FoundIncident): Lines {
+function joinFailureLines(found: FoundIncident): Lines {
   const { first, kind } = found;
-  if (first.stayedOut && !first.stayedOut.isSymptom) return [...first.stayedOut.evidence];
+  if (first.joinFailure && !first.joinFailure.isSymptom) return [...first.joinFailure.evidence];
   if (kind === 'not-joined' && !first.cause.isSymptom) return [];
   const name = serverName(first.server);
   return [
@@ -157,7 +157,7 @@ function stayedOutLines(found: FoundIncident): Lines {
       lastFailure(first),
       kind === 'not-joined' ? t('{0} failed to join', name) : t('{0} failed to rejoin', name),
     ),
-    electionInVain(found) && first.stayedOut?.evidence[0],
+    electionInVain(found) && first.joinFailure?.evidence[0],
   ];
 }
 

@@ -11,7 +11,7 @@ import { allServers } from '../facts/roles/leaders.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import { partlyReadNotes } from '../workspace/partlyRead.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
@@ -57,7 +57,10 @@ const searches = new WeakMap<Snapshot, IncidentSearch>();
  * Finds the incidents of a snapshot. Callers share one analysis, which is repeated when more is known about
  * the servers. Rejects with the signal's reason.
  */
-export async function findIncidents(snapshot: Snapshot, { signal }: Pace = {}): Promise<ClusterIncidents> {
+export async function findIncidents(
+  snapshot: Snapshot,
+  { signal }: TaskControl = {},
+): Promise<ClusterIncidents> {
   await readServerLogs(snapshot);
   signal?.throwIfAborted();
   const ensemble = await snapshot.ensemble(signal);

@@ -17,27 +17,27 @@ export interface MainCause {
 /** Chooses the cause of an incident. Why a server did not rejoin comes before a restart, and before any cause that is over. */
 export function mainCauseOf({ first, outages }: FoundIncident): MainCause {
   const all = [first, ...outages];
-  const explained = all.filter(({ stayedOut }) => stayedOut && !stayedOut.isSymptom);
+  const explained = all.filter(({ joinFailure }) => joinFailure && !joinFailure.isSymptom);
   // A server that cannot come back matters more than its stop, even if the reason is unknown.
   const stuck = isStopOrKill(first.cause) ? all.find(({ isStuck }) => isStuck) : undefined;
   const open = explained.filter(({ isOpen }) => isOpen);
-  const outage = open.find(({ stayedOut }) => !stayedOut?.repair) ?? open[0] ?? stuck ?? explained[0];
+  const outage = open.find(({ joinFailure }) => !joinFailure?.repair) ?? open[0] ?? stuck ?? explained[0];
   const isTrigger = first.cause.isSymptom ?? first.cause.restart !== undefined;
-  const { stayedOut } = outage ?? {};
+  const { joinFailure } = outage ?? {};
   const isItsDamage = outage === first && mayDamageData(first.cause);
-  const isWorse = outage?.isOpen && stayedOut?.certainty === 'proven' && !isItsDamage;
+  const isWorse = outage?.isOpen && joinFailure?.certainty === 'proven' && !isItsDamage;
   const wins = isTrigger || first.cause.certainty !== 'proven' || isWorse;
   const main =
-    outage && stayedOut && wins ? { cause: stayedOut, outage } : { cause: first.cause, outage: first };
+    outage && joinFailure && wins ? { cause: joinFailure, outage } : { cause: first.cause, outage: first };
   const otherFaults = [...new Set(explained)].filter(
     (other) => other !== main.outage && hasOwnFault(other, main.cause),
   );
   const others = [
     first.cause,
-    stayedOut,
+    joinFailure,
     ...first.alsoSeen,
     ...(outage?.alsoSeen ?? []),
-    ...otherFaults.map((other) => other.stayedOut),
+    ...otherFaults.map((other) => other.joinFailure),
   ].filter(
     (cause, index, causes): cause is Diagnosed<Finding> =>
       cause !== undefined &&
@@ -49,17 +49,17 @@ export function mainCauseOf({ first, outages }: FoundIncident): MainCause {
 }
 
 /** Whether a server is proven to stay out for a fault of its own. Both ends of one fault also report it, each in its own way. */
-const hasOwnFault = ({ server, stayedOut }: DiagnosedOutage, main: Diagnosed<Finding>): boolean =>
-  stayedOut?.certainty === 'proven' &&
-  stayedOut.id !== main.id &&
-  stayedOut.servers.every(({ node }) => node === server.node) &&
+const hasOwnFault = ({ server, joinFailure }: DiagnosedOutage, main: Diagnosed<Finding>): boolean =>
+  joinFailure?.certainty === 'proven' &&
+  joinFailure.id !== main.id &&
+  joinFailure.servers.every(({ node }) => node === server.node) &&
   !main.servers.some(({ node }) => node === server.node);
 
 /** A finding, and those of the same rule for the other outages of its incident. */
 const withSameCause = (finding: Diagnosed<Finding>, { outages }: FoundIncident): Finding[] => [
   finding,
-  ...outages.flatMap(({ cause, stayedOut }) =>
-    [cause, stayedOut].flatMap((other) => (other?.id === finding.id ? other : [])),
+  ...outages.flatMap(({ cause, joinFailure }) =>
+    [cause, joinFailure].flatMap((other) => (other?.id === finding.id ? other : [])),
   ),
 ];
 

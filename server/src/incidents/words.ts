@@ -28,7 +28,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentTexts {
   const out = distinctServers(outages);
   const similar = similarOutagesOf(found);
   const { causes, effects } = otherServerSentences(found, similar);
-  const others = [...causes, ...effects, stayedOutText(found), endedMeanwhile(found)].filter(
+  const others = [...causes, ...effects, joinFailureText(found), endedMeanwhile(found)].filter(
     (sentence) => sentence !== undefined,
   );
   const { cause, outage } = mainCauseOf(found);
@@ -138,12 +138,12 @@ function stuckForSameReason(
   server: Server,
 ): { readonly servers: Server[]; readonly verbPhrase: string } {
   const others = outages.filter(
-    ({ server: other, stayedOut }) =>
+    ({ server: other, joinFailure }) =>
       other !== server &&
-      stayedOut?.id === cause.id &&
-      (cause.verbPhraseForAll ?? stayedOut.verbPhrase === cause.verbPhrase),
+      joinFailure?.id === cause.id &&
+      (cause.verbPhraseForAll ?? joinFailure.verbPhrase === cause.verbPhrase),
   );
-  const findings = [cause, ...others.flatMap(({ stayedOut }) => stayedOut ?? [])];
+  const findings = [cause, ...others.flatMap(({ joinFailure }) => joinFailure ?? [])];
   return {
     servers: [server, ...distinctServers(others)],
     verbPhrase: (others.length > 0 ? cause.verbPhraseForAll?.(findings) : undefined) ?? cause.verbPhrase,
@@ -162,17 +162,17 @@ function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOut
 const sentenceOf = (who: string, outage: DiagnosedOutage): string => t('{0} {1}.', who, verbPhraseOf(outage));
 
 /** What prevented the first server from rejoining, unless that was already stated as the cause. */
-function stayedOutText(found: FoundIncident): string | undefined {
+function joinFailureText(found: FoundIncident): string | undefined {
   const { first } = found;
   const { cause } = mainCauseOf(found);
-  if (cause === first.stayedOut || (found.kind === 'not-joined' && !cause.isSymptom)) return undefined;
-  if (first.stayedOut && !first.stayedOut.isSymptom)
+  if (cause === first.joinFailure || (found.kind === 'not-joined' && !cause.isSymptom)) return undefined;
+  if (first.joinFailure && !first.joinFailure.isSymptom)
     return joinSentences([
-      t('Then {0} {1}.', serverName(first.server), first.stayedOut.verbPhrase),
-      first.stayedOut.repair?.words,
+      t('Then {0} {1}.', serverName(first.server), first.joinFailure.verbPhrase),
+      first.joinFailure.repair?.words,
     ]);
   if (found.kind === 'not-joined' && cause.detail !== undefined) return undefined;
-  return first.stayedOut?.detail ?? failedStartText(first) ?? electionText(found);
+  return first.joinFailure?.detail ?? failedStartText(first) ?? electionText(found);
 }
 
 /** Finds a long election in which a restarted server found no leader, although the others had one. */
@@ -189,13 +189,13 @@ export function electionInVain({
     : undefined;
 }
 
-/** What kept servers out that neither the cause nor {@link stayedOutWords} is about. */
+/** What kept servers out that neither the cause nor {@link joinFailureText} is about. */
 const otherFaultSentences = (found: FoundIncident): string[] =>
-  mainCauseOf(found).otherFaults.flatMap(({ server, stayedOut }) =>
-    stayedOut && server !== found.first.server
+  mainCauseOf(found).otherFaults.flatMap(({ server, joinFailure }) =>
+    joinFailure && server !== found.first.server
       ? joinSentences([
-          t('{0} {1}.', capitalised(serverName(server)), stayedOut.verbPhrase),
-          stayedOut.repair?.words,
+          t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
+          joinFailure.repair?.words,
         ])
       : [],
   );
@@ -225,9 +225,9 @@ function rollingRestartText(
 }
 
 const stepText = (step: FoundIncident): string | undefined =>
-  step.first.stayedOut && !step.first.stayedOut.isSymptom
-    ? t('{0} {1}.', capitalised(serverName(step.first.server)), step.first.stayedOut.verbPhrase)
-    : stayedOutText(step);
+  step.first.joinFailure && !step.first.joinFailure.isSymptom
+    ? t('{0} {1}.', capitalised(serverName(step.first.server)), step.first.joinFailure.verbPhrase)
+    : joinFailureText(step);
 
 export const joinSentences = (sentences: readonly (string | undefined)[]): string =>
   sentences.filter((sentence) => sentence !== undefined).reduce((all, next) => t('{0} {1}', all, next));
@@ -287,7 +287,9 @@ function otherServerSentences(
         ? t('{0} lost the leader.', capitalised(formatServerList(affected)))
         : t('{0} also dropped out.', capitalised(formatServerList(affected))),
     restartedText(
-      outages.filter(({ server, stayedOut }) => !atFault.has(server) && (!stayedOut || stayedOut.isSymptom)),
+      outages.filter(
+        ({ server, joinFailure }) => !atFault.has(server) && (!joinFailure || joinFailure.isSymptom),
+      ),
     ),
     stillOutText(found),
   ].filter((sentence) => sentence !== undefined);

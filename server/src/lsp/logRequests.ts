@@ -151,7 +151,7 @@ export function answerAssistant(
   const loadQuestion = async (): Promise<ToolContext> => ({
     snapshot: await workspace.snapshot(undefined, signal),
     names: new FileNames(workspace.folders),
-    pace: { signal },
+    control: { signal },
   });
   return ask(loadQuestion, params);
 }

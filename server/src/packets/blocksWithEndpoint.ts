@@ -1,6 +1,6 @@
 import type { Endpoint } from '../log/endpoint.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { eachSegment } from './eachSegment.ts';
 import type { PacketIndex } from './packetIndex.ts';
 import { u16 } from './segment.ts';
@@ -13,7 +13,7 @@ export async function blocksWithEndpoint(
   raw: ByteSource,
   index: PacketIndex,
   { host, port }: Endpoint,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<number[]> {
   const address = addressOf(host);
   const isIpv6 = address.length === IPV6_BYTES;
@@ -32,7 +32,7 @@ export async function blocksWithEndpoint(
       if (isNamed) found.push(block);
       return isNamed;
     },
-    pace,
+    control,
   );
   return found;
 }

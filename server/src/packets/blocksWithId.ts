@@ -1,5 +1,5 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { PacketIndex } from './packetIndex.ts';
 
 const ID_BYTES = 8;
@@ -13,13 +13,13 @@ export async function blocksWithId(
   raw: ByteSource,
   { starts, ends }: Pick<PacketIndex, 'starts' | 'ends'>,
   id: bigint,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<number[]> {
   const wanted = Buffer.alloc(ID_BYTES);
   wanted.writeBigUInt64BE(BigInt.asUintN(64, id));
   const count = starts.length;
   const blocks: number[] = [];
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const chunk = Buffer.alloc(CHUNK);
   let block = 0;
   // Chunks overlap, so that no id is split.

@@ -1,5 +1,5 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { FrameReader } from './frames.ts';
 import type { PacketIndex } from './packetIndex.ts';
 import { Segment } from './segment.ts';
@@ -21,10 +21,10 @@ export async function eachSegment(
   raw: ByteSource,
   { starts, ends, sections, count }: PacketIndex,
   visit: (read: SegmentRead) => boolean,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<void> {
   const segment = new Segment();
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   let bytes = new Uint8Array(0);
   for (let block = 0; block < count; block++) {
     const [start = 0, end = 0, section] = [starts[block], ends[block], sections[block]];

@@ -1,5 +1,5 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { CUT_OFF, DAMAGED, FrameReader, type CaptureSection } from './frames.ts';
 
 /** How many consecutive valid frames rule out a chance match. */
@@ -17,10 +17,10 @@ export async function nextFrames(
   source: ByteSource,
   from: number,
   section: CaptureSection,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<number | undefined> {
   const reader = new FrameReader(section);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const chunk = new Uint8Array(CHUNK);
   for (let position = from; position < source.size; position += CHUNK / 2) {
     const filled = await source.read(chunk, position);

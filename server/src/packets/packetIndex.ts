@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type Fences, withRange } from '../reading/indexing/fences.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { CUT_OFF, DAMAGED, FrameReader, type CaptureSection } from './frames.ts';
 import { nextFrames } from './nextFrames.ts';
 import { type FirstSection, interfaceAt, sectionAt } from './sections.ts';
@@ -38,18 +38,18 @@ export interface PacketIndex {
 export async function indexPackets(
   source: ByteSource,
   first: FirstSection,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<PacketIndex> {
   const blocks = new PacketBlockCollector(first.section);
   const notes: string[] = [];
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const chunk = new Uint8Array(Math.min(CHUNK, source.size));
   for (let position = first.start; position < source.size;) {
     const filled = await source.read(chunk, position);
     const taken = blocks.take(new DataView(chunk.buffer, 0, filled), position, source.size);
     position += taken.bytes;
     if (taken.isDamaged) {
-      const next = (await nextFrames(source, position + 1, blocks.section, pace)) ?? source.size;
+      const next = (await nextFrames(source, position + 1, blocks.section, control)) ?? source.size;
       notes.push(t('skipped {0} damaged bytes at offset {1}', next - position, position));
       blocks.close();
       position = next;
@@ -57,7 +57,7 @@ export async function indexPackets(
       notes.push(t('the last packet is incomplete (the file is truncated or still being written)'));
       break;
     }
-    pace.progress?.(position);
+    control.progress?.(position);
     await yielder.yieldIfDue();
   }
   return blocks.toIndex(notes);

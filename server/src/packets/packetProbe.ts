@@ -1,7 +1,7 @@
 import { GUARD_MS, placeBetween } from '../reading/around/probe.ts';
 import { type ProbedHead, ProbedHeads } from '../reading/around/probedHeads.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { CUT_OFF, FrameReader, type CaptureSection } from './frames.ts';
 import { type PacketLayout, layoutOf } from './layout.ts';
 import { endOfValidFrame, CHAIN } from './nextFrames.ts';
@@ -36,19 +36,19 @@ export async function probePackets(
   source: ByteSource,
   first: FirstSection,
   { from, to }: { readonly from: number; readonly to: number },
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ProbedPart | undefined> {
   const beginning = subSource(source, 0, START_BYTES);
-  const start = await indexPackets(beginning, first, pace);
+  const start = await indexPackets(beginning, first, control);
   const [section] = start.sections;
   if (!section) return undefined;
   const layout = await layoutOf(source, start);
-  const probe = new PacketProbe(source, section, start.starts[0] ?? 0, pace);
+  const probe = new PacketProbe(source, section, start.starts[0] ?? 0, control);
   try {
     const part = await probe.partAround(from, to, layout.stretchBytes);
     if (part.end - part.start > MAX_BYTES) return undefined;
     const bytes = subSource(source, 0, part.end);
-    const index = await indexPackets(bytes, { ...first, section, start: part.start }, pace);
+    const index = await indexPackets(bytes, { ...first, section, start: part.start }, control);
     const isKnown = index.isDescribed && index.sections.every((other) => other === section);
     return isKnown ? { index, layout } : undefined;
   } catch (error) {
@@ -66,15 +66,15 @@ class PacketProbe {
   readonly #frame: FrameReader;
   /** Where the first packet begins. */
   readonly #first: number;
-  readonly #pace: Pace;
+  readonly #control: TaskControl;
   readonly #met = new ProbedHeads();
   readonly #bytes = new Uint8Array(LEAD_BYTES + TAIL_BYTES);
 
-  constructor(source: ByteSource, section: CaptureSection, first: number, pace: Pace) {
+  constructor(source: ByteSource, section: CaptureSection, first: number, control: TaskControl) {
     this.#source = source;
     this.#frame = new FrameReader(section);
     this.#first = first;
-    this.#pace = pace;
+    this.#control = control;
   }
 
   /** Finds the bytes with the packets of a span, those around it, and all that is needed to print them. */
@@ -116,7 +116,7 @@ class PacketProbe {
 
   /** Finds the first packet that starts at or after an offset. Undefined if there is none. */
   async #packetFrom(place: number): Promise<ProbedHead | undefined> {
-    this.#pace.signal?.throwIfAborted();
+    this.#control.signal?.throwIfAborted();
     const position = Math.max(this.#first, place - LEAD_BYTES);
     const filled = await this.#source.read(this.#bytes, position);
     const view = new DataView(this.#bytes.buffer, 0, filled);

@@ -1,7 +1,7 @@
 import { isQuorumPort } from '../log/ports.ts';
 import { SilenceFinder, type TimedSegment } from '../log/silenceFinder.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { eachSegment } from './eachSegment.ts';
 import { Flows } from './flows.ts';
 import type { PacketIndex } from './packetIndex.ts';
@@ -22,7 +22,7 @@ export async function wireSilences(
   raw: ByteSource,
   index: PacketIndex,
   quorumPorts: readonly number[] = [],
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<WireSilence[]> {
   const flows = new Flows();
   const finder = new SilenceFinder<TimedSegment>(quorumPorts);
@@ -42,7 +42,7 @@ export async function wireSilences(
         finder.add({ from, to, at, bytes: length, isFull: window === 0 && !ends, isRetransmission, ends });
       return false;
     },
-    pace,
+    control,
   );
   return (
     finder

@@ -5,7 +5,7 @@ import { stampBefore } from '../reading/records/headsNear.ts';
 import { type BufferedBytes, findText, type FoundLine } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 
 export interface PlacedClientLine extends ParsedClientLine {
@@ -37,11 +37,15 @@ const OWN_TIME = /^.{0,40}\d\d:\d\d:\d\d/;
 const LF = 0x0a;
 const decoder = new TextDecoder();
 
-async function readClientLines(source: ByteSource, dialect: Dialect, pace: Pace = {}): Promise<ClientLines> {
+async function readClientLines(
+  source: ByteSource,
+  dialect: Dialect,
+  control: TaskControl = {},
+): Promise<ClientLines> {
   const { clients } = dialect;
   if (!clients) return { lines: [] };
   const lines: PlacedClientLine[] = [];
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const failedRequests = new Map<string, number>();
   let [lastLine, ambiguous] = [-1, 0];
   let droppedUntil: Stamp | undefined;
@@ -80,7 +84,7 @@ async function readClientLines(source: ByteSource, dialect: Dialect, pace: Pace 
     }
   };
   const needles = clients.texts.map((text) => Buffer.from(text));
-  await findText(source, needles, take, pace, { from: 0, to: source.size, isBare: true });
+  await findText(source, needles, take, control, { from: 0, to: source.size, isBare: true });
   const ownLines = withoutForeign(lines);
   return ownLines.length === 0
     ? { lines: ownLines }

@@ -1,8 +1,8 @@
 import type { SearchRange } from '../reading/search/findText.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 
 interface OrderedWork<Result> {
-  readonly begin: (part: SearchRange, pace: Pace) => Promise<Result>;
+  readonly begin: (part: SearchRange, control: TaskControl) => Promise<Result>;
   /** Returns whether more results are wanted. */
   readonly take: (result: Result, part: SearchRange) => boolean | Promise<boolean>;
 }
@@ -13,7 +13,7 @@ interface OrderedWork<Result> {
  */
 export async function inOrder<Result extends object>(
   parts: readonly SearchRange[],
-  { signal, progress }: Pace,
+  { signal, progress }: TaskControl,
   { begin, take }: OrderedWork<Result>,
 ): Promise<void> {
   const stop = new AbortController();

@@ -1,5 +1,5 @@
 import type { FoundLine, SearchRange, OnLines } from '../reading/search/findText.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Scanner } from './indexLog.ts';
 import { inOrder } from './inOrder.ts';
 import type { FileToRead, Urgency } from './pass.ts';
@@ -19,22 +19,22 @@ export function threadScanner(
   threads: Threads,
   { path, range, ino, dialect, size }: Omit<FileToRead, 'fingerprint'> & { readonly ino?: number },
   urgency: Urgency,
-  pace: Pace = {},
+  control: TaskControl = {},
   partBytes = PART_BYTES,
 ): Scanner {
   const { headShape: shape, hasUniformHeads } = dialect;
   return {
     scan: async ({ from, line }, wanted) => {
       const units: Answers['scan'][] = [];
-      await inOrder(partsOf(from, size, partBytes), pace, {
-        begin: (part, partPace) => {
+      await inOrder(partsOf(from, size, partBytes), control, {
+        begin: (part, partControl) => {
           const isFirst = part.from === from;
           const opens = part.from === 0 || (isFirst && wanted.lines);
           const unit = { ...part, ...wanted, line: isFirst ? line : 0, opens };
           return threads.run(
             { kind: 'scan', path, range, ino, shape, unit, dialect: hasUniformHeads && dialect.name },
             urgency,
-            partPace,
+            partControl,
           );
         },
         take: (unit) => units.push(unit) > 0,
@@ -42,7 +42,7 @@ export function threadScanner(
       return units;
     },
     buildFences: (from) =>
-      threads.run({ kind: 'buildFences', path, range, dialect: dialect.name, size, from }, urgency, pace),
+      threads.run({ kind: 'buildFences', path, range, dialect: dialect.name, size, from }, urgency, control),
   };
 }
 
@@ -56,20 +56,20 @@ export async function findInThreads(
   { path, size }: Pick<FileToRead, 'path' | 'size'>,
   needles: readonly Uint8Array[],
   onLines: OnLines,
-  pace: Pace = {},
+  control: TaskControl = {},
   partBytes = PART_BYTES,
 ): Promise<void> {
-  const begin = (stretch: SearchRange, partPace: Pace): Promise<Answers['find']> =>
-    threads.run({ kind: 'find', path, needles, stretch }, 'search', partPace);
+  const begin = (stretch: SearchRange, partControl: TaskControl): Promise<Answers['find']> =>
+    threads.run({ kind: 'find', path, needles, stretch }, 'search', partControl);
   let line = 0;
   const numbered = (lines: readonly FoundLine[]): FoundLine[] => {
     const first = line;
     return lines.map((hit) => ({ ...hit, line: hit.line + first }));
   };
-  await inOrder(partsOf(0, size, partBytes), pace, {
+  await inOrder(partsOf(0, size, partBytes), control, {
     begin,
     take: async (first, { to }) => {
-      for (let found = first; ; found = await begin({ from: found.to, to }, { signal: pace.signal })) {
+      for (let found = first; ; found = await begin({ from: found.to, to }, { signal: control.signal })) {
         const lines = numbered(found.lines);
         line += found.lineEnds;
         if (lines.length > 0 && (await onLines(lines)) === false) return false;

@@ -9,7 +9,7 @@ import {
   type ScanUnit,
 } from '../reading/indexing/scan.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { type BlockStart, cellOf, resumeAt } from './growth.ts';
 import { Rewritten } from './rewritten.ts';
 import { beginningOf, matchesSeal, type ResumePoint, sealOf } from './seal.ts';
@@ -42,12 +42,12 @@ export interface Scanner {
 }
 
 /** Creates a scanner that runs in the calling thread. */
-export const scannerOf = (source: ByteSource, dialect: Dialect, pace: Pace = {}): Scanner => ({
+export const scannerOf = (source: ByteSource, dialect: Dialect, control: TaskControl = {}): Scanner => ({
   scan: async (from, wanted) => {
     const unit = { ...from, ...wanted, to: source.size, opens: wanted.lines || from.from === 0 };
-    return [await scanUnit(source, scannedHeads(dialect), unit, pace)];
+    return [await scanUnit(source, scannedHeads(dialect), unit, control)];
   },
-  buildFences: (from) => buildFences(source, dialect.heads(from.line), pace, from),
+  buildFences: (from) => buildFences(source, dialect.heads(from.line), control, from),
 });
 
 /**
@@ -74,8 +74,8 @@ export async function indexLog(
  * Builds only the fences, for a source whose index is not cached. Rejects with an I/O error or the
  * signal's reason.
  */
-export const fencesIn = (source: ByteSource, dialect: Dialect, pace?: Pace): Promise<Fences> =>
-  fencesBy(scannerOf(source, dialect, pace), dialect);
+export const fencesIn = (source: ByteSource, dialect: Dialect, control?: TaskControl): Promise<Fences> =>
+  fencesBy(scannerOf(source, dialect, control), dialect);
 
 /** The same with a given scanner. */
 export const fencesBy = async (scanner: Scanner, dialect: Dialect): Promise<Fences> =>

@@ -1,7 +1,7 @@
 import { deserialize, serialize } from 'node:v8';
 import type { Dialect } from '../log/format.ts';
 import type { ByteSource, FileRange } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 
 /**
  * The priority of a job, highest first.
@@ -50,7 +50,7 @@ export interface Pass<Result> {
    * Reads the log, yielding every few milliseconds. `before` may be from another log with the same beginning.
    * Rejects with the signal's reason or an I/O error.
    */
-  read(source: ByteSource, dialect: Dialect, pace?: Pace, before?: Result): Promise<Result>;
+  read(source: ByteSource, dialect: Dialect, control?: TaskControl, before?: Result): Promise<Result>;
 }
 
 /** Serialises the result of a cached pass. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { deserialize, serialize } from 'node:v8';
 import { withLog } from '../reading/source/hole.ts';
 import { parseFingerprint } from '../reading/source/smallCalls.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
 import { type FileToRead, fromBytes, type Pass } from './pass.ts';
 import { type PassName, type PassResult, passes } from './registry.ts';
@@ -48,18 +48,22 @@ export class PassRunner {
    * Runs a pass. Rejects with the signal's reason, an I/O error, or `Rewritten` if the file was
    * replaced.
    */
-  async run<Name extends PassName>(name: Name, log: FileToRead, pace: Pace = {}): Promise<PassResult<Name>> {
+  async run<Name extends PassName>(
+    name: Name,
+    log: FileToRead,
+    control: TaskControl = {},
+  ): Promise<PassResult<Name>> {
     const { path, range, dialect, size, fingerprint } = log;
     const pass: Pass<PassResult<Name>> = passes[name];
     const { urgency, continues, isCached } = pass;
     const job = { kind: 'pass', pass: name, path, range, dialect: dialect.name, size } as const;
-    if (!isCached) return (await this.#threads.run(job, urgency, pace)) as PassResult<Name>;
+    if (!isCached) return (await this.#threads.run(job, urgency, control)) as PassResult<Name>;
     const key = await entryName(name, log);
     const earlier = this.#entries.get(key) ?? (await this.#load(key));
     const change = earlier ? changeSince(earlier, log) : 'other';
     if (earlier && change === 'none') return fromBytes(pass, earlier.result);
     const before = continues && change !== 'other' ? earlier?.result : undefined;
-    const result = (await this.#threads.run({ ...job, before }, urgency, pace)) as Uint8Array;
+    const result = (await this.#threads.run({ ...job, before }, urgency, control)) as Uint8Array;
     const isSaved = earlier && change === 'grown' && size - earlier.savedSize < MIN_GAINED_BYTES;
     const { build } = this.#threads;
     const entry = { path, fingerprint, build, result, savedSize: isSaved ? earlier.savedSize : size };

@@ -2,7 +2,7 @@ import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import { headBefore, stampBefore } from '../reading/records/headsNear.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { joinTables, type MessageTable, rowsOf, tableBefore } from './messageTable.ts';
 import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
@@ -44,14 +44,14 @@ export const scanLog: Pass<ScannedLog> = {
   continues: true,
   pack: (scanned): Packed => ({ ...scanned, table: packTable(scanned.table) }),
   unpack: (packed) => ({ ...(packed as Packed), table: unpackTable((packed as Packed).table) }),
-  read: async (source, dialect, pace = {}, earlier) => {
+  read: async (source, dialect, control = {}, earlier) => {
     const { size } = source;
     const texts = dialect.catalogue?.scanTexts() ?? [];
     const resume = earlier?.readTo;
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
     const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
     const last = Math.max(from, await headBefore(source, dialect, size));
-    const body = await searchMessages(source, dialect, texts, { from, to: last, line }, pace);
+    const body = await searchMessages(source, dialect, texts, { from, to: last, line }, control);
     const tail = await searchMessages(source, dialect, texts, { from: last, to: size, line: body.line });
     const table = joinTables([
       ...(isGrown ? [tableBefore(earlier.table, from)] : []),
@@ -60,7 +60,7 @@ export const scanLog: Pass<ScannedLog> = {
     ]);
     const known = isGrown ? earlier.stampsBefore : NO_STARTS.stampsBefore;
     const rows = isReadInFull(size) ? [] : rowsOf(table);
-    const starts = isReadInFull(size) ? NO_STARTS : await readStarts(source, dialect, table, known, pace);
+    const starts = isReadInFull(size) ? NO_STARTS : await readStarts(source, dialect, table, known, control);
     return {
       table,
       roles: rolesInTable(rows, starts.stampsBefore, dialect),
@@ -82,7 +82,7 @@ async function readStarts(
   dialect: Dialect,
   table: MessageTable,
   known: StartDetails['stampsBefore'],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<StartDetails> {
   const stampsBefore = new Map<number, Stamp | undefined>();
   const banners: { from: number; to: number; line: number }[] = [];
@@ -94,6 +94,6 @@ async function readStarts(
     stampsBefore.set(from, known.get(from) ?? (await stampBefore(source, dialect, from)));
     if (is === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });
   }
-  const { facts } = await readStretches(source, dialect, banners.slice(-MAX_BANNERS), pace);
+  const { facts } = await readStretches(source, dialect, banners.slice(-MAX_BANNERS), control);
   return { stampsBefore, bannerFacts: facts };
 }

@@ -5,7 +5,7 @@ import { type LogRecord, weightOf } from '../log/record.ts';
 import { headBefore, lineAfter } from '../reading/records/headsNear.ts';
 import { findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import {
   BurstDetector,
   type Truncation,
@@ -44,7 +44,7 @@ export async function searchMessages(
   dialect: Dialect,
   texts: readonly SearchText[],
   stretch: RecordRange,
-  { signal, progress }: Pace = {},
+  { signal, progress }: TaskControl = {},
 ): Promise<{ readonly table: MessageTable; readonly line: number }> {
   const before = dialect.catalogue?.beforeMessage ?? '';
   // Among texts with the same start, only the first is found, so the longest comes first.
@@ -92,7 +92,7 @@ async function partsOf(
   source: ByteSource,
   dialect: Dialect,
   whole: RecordRange,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<RecordRange[]> {
   const parts: RecordRange[] = [];
   for (let { from, line } = whole; from < whole.to;) {
@@ -101,7 +101,7 @@ async function partsOf(
     const to = head === near ? await lineAfter(source, near) : head;
     parts.push({ from, to, line });
     if (dialect.restamp && to < whole.to)
-      line += (await findText(source, [], () => true, pace, { from, to, beginsLine: true })).lineEnds;
+      line += (await findText(source, [], () => true, control, { from, to, beginsLine: true })).lineEnds;
     from = to;
   }
   return parts;

@@ -6,7 +6,7 @@ import { type BufferedBytes, type FoundLine, findText } from '../reading/search/
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
 import { withoutColours } from '../reading/text/withoutColours.ts';
-import { type Pace, yieldToOthers } from '../reading/yielder.ts';
+import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
 
 /** Which lines of a log to find. */
 export interface WantedLines {
@@ -38,7 +38,7 @@ export async function searchRecords(
   dialect: Dialect,
   wanted: WantedLines,
   visit: (found: FoundHead) => unknown,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<{ readonly byte: number; readonly line: number }> {
   const { texts, linesBehind, from = { byte: 0, line: 0 }, to = file.size, isInTrace } = wanted;
   const { byte, line: firstLine } = from;
@@ -68,7 +68,7 @@ export async function searchRecords(
       }
       return isWanted;
     },
-    pace,
+    control,
     { from: byte, to, isBare: true, ...(firstLine !== undefined && { beginsLine: true }) },
   );
   return { byte: end, line: (firstLine ?? 0) + lineEnds };

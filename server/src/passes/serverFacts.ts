@@ -8,7 +8,7 @@ import { buildFences } from '../reading/indexing/fences.ts';
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import { headBefore, lineAfter } from '../reading/records/headsNear.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
-import { type Pace, yieldToOthers } from '../reading/yielder.ts';
+import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
 import { MissingLineDetector } from './missingLines.ts';
 import type { Pass } from './pass.ts';
 import { type CollectedRoleChanges, RoleChangeCollector } from './roleChangeCollector.ts';
@@ -66,18 +66,18 @@ export const serverFacts: Pass<ServerFacts> = {
   urgency: 'soon',
   isCached: true,
   isShort: (dialect) => !statesRoles(dialect),
-  read: async (source, dialect, pace = {}) => {
+  read: async (source, dialect, control = {}) => {
     const { size } = source;
     if (!dialect.servers) return { ...NO_FACTS, facts: await versionsIn(source, dialect) };
     const all = { from: 0, to: statesRoles(dialect) ? size : Math.min(size, FIRST_BYTES), line: 0 };
-    const facts = await readEnds(source, dialect, all, pace);
+    const facts = await readEnds(source, dialect, all, control);
     if (isReadInFull(all.to) || facts.unread) return facts;
     // One end of the file holds something else: another server's log, or a script's output.
-    const { heads, offsets, lines } = await buildFences(source, dialect.heads(), pace);
+    const { heads, offsets, lines } = await buildFences(source, dialect.heads(), control);
     const [first, last] = [heads.findIndex(Boolean), heads.findLastIndex(Boolean)];
     if (first < 0) return facts;
     const byteRange = { from: offsets[first] ?? 0, to: offsets[last + 1] ?? size, line: lines[first] };
-    return readEnds(source, dialect, byteRange, pace);
+    return readEnds(source, dialect, byteRange, control);
   },
 };
 
@@ -86,10 +86,10 @@ async function readEnds(
   source: ByteSource,
   dialect: Dialect,
   part: WholeLines,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<ServerFacts> {
   if (isReadInFull(part.to - part.from)) {
-    const { spans, ...facts } = await readStretches(source, dialect, [part], pace);
+    const { spans, ...facts } = await readStretches(source, dialect, [part], control);
     return { ...facts, first: spans[0]?.first, last: spans[0]?.last, unread: undefined };
   }
   const head = await headBefore(source, dialect, part.from + END_BYTES);
@@ -98,7 +98,7 @@ async function readEnds(
     { ...part, to: head },
     { from: tail, to: part.to, line: undefined },
   ];
-  const { spans, ...facts } = await readStretches(source, dialect, ends, pace);
+  const { spans, ...facts } = await readStretches(source, dialect, ends, control);
   const [start, end] = spans;
   const [from, to] = [start?.last, end?.first];
   return {
@@ -174,7 +174,7 @@ export async function readStretches(
   source: ByteSource,
   dialect: Dialect,
   stretches: readonly WholeLines[],
-  { signal }: Pace = {},
+  { signal }: TaskControl = {},
 ): Promise<StretchFacts> {
   const collector = new FactCollector(dialect);
   for (const { from, to, line } of stretches) {

@@ -1,7 +1,7 @@
 import type { Dialect } from '../log/format.ts';
 import type { MessageTrace, SocketEnd } from '../log/message.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 import { searchRecords } from './searchRecords.ts';
 
@@ -20,7 +20,11 @@ const MAX_FREQUENT = 50_000;
 /** Finds messages between servers by a few texts. */
 export const serverMessages: Pass<ServerMessages> = { urgency: 'background', read: readMessages };
 
-async function readMessages(source: ByteSource, dialect: Dialect, pace: Pace = {}): Promise<ServerMessages> {
+async function readMessages(
+  source: ByteSource,
+  dialect: Dialect,
+  control: TaskControl = {},
+): Promise<ServerMessages> {
   const { messages, catalogue } = dialect;
   if (!messages || !catalogue) return { traces: [], ends: [], isCut: false };
   const rare = catalogue.textsOf(messages.kinds) ?? [];
@@ -36,7 +40,7 @@ async function readMessages(source: ByteSource, dialect: Dialect, pace: Pace = {
       const record = isFrequent && frequentLeft-- <= 0 ? undefined : found.record();
       if (record) collector.take(record);
     },
-    pace,
+    control,
   );
   return { traces: collector.traces, ends: collector.ends, isCut: frequentLeft < 0 };
 }

@@ -3,7 +3,7 @@ import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import { stampBefore } from '../reading/records/headsNear.ts';
 import { type LineInChunk, visitLinesWith } from '../reading/search/linesWith.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 import type { SessionColumns } from './sessionTable.ts';
 import { SessionTableBuilder } from './sessionTableBuilder.ts';
@@ -11,7 +11,11 @@ import { SessionTableBuilder } from './sessionTableBuilder.ts';
 /** Finds the sessions that a log names, by a few texts. */
 export const sessions: Pass<SessionColumns> = { urgency: 'background', read: readSessions };
 
-async function readSessions(source: ByteSource, dialect: Dialect, pace: Pace = {}): Promise<SessionColumns> {
+async function readSessions(
+  source: ByteSource,
+  dialect: Dialect,
+  control: TaskControl = {},
+): Promise<SessionColumns> {
   const builder = new SessionTableBuilder();
   const { sessions: reader } = dialect;
   if (!reader) return builder.finish();
@@ -33,7 +37,7 @@ async function readSessions(source: ByteSource, dialect: Dialect, pace: Pace = {
     if (stamp === undefined) return stampBefore(source, dialect, offset).then(add);
     add(stamp);
   };
-  await visitLinesWith(source, texts, visit, pace);
+  await visitLinesWith(source, texts, visit, control);
   return builder.finish();
 }
 

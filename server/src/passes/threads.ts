@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { countBytes, timed } from '../log/timings.ts';
 import { kernelCode } from '../reading/kernel/kernelCode.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Urgency } from './pass.ts';
 import type { Answers, Job, Order, WorkerMessage, WorkerData } from './worker.ts';
 
@@ -67,12 +67,13 @@ export class Threads {
    * Runs a job as soon as a thread is free, and retries once if the thread exits early. Rejects with the
    * signal's reason or the job's own error.
    */
-  async run<J extends Job>(job: J, urgency: Urgency, pace: Pace = {}): Promise<Answers[J['kind']]> {
-    pace.signal?.throwIfAborted();
+  async run<J extends Job>(job: J, urgency: Urgency, control: TaskControl = {}): Promise<Answers[J['kind']]> {
+    control.signal?.throwIfAborted();
     await this.#untilFree(urgency);
     try {
-      pace.signal?.throwIfAborted();
-      const attempt = (): Promise<unknown> => timed('thread', nameOf(job), () => this.#inThread(job, pace));
+      control.signal?.throwIfAborted();
+      const attempt = (): Promise<unknown> =>
+        timed('thread', nameOf(job), () => this.#inThread(job, control));
       const answer = await attempt().catch((error: unknown) => {
         if (error instanceof ThreadEnded) return attempt();
         throw error;
@@ -115,7 +116,7 @@ export class Threads {
     return this.#busy - (overtakes ? this.#inBackground : 0) < MAX_THREADS;
   }
 
-  async #inThread(job: Job, { signal, progress }: Pace): Promise<unknown> {
+  async #inThread(job: Job, { signal, progress }: TaskControl): Promise<unknown> {
     const worker = this.#takeIdle() ?? this.#startThread();
     worker.ref();
     const cancelled = new Int32Array(new SharedArrayBuffer(4));

@@ -1,6 +1,6 @@
 import type { Dialect } from '../log/format.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 import { searchRecords } from './searchRecords.ts';
 
@@ -22,7 +22,7 @@ export const warningTimes: Pass<WarningTimes> = { urgency: 'background', read: r
 async function readWarningTimes(
   source: ByteSource,
   dialect: Dialect,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<WarningTimes> {
   const errors: number[] = [];
   const warnings: number[] = [];
@@ -40,7 +40,7 @@ async function readWarningTimes(
       else return;
       remaining--;
     },
-    pace,
+    control,
   );
   return { errors: Float64Array.from(errors), warnings: Float64Array.from(warnings), isCut: remaining <= 0 };
 }

@@ -7,7 +7,7 @@ import { type ScannedUnit, scanUnit, type ScanUnit } from '../reading/indexing/s
 import { shareKernel } from '../reading/kernel/kernelCode.ts';
 import { findText, type FoundLine, type SearchEnd, type SearchRange } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { BlockStart } from './growth.ts';
 import { withLogSync } from './openFileSync.ts';
 import { type FilePlace, fromBytes, type Pass, toBytes } from './pass.ts';
@@ -95,7 +95,7 @@ async function work({ job, cancelled }: Order): Promise<void> {
   const check = (): void => {
     if (Atomics.load(cancelled, 0) !== 0) throw new Error('cancelled');
   };
-  const pace: Pace = {
+  const control: TaskControl = {
     progress: (bytes) => {
       check();
       if (bytes - reported < REPORT_EVERY) return;
@@ -106,7 +106,7 @@ async function work({ job, cancelled }: Order): Promise<void> {
   let bytesRead = 0;
   useTimer({ time: (_step, run) => run(), countBytes: (bytes) => (bytesRead += bytes) });
   try {
-    const answer = await answerTo(job, pace, check);
+    const answer = await answerTo(job, control, check);
     send({ answer, bytesRead }, buffersOf(answer));
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
@@ -114,28 +114,30 @@ async function work({ job, cancelled }: Order): Promise<void> {
   }
 }
 
-async function answerTo(job: Job, pace: Pace, check: () => void): Promise<Answers[Job['kind']]> {
+async function answerTo(job: Job, control: TaskControl, check: () => void): Promise<Answers[Job['kind']]> {
   switch (job.kind) {
     case 'scan':
       return withLogSync(job, check, async (source, ino) => {
         if (ino !== (job.ino ?? ino) || source.size < job.unit.to) throw new Rewritten();
         const heads = job.dialect === undefined ? job.shape : await headsOf(job.path, source, job.dialect);
-        const scanned = await scanUnit(source, heads, job.unit, pace);
+        const scanned = await scanUnit(source, heads, job.unit, control);
         if (scanned.to < job.unit.to) throw new Rewritten();
         return scanned;
       });
     case 'buildFences':
       return readLog(job, check, (source, dialect) =>
-        buildFences(source, dialect.heads(job.from.line), pace, job.from),
+        buildFences(source, dialect.heads(job.from.line), control, job.from),
       );
     case 'find':
-      return withLogSync(job, check, (source) => find(source, job.needles, job.stretch, pace));
+      return withLogSync(job, check, (source) => find(source, job.needles, job.stretch, control));
     case 'group':
       return groupByServer(job.ungrouped);
     case 'pass': {
       const pass: Pass<unknown> = passes[job.pass];
       const before: unknown = job.before && fromBytes(pass, job.before);
-      const result = await readLog(job, check, (source, dialect) => pass.read(source, dialect, pace, before));
+      const result = await readLog(job, check, (source, dialect) =>
+        pass.read(source, dialect, control, before),
+      );
       return pass.isCached ? toBytes(pass, result) : result;
     }
   }
@@ -169,14 +171,14 @@ async function find(
   source: ByteSource,
   needles: readonly Uint8Array[],
   stretch: SearchRange,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Answers['find']> {
   const lines: FoundLine[] = [];
   const onLines = (batch: readonly FoundLine[]): boolean => {
     for (const line of batch) lines.push(line);
     return lines.length < MAX_LINES;
   };
-  return { ...(await findText(source, needles, onLines, pace, stretch)), lines };
+  return { ...(await findText(source, needles, onLines, control, stretch)), lines };
 }
 
 /**

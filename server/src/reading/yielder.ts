@@ -1,5 +1,5 @@
 /** Cancellation and progress reporting for long work. */
-export interface Pace {
+export interface TaskControl {
   readonly signal?: AbortSignal | undefined;
   /** Called after each chunk with the bytes read so far. */
   readonly progress?: ((bytes: number) => void) | undefined;
@@ -19,7 +19,7 @@ export class Yielder {
   readonly #signal: AbortSignal | undefined;
   #since = performance.now();
 
-  constructor({ signal }: Pace = {}) {
+  constructor({ signal }: TaskControl = {}) {
     this.#signal = signal;
   }
 

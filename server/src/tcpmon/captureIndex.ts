@@ -1,7 +1,7 @@
 import type { Stamp } from '../log/instant.ts';
 import { type Fences, PRINTED_BLOCK_BYTES } from '../reading/indexing/fences.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
 import { FramePrinter } from './framePrinter.ts';
 import { walkFrames } from './walkFrames.ts';
@@ -42,9 +42,18 @@ export interface FileIndex {
 }
 
 /** Indexes a data file in one pass. Rejects with the signal's reason or an I/O error. */
-export async function indexFile(raw: ByteSource, hostname: string, pace: Pace = {}): Promise<FileIndex> {
+export async function indexFile(
+  raw: ByteSource,
+  hostname: string,
+  control: TaskControl = {},
+): Promise<FileIndex> {
   const columns = new IndexColumns();
-  const damage = await walkFrames(raw, new FramePrinter(hostname), (...frame) => columns.add(...frame), pace);
+  const damage = await walkFrames(
+    raw,
+    new FramePrinter(hostname),
+    (...frame) => columns.add(...frame),
+    control,
+  );
   return columns.toIndex(damage.notes);
 }
 

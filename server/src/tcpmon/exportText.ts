@@ -2,7 +2,7 @@ import type { Dialect } from '../log/format.ts';
 import type { Block } from '../reading/records/block.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { PrintedText } from '../reading/source/printedText.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { type CaptureIndex, lastNotAbove } from './captureIndex.ts';
 import { ChangeLines } from './changeLines.ts';
 import type { FrameKind } from './frameParts.ts';
@@ -27,11 +27,11 @@ export class ExportText implements PrintedText {
   readonly #yielder: Yielder;
   readonly #printed = new Map<number, Promise<Uint8Array>>();
 
-  constructor(index: CaptureIndex, hostname: string, open: OpenDataFile, pace: Pace = {}) {
+  constructor(index: CaptureIndex, hostname: string, open: OpenDataFile, control: TaskControl = {}) {
     this.#index = index;
     this.#open = open;
     this.#printer = new FramePrinter(hostname);
-    this.#yielder = new Yielder(pace);
+    this.#yielder = new Yielder(control);
     this.size = index.fences.offsets[index.fences.count] ?? 0;
   }
 

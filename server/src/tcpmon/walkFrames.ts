@@ -1,5 +1,5 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
 import { DamageNotes } from './damageNotes.ts';
 import {
@@ -30,9 +30,9 @@ export async function walkFrames(
   raw: ByteSource,
   printer: FramePrinter,
   visit: FrameVisitor,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<DamageNotes> {
-  const walker = new Walker(raw, printer, visit, pace);
+  const walker = new Walker(raw, printer, visit, control);
   await walker.run();
   return walker.damages;
 }
@@ -42,20 +42,20 @@ class Walker {
   readonly #raw: ByteSource;
   readonly #printer: FramePrinter;
   readonly #visit: FrameVisitor;
-  readonly #pace: Pace;
+  readonly #control: TaskControl;
   readonly #reader: BufferedReader;
   readonly #yielder: Yielder;
   readonly #parts = new FrameParts();
   #damaged = 0;
   #tried = 0;
 
-  constructor(raw: ByteSource, printer: FramePrinter, visit: FrameVisitor, pace: Pace) {
+  constructor(raw: ByteSource, printer: FramePrinter, visit: FrameVisitor, control: TaskControl) {
     this.#raw = raw;
     this.#printer = printer;
     this.#visit = visit;
-    this.#pace = pace;
+    this.#control = control;
     this.#reader = new BufferedReader(raw, (bytes) => printer.inputBuffer(bytes), CHUNK_BYTES);
-    this.#yielder = new Yielder(pace);
+    this.#yielder = new Yielder(control);
   }
 
   async run(): Promise<void> {
@@ -114,7 +114,7 @@ class Walker {
 
   async #advance(bytes: number): Promise<void> {
     this.#reader.position += bytes;
-    this.#pace.progress?.(this.#reader.position);
+    this.#control.progress?.(this.#reader.position);
     await this.#yielder.yieldIfDue();
   }
 

@@ -34,7 +34,7 @@ export async function mcp({ paths, settings }: Arguments): Promise<number> {
       const openLogs = async (): Promise<ToolContext> => ({
         snapshot: await workspace.snapshot(undefined, signal),
         names,
-        pace: { signal },
+        control: { signal },
       });
       const { text, isError } = await ask(openLogs, { tool, input });
       return { content: [{ type: 'text', text }], ...(isError ? { isError } : {}) };

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
 import { bufferOf, FILE_HEAD_BYTES } from './layout.ts';
 import { TextWriter } from './textWriter.ts';
@@ -18,11 +18,11 @@ const BATCH_SIZE = 10_000;
 export async function* snapshotText(
   source: ByteSource,
   name: string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): AsyncGenerator<Uint8Array, string | undefined> {
   const out = new TextWriter();
   const reader = new BufferedReader(source);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   reader.position = FILE_HEAD_BYTES;
   const head = await reader.peek(4);
   const count = head.length < 4 ? 0 : Math.max(0, bufferOf(head).readInt32BE(0));

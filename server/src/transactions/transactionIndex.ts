@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { BLOCK_BYTES, type Fences, fencesOf } from '../reading/indexing/fences.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
 import { adler32Within } from './adler32.ts';
 import { Damages } from './damages.ts';
@@ -31,7 +31,10 @@ export interface TransactionIndex {
  * Finds the blocks of a transaction log, and how long the text of each is, without writing it. Rejects with
  * an I/O error or the signal's reason.
  */
-export async function indexTransactions(source: ByteSource, pace: Pace = {}): Promise<TransactionIndex> {
+export async function indexTransactions(
+  source: ByteSource,
+  control: TaskControl = {},
+): Promise<TransactionIndex> {
   const memory = new Uint8Array(CHUNK);
   const reader = new BufferedReader(
     source,
@@ -40,7 +43,7 @@ export async function indexTransactions(source: ByteSource, pace: Pace = {}): Pr
   );
   const blocks = new TransactionBlockCollector();
   const damages = new Damages();
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   reader.position = FILE_HEAD_BYTES;
   for (;;) {
     const buffer = bufferOf(reader.buffered);
@@ -54,7 +57,7 @@ export async function indexTransactions(source: ByteSource, pace: Pace = {}): Pr
       at = entry.to + 1;
     }
     reader.position = from + at;
-    pace.progress?.(reader.position);
+    control.progress?.(reader.position);
     await yielder.yieldIfDue();
     if (entry.is === 'padding' || reader.bytesLeft === 0) break;
     if (entry.is === 'longer' && entry.bytes <= reader.bytesLeft) {

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BitReader } from './bitReader.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Bzip2Block } from './bzip2Block.ts';
@@ -16,7 +16,7 @@ const END = [0x177245, 0x385090] as const;
  * Decompresses all streams of bzip2 data, block by block. Throws {@link Damaged} after the last intact block.
  * Rejects with an I/O error.
  */
-export async function* unpackBzip2(source: ByteSource, pace: Pace): AsyncGenerator<Uint8Array> {
+export async function* unpackBzip2(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source);
   const block = new Bzip2Block();
   /** How many bits of the current byte belong to the previous block. Blocks are not byte-aligned. */
@@ -51,7 +51,7 @@ export async function* unpackBzip2(source: ByteSource, pace: Pace): AsyncGenerat
       throw new Damaged(t('{0} checksum mismatch, so some lines may be corrupt', 'bzip2'));
     reader.position += Math.floor(bits.position / 8);
     used = bits.position % 8;
-    pace.progress?.(reader.position);
+    control.progress?.(reader.position);
   }
   if (isInStream) throw new Damaged(t('the {0} data is truncated', 'bzip2'));
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { crc32 } from 'node:zlib';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { inflate } from './inflate.ts';
 import { Damaged, isZeros } from './limits.ts';
@@ -16,7 +16,7 @@ const TAIL_BYTES = 8;
  * Decompresses all members of gzip data (RFC 1952). Throws {@link Damaged} after all decodable data,
  * including members with a wrong checksum. Rejects with an I/O error.
  */
-export async function* unpackGzip(source: ByteSource, pace: Pace): AsyncGenerator<Uint8Array> {
+export async function* unpackGzip(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source, undefined, USUAL_HEAD_BYTES);
   let isWrong = false;
   while (reader.bytesLeft > 0) {
@@ -27,7 +27,7 @@ export async function* unpackGzip(source: ByteSource, pace: Pace): AsyncGenerato
       break;
     }
     let sum = 0;
-    const chunks = inflate(source, reader.position + head, 'gzip', pace);
+    const chunks = inflate(source, reader.position + head, 'gzip', control);
     let step = await chunks.next();
     for (; !step.done; step = await chunks.next()) {
       // Node has crc32 from 20.15 on.

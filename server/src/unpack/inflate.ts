@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createInflateRaw } from 'node:zlib';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { Damaged } from './limits.ts';
 import { withinLimits } from './withinLimits.ts';
 
@@ -14,7 +14,7 @@ const OUTPUT_CHUNK = 512 << 10;
 const SMALL_PIECE = 64;
 
 /** Decompresses raw deflate data, as in a zip. Rejects like {@link inflate}, and throws LimitReached. */
-export const unpackDeflate = withinLimits((source, pace) => inflate(source, 0, 'deflated', pace));
+export const unpackDeflate = withinLimits((source, control) => inflate(source, 0, 'deflated', control));
 
 /**
  * Inflates the data that starts at `from`, on another thread, and returns where it ends. `kind` names the
@@ -24,10 +24,10 @@ export async function* inflate(
   source: ByteSource,
   from: number,
   kind: string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): AsyncGenerator<Uint8Array, number> {
   const inflater = createInflateRaw({ chunkSize: OUTPUT_CHUNK });
-  const compressed = Readable.from(piecesOf(source, from, Infinity, pace));
+  const compressed = Readable.from(piecesOf(source, from, Infinity, control));
   compressed.on('error', (error) => inflater.destroy(error)).pipe(inflater);
   let given = 0;
   try {
@@ -75,7 +75,7 @@ async function* piecesOf(
   source: ByteSource,
   from: number,
   near: number,
-  { progress }: Pace = {},
+  { progress }: TaskControl = {},
 ): AsyncGenerator<Uint8Array> {
   for (let position = from; position < source.size;) {
     const chunk = new Uint8Array(Math.min(CHUNK, source.size - position));

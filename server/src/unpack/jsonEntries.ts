@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 
 /** The bytes of one object or list in a JSON text, `end` excluded. */
 export interface JsonEntry {
@@ -45,11 +45,11 @@ const [QUOTE, BACKSLASH, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buf
 export async function jsonEntries(
   bytes: Buffer,
   isMessage: (name: string) => boolean,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<JsonEntries> {
   const entries: JsonEntry[] = [];
   const open: OpenContainer[] = [];
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   for (let at = 0, turnAt = STEP; at < bytes.length; at++) {
     const byte = bytes[at];
     if (byte === QUOTE) {

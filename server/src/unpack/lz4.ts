@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, isZeros } from './limits.ts';
 import { Xxh32 } from './xxh32.ts';
@@ -17,14 +17,14 @@ const MIN_MATCH = 4;
  * Decompresses lz4 frames (LZ4 Frame Format 1.6), block by block. Throws {@link Damaged} after the last
  * intact block. Rejects with an I/O error.
  */
-export async function* unpackLz4(source: ByteSource, pace: Pace): AsyncGenerator<Uint8Array> {
+export async function* unpackLz4(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source);
   while (reader.bytesLeft > 0) {
     const magic = wordOf(await reader.peek(4));
     if (magic === MAGIC) {
       for await (const bytes of unpackFrame(reader)) {
         yield bytes;
-        pace.progress?.(reader.position);
+        control.progress?.(reader.position);
       }
     } else if ((magic & ~15) >>> 0 === SKIPPABLE) {
       reader.position += 8 + wordOf((await reader.peek(8)).subarray(4));

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged } from './limits.ts';
 
@@ -14,7 +14,7 @@ const MAX_BLOCK_BYTES = 16 << 20;
  * length-prefixed blocks of raw snappy. Throws {@link Damaged} after the last intact block. Rejects with an
  * I/O error.
  */
-export async function* unpackSnappy(source: ByteSource, pace: Pace): AsyncGenerator<Uint8Array> {
+export async function* unpackSnappy(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source);
   reader.position = HEAD_BYTES;
   while (reader.bytesLeft > 0) {
@@ -27,7 +27,7 @@ export async function* unpackSnappy(source: ByteSource, pace: Pace): AsyncGenera
     if (!bytes) throw new Damaged(t('the {0} data is corrupt at byte {1}', 'snappy', reader.position));
     reader.position += 4 + size;
     yield bytes;
-    pace.progress?.(reader.position);
+    control.progress?.(reader.position);
   }
 }
 

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, isZeros, LimitReached, type Limits, LIMITS } from './limits.ts';
 import type { OnSkipped } from './packing.ts';
@@ -37,10 +37,10 @@ const MAX_ATTEMPTS = 50;
 export async function* tarEntries(
   source: ByteSource,
   limits: Limits = LIMITS,
-  pace: Pace = {},
+  control: TaskControl = {},
   onSkipped: OnSkipped = () => undefined,
 ): AsyncGenerator<TarEntry> {
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const reader = new BufferedReader(source, undefined, CHUNK);
   let remaining = limits.entries;
   let isIntact = true;
@@ -59,7 +59,7 @@ export async function* tarEntries(
     const { name, kind, offset, size } = member;
     end = offset + paddedSize(size);
     reader.position = end;
-    pace.progress?.(Math.min(end, source.size));
+    control.progress?.(Math.min(end, source.size));
     if (kind === 'file') {
       if (remaining-- === 0)
         throw new LimitReached(t('the archive contains more than {0} files', limits.entries));

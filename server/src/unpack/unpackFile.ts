@@ -1,5 +1,5 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { CompressedBytes } from './compressedBytes.ts';
 import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
 import { type StreamPacking, unpackStream } from './unpackers.ts';
@@ -20,11 +20,11 @@ export async function unpackFile(
   source: ByteSource,
   packing: StreamPacking,
   limits: Limits = LIMITS,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<UnpackedFile> {
   const unpacked = new CompressedBytes();
   try {
-    for await (const bytes of unpackStream(packing)(source, limits, pace)) await unpacked.add(bytes);
+    for await (const bytes of unpackStream(packing)(source, limits, control)) await unpacked.add(bytes);
     unpacked.end();
     return { source: unpacked, problem: undefined };
   } catch (error) {

@@ -3,7 +3,7 @@ import { ReadableStream } from 'node:stream/web';
 import { crc32 } from 'node:zlib';
 import { XzReadableStream } from 'xz-decompress';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, LimitReached } from './limits.ts';
 
@@ -18,9 +18,9 @@ const LAST_PIECES = 64;
  * Decompresses all streams of xz data. Throws {@link Damaged} or {@link LimitReached} after the last intact
  * bytes. Rejects with an I/O error.
  */
-export async function* unpackXz(source: ByteSource, pace: Pace): AsyncGenerator<Uint8Array> {
+export async function* unpackXz(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const end = await endOfStreams(source);
-  const compressed = new CompressedPieces(source, end, pace);
+  const compressed = new CompressedPieces(source, end, control);
   const chunks = new XzReadableStream(compressed.stream).getReader();
   try {
     for (;;) {
@@ -43,7 +43,7 @@ class CompressedPieces {
   /** The system's error, which the decoder would hide. */
   problem: Error | undefined;
 
-  constructor(source: ByteSource, end: number, { progress }: Pace) {
+  constructor(source: ByteSource, end: number, { progress }: TaskControl) {
     const reader = new BufferedReader(source);
     this.stream = new ReadableStream<Uint8Array>({
       pull: async (controller) => {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { crc32 } from 'node:zlib';
 import { type Entry as Listed, fromRandomAccessReaderPromise, RandomAccessReader } from 'yauzl';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
-import { type Pace, Yielder } from '../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
 import type { OnSkipped, SkipReason } from './packing.ts';
 import { isFolder, zipNames } from './zipNames.ts';
@@ -31,10 +31,10 @@ export interface ZipEntry {
 export async function* zipEntries(
   source: ByteSource,
   limits: Limits = LIMITS,
-  pace: Pace = {},
+  control: TaskControl = {},
   onSkipped: OnSkipped = () => undefined,
 ): AsyncGenerator<ZipEntry> {
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const files: Listed[] = [];
   let problem: Error | undefined;
   try {

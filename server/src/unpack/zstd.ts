@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { Decompress } from 'fzstd';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, LimitReached, type Limits, mebibytes } from './limits.ts';
 import { Checksum } from './xxh64.ts';
@@ -19,7 +19,7 @@ const MAX_BLOCK_BYTES = 128 << 10;
  */
 export async function* unpackZstd(
   source: ByteSource,
-  pace: Pace,
+  control: TaskControl,
   limits: Limits,
 ): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source);
@@ -27,7 +27,7 @@ export async function* unpackZstd(
     if (frames >= limits.entries)
       throw new LimitReached(t('the file contains more than {0} zstd frames', limits.entries));
     const magic = littleEndian(await reader.peek(4));
-    if (magic === MAGIC) yield* unpackFrame(reader, frames, limits, pace);
+    if (magic === MAGIC) yield* unpackFrame(reader, frames, limits, control);
     else if (magic !== undefined && (magic & ~15) >>> 0 === SKIPPABLE) await skipFrame(reader);
     else throw new Damaged(t('the last {0} bytes are not {1} data', reader.bytesLeft, 'zstd'));
   }
@@ -44,7 +44,7 @@ async function* unpackFrame(
   reader: BufferedReader,
   index: number,
   limits: Limits,
-  { progress }: Pace,
+  { progress }: TaskControl,
 ): AsyncGenerator<Uint8Array> {
   const head = parseFrameHeader(await reader.peek(18));
   if (head.window > limits.window) {

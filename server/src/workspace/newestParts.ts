@@ -58,7 +58,7 @@ async function endOf(log: LogFile, bytes: number): Promise<LogFile> {
     size,
     fingerprint: `${fingerprint}\n${from}`,
     read,
-    fences: runOnce((pace) => read((source) => fencesIn(yieldingSource(source), dialect, pace))),
+    fences: runOnce((control) => read((source) => fencesIn(yieldingSource(source), dialect, control))),
     ...(isOwn && { isOwn }),
   };
 }

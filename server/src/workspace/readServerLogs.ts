@@ -1,7 +1,7 @@
 import type { LogFile } from '../files/logFile.ts';
 import { readOnce } from '../files/perLog.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { withoutPacked } from './nodes/ensemble.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -45,12 +45,12 @@ export async function readServerLogs(
 
 interface ReadTask {
   readonly size: number;
-  readonly read: (pace: Pace) => Promise<unknown>;
+  readonly read: (control: TaskControl) => Promise<unknown>;
 }
 
 /** The reads of one log, the longest first, with the bytes that each counts for. */
 const readsOf = (log: LogFile): ReadTask[] => [
-  { size: log.size, read: (pace) => readOnce(log, 'scanLog', pace) },
+  { size: log.size, read: (control) => readOnce(log, 'scanLog', control) },
   { size: 0, read: () => readOnce(log, 'serverFacts') },
-  { size: log.size, read: (pace) => log.fences(pace) },
+  { size: log.size, read: (control) => log.fences(control) },
 ];

@@ -2,7 +2,7 @@ import { findOriginal } from '../files/excerpts/findOriginal.ts';
 import { isLog, type LogFile } from '../files/logFile.ts';
 import { lineOrderOf } from '../files/packed/exports.ts';
 import { partAt } from '../files/partAt.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** A 0-based line of a log. */
@@ -21,20 +21,20 @@ export async function resolveLine(
   snapshot: Snapshot,
   file: LogFile,
   line: number,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<LineOfLog> {
   if (file.quoted) {
-    const excerpt = await partAt(file, line, pace);
-    const original = await findOriginal(excerpt, line, snapshot.logs, pace);
+    const excerpt = await partAt(file, line, control);
+    const original = await findOriginal(excerpt, line, snapshot.logs, control);
     return original ? { ...original, isCopy: true } : { log: excerpt, line };
   }
   const reversed = file.readAs === undefined ? undefined : snapshot.find(file.readAs);
-  if (!reversed || !isLog(reversed)) return { log: await partAt(file, line, pace), line };
-  const order = orders.get(file) ?? (await file.read((source) => lineOrderOf(source, pace)));
+  if (!reversed || !isLog(reversed)) return { log: await partAt(file, line, control), line };
+  const order = orders.get(file) ?? (await file.read((source) => lineOrderOf(source, control)));
   orders.set(file, order);
   // Editors show an empty line after the last one.
   const moved = order.indexOf(line === order.length ? line - 1 : line);
-  return resolveLine(snapshot, reversed, Math.max(0, moved), pace);
+  return resolveLine(snapshot, reversed, Math.max(0, moved), control);
 }
 
 /** Caches the order of each log's lines, because finding it reads the whole log. */

@@ -6,7 +6,7 @@ import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
 import { bundleOf } from '../protocol/documentUris.ts';
 import { mapConcurrently, within } from '../reading/promises.ts';
-import type { Pace } from '../reading/yielder.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 import { findApplications } from './clients/findApplications.ts';
 import { withClients } from './clients/withClients.ts';
 import { type ClockErrors, datedAs, type DatedLog, datedLogs } from './clocks/datedLogs.ts';
@@ -199,7 +199,7 @@ export class Snapshot {
   /**
    * Finds the clock of every log, and dates those that have only uptimes. Rejects with the signal's reason.
    */
-  async dated({ whole = false, signal }: Pace & { readonly whole?: boolean } = {}): Promise<
+  async dated({ whole = false, signal }: TaskControl & { readonly whole?: boolean } = {}): Promise<
     readonly DatedLog[]
   > {
     if (this.#dated && this.#isCurrent(this.#dated.basis, whole)) return this.#dated.logs;
@@ -233,9 +233,9 @@ export class Snapshot {
    * Returns any log, including another program's, with its clock. Undefined if the URI is not a log. Rejects
    * with the signal's reason.
    */
-  async datedLog(uri: string, pace?: Pace): Promise<DatedLog | undefined> {
+  async datedLog(uri: string, control?: TaskControl): Promise<DatedLog | undefined> {
     const file = this.find(uri);
-    const datedLog = file && isLog(file) ? datedAs(file, await this.dated(pace)) : undefined;
+    const datedLog = file && isLog(file) ? datedAs(file, await this.dated(control)) : undefined;
     return datedLog ?? (await this.dateOtherLogs()).find(({ log }) => log.uri === uri);
   }
 

@@ -41,7 +41,7 @@ function snapshotOf(log: LogFile, { text, recognition }: StandIn, context: Snaps
     size: source.size,
     read,
   };
-  const fences = runOnce((pace) => new LogReader().fencesOf(file, pace));
+  const fences = runOnce((control) => new LogReader().fencesOf(file, control));
   const standIn: LogFile = {
     ...file,
     uri: log.uri,

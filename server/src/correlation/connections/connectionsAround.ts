@@ -5,7 +5,7 @@ import type { Clock } from '../../log/clock.ts';
 import { type Endpoint, isSameEndpoint, showEndpoint } from '../../log/endpoint.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { type DatedValues, type MeasuredSockets, readSockets, type SocketQuestion } from './readSockets.ts';
 
 /** An increase in the number of retransmitted segments between two measurements. */
@@ -72,7 +72,7 @@ export async function connectionsAround(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
   { end, peer, at }: { readonly end: Endpoint; readonly peer?: Endpoint; readonly at: Instant },
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ConnectionsAround> {
   const window = windowOf(at);
   const question: SocketQuestion = { end, window, at, ...(peer ? { peer } : {}) };
@@ -86,9 +86,9 @@ export async function connectionsAround(
       return undefined;
     }
     try {
-      return await readSocketsOnce(log, clock, query, pace);
+      return await readSocketsOnce(log, clock, query, control);
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       skipped.push({ log, reason: error instanceof Error ? error.message : String(error) });
       return undefined;
     }
@@ -216,7 +216,7 @@ async function readSocketsOnce(
   log: LogFile,
   clock: Clock,
   question: SocketQuestion,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<MeasuredSockets | undefined> {
   const { end, peer, window } = question;
   const key = [
@@ -226,8 +226,8 @@ async function readSocketsOnce(
     window.to,
     clock.offsetMs,
   ].join(' ');
-  // The read ignores `pace`: the first caller may cancel while others still wait for it.
+  // The read ignores `control`: the first caller may cancel while others still wait for it.
   const measured = await cache(log, key, () => readSockets(log, clock, question));
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   return measured;
 }

@@ -14,7 +14,7 @@ import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { linesWith } from '../../reading/text/lines.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 const SECOND = 1000;
 /** The limit on connections read for one endpoint. A client port may have thousands. */
@@ -42,11 +42,11 @@ export async function readSockets(
   log: LogFile,
   clock: Clock,
   question: SocketQuestion,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<MeasuredSockets | undefined> {
   const { dialect } = log;
   if (!dialect.connections?.reader) return undefined;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND);
   const [from, to] = [toSecond(question.window.from), toSecond(question.window.to)];
   const [fromStamp, toStamp] = [from * SECOND, to * SECOND + SECOND - 1];
@@ -57,7 +57,7 @@ export async function readSockets(
     Math.max(0, (fences.min[block] ?? 0) - pivot, pivot - (fences.max[block] ?? 0));
   blocks.sort((a, b) => distance(a) - distance(b) || a - b);
   const reader = new SocketReader(dialect, fences, question, { from, to });
-  await log.read((source) => reader.readAll(source, blocks, pace));
+  await log.read((source) => reader.readAll(source, blocks, control));
   const dated = (second: number): Instant => clock.toInstant(stampOf(second * SECOND));
   return reader.measured(dated);
 }
@@ -97,7 +97,7 @@ class SocketReader {
     this.#hostNeedles = printedHost(end.host).map((form) => encoder.encode(form));
   }
 
-  async readAll(source: ByteSource, blocks: readonly number[], pace: Pace): Promise<void> {
+  async readAll(source: ByteSource, blocks: readonly number[], control: TaskControl): Promise<void> {
     let remaining = MAX_BYTES;
     for (const block of blocks) {
       const offset = this.#fences.offsets[block] ?? 0;
@@ -111,15 +111,15 @@ class SocketReader {
       const whole = bytes.subarray(0, await source.read(bytes, offset));
       this.#readSamples(whole);
       this.#findHost(whole);
-      await this.#findOthers(whole, block, pace);
-      await this.#yieldIfDue(pace);
+      await this.#findOthers(whole, block, control);
+      await this.#yieldIfDue(control);
     }
   }
 
-  async #yieldIfDue(pace: Pace): Promise<void> {
+  async #yieldIfDue(control: TaskControl): Promise<void> {
     if (performance.now() - this.#since < MAX_BUSY_MS) return;
     await new Promise((resolve) => setImmediate(resolve));
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     this.#since = performance.now();
   }
 
@@ -188,7 +188,7 @@ class SocketReader {
   }
 
   /** Checks whether other sockets were exported in the seconds without this connection. */
-  async #findOthers(bytes: Uint8Array, block: number, pace: Pace): Promise<void> {
+  async #findOthers(bytes: Uint8Array, block: number, control: TaskControl): Promise<void> {
     const open = new Set([...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)));
     const read = this.#dialect.connections?.reader?.();
     if (open.size === 0 || !read) return;
@@ -206,7 +206,7 @@ class SocketReader {
         }
       }
       start = end + 1;
-      if (count % 256 === 255) await this.#yieldIfDue(pace);
+      if (count % 256 === 255) await this.#yieldIfDue(control);
     }
   }
 

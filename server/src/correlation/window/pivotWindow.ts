@@ -4,7 +4,7 @@ import type { PivotFacts } from '../../facts/links/pivotFacts.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { CorrelationWindow } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { needsServers, causeWindow } from './causeWindow.ts';
@@ -36,7 +36,7 @@ export type GetEnsemble = () => Promise<Ensemble | 'pending' | undefined>;
 export async function pivotWindow(
   facts: PivotFacts,
   request: WindowRequest,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<CorrelationWindow> {
   const isAsked = request.windowMs !== undefined;
   const halfMs = request.windowMs ?? request.usualMs;
@@ -50,5 +50,5 @@ export async function pivotWindow(
   const isPending = servers === 'pending';
   const ensemble = isPending ? undefined : servers;
   const window = causeWindow(facts, { halfMs, isAsked, ensemble, isPending });
-  return isAsked ? window : widenToTrouble(window, facts, request.logs, ensemble, pace);
+  return isAsked ? window : widenToTrouble(window, facts, request.logs, ensemble, control);
 }

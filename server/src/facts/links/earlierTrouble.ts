@@ -9,7 +9,7 @@ import { formatSpan } from '../../protocol/spans.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { type Blocks, type HeadPlace, withBlocks } from '../../reading/records/blocks.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
@@ -43,9 +43,9 @@ export async function widenToTrouble(
   facts: PivotFacts,
   logs: readonly DatedLog[],
   ensemble: Ensemble | undefined,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<CorrelationWindow> {
-  const { first, dense } = await troubleBefore(window.from, facts, logs, ensemble, pace);
+  const { first, dense } = await troubleBefore(window.from, facts, logs, ensemble, control);
   const notes = [...(window.notes ?? [])];
   if (dense.length > 0)
     notes.push(
@@ -69,11 +69,11 @@ export async function troubleBefore(
   facts: PivotFacts,
   logs: readonly DatedLog[],
   ensemble: Ensemble | undefined,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Beginning> {
   const lost = lostConnectionOf(facts, ensemble);
   if (!lost) return { dense: [] };
-  const beginning = await beginningOf(lost, facts.instant, logs, pace);
+  const beginning = await beginningOf(lost, facts.instant, logs, control);
   return beginning.first && beginning.first.from < moment ? beginning : { dense: beginning.dense };
 }
 
@@ -124,7 +124,7 @@ async function beginningOf(
   lost: LostConnection,
   pivot: Instant,
   logs: readonly DatedLog[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Beginning> {
   const withTrouble = logs.filter(({ log }) => log.dialect.hasTrouble);
   const dense = new Set<string>();
@@ -137,7 +137,7 @@ async function beginningOf(
     const range = { from, to: read };
     const troubles = await Promise.all(
       withTrouble.map(async (dated) => {
-        const some = await troubleIn(dated, lost, range, pace);
+        const some = await troubleIn(dated, lost, range, control);
         if (some === 'dense') dense.add(nameOf(dated.log));
         return some === 'dense' ? [] : some;
       }),
@@ -165,12 +165,12 @@ async function troubleIn(
   { log, clock }: DatedLog,
   lost: LostConnection,
   range: Interval,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<SpanTrouble> {
   if (log.packed && !log.packed.isUnpacked()) return [];
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   try {
-    const fences = await log.fences(pace);
+    const fences = await log.fences(control);
     const span = { from: clock.toStamp(range.from), to: clock.toStamp(range.to) };
     const key = `${lost.key} ${span.from} ${span.to}`;
     const cache = troubleCacheOf(fences);
@@ -178,12 +178,12 @@ async function troubleIn(
     if (known) return known;
     const trouble = isDense(fences, span)
       ? 'dense'
-      : await readTrouble({ log, clock }, fences, span, lost, pace);
+      : await readTrouble({ log, clock }, fences, span, lost, control);
     if (cache.size >= MAX_CACHED) cache.clear();
     cache.set(key, trouble);
     return trouble;
   } catch {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return [];
   }
 }
@@ -202,7 +202,7 @@ async function readTrouble(
   fences: Fences,
   { from, to }: StampSpan,
   lost: LostConnection,
-  { signal }: Pace,
+  { signal }: TaskControl,
 ): Promise<readonly ConnectionTrouble[]> {
   const { dialect } = log;
   // An increase of a counter is visible only in comparison with the previous second.

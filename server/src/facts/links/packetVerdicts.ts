@@ -5,7 +5,7 @@ import { isQuorumPort, portOf } from '../../log/ports.ts';
 import { type Silence, SilenceFinder } from '../../log/silenceFinder.ts';
 import type { PacketVerdict } from '../../protocol/correlation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Omissions } from '../omissions.ts';
@@ -42,7 +42,7 @@ export async function packetVerdicts(
   logs: readonly DatedLog[],
   window: Interval,
   servers?: ServersWithLogs,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<PacketVerdict[]> {
   const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
   const ports = servers ? quorumPortsOf(servers.ensemble) : [];
@@ -51,7 +51,7 @@ export async function packetVerdicts(
     const silences = await cache(capture.log, key, () => silencesAround(window, capture, ports)).catch(
       () => [],
     );
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     if (servers?.omissions && (await isTooDense(capture, widened(window)).catch(() => false)))
       servers.omissions.add(t('A packet capture has too many packets, and was only partly read.'), window);
     return silences.map((silence) => ({ ...silence, capture }));

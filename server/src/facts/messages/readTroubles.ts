@@ -3,7 +3,7 @@ import { searchBlocks } from '../../files/searchBlocks.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { truncationOf, type MessageTable, rowsOf, type TableRow } from '../../passes/messageTable.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isServing } from '../cluster.ts';
@@ -23,9 +23,9 @@ export async function readTroubles(
   dated: DatedLog,
   ensemble: Ensemble,
   omissions: Omissions,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<readonly TroubleMessage[]> {
-  const { table } = await readOnce(dated.log, 'scanLog', pace);
+  const { table } = await readOnce(dated.log, 'scanLog', control);
   const cut = truncationOf(table, TROUBLE_KINDS);
   let rows = rowsOf(table, TROUBLE_KINDS);
   if (cut) {
@@ -34,7 +34,7 @@ export async function readTroubles(
     const moments = outageStarts(ensemble)
       .filter((at) => at + REACH_MS >= sampled.from && at - REACH_MS <= sampled.to)
       .slice(-MAX_OUTAGES);
-    rows = [...rows, ...(await rowsAround(moments, dated, table, pace))]
+    rows = [...rows, ...(await rowsAround(moments, dated, table, control))]
       .sort((a, b) => a.byteOffset - b.byteOffset)
       .filter((row, index, all) => row.byteOffset !== all[index - 1]?.byteOffset);
   }
@@ -56,17 +56,17 @@ async function rowsAround(
   moments: readonly Instant[],
   { log, clock }: DatedLog,
   table: MessageTable,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<TableRow[]> {
   const cutAt = (kind = ''): number => table.get(kind)?.truncation?.byte ?? 0;
   const kinds = TROUBLE_KINDS.filter((kind) => cutAt(kind) > 0);
   const texts = log.dialect.catalogue?.textsOf(kinds);
   if (!texts || moments.length === 0) return [];
   const spans = moments.map((at) => [-REACH_MS, REACH_MS].map((ms) => clock.toStamp(shift(at, ms))));
-  const blocks = blocksWhere(await log.fences(pace), (min, max) =>
+  const blocks = blocksWhere(await log.fences(control), (min, max) =>
     spans.some(([from = 0, to = 0]) => min <= to && max >= from),
   );
-  return (await searchBlocks(log, blocks, texts, pace))
+  return (await searchBlocks(log, blocks, texts, control))
     .flatMap((found) => rowsOf(found, kinds))
     .filter(({ kind, byteOffset }) => byteOffset < cutAt(kind));
 }

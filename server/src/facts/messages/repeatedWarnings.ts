@@ -6,7 +6,7 @@ import { maskSecrets } from '../../log/secrets.ts';
 import type { LinePlace } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
 import type { Omission } from '../omissions.ts';
@@ -38,7 +38,7 @@ const MAX_TEMPLATE = 200;
 export async function groupWarnings(
   servers: readonly Server[],
   span: Span,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ groups: WarningGroup[]; omission?: Omission }> {
   const groups = new Map<string, WarningGroup>();
   const templates = new Map<string, string>();
@@ -46,14 +46,14 @@ export async function groupWarnings(
   for (const server of servers) {
     const seen = new Map<string, string>();
     let [blocks, warnings, errors] = [0, 0, 0];
-    for await (const { dated, first, last, end } of newestFirst(server, span, pace)) {
+    for await (const { dated, first, last, end } of newestFirst(server, span, control)) {
       const minLevel = warnings < MAX_WARNINGS ? 'WARN' : 'ERROR';
       if (blocks >= MAX_BLOCKS || minLevel === 'ERROR') unreadUntil = Math.max(unreadUntil, end);
       if (blocks >= MAX_BLOCKS || errors >= MAX_WARNINGS) break;
       const { log, clock } = dated;
       // An unreadable log is reported elsewhere.
-      const records = await warningsWithin(log, first, last, minLevel, pace).catch(() => []);
-      pace.signal?.throwIfAborted();
+      const records = await warningsWithin(log, first, last, minLevel, control).catch(() => []);
+      control.signal?.throwIfAborted();
       [blocks, warnings] = [blocks + last - first + 1, warnings + records.length];
       errors += records.filter(({ level }) => level !== 'WARN').length;
       for (const record of records) {
@@ -92,7 +92,7 @@ export async function groupWarnings(
 async function* newestFirst(
   { logs }: Server,
   span: Span,
-  pace: Pace,
+  control: TaskControl,
 ): AsyncGenerator<{
   readonly dated: DatedLog;
   readonly first: number;
@@ -100,7 +100,7 @@ async function* newestFirst(
   readonly end: Instant;
 }> {
   const indexed = await mapConcurrently(logs, 1, async (dated) => {
-    const fences = await dated.log.fences(pace).catch(() => undefined);
+    const fences = await dated.log.fences(control).catch(() => undefined);
     return fences?.range ? { dated, fences, end: dated.clock.toInstant(fences.range.max) } : [];
   });
   for (const { dated, fences } of indexed.flat().sort((a, b) => b.end - a.end)) {

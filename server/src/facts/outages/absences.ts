@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { shift } from '../../log/instant.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Absence, Absences } from '../../workspace/nodes/voterHistory.ts';
@@ -13,9 +13,13 @@ import { noticedBy, outagesOf, withoutTheEnd } from './outages.ts';
 const clusters = new WeakMap<Ensemble, Cluster>();
 
 /** Returns the cluster, including what peers show about each server. Undefined while logs are being read. */
-async function clusterOf(snapshot: Snapshot, ensemble: Ensemble, pace: Pace): Promise<Cluster | undefined> {
+async function clusterOf(
+  snapshot: Snapshot,
+  ensemble: Ensemble,
+  control: TaskControl,
+): Promise<Cluster | undefined> {
   if (ensemble.pending.length === 0 && !clusters.has(ensemble)) {
-    const { complete } = await readCluster(ensemble, await snapshot.dated(pace), snapshot.nameOf, pace);
+    const { complete } = await readCluster(ensemble, await snapshot.dated(control), snapshot.nameOf, control);
     clusters.set(ensemble, complete);
   }
   return clusters.get(ensemble);
@@ -25,8 +29,12 @@ async function clusterOf(snapshot: Snapshot, ensemble: Ensemble, pace: Pace): Pr
  * Finds the servers that their peers lost permanently. Empty while logs are being read. Rejects with the
  * signal's reason.
  */
-export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace: Pace): Promise<Absences> {
-  const cluster = await clusterOf(snapshot, ensemble, pace);
+export async function findAbsences(
+  snapshot: Snapshot,
+  ensemble: Ensemble,
+  control: TaskControl,
+): Promise<Absences> {
+  const cluster = await clusterOf(snapshot, ensemble, control);
   const absences = new Map<number | undefined, Absence>();
   if (!cluster) return absences;
   for (const { server, isOpen } of withoutTheEnd(cluster.servers.flatMap(outagesOf), cluster)) {
@@ -44,8 +52,12 @@ export async function findAbsences(snapshot: Snapshot, ensemble: Ensemble, pace:
 }
 
 /** The roles of a server, with the outages that only the logs of others show. Rejects with the signal's reason. */
-export async function withInferredRoles(member: Member, snapshot: Snapshot, pace: Pace): Promise<Member> {
-  const cluster = await clusterOf(snapshot, await snapshot.ensemble(pace.signal), pace);
+export async function withInferredRoles(
+  member: Member,
+  snapshot: Snapshot,
+  control: TaskControl,
+): Promise<Member> {
+  const cluster = await clusterOf(snapshot, await snapshot.ensemble(control.signal), control);
   const server = cluster?.servers.find(({ node }) => node === member.node.name);
   if (!cluster || !server || !withoutTheEnd(outagesOf(server), cluster).some(noticedBy)) return member;
   const periods = server.periods.map((period): RolePeriod => {

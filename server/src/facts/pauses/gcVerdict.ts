@@ -4,7 +4,7 @@ import { readingProblem } from '../../files/logFile.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { GcVerdict, Pause } from '../../protocol/correlation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ServerOfLog } from '../../workspace/clocks/zones.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
@@ -40,18 +40,18 @@ const MAX_PROVISIONAL_BYTES = 8 << 20;
 export async function gcVerdicts(
   logs: readonly DatedLog[],
   question: PauseQuestion,
-  pace: Pace = {},
+  control: TaskControl = {},
   servers?: ServerOfLog,
 ): Promise<GcVerdict[]> {
   const groups = gcNodes(logs, servers);
   const budget = { bytes: question.provisional ? MAX_PROVISIONAL_BYTES : Infinity };
   const verdicts = await mapConcurrently(groups, CONCURRENCY, async ({ node, logs, others, serverLogs }) => {
-    const logged = await verdictOf(node, logs, question, budget, pace);
-    const pauses = logged.verdict === 'paused' ? [] : await monitorPauses(serverLogs, question, pace);
+    const logged = await verdictOf(node, logs, question, budget, control);
+    const pauses = logged.verdict === 'paused' ? [] : await monitorPauses(serverLogs, question, control);
     const verdict = decidePause(logged, { monitor: { pauses, question } });
     if (others.length === 0) return verdict;
     const verdictText = logs.length > 0 ? t('{0} ({1})', verdict.words, namesOf(logs)) : verdict.words;
-    const otherProcesses = await otherProcessText(others, question, budget, pace);
+    const otherProcesses = await otherProcessText(others, question, budget, control);
     return { ...verdict, words: [verdictText, ...otherProcesses].join(t('; ')) };
   });
   return verdicts.filter(
@@ -70,9 +70,9 @@ async function otherProcessText(
   others: readonly DatedLog[],
   question: PauseQuestion,
   budget: Budget,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<string[]> {
-  const { verdict, words } = await verdictOf(undefined, others, question, budget, pace);
+  const { verdict, words } = await verdictOf(undefined, others, question, budget, control);
   return verdict === 'paused' ? [t('another JVM on the same host ({0}): {1}', namesOf(others), words)] : [];
 }
 
@@ -86,7 +86,7 @@ async function verdictOf(
   gcLogs: readonly DatedLog[],
   question: PauseQuestion,
   budget: Budget,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<GcVerdict> {
   if (gcLogs.length === 0) return withoutLog(node);
   const base = {
@@ -95,7 +95,7 @@ async function verdictOf(
     pauses: [],
   };
   const results: LogPauses[] = [];
-  for (const dated of gcLogs) results.push(await pausesOf(dated, question, budget, pace));
+  for (const dated of gcLogs) results.push(await pausesOf(dated, question, budget, control));
   const reading = results.some(({ state }) => state === 'reading');
   const coverage = coverageOf(
     results.flatMap((result) => (result.span ? [result.span] : [])),
@@ -178,7 +178,7 @@ async function pausesOf(
   { log, clock }: DatedLog,
   question: PauseQuestion,
   budget: Budget,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<LogPauses> {
   const name = nameOf(log);
   const { timeBase } = log.dialect;
@@ -194,9 +194,9 @@ async function pausesOf(
     log.dating === undefined && log.builtFences !== undefined && log.builtFences() === undefined;
   if (isUnread && log.size > budget.bytes) return { ...UNREAD, state: 'reading' };
   if (isUnread) budget.bytes -= log.size;
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   try {
-    const fences = await log.fences(pace);
+    const fences = await log.fences(control);
     if (!fences.range) return { ...UNREAD, problem: t('{0} has no line with a date', name) };
     const span = {
       name,
@@ -225,7 +225,7 @@ async function pausesOf(
       : { problem: t('{0} was only partly searched, because the window is too wide', name) };
     return { state: 'read', pauses, seen: around.seen, isComplete: around.isComplete, span, ...problem };
   } catch (error) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return { ...UNREAD, problem: t('{0} cannot be read: {1}', name, readingProblem(error)) };
   }
 }

@@ -4,7 +4,7 @@ import { cached } from '../../log/cached.ts';
 import { instant, type Instant, type Interval, shift, stamp } from '../../log/instant.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
 
@@ -28,12 +28,16 @@ const TIMES_LONGER = 2;
 const MAX_BLOCKS = 128;
 
 /** Finds the silences of a log that overlap a span, longest first. Rejects with an I/O error or the signal's reason. */
-export async function silencesIn(dated: DatedLog, span: Interval, pace: Pace = {}): Promise<LogSilence[]> {
+export async function silencesIn(
+  dated: DatedLog,
+  span: Interval,
+  control: TaskControl = {},
+): Promise<LogSilence[]> {
   const { log, clock } = dated;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   if (!touches(coveredBy(fences, clock), span)) return [];
   const instantsBetween = async (from: Instant, to: Instant): Promise<RecordTimes> => {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return timesOf(dated, fences, blocksBetween(fences, clock.toStamp(from), clock.toStamp(to)));
   };
   const { sorted: near, unread } = await instantsBetween(span.from, span.to);

@@ -3,7 +3,7 @@ import { alreadyRead, readOnce } from '../../files/perLog.ts';
 import { instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Pause } from '../../protocol/correlation.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ScannedKind } from '../messages/logMessage.ts';
 import { recordsInSpan } from '../messages/messagesInBlocks.ts';
@@ -17,14 +17,18 @@ const MAX_PROVISIONAL_BYTES = 1 << 20;
 export async function monitorPauses(
   serverLogs: readonly DatedLog[],
   question: PauseQuestion,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Pause[]> {
   const pauses: Pause[] = [];
   const text = t('pause detected by the JVM pause monitor');
-  for (const dated of await logsAround(serverLogs, question, pace)) {
+  for (const dated of await logsAround(serverLogs, question, control)) {
     const { log, clock } = dated;
     try {
-      for (const { stamp, fields, line, byteOffset } of await monitorReports(dated, question.window, pace)) {
+      for (const { stamp, fields, line, byteOffset } of await monitorReports(
+        dated,
+        question.window,
+        control,
+      )) {
         const ms = Number(fields['durationMs']);
         if (!(ms >= MIN_PAUSE_MS)) continue;
         const to = clock.toInstant(stamp);
@@ -33,7 +37,7 @@ export async function monitorPauses(
       }
     } catch {
       // A log that cannot be read is named among the others.
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
     }
   }
   return pauses.sort((a, b) => a.from - b.from);
@@ -46,9 +50,9 @@ const MAX_PAUSE_MS = 600_000;
 async function monitorReports(
   dated: DatedLog,
   window: PauseQuestion['window'],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<readonly LogRecord[]> {
-  const { rows = [], truncation } = (await readOnce(dated.log, 'scanLog', pace)).table.get(PAUSED) ?? {};
+  const { rows = [], truncation } = (await readOnce(dated.log, 'scanLog', control)).table.get(PAUSED) ?? {};
   if (!truncation || dated.clock.toInstant(truncation.stamp) < window.from) return rows;
   const span = { from: instant(window.from), to: instant(window.to + MAX_PAUSE_MS) };
   return (await recordsInSpan(dated, [PAUSED], span)).records.filter(({ kind }) => kind === PAUSED);
@@ -64,7 +68,7 @@ const PAUSED: ScannedKind = 'jvm-paused';
 async function logsAround(
   logs: readonly DatedLog[],
   { window, provisional }: PauseQuestion,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<readonly DatedLog[]> {
   const reaching: { readonly dated: DatedLog; readonly from: number }[] = [];
   for (const dated of logs) {
@@ -72,8 +76,8 @@ async function logsAround(
     const isTooLarge = provisional && log.size > MAX_PROVISIONAL_BYTES && !alreadyRead(log, 'scanLog');
     if (isTooLarge || log.packed?.isUnpacked() === false) continue;
     // A log that cannot be read is named among the others.
-    const { range } = (await log.fences(pace).catch(() => undefined)) ?? {};
-    pace.signal?.throwIfAborted();
+    const { range } = (await log.fences(control).catch(() => undefined)) ?? {};
+    control.signal?.throwIfAborted();
     if (range && clock.toInstant(range.max) >= window.from)
       reaching.push({ dated, from: clock.toInstant(range.min) });
   }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval, shift, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, isServing, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { capturesRuleOutFreeze } from '../links/capturedActivity.ts';
 import { serverName } from '../names.ts';
@@ -23,15 +23,15 @@ const KEY_THREAD = /QuorumPeer|LearnerHandler|Sender|SyncThread|ProcessThread|Pr
 export async function serverPausesIn(
   cluster: Cluster,
   span: Interval,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ServerPause[]> {
   const found: ServerPause[] = [];
   const silent = new Map<Server, readonly LogSilence[]>();
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   for (const server of cluster.servers) {
     await yielder.yieldIfDue();
     found.push(...(await gcPausesOf(server, span)), ...reportedPauses(server, span));
-    const silences = await silencesOf(server, span, pace);
+    const silences = await silencesOf(server, span, control);
     silent.set(server, silences);
     found.push(...inferFreezes(server, silences, span, cluster));
   }
@@ -125,14 +125,18 @@ export function reportedPauses(server: Server, span: Interval): ServerPause[] {
 }
 
 /** The silences in the logs of a server while its process ran. */
-export async function silencesOf(server: Server, span: Interval, pace: Pace): Promise<readonly LogSilence[]> {
+export async function silencesOf(
+  server: Server,
+  span: Interval,
+  control: TaskControl,
+): Promise<readonly LogSilence[]> {
   const all: LogSilence[] = [];
   for (const log of logsReaching(server.logs, span)) {
     if (server.excerpts?.has(log.log.uri)) continue;
     try {
-      all.push(...(await silencesIn(log, span, pace)));
+      all.push(...(await silencesIn(log, span, control)));
     } catch {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
     }
   }
   // A process that is not running cannot freeze.

@@ -2,7 +2,7 @@ import { blocksInSpans, recordsInSpans } from '../../files/recordsInSpans.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { LinePlace } from '../../protocol/incidents.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { maskedText } from '../messages/repeatedWarnings.ts';
 import { type ComparedTimes, type Sightings, WINDOWS_MS } from './precursors.ts';
@@ -38,12 +38,12 @@ const MIN_SLOW_PING_MS = 200;
 export async function sampleMessages(
   logs: readonly DatedLog[],
   { starts, ordinary }: ComparedTimes,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ messages: SampledMessage[]; skipped: DatedLog[] }> {
   const messages = new Map<string, SampledMessage>();
   const skipped: DatedLog[] = [];
   const ends = [...starts, ...ordinary.map(({ to }) => to)].sort((a, b) => a - b);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   let [bytesLeft, logsLeft] = [MAX_BYTES, MAX_LOGS];
   for (const dated of logs) {
     const { log, clock, node } = dated;
@@ -52,8 +52,8 @@ export async function sampleMessages(
       continue;
     }
     // A log that cannot be read is named in the answer.
-    const fences = await log.fences(pace).catch(() => undefined);
-    pace.signal?.throwIfAborted();
+    const fences = await log.fences(control).catch(() => undefined);
+    control.signal?.throwIfAborted();
     if (!fences?.range) continue;
     const covered = { from: clock.toInstant(fences.range.min), to: clock.toInstant(fences.range.max) };
     const plan = WINDOWS_MS.map((readMs) => {
@@ -70,7 +70,7 @@ export async function sampleMessages(
     if (!plan?.bytes) continue;
     [bytesLeft, logsLeft] = [bytesLeft - plan.bytes, logsLeft - 1];
     const records: LogRecord[][] = [];
-    for await (const batch of recordsIn(log, fences, plan.spans, pace.signal)) {
+    for await (const batch of recordsIn(log, fences, plan.spans, control.signal)) {
       records.push(batch);
       await yielder.yieldIfDue();
     }

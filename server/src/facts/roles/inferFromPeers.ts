@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { isObserver, type Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, MAX_UNLOGGED_MS, type Server, USUAL_TIMING } from '../cluster.ts';
@@ -20,10 +20,10 @@ const RECONNECTING_MS = 2_000;
 export async function inferFromPeers(
   members: readonly Member[],
   logged: readonly Server[],
-  pace: Pace,
+  control: TaskControl,
   reconfiguredAt: readonly number[] = [],
 ): Promise<Pick<Cluster, 'servers' | 'withoutLogs' | 'followed'>> {
-  const servers = await mapConcurrently(logged, 1, (server) => untilDropped(server, logged, pace));
+  const servers = await mapConcurrently(logged, 1, (server) => untilDropped(server, logged, control));
   const unlogged = members.flatMap(({ node, periods }) =>
     node.myid !== undefined && periods.length === 0 ? [{ node: node.name, myid: node.myid }] : [],
   );
@@ -41,7 +41,7 @@ export async function inferFromPeers(
   const peers: Peer[] = [];
   const all = [...servers, ...unlogged.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
-    const signs = (await signsOf(server, pace)).filter(
+    const signs = (await signsOf(server, control)).filter(
       ({ is, at }) =>
         is !== 'ended' || reconfiguredAt.every((change) => Math.abs(at - change) > RECONNECTING_MS),
     );
@@ -79,7 +79,7 @@ export async function inferFromPeers(
  * Ends the last role of a learner where its leader dropped it permanently, although its own log continues
  * without a role change.
  */
-async function untilDropped(server: Server, all: readonly Server[], pace: Pace): Promise<Server> {
+async function untilDropped(server: Server, all: readonly Server[], control: TaskControl): Promise<Server> {
   const last = server.periods.at(-1);
   if (!last || !isServing(last) || last.role === 'leading' || server.myid === undefined) return server;
   for (const leader of all) {
@@ -88,7 +88,7 @@ async function untilDropped(server: Server, all: readonly Server[], pace: Pace):
     if (led?.role !== 'leading' || !drop || drop.at < led.from) continue;
     const to = shift(drop.at, -leader.timeoutMs - 1);
     if (to <= (last.serves ?? last.from) || last.to <= drop.at) continue;
-    const signs = await signsOf(leader, pace);
+    const signs = await signsOf(leader, control);
     if (!signs.some(({ is, of, at }) => is === 'joined' && of === server.myid && at > to))
       return { ...server, periods: server.periods.with(-1, { ...last, to }) };
   }
@@ -190,7 +190,7 @@ const PEER_KINDS: readonly ScannedKind[] = [
   'vote-received',
 ];
 
-async function signsOf({ logs, omissions }: Server, pace: Pace): Promise<DatedPeerSign[]> {
+async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
   const all: DatedPeerSign[] = [];
   for (const dated of logs) {
     const { log, clock } = dated;
@@ -199,7 +199,7 @@ async function signsOf({ logs, omissions }: Server, pace: Pace): Promise<DatedPe
       const sign = log.dialect.servers?.peerSign(row);
       if (sign) all.push({ uri: log.uri, line, at: clock.toInstant(stamp), ...sign });
     }
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
   }
   return all.sort((a, b) => a.at - b.at);
 }

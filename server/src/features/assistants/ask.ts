@@ -59,7 +59,7 @@ export async function ask(
     const masks = snapshot.settings.masksSecrets && hasSecret(text);
     return { text: masks ? `${maskSecrets(text)}\n${maskedNote()}` : text };
   } catch (error) {
-    context?.pace.signal?.throwIfAborted();
+    context?.control.signal?.throwIfAborted();
     if (error instanceof TooManyFiles) throw error;
     const message = error instanceof Error ? error.message : String(error);
     return { text: markLogText(message), isError: true };

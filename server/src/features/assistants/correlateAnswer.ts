@@ -24,7 +24,7 @@ import { joinWithinLimit, quotationNote } from './wording.ts';
 
 /** Implements the `correlate` tool. */
 export async function correlateAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  const { snapshot, pace } = context;
+  const { snapshot, control } = context;
   const at = textOf(input, 'at') ?? '';
   const seconds = numberOf(input, 'windowSeconds');
   const options: CorrelateOptions = {
@@ -39,8 +39,8 @@ export async function correlateAnswer(context: ToolContext, input: ToolInput): P
     );
   await readAll(context);
   const start = place ?? { time: formatIso(await timeOf(at, snapshot), await zoneIn(snapshot)) };
-  const found = await correlate(snapshot, { ...options, ...start }, [], pace);
-  const known = await withWhatHappenedAround(found, snapshot, pace);
+  const found = await correlate(snapshot, { ...options, ...start }, [], control);
+  const known = await withWhatHappenedAround(found, snapshot, control);
   return formatCorrelation(context, (await forReaders(known, snapshot, false)).shown);
 }
 

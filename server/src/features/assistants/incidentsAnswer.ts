@@ -17,11 +17,11 @@ const MAX_WITH_EVIDENCE = 8;
 
 /** Implements the `incidents` tool. */
 export async function incidentsAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  const { snapshot, pace } = context;
+  const { snapshot, control } = context;
   await readAll(context);
-  const found = await incidents(snapshot, await spanOf(input, snapshot), pace);
+  const found = await incidents(snapshot, await spanOf(input, snapshot), control);
   const { shown: answer } = await forReaders(found, snapshot, false);
-  const zone = mostCommonZone(await snapshot.ensemble(pace.signal));
+  const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const { incidents: all, notes } = answer;
   const folded = answer.recurrences.reduce((sum, { incidents: { length } }) => sum + length - 1, 0);
   const hasEvidence = all.length - folded <= MAX_WITH_EVIDENCE;

@@ -13,7 +13,7 @@ import { joinWithinLimit, firstNotes, quotationNote } from './wording.ts';
 /** Implements the `nodes` tool. */
 export async function nodesAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   await readAll(context);
-  const answer = await nodes(context.snapshot, context.pace.signal);
+  const answer = await nodes(context.snapshot, context.control.signal);
   const { nodes: all, notes } = answer;
   const wanted = textOf(input, 'server');
   const header = [quotationNote(), ...firstNotes(notes), unreadNote(context)];

@@ -3,7 +3,7 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { FileNames } from '../../workspace/fileNames.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unreadIn } from '../logs/unread.ts';
@@ -14,7 +14,7 @@ import { readRoles } from '../servers/nodes.ts';
 export interface ToolContext {
   readonly snapshot: Snapshot;
   readonly names: FileNames;
-  readonly pace: Pace;
+  readonly control: TaskControl;
 }
 
 /** Formats a 0-based line as `zk-8/zookeeper.log:143`. */
@@ -52,9 +52,9 @@ export function filesIn({ snapshot }: ToolContext): LogFile[] {
  * Finishes reading logs of which only the ends were read, so that the answer is final. Rejects with the
  * signal's reason.
  */
-export async function readAll({ snapshot, pace }: ToolContext): Promise<void> {
-  const { pending } = await snapshot.ensemble(pace.signal);
-  if (pending.length > 0) await readRoles(pending, pace);
+export async function readAll({ snapshot, control }: ToolContext): Promise<void> {
+  const { pending } = await snapshot.ensemble(control.signal);
+  if (pending.length > 0) await readRoles(pending, control);
 }
 
 /** The maximum number of unread files that are named. */

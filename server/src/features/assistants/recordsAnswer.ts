@@ -21,17 +21,17 @@ const MAX_QUOTED = 1_000;
 
 /** Implements the `records` tool. */
 export async function recordsAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  const { snapshot, pace } = context;
+  const { snapshot, control } = context;
   const first = numberOf(input, 'fromLine') ?? 1;
   const last = numberOf(input, 'toLine') ?? first + DEFAULT_LINES;
   if (last < first) throw new CannotAnswer(t('"{0}" must not be after "{1}".', 'fromLine', 'toLine'));
   const file = fileNamed(context, textOf(input, 'file') ?? '');
-  const { uri } = await partAt(file, first - 1, pace);
+  const { uri } = await partAt(file, first - 1, control);
   const span = { fromLine: first - 1, toLine: last - 1, limit: MAX_RECORDS };
-  const { records, next } = await readRecords(snapshot, { uri, ...span }, pace.signal);
+  const { records, next } = await readRecords(snapshot, { uri, ...span }, control.signal);
   const name = placeOf(context, { uri });
   if (records.length === 0) return t('{0}: no record starts between lines {1} and {2}.', name, first, last);
-  const zone = mostCommonZone(await snapshot.ensemble(pace.signal));
+  const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   return joinWithinLimit(
     [name, quotationNote(), unreadNote(context)],
     records.map((record) => describeRecord(record, zone)),

@@ -19,7 +19,7 @@ const MAX_SHOWN = 40;
 
 /** Implements the `search` tool. */
 export async function searchAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  const { snapshot, pace } = context;
+  const { snapshot, control } = context;
   const text = textOf(input, 'text') ?? '';
   if (Buffer.byteLength(text) > MAX_SEARCH_BYTES || /[\r\n]/.test(text))
     throw new CannotAnswer(
@@ -48,7 +48,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
         ? await linesBetween(context, file, needles, span)
         : await linesWith(context, file, needles, target);
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       problems.push(t('{0}: {1}', placeOf(context, file), readingProblem(error)));
       return { uri: file.uri, count: 0, records: [] };
     }
@@ -65,7 +65,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
     ]
       .join('\n')
       .trim();
-  const zone = mostCommonZone(await snapshot.ensemble(pace.signal));
+  const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const maxPerLog = Math.max(1, Math.floor(MAX_SHOWN / hits.length));
   const sections = hits.map(({ uri, count, records, isCut }) => {
     const shown = records.slice(0, maxPerLog).map((record) => `  ${describeRecord(record, zone)}`);

@@ -63,7 +63,7 @@ export async function linesWith(
       }
       return count < limit;
     },
-    context.pace,
+    context.control,
     file.printed && target,
   );
   const records: ProtocolRecord[] = [];
@@ -79,16 +79,16 @@ const showsMatch = ({ message, level }: ProtocolRecord, texts: readonly string[]
   texts.some((text) => message.includes(text) || text === level);
 
 async function recordOfLine(
-  { snapshot, pace }: ToolContext,
+  { snapshot, control }: ToolContext,
   file: LogFile,
   line: number,
   texts: readonly string[],
 ): Promise<ProtocolRecord | undefined> {
-  const { uri } = await partAt(file, line, pace);
-  const dated = await snapshot.datedLog(uri, pace);
+  const { uri } = await partAt(file, line, control);
+  const dated = await snapshot.datedLog(uri, control);
   if (!dated) return undefined;
   const { log } = dated;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const record = await log.read((source) => recordAt(source, log.dialect, fences, line));
   if (!record) return undefined;
   const found = toProtocolRecord({ file: uri, ...dated }, record);
@@ -99,21 +99,21 @@ async function recordOfLine(
 
 /** Finds the matching lines within a time range. Only the blocks that overlap the range are read. */
 export async function linesBetween(
-  { snapshot, pace }: ToolContext,
+  { snapshot, control }: ToolContext,
   file: LogFile,
   texts: readonly string[],
   { from = -Infinity, to = Infinity }: { readonly from?: number; readonly to?: number },
 ): Promise<FileMatches> {
   const records: ProtocolRecord[] = [];
   let count = 0;
-  const all = [...(await snapshot.dated(pace)), ...(await snapshot.dateOtherLogs())];
+  const all = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
   for (const dated of all.filter(({ log }) => fileOf(log.uri) === file.uri)) {
     const { log, clock } = dated;
     const { dialect } = log;
     if (clock.undated !== undefined || dialect.timeBase === 'uptime' || dialect.timeBase === 'none') continue;
     const span = { from: clock.toStamp(instant(from)), to: clock.toStamp(instant(to)) };
-    const fences = await log.fences(pace);
-    const batches = recordsBetween({ dialect, fences, read: (use) => log.read(use) }, span, pace.signal);
+    const fences = await log.fences(control);
+    const batches = recordsBetween({ dialect, fences, read: (use) => log.read(use) }, span, control.signal);
     for await (const batch of batches)
       for (const { record, lines } of batch)
         for (const [index, line] of lines.entries()) {

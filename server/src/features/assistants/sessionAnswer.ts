@@ -15,10 +15,10 @@ const MAX_DISRUPTIONS = 3;
 
 /** Implements the `session` tool. */
 export async function sessionAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  const { snapshot, names, pace } = context;
+  const { snapshot, names, control } = context;
   const id = textOf(input, 'id') ?? '';
   if (!session(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
-  const catalogue = await snapshot.sessions.all({ whole: true, signal: pace.signal });
+  const catalogue = await snapshot.sessions.all({ whole: true, signal: control.signal });
   const lookup = { catalogue, nameOf: names.nameOf };
   const found = session(id, lookup);
   if (!found) return '';

@@ -3,7 +3,7 @@ import { type ServerStep, serverSteps } from '../../facts/clocks/serverSteps.ts'
 import type { Place } from '../../log/server.ts';
 import type { ClocksAnswer, ClockStep, NodeClock, Skew, SkewEvidence } from '../../protocol/clocks.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { cachedSkews, clocksToMeasure, hasClockNote } from '../../workspace/clocks/clockNotes.ts';
 import type { Bound } from '../../workspace/clocks/skew/bounds.ts';
 import type { ClockMove } from '../../workspace/clocks/skew/clockMoves.ts';
@@ -75,9 +75,9 @@ export async function logsWithWrongClock(snapshot: Snapshot): Promise<string[]> 
 export async function clocksAmong(
   ensemble: Ensemble,
   nameOf: (uri: string) => string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Omit<ClocksAnswer, 'unread'>> {
-  const found = await cachedSkews(ensemble, nameOf, pace);
+  const found = await cachedSkews(ensemble, nameOf, control);
   const clocks = clocksToMeasure(ensemble);
   const steps = new Map<Member, ServerStep[]>();
   for (const member of found.members) {
@@ -93,7 +93,7 @@ export async function clocksAmong(
   const nodes: NodeClock[] = [];
   for (const member of ensemble.members.filter(({ node }) => node.logs.length > 0)) {
     const measuredZone =
-      zoneByMessages(member, clocks, measured) ?? (await zoneBySockets(member, clocks, pace));
+      zoneByMessages(member, clocks, measured) ?? (await zoneBySockets(member, clocks, control));
     const node = nodeClock(member, clocks, measured, measuredZone);
     const { error } = ensemble.clocks.get(serverLogOf(member)) ?? {};
     nodes.push({

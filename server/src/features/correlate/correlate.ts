@@ -9,7 +9,7 @@ import { fileOf } from '../../files/partAt.ts';
 import type { CorrelateParams, Correlation } from '../../protocol/correlation.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { within } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unreadIn } from '../logs/unread.ts';
@@ -23,7 +23,7 @@ export async function correlate(
   snapshot: Snapshot,
   params: CorrelateParams,
   openUris: readonly string[] = [],
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Correlation> {
   if (!isPlace(params))
     throw new CannotAnswer(t('Specify either {uri, line} with a 0-based line, or {time} with a time zone.'));
@@ -38,7 +38,7 @@ export async function correlate(
     ...scopeOf(snapshot, params, openUris),
     ensemble: () => awaitEnsemble(snapshot, options.provisional),
   };
-  const answer = await correlateInEnsemble(await startOf(snapshot, params, pace), scope, options, pace);
+  const answer = await correlateInEnsemble(await startOf(snapshot, params, control), scope, options, control);
   const others = new Set(
     snapshot.others.flatMap(({ uri, dialect }) => (dialect.timeBase === 'none' ? [] : uri)),
   );
@@ -48,10 +48,10 @@ export async function correlate(
   return { ...(await withMembers(answer, snapshot.ensembleKnown)), unread };
 }
 
-async function startOf(snapshot: Snapshot, params: CorrelateParams, pace: Pace): Promise<Start> {
+async function startOf(snapshot: Snapshot, params: CorrelateParams, control: TaskControl): Promise<Start> {
   if ('time' in params) return { time: params.time };
   const log = snapshot.findAny(params.uri);
-  if (log && isLog(log)) return resolveLine(snapshot, log, params.line, pace);
+  if (log && isLog(log)) return resolveLine(snapshot, log, params.line, control);
   const written = params.text === undefined ? undefined : timeOnLine(params.text, params.line);
   if (written !== undefined) return { time: written };
   const why =

@@ -2,7 +2,7 @@ import { correlateLogs, type Scope, type Start } from '../../correlation/correla
 import { withoutOtherEnsembles } from '../../correlation/members.ts';
 import { findIncidents, incidentsKnown } from '../../incidents/incidents.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -17,14 +17,14 @@ export async function correlateInEnsemble(
   start: Start,
   scope: Scope,
   options: CorrelateOptions,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<Correlation> {
   const snapshot = scope.snapshot.around('log' in start ? start.log.uri : undefined);
   const partScope =
     snapshot === scope.snapshot ? scope : { ...scope, snapshot, ensemble: () => snapshot.ensemble() };
   const lookBack = await disruptionOfLine(start, scope.snapshot);
   return withDisruption(
-    await correlateLogs(start, { ...partScope, lookBack }, options, pace),
+    await correlateLogs(start, { ...partScope, lookBack }, options, control),
     lookBack?.incident,
   );
 }
@@ -42,20 +42,20 @@ export const areIncidentsKnown = ({ pivot }: Correlation, snapshot: Snapshot): b
 export async function withWhatHappenedAround(
   answer: Correlation,
   snapshot: Snapshot,
-  { isKnown = false, ...pace }: Pace & { readonly isKnown?: boolean } = {},
+  { isKnown = false, ...control }: TaskControl & { readonly isKnown?: boolean } = {},
 ): Promise<Correlation> {
   if (!isKnown) {
     await readServerLogs(snapshot);
-    await snapshot.ensemble(pace.signal);
+    await snapshot.ensemble(control.signal);
   }
   const parts = snapshot.around(answer.pivot.uri).ensemblesKnown;
   const answers: Correlation[] = [];
   for (const part of parts) {
-    const incidents = (isKnown ? incidentsKnown(part) : undefined) ?? (await findIncidents(part, pace));
+    const incidents = (isKnown ? incidentsKnown(part) : undefined) ?? (await findIncidents(part, control));
     if (parts.length === 1)
-      return withDisruption(await withWhatHappened(answer, incidents, pace), answer.incident);
+      return withDisruption(await withWhatHappened(answer, incidents, control), answer.incident);
     const filtered = withoutOtherEnsembles(answer, await part.ensemble(), await snapshot.ensemble());
-    const found = await withWhatHappened(filtered, incidents, pace);
+    const found = await withWhatHappened(filtered, incidents, control);
     const { incident } = found;
     if (incident) {
       const words = inEnsemble(part.ensembleName, incident.words);

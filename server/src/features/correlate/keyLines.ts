@@ -12,7 +12,7 @@ import type { LinePlace } from '../../protocol/incidents.ts';
 import { isDebug, isError, LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { rankHighlights } from './highlights.ts';
 
 const MAX_KEY_LINES = 5;
@@ -50,7 +50,7 @@ interface KeyLineCandidate {
 export async function keyLinesOf(
   answer: Correlation,
   around: KeyLineContext,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Required<Pick<Correlation, 'highlights' | 'keyLines'>>> {
   const { pivot, scope, incident, writers = [] } = answer;
   const { cluster, span, at } = around;
@@ -76,7 +76,7 @@ export async function keyLinesOf(
     .filter(({ weight, highlight }) => weight >= WEIGHTS.minimum && !isDebug(highlight.level))
     .sort((a, b) => b.weight - a.weight || Math.abs(a.highlight.deltaMs) - Math.abs(b.highlight.deltaMs))
     .slice(0, MAX_HIGHLIGHTS);
-  const lines = await Promise.all(ranked.map(({ highlight }) => withRecord(highlight, cluster, pace)));
+  const lines = await Promise.all(ranked.map(({ highlight }) => withRecord(highlight, cluster, control)));
   const isOverlap = (line: LinePlace): boolean => isSameLine(line, answer.overlappingPauses?.[0]);
   return {
     highlights: lines.filter((line) => isOverlap(line) || !isSameLine(line, incident?.cause.at)),
@@ -224,19 +224,23 @@ function errorCandidates({ logs }: Correlation, around: KeyLineContext): KeyLine
 }
 
 /** Adds the level and message of a line's record. The line is unchanged if its log cannot be read. */
-async function withRecord(line: KeyLine, { logs, ensemble }: Cluster, pace: Pace): Promise<KeyLine> {
+async function withRecord(
+  line: KeyLine,
+  { logs, ensemble }: Cluster,
+  control: TaskControl,
+): Promise<KeyLine> {
   const dated = logs.find(({ log }) => log.uri === line.uri);
   if (!dated || dated.log.printed) return line;
   const { log, clock } = dated;
   try {
-    const fences = await log.fences(pace);
+    const fences = await log.fences(control);
     const record = await log.read((source) => recordAt(source, log.dialect, fences, line.line));
     if (!record) return line;
     const { text, level } = hitOf(record, clock, instant(line.instant));
     const { named: _replaced, ...rest } = line;
     return ensemble.addresses.withNames({ ...rest, text, ...(level === undefined ? {} : { level }) });
   } catch {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return line;
   }
 }

@@ -10,7 +10,7 @@ import { instant, type Interval } from '../../log/instant.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { expiredIncident, incidentOf } from '../incidents/incidents.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { pauseTitle } from './highlights.ts';
@@ -28,7 +28,7 @@ const LOOK_BACK_MS = 300_000;
 export async function withWhatHappened(
   answer: Correlation,
   incidents: ClusterIncidents,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Correlation> {
   const { cluster } = incidents;
   const { pivot, window } = answer;
@@ -39,16 +39,16 @@ export async function withWhatHappened(
   const incident =
     found &&
     (await ('first' in found && 'outages' in found
-      ? incidentOf(found, cluster, pace)
+      ? incidentOf(found, cluster, control)
       : expiredIncident(found, cluster)));
   const span: Interval = {
     from: instant(Math.min(window.from, Math.max(incident?.from ?? Infinity, at - LOOK_BACK_MS))),
     to: instant(Math.max(window.to, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),
   };
-  const logged = await serverPausesIn(cluster, span, pace);
+  const logged = await serverPausesIn(cluster, span, control);
   const pauses = withCapturedFreezes(logged, answer.packets ?? [], cluster);
   const still = await mapConcurrently(pauses, 1, toProtocolPause);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const around = { from: instant(window.from), to: instant(window.to) };
   const writers = await withClients(await writersIn(around, cluster.logs), cluster);
   const quiet = quietNodes(answer.logs, cluster);
@@ -62,7 +62,7 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  const lines = await keyLinesOf(whole, { cluster, at, window: around, span, pauses: logged }, pace);
+  const lines = await keyLinesOf(whole, { cluster, at, window: around, span, pauses: logged }, control);
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
   return withOmissions({ ...whole, ...lines }, omissionNotes(near, span));

@@ -8,7 +8,7 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isSmall, recordsOf } from '../sessions/disruptions.ts';
 
@@ -26,7 +26,7 @@ export async function withClientImpact(
   incidents: readonly Incident[],
   snapshot: Snapshot,
   found: ClusterIncidents,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Incident[]> {
   const searched = new Set(
     (isSmall(snapshot) ? incidents : [])
@@ -40,7 +40,7 @@ export async function withClientImpact(
     const { sessionsExpired, kind } = incident;
     const clientImpact = [
       sessionsExpired > 0 && kind !== 'sessions-expired' ? expiredTexts([incident]) : undefined,
-      searched.has(incident) ? await findHeldTwice(incident, snapshot, found, pace) : undefined,
+      searched.has(incident) ? await findHeldTwice(incident, snapshot, found, control) : undefined,
     ].filter((sentence) => sentence !== undefined);
     return clientImpact.length > 0 ? { ...incident, clientImpact } : incident;
   });
@@ -51,14 +51,14 @@ async function findHeldTwice(
   { from, to }: Incident,
   snapshot: Snapshot,
   found: ClusterIncidents,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<string | undefined> {
   const { cluster } = found;
   const span = { from: instant(from), to: instant(to + MARGIN_MS) };
   const lines = await mapConcurrently(cluster.servers, 1, (server) =>
     messagesOf(server, ['session-expired'], span),
   );
-  const catalogue = await snapshot.sessions.all({ whole: true, ...pace });
+  const catalogue = await snapshot.sessions.all({ whole: true, ...control });
   for (const { fields } of lines.flat().slice(0, MAX_SESSIONS)) {
     const id = parseSessionId(String(fields['sessionId']));
     const [owner] = (cluster.ensemble.clients ?? []).flatMap((client) =>

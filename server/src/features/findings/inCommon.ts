@@ -15,7 +15,7 @@ import { offsetMinutes } from '../../log/zone.ts';
 import { fromLog } from '../../protocol/fromLog.ts';
 import type { CommonTrait, Incident } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { isSummarised } from '../render/summarised.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
@@ -38,14 +38,14 @@ export async function findInCommon(
   all: readonly Incident[],
   server: Server | undefined,
   { cluster, otherLogs }: { readonly cluster: Cluster; readonly otherLogs: readonly DatedLog[] },
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ traits: CommonTrait[]; skipped: readonly DatedLog[] }> {
   const starts = occurrences.map(({ from }) => from);
   const comparison = planComparison(starts, all, cluster.span ?? { from: 0, to: 0 });
   const { messages, skipped } = await sampleMessages(
     comparableLogs([...cluster.logs, ...otherLogs], server, cluster),
     comparison,
-    pace,
+    control,
   );
   const evidence = new Set(
     occurrences.flatMap(({ lines }) => lines).map(({ uri, line }) => `${line} ${uri}`),

@@ -13,7 +13,7 @@ import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident, IncidentCause, IncidentsAnswer, Recurrence } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -70,7 +70,7 @@ export async function withFindings(
   recurrences: readonly Recurrence[],
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const skipped = new Set<DatedLog>();
   const found = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
@@ -81,7 +81,7 @@ export async function withFindings(
       occurrences,
       all,
       { cluster, snapshot },
-      pace,
+      control,
     );
     for (const log of skippedHere) skipped.add(log);
     return { ...recurrence, cause, ...findings };
@@ -123,7 +123,7 @@ async function compare(
   occurrences: readonly Incident[],
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Compared> {
   const key = [occurrences[0]?.first.node, occurrences[0]?.from, occurrences.length, all.length].join(' ');
   const known = comparisons(cluster).get(key);
@@ -132,8 +132,8 @@ async function compare(
     occurrences.every(({ first }) => first.node === node),
   );
   const otherLogs = await snapshot.dateOtherLogs();
-  const { traits, skipped } = await findInCommon(occurrences, all, server, { cluster, otherLogs }, pace);
-  const ruledOut = server ? await findRuledOut(occurrences, server, cluster, pace) : [];
+  const { traits, skipped } = await findInCommon(occurrences, all, server, { cluster, otherLogs }, control);
+  const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : [];
   const compared = { inCommon: traits, ruledOut, skipped };
   comparisons(cluster).set(key, compared);
   return compared;

@@ -10,7 +10,7 @@ import { instant, type Interval } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { paragraph } from './sentences.ts';
 
@@ -23,7 +23,7 @@ export async function findRuledOut(
   occurrences: readonly Incident[],
   server: Server,
   cluster: Cluster,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<string[]> {
   const isOpenQuestion = occurrences.every(
     ({ cause, outages }) => outages.length > 0 && leavesOriginOpen(cause),
@@ -34,21 +34,25 @@ export async function findRuledOut(
     from: instant(from - server.timeoutMs),
     to: instant(Math.min(to, from + server.timeoutMs)),
   }));
-  return [await gcWords(spans, server, pace), fsyncText(occurrences, spans, server, cluster)].filter(
+  return [await gcWords(spans, server, control), fsyncText(occurrences, spans, server, cluster)].filter(
     (words) => words !== undefined,
   );
 }
 
-async function gcWords(spans: readonly Interval[], server: Server, pace: Pace): Promise<string | undefined> {
+async function gcWords(
+  spans: readonly Interval[],
+  server: Server,
+  control: TaskControl,
+): Promise<string | undefined> {
   if (server.gcLogs.length === 0) return undefined;
   const checked = await mapConcurrently(evenSample(spans, MAX_CHECKED), 1, async (window) => {
     const [found] = await gcVerdicts(
       server.gcLogs,
       { pivot: window.to, window, isPeriod: true, provisional: false },
-      pace,
+      control,
     );
     const { verdict, pauses } = found ?? { verdict: 'unknown', pauses: [] };
-    const isQuiet = verdict === 'unknown' && (await isInQuietEnd(window, server, pace));
+    const isQuiet = verdict === 'unknown' && (await isInQuietEnd(window, server, control));
     return {
       isQuiet,
       isCovered: verdict === 'none' || verdict === 'paused' || isQuiet,
@@ -101,11 +105,11 @@ const FEW_GCS_BYTES = 8 << 10;
  * Whether a time is after the end of the current GC log, and the JVM collects so rarely that this silence is
  * normal.
  */
-async function isInQuietEnd({ from, to }: Interval, server: Server, pace: Pace): Promise<boolean> {
+async function isInQuietEnd({ from, to }: Interval, server: Server, control: TaskControl): Promise<boolean> {
   const ranges = await mapConcurrently(server.gcLogs, 1, async ({ log, clock }) => {
     const range =
       /local|utc/.test(log.dialect.timeBase) && !log.quoted
-        ? (await log.fences(pace).catch(() => undefined))?.range
+        ? (await log.fences(control).catch(() => undefined))?.range
         : undefined;
     return range ? { log, first: clock.toInstant(range.min), last: clock.toInstant(range.max) } : [];
   });

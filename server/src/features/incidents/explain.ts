@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { causeOf } from '../../formats/detect.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import type { ExplainParams } from '../../protocol/page.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import type { Settings } from '../../workspace/settings.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -26,7 +26,7 @@ const MAX_EXAMINED_LINES = 1_000;
 export async function hasKnownLines(
   { servers, problems }: IncidentsAnswer,
   snapshot: Snapshot,
-  { signal }: Pace = {},
+  { signal }: TaskControl = {},
 ): Promise<boolean> {
   const texts = [snapshot, ...standInsOf(snapshot).map((standIn) => standIn.snapshot)];
   const ensembles = await Promise.all(texts.map((text) => text.ensemble(signal)));
@@ -42,13 +42,13 @@ export async function hasKnownLines(
 export async function explain(
   { text, source }: ExplainParams,
   settings: Settings,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Page> {
   const snapshot = await snapshotOfText(source, text, settings);
   const title = source === 'selection' ? t('What the selection shows') : t('What the clipboard shows');
-  const answer = await incidents(snapshot, { isBrief: true }, pace);
-  const ensemble = await snapshot.ensemble(pace.signal);
-  if (!(await hasKnownLines(answer, snapshot, pace))) {
+  const answer = await incidents(snapshot, { isBrief: true }, control);
+  const ensemble = await snapshot.ensemble(control.signal);
+  if (!(await hasKnownLines(answer, snapshot, control))) {
     const cause = causeOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
     return { title, blocks: [{ text: noKnownLines() }, ...reasons] };

@@ -32,7 +32,7 @@ import type {
   ServerName,
 } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findChanges, withVerdicts } from '../findings/changes.ts';
@@ -58,39 +58,41 @@ interface IncidentsOptions extends IncidentsParams {
 export async function incidents(
   snapshot: Snapshot,
   params: IncidentsOptions = {},
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<IncidentsAnswer> {
   await readServerLogs(snapshot);
-  const ensembles = await snapshot.ensembles(pace.signal);
-  const answers = await mapConcurrently(ensembles, 1, (part) => incidentsOfEnsemble(part, params, pace));
+  const ensembles = await snapshot.ensembles(control.signal);
+  const answers = await mapConcurrently(ensembles, 1, (part) => incidentsOfEnsemble(part, params, control));
   const answer = only(answers) ?? joinIncidents(answers);
-  const whole = await withUndated(answer, snapshot, (standIn) => incidents(standIn, { isBrief: true }, pace));
+  const whole = await withUndated(answer, snapshot, (standIn) =>
+    incidents(standIn, { isBrief: true }, control),
+  );
   return whole === answer ? answer : { ...whole, summary: summarise(whole) };
 }
 
 async function incidentsOfEnsemble(
   snapshot: Snapshot,
   { from = -Infinity, to = Infinity, isBrief = false }: IncidentsOptions,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<IncidentsAnswer> {
-  const all = await findIncidents(snapshot, pace);
+  const all = await findIncidents(snapshot, control);
   const requested = await all.within({ from, to });
   const { cluster, losses, expired, notes, totalOutages } = requested;
   const isAsked = (span: { readonly from: number; readonly to: number }): boolean =>
     span.from <= to && span.to >= from;
   const listed = [
-    ...(await mapConcurrently(losses.filter(isAsked), 1, (loss) => incidentOf(loss, cluster, pace))),
+    ...(await mapConcurrently(losses.filter(isAsked), 1, (loss) => incidentOf(loss, cluster, control))),
     ...(await mapConcurrently(expired.filter(isAsked), 1, (burst) => expiredIncident(burst, cluster))),
   ].sort((a, b) => a.from - b.from);
-  const pending = (await snapshot.ensemble(pace.signal)).pending.map(({ uri }) => uri);
+  const pending = (await snapshot.ensemble(control.signal)).pending.map(({ uri }) => uri);
   // A paste is too short to show the effect of a change.
   const changed = isPastedText(cluster) ? [] : await findChanges(snapshot, cluster, { from, to });
-  const found = await withClientImpact(withPlannedRestarts(listed, changed, cluster), snapshot, all, pace);
+  const found = await withClientImpact(withPlannedRestarts(listed, changed, cluster), snapshot, all, control);
   const recurring = await withFindings(
     findRecurrences(found, requested, { from, to }),
     found,
     { cluster, snapshot },
-    pace,
+    control,
   );
   const { recurrences } = recurring;
   const changes = withVerdicts(
@@ -99,15 +101,15 @@ async function incidentsOfEnsemble(
     cluster,
     { from, to },
   );
-  const problems = await remainingProblems(found, cluster, isAsked, pace);
-  const expiries = await expiryProblems(snapshot, all, { from, to }, [...found, ...problems], pace);
+  const problems = await remainingProblems(found, cluster, isAsked, control);
+  const expiries = await expiryProblems(snapshot, all, { from, to }, [...found, ...problems], control);
   problems.push(...expiries.problems);
   problems.sort((a, b) => a.from - b.from);
   const repeats =
     isBrief &&
     ((isPastedText(cluster) && found.length === 0) || (areAllExplained(found) && !hasRestart(found)))
       ? { patterns: [], omissions: [] }
-      : await patternsOf(cluster, { incidents: found, problems }, { from, to }, pace);
+      : await patternsOf(cluster, { incidents: found, problems }, { from, to }, control);
   const omissions = omissionNotes(requested, { from, to }, [...expiries.omissions, ...repeats.omissions]);
   const outcome = { incidents: found.length, problems: problems.length, omissions: omissions.length };
   return {
@@ -156,13 +158,21 @@ export function toProtocolSpan({
 const known = new WeakMap<FoundIncident, Incident>();
 
 /** Converts an incident to its protocol form, with texts and evidence. The result is cached. */
-export async function incidentOf(found: FoundIncident, cluster: Cluster, pace: Pace = {}): Promise<Incident> {
-  const incident = known.get(found) ?? (await describeIncident(found, cluster, pace));
+export async function incidentOf(
+  found: FoundIncident,
+  cluster: Cluster,
+  control: TaskControl = {},
+): Promise<Incident> {
+  const incident = known.get(found) ?? (await describeIncident(found, cluster, control));
   known.set(found, incident);
   return incident;
 }
 
-async function describeIncident(found: FoundIncident, cluster: Cluster, pace: Pace): Promise<Incident> {
+async function describeIncident(
+  found: FoundIncident,
+  cluster: Cluster,
+  control: TaskControl,
+): Promise<Incident> {
   const { kind, first, outages, from, to, noWritesMs } = found;
   const { cause, alsoSeen } = mainCauseOf(found);
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
@@ -193,7 +203,7 @@ async function describeIncident(found: FoundIncident, cluster: Cluster, pace: Pa
     sessionsExpired: countExpired(cluster, { from, to }),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
     ...wordsOf(found, cluster),
-    lines: await evidenceOf(found, cluster, pace),
+    lines: await evidenceOf(found, cluster, control),
   };
 }
 
@@ -241,7 +251,7 @@ async function remainingProblems(
   incidents: readonly Incident[],
   cluster: Cluster,
   isAsked: (problem: ProblemFinding) => boolean,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Problem[]> {
   const isNamed = (problem: Diagnosed<ProblemFinding>): boolean =>
     incidents.some(
@@ -262,7 +272,7 @@ async function remainingProblems(
           ? labelled(label, servers)
           : label
         : `${label} · ${subject}`;
-    const lines = await readEvidence(evidence, cluster, pace);
+    const lines = await readEvidence(evidence, cluster, control);
     return {
       ensemble: cluster.ensemble.name,
       from,

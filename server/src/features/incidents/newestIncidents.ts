@@ -2,7 +2,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { NewestIncidents } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { newestParts } from '../../workspace/newestParts.ts';
 import { isReadWhole } from '../../workspace/nodes/logFacts.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
@@ -29,7 +29,7 @@ export const isSlowToAnalyse = ({ logs }: Snapshot): boolean =>
  */
 export async function newestIncidents(
   snapshot: Snapshot,
-  pace: Pace = {},
+  control: TaskControl = {},
   bytes = NEWEST_BYTES,
 ): Promise<NewestIncidents | undefined> {
   const parts = await newestParts(snapshot.logs.filter(isServerLog), bytes);
@@ -42,15 +42,15 @@ export async function newestIncidents(
   );
   await readServerLogs(newest);
   const oldest = parts.flatMap(({ logs, isCut }) => (isCut ? logs.slice(-1) : []));
-  const found = await mapConcurrently(await newest.ensembles(pace.signal), 1, async (ensemble) => {
-    const { cluster, losses } = await findIncidents(ensemble, pace);
+  const found = await mapConcurrently(await newest.ensembles(control.signal), 1, async (ensemble) => {
+    const { cluster, losses } = await findIncidents(ensemble, control);
     const { roster, clocks } = cluster.ensemble;
     const starts = oldest.map(({ uri }) => {
       const first = roster.factsByLog.get(uri)?.first;
       return (first === undefined ? undefined : clocks.get(uri)?.toInstant(first)) ?? -Infinity;
     });
     const complete = losses.filter(({ from }) => from >= Math.max(...starts) + MARGIN_MS);
-    const incidents = await mapConcurrently(complete, 1, (loss) => incidentOf(loss, cluster, pace));
+    const incidents = await mapConcurrently(complete, 1, (loss) => incidentOf(loss, cluster, control));
     return { incidents, offset: toProtocolSpan(cluster).zoneOffsetMinutes };
   });
   return {

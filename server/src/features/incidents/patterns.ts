@@ -4,7 +4,7 @@ import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, Pattern, Problem } from '../../protocol/incidents.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 const MAX_PATTERNS = 20;
 /** A message may come this long before the incident that it announces. */
@@ -47,10 +47,10 @@ export async function patternsOf(
   cluster: Cluster,
   findings: IncidentsAndProblems,
   asked: { readonly from: number; readonly to: number },
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ patterns: Pattern[]; omissions: Omission[] }> {
   const { incidents } = findings;
-  const { groups, omission } = await groupWarnings(cluster.servers, asked, pace);
+  const { groups, omission } = await groupWarnings(cluster.servers, asked, control);
   // If only a part of the logs was read, a message may have appeared before that part.
   const isWhole = !omission && asked.from <= (cluster.span?.from ?? Infinity);
   const patterns = groups.map(({ servers, ...group }): Pattern => {

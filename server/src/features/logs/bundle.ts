@@ -11,7 +11,7 @@ import type {
   OpenedBundle,
 } from '../../protocol/bundle.ts';
 import { BUNDLE_ENDING, bundleOf, type BundlePlace, bundleUri } from '../../protocol/documentUris.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
 /** The maximum number of bytes in one response. */
@@ -24,16 +24,16 @@ const MAX_BYTES = 4 << 20;
 export async function openBundle(
   workspace: Workspace,
   params: BundleParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<OpenedBundle> {
   const place = placeOf(params);
   const { file } = place;
-  return withPlainErrors(workspace, place, pace, async () => {
+  return withPlainErrors(workspace, place, control, async () => {
     const { bundles } = workspace.catalogue;
-    const { files } = await bundles.list({ file, inside: [] }, pace);
-    const inside = await logsInside(bundles, { named: [file] }, pace);
+    const { files } = await bundles.list({ file, inside: [] }, control);
+    const inside = await logsInside(bundles, { named: [file] }, control);
     const { logs } = await workspace.catalogue.findAll(inside.uris);
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];
     const note = (uri: string, words: string): string => t('{0}: {1}.', workspace.shownPath(uri), words);
     return {
@@ -60,12 +60,12 @@ export function closeBundle(workspace: Workspace, params: BundleParams): null {
 export async function listBundle(
   workspace: Workspace,
   params: BundleParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<BundleEntry[]> {
   const place = placeOf(params);
-  return withPlainErrors(workspace, place, pace, async () => {
+  return withPlainErrors(workspace, place, control, async () => {
     const { outer, path } = splitPlace(place);
-    const { files } = await workspace.catalogue.bundles.list(outer, pace);
+    const { files } = await workspace.catalogue.bundles.list(outer, control);
     const start = path === '' ? '' : `${path}/`;
     const entries = new Map<string, BundleEntry>();
     for (const [name, volume] of files) {
@@ -88,12 +88,12 @@ export async function listBundle(
 export async function statBundle(
   workspace: Workspace,
   params: BundleParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<BundleStat> {
   const place = placeOf(params);
-  return withPlainErrors(workspace, place, pace, async () => {
+  return withPlainErrors(workspace, place, control, async () => {
     const { outer, path } = splitPlace(place);
-    const { files, changedMs } = await workspace.catalogue.bundles.list(outer, pace);
+    const { files, changedMs } = await workspace.catalogue.bundles.list(outer, control);
     const file = files.get(path);
     if (file) return { kind: 'file', bytes: file.size, changedMs };
     const isFolder = path === '' || [...files.keys()].some((name) => name.startsWith(`${path}/`));
@@ -108,16 +108,16 @@ export async function statBundle(
 export async function readBundle(
   workspace: Workspace,
   params: BundleReadParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<BundleBytes> {
   const place = placeOf(params);
-  return withPlainErrors(workspace, place, pace, async () => {
-    const volume = await workspace.catalogue.bundles.contentOf(place, pace);
+  return withPlainErrors(workspace, place, control, async () => {
+    const volume = await workspace.catalogue.bundles.contentOf(place, control);
     return volume.withSource(async ({ source }) => {
       const bytes = new Uint8Array(Math.max(0, Math.min(params.bytes, MAX_BYTES, source.size - params.from)));
       const read = await source.read(bytes, params.from);
       return { base64: Buffer.from(bytes.buffer, 0, read).toString('base64') };
-    }, pace);
+    }, control);
   });
 }
 
@@ -138,7 +138,7 @@ const splitPlace = ({ file, inside }: BundlePlace): { outer: BundlePlace; path: 
 async function withPlainErrors<Result>(
   workspace: Workspace,
   place: BundlePlace,
-  { signal }: Pace,
+  { signal }: TaskControl,
   answer: () => Promise<Result>,
 ): Promise<Result> {
   try {

@@ -8,7 +8,7 @@ import { formatMoment, formatTime } from '../../log/zone.ts';
 import type { Merged, MergedParams } from '../../protocol/merged.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { TokenList } from '../document/semanticTokens.ts';
@@ -48,11 +48,11 @@ interface MergedRecord {
 export async function merged(
   snapshot: Snapshot,
   { from, to, around }: MergedParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Merged> {
-  const ensemble = await snapshot.ensemble(pace.signal);
+  const ensemble = await snapshot.ensemble(control.signal);
   const zone = mostCommonZone(ensemble);
-  const logs = [...(await snapshot.dated(pace)), ...(await snapshot.dateOtherLogs())];
+  const logs = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
   const [, offset = ''] = formatTime(instant(around), zone).split(' ');
   const [day = ''] = formatMoment(instant(around), zone).split(' ');
   const notes: string[] = [
@@ -66,12 +66,12 @@ export async function merged(
     records.sort((a, b) => a.at - b.at || a.log - b.log || a.record.line - b.record.line);
     cutAt = Math.min(cutAt, records.splice(MAX_RECORDS)[0]?.at ?? Infinity);
   };
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   for (const [index, log] of logs.entries()) {
     if (records.length > 2 * MAX_RECORDS) keepFirst();
     await yielder.yieldIfDue();
     try {
-      const read = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, pace);
+      const read = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, control);
       for (const found of read.records) {
         const key = transactionKey(found.record);
         const first = key === undefined ? undefined : transactions.get(key);
@@ -81,7 +81,7 @@ export async function merged(
       }
       cutAt = Math.min(cutAt, read.cutAt);
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       notes.push(t('{0} was skipped: {1}.', snapshot.nameOf(log.log.uri), readingProblem(error)));
     }
   }
@@ -166,7 +166,7 @@ async function recordsIn(
   { log, clock }: DatedLog,
   index: number,
   window: { readonly from: number; readonly to: number },
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ records: MergedRecord[]; cutAt: number }> {
   const records: MergedRecord[] = [];
   const { dialect, printed } = log;
@@ -179,12 +179,12 @@ async function recordsIn(
   const batches = recordsBetween(
     {
       dialect,
-      fences: await log.fences(pace),
+      fences: await log.fences(control),
       read: (use) => log.read(use),
       ...(printed?.recordJoiner ? { gather } : {}),
     },
     { from: clock.toStamp(instant(window.from)), to: clock.toStamp(instant(window.to)) },
-    pace.signal,
+    control.signal,
   );
   for await (const batch of batches)
     for (const { record, lines } of batch) {

@@ -59,13 +59,13 @@ export async function readRecords(
   if (typeof uri !== 'string') throw new CannotAnswer(t('Specify a log: {uri}.'));
   const file = snapshot.findAny(uri);
   if (!file || !isLog(file)) throw new CannotAnswer(t('{0}: {1}', uri, file?.reason ?? t('no such log')));
-  const pace = signal ? { signal } : {};
-  const dated = await snapshot.datedLog(uri, pace);
+  const control = signal ? { signal } : {};
+  const dated = await snapshot.datedLog(uri, control);
   const answer: RecordsAnswer = { records: [] };
   if (!dated) return answer;
   const { log } = dated;
   const source = { file: uri, ...dated };
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   let block = 0;
   while (block + 1 < fences.count && (fences.lines[block + 1] ?? 0) <= fromLine) block++;
   const startOffset = fences.offsets[block] ?? 0;

@@ -1,6 +1,6 @@
 import type { Location } from 'vscode-languageserver-types';
 import type { Token } from '../../log/token.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { sessionDefinition } from '../sessions/sessionDefinition.ts';
 import { firstMention, type NamingRecord } from './firstMention.ts';
@@ -14,14 +14,14 @@ export async function definition(
   token: Token,
   snapshot: Snapshot,
   record: NamingRecord,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Location[]> {
   switch (token.kind) {
     case 'session':
-      return token.id === 0n ? [] : sessionDefinition(token.id, snapshot, pace);
+      return token.id === 0n ? [] : sessionDefinition(token.id, snapshot, control);
     case 'endpoint':
     case 'zxid':
-      return firstMention(token, snapshot, record, pace);
+      return firstMention(token, snapshot, record, control);
     default:
       return [];
   }

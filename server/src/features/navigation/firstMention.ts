@@ -5,7 +5,7 @@ import { type Instant, type Stamp, stamp as stampOf } from '../../log/instant.ts
 import type { Token } from '../../log/token.ts';
 import { readBlock, recordsOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findReferences, logsToSearch } from './references.ts';
@@ -36,16 +36,16 @@ export async function firstMention(
   token: Token,
   snapshot: Snapshot,
   { log, stamp }: NamingRecord,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Location[]> {
   const target = searchTargetOf(token);
   if (!target) return [];
-  const dated = await snapshot.dated(pace);
+  const dated = await snapshot.dated(control);
   const logs = dated.map((entry) => entry.log);
   const clocks = clocksByUri(dated);
   const isConnection = token.kind === 'endpoint' && stamp !== undefined && Number.isFinite(stamp);
   const at = isConnection ? clocks.get(log.uri)?.toInstant(stamp) : undefined;
-  const first = await earliestMention(logs, clocks, target, at, pace);
+  const first = await earliestMention(logs, clocks, target, at, control);
   return first ? [first] : [];
 }
 
@@ -60,15 +60,15 @@ async function earliestMention(
   clocks: ReadonlyMap<string, Clock>,
   mention: SearchTarget,
   at: Instant | undefined,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Location | undefined> {
-  const places = await findReferences(logsToSearch(logs), mention, undefined, pace);
+  const places = await findReferences(logsToSearch(logs), mention, undefined, control);
   const byLog = groupedBy(places, ({ uri }) => uri);
   const matchingLogs = logs.filter(({ uri }) => byLog.has(uri));
   const hasSocketSamples = ({ dialect }: LogFile): boolean => dialect.connections?.reader !== undefined;
   const mentions: DatedMention[] = [];
   for (const log of matchingLogs.filter((candidate) => !hasSocketSamples(candidate)))
-    for await (const mention of datedMentions(log, clocks.get(log.uri), byLog.get(log.uri) ?? [], pace))
+    for await (const mention of datedMentions(log, clocks.get(log.uri), byLog.get(log.uri) ?? [], control))
       mentions.push(mention);
   const endBefore = Math.max(
     -Infinity,
@@ -81,7 +81,13 @@ async function earliestMention(
   const isThisConnection = (candidate: DatedMention): boolean => candidate.at > endBefore + TIME_WAIT_MS;
   // Blocks are read in time order, so reading can stop soon after the first mention of this connection.
   for (const log of matchingLogs.filter(hasSocketSamples)) {
-    const first = await earliest(log, clocks.get(log.uri), byLog.get(log.uri) ?? [], isThisConnection, pace);
+    const first = await earliest(
+      log,
+      clocks.get(log.uri),
+      byLog.get(log.uri) ?? [],
+      isThisConnection,
+      control,
+    );
     if (first) mentions.push(first);
   }
   const connectionMentions = mentions.filter(isThisConnection).sort((a, b) => a.at - b.at);
@@ -96,10 +102,10 @@ async function earliest(
   clock: Clock | undefined,
   places: readonly Location[],
   isThisConnection: (mention: DatedMention) => boolean,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<DatedMention | undefined> {
   let best: DatedMention | undefined;
-  for await (const mention of datedMentions(log, clock, places, pace, () => best?.at ?? Infinity))
+  for await (const mention of datedMentions(log, clock, places, control, () => best?.at ?? Infinity))
     if (isThisConnection(mention) && mention.at < (best?.at ?? Infinity)) best = mention;
   return best;
 }
@@ -112,18 +118,18 @@ async function* datedMentions(
   log: LogFile,
   clock: Clock | undefined,
   places: readonly Location[],
-  pace: Pace,
+  control: TaskControl,
   until: () => number = () => Infinity,
 ): AsyncGenerator<DatedMention> {
   const { timeBase } = log.dialect;
   if (!clock || (timeBase !== 'utc' && timeBase !== 'local')) return;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const minStampOf = (block: number): number => fences.min[block] ?? Infinity;
   const blocks = [...groupedBy(places, ({ range }) => blockOfLine(fences, range.start.line))].sort(
     ([a], [b]) => minStampOf(a) - minStampOf(b),
   );
   for (const [index, blockEntries] of blocks) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     const { change } = log.dialect.connections ?? {};
     if (Number.isFinite(minStampOf(index)) && clock.toInstant(stampOf(minStampOf(index))) > until()) return;
     const block = await log.read((source) => readBlock(source, log.dialect, fences, index));

@@ -6,7 +6,7 @@ import { isIndexedId } from '../../reading/indexing/idFilters.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type FoundLine, MAX_FOUND_LINE_BYTES } from '../../reading/search/findText.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { mentionsOn, type SearchTarget } from './searchTarget.ts';
 
 /** The number of logs searched concurrently. */
@@ -43,7 +43,7 @@ export async function findReferences(
   logs: readonly LogFile[],
   target: SearchTarget,
   report: (batch: Location[]) => void = () => undefined,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Location[]> {
   const needles = target.spellings.map((form) => encoder.encode(form));
   const indexKey =
@@ -55,7 +55,7 @@ export async function findReferences(
     if (target.id !== undefined && !log.dialect.ids) return places;
     const progress = (bytes: number): void => {
       read.set(log, bytes);
-      pace.progress?.([...read.values()].reduce((sum, size) => sum + size, 0));
+      control.progress?.([...read.values()].reduce((sum, size) => sum + size, 0));
     };
     const collect = async (lines: readonly FoundLine[]): Promise<boolean> => {
       if (count > MAX_PLACES) return false;
@@ -66,9 +66,9 @@ export async function findReferences(
       return true;
     };
     try {
-      await searchLog(log, needles, collect, { ...pace, progress }, indexKey);
+      await searchLog(log, needles, collect, { ...control, progress }, indexKey);
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     }
     return places;

@@ -2,7 +2,7 @@ import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
 import type { OutputBlock } from '../render/blocks.ts';
@@ -18,14 +18,14 @@ export async function stripAround(
   incident: Incident,
   zone: string,
   snapshot: Snapshot,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<OutputBlock[]> {
   const ms = Math.max(MIN_AROUND_MS, AROUND * (incident.to - incident.from));
   const span = { from: instant(incident.from - ms), to: instant(incident.to + ms) };
-  for (const part of await snapshot.ensembles(pace.signal)) {
-    const { cluster, losses } = await findIncidents(part, pace);
+  for (const part of await snapshot.ensembles(control.signal)) {
+    const { cluster, losses } = await findIncidents(part, control);
     if (cluster.ensemble.name !== incident.ensemble) continue;
-    const pauses = await serverPausesIn(cluster, span, pace);
+    const pauses = await serverPausesIn(cluster, span, control);
     const servers = cluster.servers.map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),

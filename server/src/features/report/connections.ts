@@ -7,7 +7,7 @@ import { serverName } from '../../facts/names.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import type { Interval } from '../../log/instant.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 /**
  * Describes each lost connection to the leader in one sentence, from socket statistics.
@@ -15,7 +15,11 @@ import type { Pace } from '../../reading/yielder.ts';
  * Returns nothing if there is a packet capture, because the incidents already use it. Rejects with the
  * signal's reason.
  */
-export async function lostConnections(cluster: Cluster, span: Interval, pace: Pace): Promise<string[]> {
+export async function lostConnections(
+  cluster: Cluster,
+  span: Interval,
+  control: TaskControl,
+): Promise<string[]> {
   if (cluster.logs.some(({ log }) => log.recognition.format.id === 'capture')) return [];
   const hasSocketStatistics = cluster.logs.some(({ log }) => log.dialect.connections?.reader);
   const verdicts: string[] = [];
@@ -24,7 +28,7 @@ export async function lostConnections(cluster: Cluster, span: Interval, pace: Pa
     if (!lost) continue;
     verdicts.push(
       hasSocketStatistics
-        ? await retransmissionsText(server, lost, cluster, pace)
+        ? await retransmissionsText(server, lost, cluster, control)
         : t('{0} lost its leader. The logs contain no network data for that connection.', serverName(server)),
     );
   }
@@ -35,10 +39,10 @@ async function retransmissionsText(
   server: Server,
   { at, uri }: TroubleMessage,
   { logs, ensemble }: Cluster,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<string> {
   const facts = { instant: at, uri, timeout: { of: 'quorum', silent: 'leader' } as const };
-  const { first } = await troubleBefore(at, facts, logs, ensemble, pace);
+  const { first } = await troubleBefore(at, facts, logs, ensemble, control);
   const [end, peer] = first?.ends.map(parseEndpoint) ?? [];
   if (!first || !end || !peer)
     return t(
@@ -49,7 +53,7 @@ async function retransmissionsText(
     logs.map(({ log }) => log),
     ensemble.clocks,
     { end, peer, at },
-    pace,
+    control,
   );
   const rises = around.connections.flatMap(({ sides }) =>
     sides.flatMap(({ retransmitted }) => retransmitted),

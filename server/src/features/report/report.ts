@@ -18,7 +18,7 @@ import type {
   ReportedServer,
   ReportSubject,
 } from '../../protocol/report.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { highlightsIn } from '../correlate/highlights.ts';
@@ -41,29 +41,34 @@ const MIN_AROUND_MS = 1_000;
  * Builds a report: what happened, what each server logged, and the evidence. Rejects with {@link
  * CannotAnswer} or the signal's reason.
  */
-export async function report(snapshot: Snapshot, about: ReportSubject, pace: Pace = {}): Promise<Report> {
-  const latest = await incidentsIn(snapshot, {}, pace);
+export async function report(
+  snapshot: Snapshot,
+  about: ReportSubject,
+  control: TaskControl = {},
+): Promise<Report> {
+  const latest = await incidentsIn(snapshot, {}, control);
   // An earlier time range may have incidents that are not among the latest.
   const requestedSpan = {
     from: about.from ?? about.began ?? -Infinity,
     to: about.to ?? about.began ?? Infinity,
   };
-  const all = latest.totalOutages === undefined ? latest : await incidentsIn(snapshot, requestedSpan, pace);
+  const all =
+    latest.totalOutages === undefined ? latest : await incidentsIn(snapshot, requestedSpan, control);
   const numbered = all.incidents.map((incident, index) => ({ ...incident, number: index + 1 }));
   const requested = requestedIncident(about, numbered);
   const reports: Report[] = [];
-  const parts = await snapshot.ensembles(pace.signal);
+  const parts = await snapshot.ensembles(control.signal);
   for (const part of parts) {
-    const { cluster } = await findIncidents(part, pace);
+    const { cluster } = await findIncidents(part, control);
     const isOwn = ({ ensemble }: ReportedIncident): boolean => ensemble === cluster.ensemble.name;
     const isAsked = requested ? isOwn(requested) : parts.length === 1 || covers(cluster, about);
     const span =
       isAsked && (requested ? around(requested) : spanOf(about, cluster.span ?? spanOfProblems(all)));
     if (!span) continue;
     const ownAnswer =
-      parts.length === 1 ? all : await incidentsIn(part, all === latest ? {} : requestedSpan, pace);
+      parts.length === 1 ? all : await incidentsIn(part, all === latest ? {} : requestedSpan, control);
     const ownIncidents = numbered.filter(isOwn);
-    const found = await reportOn(part, span, requested ? [requested] : ownIncidents, ownAnswer, pace);
+    const found = await reportOn(part, span, requested ? [requested] : ownIncidents, ownAnswer, control);
     const patterns = found.patterns.map((pattern) => {
       const incident = ownIncidents[pattern.newIn ?? -1];
       return incident ? { ...pattern, newIn: incident.number - 1 } : pattern;
@@ -84,18 +89,18 @@ async function reportOn(
   span: Interval,
   numbered: readonly ReportedIncident[],
   all: IncidentsAnswer,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Report> {
-  const diagnosed = await findIncidents(snapshot, pace);
+  const diagnosed = await findIncidents(snapshot, control);
   const { cluster } = diagnosed;
   const isWithin = ({ from, to }: { readonly from: number; readonly to: number }): boolean =>
     from <= span.to && to >= span.from;
   const incidents = numbered.filter(isWithin);
-  const serverPauses = await serverPausesIn(cluster, span, pace);
+  const serverPauses = await serverPausesIn(cluster, span, control);
   const verdicts = await gcVerdicts(
     cluster.logs,
     { pivot: span.to, window: span, isPeriod: true, provisional: false },
-    pace,
+    control,
     snapshot.serverOfLog,
   );
   const evidence = incidents.flatMap(({ lines }) => lines);
@@ -103,7 +108,7 @@ async function reportOn(
   // Recurrences and the verdicts on changes depend on the time range.
   const isWhole = incidents.length === all.incidents.length && span.to >= (cluster.span?.to ?? Infinity);
   const inSpan =
-    isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, pace);
+    isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, control);
   const recurrences = inSpan.incidents.length === incidents.length ? inSpan.recurrences : [];
   const found: Report = {
     ...span,
@@ -117,11 +122,11 @@ async function reportOn(
     ensembles: all.ensembles,
     changes: (inSpan.changes ?? []).filter(({ instant: at }) => at >= span.from),
     servers: cluster.servers.map((server) => serverIn(server, diagnosed, span, serverPauses, evidence)),
-    clients: (await clientLanes(snapshot, diagnosed, pace))
+    clients: (await clientLanes(snapshot, diagnosed, control))
       .map(({ name, disruptions }) => ({ name, disruptions: disruptions.filter(isWithin) }))
       .filter(({ disruptions }) => disruptions.length > 0),
     pauses: verdicts.map((verdict) => pausesOf(decidePause(verdict, { ensemblePauses: serverPauses }), span)),
-    connections: await lostConnections(cluster, span, pace),
+    connections: await lostConnections(cluster, span, control),
     clocks: cluster.logs.map(clockOf),
     ...withLaterOmissions(all, cluster, span),
     unread: all.unread,

@@ -8,7 +8,7 @@ import { formatMoment, offsetMinutes } from '../../log/zone.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import type { EnsembleNodes, Node, NodesAnswer } from '../../protocol/nodes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import { factsInWholeLog } from '../../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList } from '../../workspace/nodes/membership.ts';
@@ -155,8 +155,8 @@ const CONCURRENCY = 2;
  * Reads whole logs to find the roles of their servers, skipping unreadable ones. Rejects with the signal's
  * reason.
  */
-export async function readRoles(logs: readonly LogFile[], pace: Pace = {}): Promise<void> {
+export async function readRoles(logs: readonly LogFile[], control: TaskControl = {}): Promise<void> {
   await mapConcurrently(logs, CONCURRENCY, async (log) => {
-    await factsInWholeLog(log, pace).catch(() => pace.signal?.throwIfAborted());
+    await factsInWholeLog(log, control).catch(() => control.signal?.throwIfAborted());
   });
 }

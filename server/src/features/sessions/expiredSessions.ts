@@ -13,7 +13,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { Incident, IncidentsParams, Problem } from '../../protocol/incidents.ts';
 import type { ClientLane } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolDisruption, droppedLines, isSmall, recordsOf } from './disruptions.ts';
 
@@ -33,16 +33,16 @@ const disruptionsKnown = new WeakMap<ClusterIncidents, readonly Disruption[]>();
 async function disruptionsOfClients(
   snapshot: Snapshot,
   incidents: ClusterIncidents,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<readonly Disruption[]> {
   const before = disruptionsKnown.get(incidents);
   if (before) return before;
   const clients = incidents.cluster.ensemble.clients ?? [];
   const catalogue =
     clients.length > 0 && isSmall(snapshot)
-      ? await snapshot.sessions.all({ whole: true, ...pace })
+      ? await snapshot.sessions.all({ whole: true, ...control })
       : undefined;
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const isAlone = !hasServerLogs(incidents.cluster);
   const found: Disruption[] = [];
   for (const client of clients)
@@ -66,7 +66,7 @@ export async function expiryProblems(
   incidents: ClusterIncidents,
   { from = -Infinity, to = Infinity }: IncidentsParams,
   known: readonly (Incident | Problem)[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ problems: Problem[]; omissions: Omission[] }> {
   const { cluster } = incidents;
   const isAlone = !hasServerLogs(cluster);
@@ -77,7 +77,7 @@ export async function expiryProblems(
         other.to >= expiry.from &&
         (categoryOf(other.cause) === categoryOf(expiry.cause) || isSamePause(other, expiry)),
     );
-  const all = (await disruptionsOfClients(snapshot, incidents, pace))
+  const all = (await disruptionsOfClients(snapshot, incidents, control))
     .filter(
       (disruption) =>
         (isAlone || disruption.outcome === 'expired') && disruption.from <= to && disruption.to >= from,
@@ -157,9 +157,9 @@ function leadOf({ client, id, outcome }: Disruption, count: number, isCut: boole
 export async function clientLanes(
   snapshot: Snapshot,
   incidents: ClusterIncidents,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<ClientLane[]> {
-  const found = await disruptionsOfClients(snapshot, incidents, pace);
+  const found = await disruptionsOfClients(snapshot, incidents, control);
   return mapConcurrently([...listsBy(found, ({ client }) => client)], 1, async ([client, clientItems]) => ({
     name: client?.name ?? '',
     disruptions: [

@@ -1,7 +1,7 @@
 import type { Location } from 'vscode-languageserver-types';
 import { isLog } from '../../files/logFile.ts';
 import { lineText } from '../../reading/records/lineText.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { SessionCatalogue, SessionMention } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
@@ -14,13 +14,13 @@ const CREATION_KINDS: ReadonlySet<string> = new Set(['created', 'established', '
 export async function sessionDefinition(
   id: bigint,
   snapshot: Snapshot,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<Location[]> {
-  let catalogue = await snapshot.sessions.all(pace);
+  let catalogue = await snapshot.sessions.all(control);
   let place = creationOf(id, catalogue);
   if (!place && catalogue.pending.length > 0) {
-    await snapshot.sessions.settled(pace.signal);
-    catalogue = await snapshot.sessions.all(pace);
+    await snapshot.sessions.settled(control.signal);
+    catalogue = await snapshot.sessions.all(control);
     place = creationOf(id, catalogue);
   }
   place ??= catalogue.seen(id)?.first;

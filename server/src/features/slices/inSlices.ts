@@ -3,7 +3,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
 import { readSliceText } from '../../files/slices/sliceText.ts';
 import { sliceUri } from '../../protocol/documentUris.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { serverNameOf, titleOf } from './sliceTitle.ts';
 
@@ -17,10 +17,10 @@ const SLICE_BYTES = 256 * 1024;
 export async function inSlices(
   log: LogFile,
   places: readonly Location[],
-  pace: Pace = {},
+  control: TaskControl = {},
   snapshot?: Snapshot,
 ): Promise<Location[]> {
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const moved: Location[] = [];
   let stretch: SliceRange = { fromByte: 0, toByte: 0, fromLine: 0, toLine: 0 };
   let uri = '';
@@ -28,9 +28,9 @@ export async function inSlices(
     const { line } = range.start;
     if (line >= stretch.toLine) {
       stretch = await log.read((source) =>
-        cutAround(source, fences, { line, bytes: SLICE_BYTES, lead: 0 }, pace.signal),
+        cutAround(source, fences, { line, bytes: SLICE_BYTES, lead: 0 }, control.signal),
       );
-      const { sum } = await log.read((source) => readSliceText(source, stretch, pace.signal));
+      const { sum } = await log.read((source) => readSliceText(source, stretch, control.signal));
       const slice = { source: log.uri, ...stretch, sum };
       uri = sliceUri(
         slice,

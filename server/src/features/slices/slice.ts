@@ -12,7 +12,7 @@ import { type Slice, sliceOf, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePlace } from '../../protocol/slice.ts';
 import { lookAround } from '../../reading/around/neighbourhood.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
 import { checkSlice, unusableReason } from './sliceOrigin.ts';
 import { formatCount, serverNameOf, titleOf } from './sliceTitle.ts';
@@ -35,7 +35,7 @@ const OVERLAP_SHARE = 1 / 8;
 export async function slice(
   workspace: Workspace,
   params: SliceParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<SliceAnswer> {
   const given = 'slice' in params ? sliceOf(params.slice) : undefined;
   const tooLong = given && given.toByte - given.fromByte > 2 * MAX_BYTES;
@@ -48,23 +48,23 @@ export async function slice(
     throw new CannotAnswer(t('{0}: {1}.', name, unusableReason(log)));
   }
   try {
-    if (given) await checkSlice(given, log, name, pace.signal);
+    if (given) await checkSlice(given, log, name, control.signal);
     if (given && !('step' in params))
-      return await answerOf(workspace, log, given, { line: given.fromLine }, pace);
+      return await answerOf(workspace, log, given, { line: given.fromLine }, control);
     const bytes = Math.min(MAX_BYTES, Math.max(MIN_BYTES, params.bytes ?? DEFAULT_BYTES));
     const target =
       'at' in params
-        ? { ...(await placeOf(workspace, log, params.at, pace)), lead: 1 / 2 }
+        ? { ...(await placeOf(workspace, log, params.at, control)), lead: 1 / 2 }
         : stepOf(given as Slice, 'step' in params ? params.step : 'later');
-    const fences = await log.fences(pace);
+    const fences = await log.fences(control);
     const lines = fences.lines[fences.count] ?? 0;
     const line = Math.max(0, Math.min(target.line, lines - 1));
     const stretch = await log.read((from) =>
-      cutAround(from, fences, { ...target, line, bytes }, pace.signal),
+      cutAround(from, fences, { ...target, line, bytes }, control.signal),
     );
-    return await answerOf(workspace, log, { source, ...stretch }, { ...target, line }, pace);
+    return await answerOf(workspace, log, { source, ...stretch }, { ...target, line }, control);
   } catch (error) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     if (error instanceof CannotAnswer || (error as NodeJS.ErrnoException).code === undefined) throw error;
     throw new CannotAnswer(t('{0}: cannot be read: {1}.', name, readingProblem(error)));
   }
@@ -85,15 +85,20 @@ interface SliceTarget {
 
 const FAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['silent', 'ends-before', 'starts-after']);
 
-async function placeOf(workspace: Workspace, log: LogFile, at: SlicePlace, pace: Pace): Promise<SliceTarget> {
+async function placeOf(
+  workspace: Workspace,
+  log: LogFile,
+  at: SlicePlace,
+  control: TaskControl,
+): Promise<SliceTarget> {
   if ('line' in at) return { line: at.line };
   // An offset past the end selects the last line.
-  if ('byte' in at) return { line: (await lineOfHit(log, at.byte, pace)) ?? Infinity };
-  const snapshot = await workspace.snapshot(log, pace.signal);
-  const datedLog = await snapshot.datedLog(log.uri, pace);
+  if ('byte' in at) return { line: (await lineOfHit(log, at.byte, control)) ?? Infinity };
+  const snapshot = await workspace.snapshot(log, control.signal);
+  const datedLog = await snapshot.datedLog(log.uri, control);
   const { log: dated, clock } = datedLog ?? { log, clock: undefined };
   const { dialect } = dated;
-  const fences = await dated.fences(pace);
+  const fences = await dated.fences(control);
   const name = workspace.shownPath(log.uri);
   if (!clock || !fences.range || (dialect.timeBase !== 'local' && dialect.timeBase !== 'utc')) {
     throw new CannotAnswer(
@@ -113,7 +118,9 @@ async function placeOf(workspace: Workspace, log: LogFile, at: SlicePlace, pace:
     to: clock.toStamp(moment),
     limit: 1,
   };
-  const neighbours = await dated.read((source) => lookAround(source, dialect, fences, around, pace.signal));
+  const neighbours = await dated.read((source) =>
+    lookAround(source, dialect, fences, around, control.signal),
+  );
   const { nearest, before, after } = neighbours;
   if (!nearest)
     throw new CannotAnswer(t('{0} has no readable entry near this time. Try another time.', name));
@@ -167,13 +174,13 @@ async function answerOf(
   log: LogFile,
   range: SliceRange & { readonly source: string },
   { line, words, isFar }: SliceTarget,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<SliceAnswer> {
   const { source, fromByte, toByte, fromLine, toLine } = range;
-  const { text, sum, returns } = await log.read((bytes) => readSliceText(bytes, range, pace.signal));
+  const { text, sum, returns } = await log.read((bytes) => readSliceText(bytes, range, control.signal));
   const cut: Slice = { source, fromByte, toByte, fromLine, toLine, sum };
   const isStart = fromByte === 0;
-  const fences = await log.fences(pace);
+  const fences = await log.fences(control);
   const isEnd = toByte >= sizeOf(fences);
   const decoded = log.printed !== undefined;
   const server = decoded ? await serverOf(workspace, log) : undefined;
@@ -189,7 +196,7 @@ async function answerOf(
     isStart,
     isEnd,
     notes: [
-      ...damageNotes(workspace.shownPath(source), (await log.printed?.notes(pace)) ?? []),
+      ...damageNotes(workspace.shownPath(source), (await log.printed?.notes(control)) ?? []),
       ...splitRecordNotes(cut, fences, text, isEnd),
       ...(returns > 0
         ? [t('Carriage returns inside lines are shown as ␍ ({0} in this slice).', formatCount(returns))]

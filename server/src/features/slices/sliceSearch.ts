@@ -8,7 +8,7 @@ import type { PastMatch, SearchPastAnswer, SearchPastNext, SearchPastParams } fr
 import type { Fences } from '../../reading/indexing/fences.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unusableReason } from './sliceOrigin.ts';
 
@@ -33,7 +33,7 @@ const MAX_OFFSET_SHIFT_MS = 3 * HOUR;
 export async function searchPast(
   snapshot: Snapshot,
   { uri, line, text, hours, next }: SearchPastParams,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<SearchPastAnswer> {
   if (text.trim() === '') throw new CannotAnswer(t('Enter the text to search for.'));
   const log = snapshot.findAny(uri);
@@ -44,22 +44,22 @@ export async function searchPast(
   if (next && next.fingerprint !== log.fingerprint) {
     throw new CannotAnswer(t('{0} changed during the search. Search again.', name));
   }
-  const datedLog = await snapshot.datedLog(uri, pace);
+  const datedLog = await snapshot.datedLog(uri, control);
   if (!datedLog)
     throw new CannotAnswer(
       t('{0} has no usable timestamps, so it cannot be searched by time. Use Find instead.', name),
     );
   const { log: dated, clock } = datedLog;
-  const { instant: to } = await pivotAt(dated, clock, line, pace);
+  const { instant: to } = await pivotAt(dated, clock, line, control);
   const from = shift(to, -hours * HOUR);
-  const fences = await dated.fences(pace);
+  const fences = await dated.fences(control);
   const blocks = blocksBetween(
     fences,
     clock.toStamp(from) - MAX_OFFSET_SHIFT_MS,
     clock.toStamp(to) + MAX_OFFSET_SHIFT_MS,
   );
   const search: SliceQuery = { log: dated, clock, fences, from, to, find: finderOf(text) };
-  const { matches, rest } = await searchPage(search, blocks, next, pace.signal);
+  const { matches, rest } = await searchPage(search, blocks, next, control.signal);
   return {
     source: uri,
     to,

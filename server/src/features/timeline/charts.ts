@@ -7,7 +7,7 @@ import { HEAP_AFTER_GC, RETRANSMISSIONS, TRANSACTIONS } from '../../log/measure.
 import type { Chart } from '../../protocol/charts.ts';
 import type { EnsembleChoice } from '../../protocol/ensembleChoice.ts';
 import { packTimes } from '../../protocol/packedTimes.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { chosenEnsemble } from './chosenEnsemble.ts';
@@ -19,16 +19,16 @@ import { silenceChart } from './silenceChart.ts';
  */
 export async function charts(
   snapshot: Snapshot,
-  pace: Pace = {},
+  control: TaskControl = {},
   choice: EnsembleChoice = {},
 ): Promise<Chart[]> {
-  const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, pace), pace);
+  const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, control), control);
   const found: Chart[] = [];
   for (const name of new Set([HEAP_AFTER_GC, TRANSACTIONS, RETRANSMISSIONS, ...snapshot.settings.charted])) {
-    const chart = await chartOf(name, cluster, pace);
+    const chart = await chartOf(name, cluster, control);
     if (chart.lines.length + chart.leftOut.length > 0) found.push(chart);
   }
-  const silence = await silenceChart(cluster, pace);
+  const silence = await silenceChart(cluster, control);
   return silence.lines.length + silence.leftOut.length > 0 ? [...found, silence] : found;
 }
 
@@ -39,18 +39,18 @@ interface DatedValue {
 }
 
 /** Builds the chart of one metric for all servers. It has no lines if no log reports the metric. */
-async function chartOf(name: string, cluster: Cluster, pace: Pace): Promise<Chart> {
+async function chartOf(name: string, cluster: Cluster, control: TaskControl): Promise<Chart> {
   const chart: Chart = { name, unit: '', isSum: true, lines: [], leftOut: [] };
   const { servers, span } = cluster;
   if (!span) return chart;
   const lines: { readonly node: string; readonly values: readonly DatedValue[] }[] = [];
   const byNode = listsBy(cluster.logs, ({ log }) => cluster.ensemble.memberOf(log.uri)?.node.name);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   for (const server of servers) {
     await yielder.yieldIfDue();
     const values: DatedValue[] = [];
     for (const { log, clock } of logsOf(server, byNode.get(server.node) ?? [])) {
-      const measured = await measuredIn(log, name, pace);
+      const measured = await measuredIn(log, name, control);
       if (measured === 'too-large') {
         if (!chart.leftOut.includes(server.node)) chart.leftOut.push(server.node);
       } else if (measured) {

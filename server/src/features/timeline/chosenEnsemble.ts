@@ -1,6 +1,6 @@
 import { sourceOf } from '../../protocol/documentUris.ts';
 import type { EnsembleChoice } from '../../protocol/ensembleChoice.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
@@ -11,7 +11,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 export async function chosenEnsemble(
   snapshot: Snapshot,
   { ensemble, uri }: EnsembleChoice,
-  { signal }: Pace,
+  { signal }: TaskControl,
 ): Promise<Snapshot> {
   await readServerLogs(snapshot);
   const all = await snapshot.ensembles(signal);

@@ -4,7 +4,7 @@ import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { instant, type Interval, stamp } from '../../log/instant.ts';
 import type { Chart } from '../../protocol/charts.ts';
 import { packTimes } from '../../protocol/packedTimes.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 /** The maximum size of the captures read for one chart, which takes a few seconds. */
 const MAX_BYTES = 1 << 30;
@@ -13,7 +13,7 @@ const MAX_BYTES = 1 << 30;
  * Charts, per second, how long a server has sent no data on a quorum connection in packet captures. Rejects
  * with the signal's reason.
  */
-export async function silenceChart(cluster: Cluster, pace: Pace = {}): Promise<Chart> {
+export async function silenceChart(cluster: Cluster, control: TaskControl = {}): Promise<Chart> {
   const { logs, servers, withoutLogs, span, ensemble } = cluster;
   const chart: Chart = { name: 'silent', unit: 's', isSum: false, lines: [], leftOut: [] };
   if (!span) return chart;
@@ -27,8 +27,8 @@ export async function silenceChart(cluster: Cluster, pace: Pace = {}): Promise<C
       if (!chart.leftOut.includes(host)) chart.leftOut.push(host);
       continue;
     }
-    const silences = await log.printed.silences(quorumPortsOf(ensemble), pace).catch(() => []);
-    pace.signal?.throwIfAborted();
+    const silences = await log.printed.silences(quorumPortsOf(ensemble), control).catch(() => []);
+    control.signal?.throwIfAborted();
     for (const { silent, from, to } of silences) {
       const server = ensemble.addresses.serverAt(silent);
       const node = (server && names.get(server.myid)) ?? silent;
@@ -37,7 +37,7 @@ export async function silenceChart(cluster: Cluster, pace: Pace = {}): Promise<C
       nodeSilences.push({ from: clock.toInstant(stamp(from)), to: clock.toInstant(stamp(to)) });
     }
   }
-  const pauses = byNode.size > 0 ? await serverPausesIn(cluster, span, pace) : [];
+  const pauses = byNode.size > 0 ? await serverPausesIn(cluster, span, control) : [];
   for (const [node, silences] of byNode) {
     const nodePauses = pauses.filter(({ server }) => server.node === node);
     const points = mergeOverlapping(silences.map((silence) => untilResumed(silence, nodePauses, span)))

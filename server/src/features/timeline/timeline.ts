@@ -13,7 +13,7 @@ import type { Hit } from '../../protocol/correlation.ts';
 import type { ChosenEnsemble, EnsembleChoice } from '../../protocol/ensembleChoice.ts';
 import { type PackedTimes, packTimes } from '../../protocol/packedTimes.ts';
 import type { Lane, ShownZone, Timeline, TimelineLine, TimelineLineParams } from '../../protocol/timeline.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
@@ -28,21 +28,21 @@ import { chosenEnsemble } from './chosenEnsemble.ts';
  */
 export async function timeline(
   all: Snapshot,
-  pace: Pace = {},
+  control: TaskControl = {},
   choice: EnsembleChoice = {},
 ): Promise<(Timeline & ChosenEnsemble) | null> {
-  const snapshot = await chosenEnsemble(all, choice, pace);
+  const snapshot = await chosenEnsemble(all, choice, control);
   const names = all.ensemblesKnown.flatMap(({ ensembleName }) => ensembleName ?? []);
-  const found = await findIncidents(snapshot, pace);
+  const found = await findIncidents(snapshot, control);
   const { cluster } = found;
   const { span } = cluster;
   if (!span) return null;
-  const serverPauses = await serverPausesIn(cluster, span, pace);
-  const answer = await incidentsIn(snapshot, {}, pace);
+  const serverPauses = await serverPausesIn(cluster, span, control);
+  const answer = await incidentsIn(snapshot, {}, control);
   const { incidents, problems, changes = [], pending } = answer;
   const lanes: LaneResult[] = [];
   const servers = allServers(cluster).filter(({ periods, logs }) => periods.length + logs.length > 0);
-  for (const server of servers) lanes.push(await laneOf(server, found, span, serverPauses, pace));
+  for (const server of servers) lanes.push(await laneOf(server, found, span, serverPauses, control));
   const omissions = [
     ...(answer.omissions ?? []),
     ...lanes
@@ -58,7 +58,7 @@ export async function timeline(
     problems: problems.filter(({ undated }) => !undated),
     changes: changes.filter(({ instant: at }) => at <= span.to),
     lanes: lanes.map(({ lane }) => lane),
-    clients: await clientLanes(snapshot, found, pace),
+    clients: await clientLanes(snapshot, found, control),
     counted: countedIn(cluster, span),
     pending,
     ...(omissions.length > 0 && { omissions }),
@@ -78,7 +78,7 @@ async function laneOf(
   { cluster, losses }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<LaneResult> {
   const { node, myid } = server;
   let isCut = false;
@@ -86,7 +86,7 @@ async function laneOf(
   const warnings: number[] = [];
   const pauses: Interval[] = [];
   for (const { log, clock } of server.logs) {
-    const times = await readOnce(log, 'warningTimes', pace);
+    const times = await readOnce(log, 'warningTimes', control);
     for (const at of times.errors) errors.push(clock.toInstant(stamp(at)));
     for (const at of times.warnings) warnings.push(clock.toInstant(stamp(at)));
     isCut ||= times.isCut;
@@ -94,7 +94,7 @@ async function laneOf(
   for (const { log, clock } of server.gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
     const all = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
-    const found = await findPauses(log, await log.fences(pace), all);
+    const found = await findPauses(log, await log.fences(control), all);
     for (const { start, end } of found.pauses)
       pauses.push({ from: clock.toInstant(start), to: clock.toInstant(end) });
     isCut ||= !found.isComplete;
@@ -169,9 +169,9 @@ function changeBetween(name: string, from: number, to: number): number {
 export async function timelineLine(
   snapshot: Snapshot,
   { node, instant: at, withinMs, ...choice }: TimelineLineParams & EnsembleChoice,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<TimelineLine | null> {
-  const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, pace), pace);
+  const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, control), control);
   const server = cluster.servers.find((candidate) => candidate.node === node);
   const window = { from: instant(at - withinMs), to: instant(at + withinMs) };
   const question = {
@@ -184,7 +184,7 @@ export async function timelineLine(
   };
   let best: (Hit & { uri: string; more: number }) | undefined;
   for (const log of server?.logs ?? []) {
-    const { uri, hits, more, nearest } = await askLog(log, question, pace);
+    const { uri, hits, more, nearest } = await askLog(log, question, control);
     const others = Math.max(0, hits.length - 1 + more);
     for (const hit of hits.length > 0 ? hits : nearest ? [nearest] : [])
       if (!best || compare(hit, best) < 0) best = { ...hit, uri, more: others };

@@ -5,7 +5,7 @@ import type { LogRecord } from '../../log/record.ts';
 import type { WireSilence } from '../../packets/wireSilences.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 /** A kind of binary file that is decoded to text. Register new kinds in `binaryKinds.ts`. */
 export interface BinaryKind {
@@ -49,30 +49,30 @@ export interface Decoded {
    * Describes the damaged parts that are missing from the text, worded to follow the file name. Computed
    * together with the fences, and rejects like them.
    */
-  notes(pace?: Pace): Promise<readonly string[]>;
+  notes(control?: TaskControl): Promise<readonly string[]>;
   /**
    * Finds the blocks that may contain an id or endpoint, faster than by decoding all of them. Rejects if
    * reading fails.
    */
-  blocksWith?(wanted: bigint | Endpoint, pace?: Pace): Promise<readonly number[]>;
+  blocksWith?(wanted: bigint | Endpoint, control?: TaskControl): Promise<readonly number[]>;
   /**
    * Decodes the part of the text around a span of stamps, without reading the whole file. Undefined if only a
    * full read gives a reliable result. Rejects if reading fails.
    */
   partAround?(
     span: { readonly from: number; readonly to: number },
-    pace?: Pace,
+    control?: TaskControl,
   ): Promise<TextPart | undefined>;
   /**
    * Converts a position from {@link TextPart.placeOf} to the record's byte offset in the whole text. Rejects
    * if reading fails.
    */
-  byteAt?(position: number, pace?: Pace): Promise<number>;
+  byteAt?(position: number, control?: TaskControl): Promise<number>;
   /**
    * Finds where one side of a quorum connection sent no data for longer than usual, according to the packets.
    * Rejects if reading fails.
    */
-  silences?(quorumPorts: readonly number[], pace?: Pace): Promise<readonly WireSilence[]>;
+  silences?(quorumPorts: readonly number[], control?: TaskControl): Promise<readonly WireSilence[]>;
   /**
    * Creates a joiner that merges consecutive records that were stored together. Absent if each line is a
    * complete record.
@@ -101,7 +101,7 @@ export interface DecodedFile extends Decoded {
   readonly recognition: Recognised;
   /** Gives access to the text. */
   readonly read: WithSource;
-  readonly fences: (pace?: Pace) => Promise<Fences>;
+  readonly fences: (control?: TaskControl) => Promise<Fences>;
   /** Returns the fences if they are already built. Present if {@link partAround} can answer before that. */
   readonly builtFences?: () => Fences | undefined;
   /** Present if the whole file is decoded at once, so that requests about other times can skip it. */

@@ -1,7 +1,7 @@
 import type { Recognised } from '../../formats/detect.ts';
 import { buildFences } from '../../reading/indexing/fences.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../unpack/compressedBytes.ts';
 import { unpackedCache } from '../../unpack/unpackedCache.ts';
 import type { UnpackedFile } from '../../unpack/unpackFile.ts';
@@ -11,14 +11,17 @@ import type { BinaryFile, DecodedFile } from './binaryKind.ts';
 /**
  * Decodes a file into chunks of text. Returns a description of any damage, worded to follow the file name.
  */
-export type Decode = (source: ByteSource, pace: Pace) => AsyncGenerator<Uint8Array, string | undefined>;
+export type Decode = (
+  source: ByteSource,
+  control: TaskControl,
+) => AsyncGenerator<Uint8Array, string | undefined>;
 
 /** Wraps a binary file whose text is decoded in full on first use, and kept in memory. */
 export function textInMemory(file: BinaryFile, recognition: Recognised, decode: Decode): DecodedFile {
-  const text = (pace: Pace = {}): Promise<UnpackedFile> =>
-    unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => keep(decode(source, pace))));
-  const fences = runOnce(async (pace) =>
-    buildFences((await text(pace)).source, recognition.dialect.heads(), pace),
+  const text = (control: TaskControl = {}): Promise<UnpackedFile> =>
+    unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => keep(decode(source, control))));
+  const fences = runOnce(async (control) =>
+    buildFences((await text(control)).source, recognition.dialect.heads(), control),
   );
   return {
     recognition,
@@ -29,8 +32,8 @@ export function textInMemory(file: BinaryFile, recognition: Recognised, decode: 
       firstStamp: undefined,
       problem: () => undefined,
     },
-    notes: async (pace) => {
-      const { problem } = await text(pace);
+    notes: async (control) => {
+      const { problem } = await text(control);
       return problem === undefined ? [] : [problem];
     },
   };

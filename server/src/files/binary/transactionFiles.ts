@@ -29,14 +29,16 @@ function decodedFile(file: BinaryFile): DecodedFile | NothingToRead {
   const recognition = { ...found, reason };
   return isLog
     ? transactionLog(file, recognition)
-    : textInMemory(file, recognition, (source, pace) => snapshotText(source, basename(file.path), pace));
+    : textInMemory(file, recognition, (source, control) =>
+        snapshotText(source, basename(file.path), control),
+      );
 }
 
 function transactionLog({ head, read }: BinaryFile, recognition: Recognised): DecodedFile {
-  const indexed = runOnce((pace) =>
-    read(async (source) => new TransactionBlocks(await indexTransactions(source, pace))),
+  const indexed = runOnce((control) =>
+    read(async (source) => new TransactionBlocks(await indexTransactions(source, control))),
   );
-  const fences = runOnce(async (pace) => (await indexed(pace)).index.fences);
+  const fences = runOnce(async (control) => (await indexed(control)).index.fences);
   return {
     recognition,
     read: async (use) => {
@@ -44,17 +46,17 @@ function transactionLog({ head, read }: BinaryFile, recognition: Recognised): De
       return read((source) => use(new TransactionText(source, blocks)));
     },
     fences,
-    blocksWith: async (wanted, pace) => {
-      const { index } = await indexed(pace);
-      return typeof wanted === 'bigint' ? read((source) => blocksWithId(source, index, wanted, pace)) : [];
+    blocksWith: async (wanted, control) => {
+      const { index } = await indexed(control);
+      return typeof wanted === 'bigint' ? read((source) => blocksWithId(source, index, wanted, control)) : [];
     },
     packed: {
       isUnpacked: () => fences.done() !== undefined,
       firstStamp: firstStampIn(head),
       problem: () => undefined,
     },
-    notes: async (pace) => {
-      const { damage } = (await indexed(pace)).index;
+    notes: async (control) => {
+      const { damage } = (await indexed(control)).index;
       return damage === undefined ? [] : [damage];
     },
   };

@@ -139,16 +139,16 @@ function decodedFile(
     reason: visibleText(t('{0}; Hostname "{1}" is {2}', rawData.reason, host.name, host.reason)),
   });
   if (!recognition) return { refusal: t('the decoded text is not in a supported format') };
-  const indexed = runOnce((pace) =>
+  const indexed = runOnce((control) =>
     withFileSource(async (file) => {
       const { members, notes } = isArchive
-        ? await membersOf(file, pace)
+        ? await membersOf(file, control)
         : { members: [{ ...(await soleMember(file)), name: basename(path) }], notes: [] };
       const damage = [...notes];
       const files = [];
       for (const [position, member] of members.entries()) {
-        const raw = await rawBytesOf(file, member, key, pace);
-        const index = await indexFile(raw.source, host.name, pace);
+        const raw = await rawBytesOf(file, member, key, control);
+        const index = await indexFile(raw.source, host.name, control);
         files.push({ file: position, index });
         const problems = [...(raw.problem === undefined ? [] : [raw.problem]), ...index.notes];
         damage.push(...problems.map((note) => (isArchive ? `${member.name}: ${note}` : note)));
@@ -167,8 +167,8 @@ function decodedFile(
         return use(new ExportText(index, host.name, open));
       });
     },
-    fences: async (pace) => (await indexed(pace)).index.fences,
-    notes: async (pace) => (await indexed(pace)).notes,
+    fences: async (control) => (await indexed(control)).index.fences,
+    notes: async (control) => (await indexed(control)).notes,
     recordJoiner: () => new RecordJoiner(),
   };
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
 import { type ByteSource, subSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { Damaged, LimitReached, LIMITS } from '../../unpack/limits.ts';
 import { MAGIC_BYTES, packingOf } from '../../unpack/packing.ts';
 import { type TarEntry, tarEntries } from '../../unpack/tar.ts';
@@ -35,12 +35,12 @@ export async function soleMember(source: ByteSource): Promise<CaptureMember> {
  */
 export async function membersOf(
   source: ByteSource,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<{ readonly members: readonly CaptureMember[]; readonly notes: readonly string[] }> {
   const members = new Map<string, CaptureMember>();
   const notes: string[] = [];
   try {
-    for await (const entry of tarEntries(source, LIMITS, pace)) {
+    for await (const entry of tarEntries(source, LIMITS, control)) {
       if (!isDataFileName(entry.name)) continue;
       const member = await memberOf(entry);
       const key = entry.name.replace(/\.zst$/, '');
@@ -82,9 +82,9 @@ export async function rawBytesOf(
   file: ByteSource,
   member: CaptureMember,
   key: string,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<{ readonly source: ByteSource; readonly problem?: string | undefined }> {
   const bytes = subSource(file, member.offset, member.size);
   if (!member.isPacked) return { source: bytes };
-  return unpackedCache.get(`${key}\n${member.name}`, () => unpackFile(bytes, 'zstd', LIMITS, pace));
+  return unpackedCache.get(`${key}\n${member.name}`, () => unpackFile(bytes, 'zstd', LIMITS, control));
 }

@@ -42,9 +42,9 @@ async function decodedFile(
 ): Promise<DecodedFile | NothingToRead> {
   const recognition = detectPrinted(SAMPLE_LINE);
   if (!recognition) return { refusal: t('the decoded text is not in a supported format') };
-  const indexed = runOnce((pace) =>
+  const indexed = runOnce((control) =>
     read(async (source) => {
-      const index = await indexPackets(source, first, pace);
+      const index = await indexPackets(source, first, control);
       const layout = await layoutOf(source, index);
       const printer = new PacketPrinter(index, layout);
       return { index, printer, fences: fencesOfPackets(index, layout.lineBytes) };
@@ -69,32 +69,32 @@ async function decodedFile(
       const { printer } = await indexed();
       return read((source) => use(new PacketText(source, printer)));
     },
-    fences: async (pace) => (await indexed(pace)).fences,
+    fences: async (control) => (await indexed(control)).fences,
     builtFences: () => indexed.done()?.fences,
-    partAround: async (span, pace) => {
-      const part = await read((source) => probePackets(source, first, span, pace));
+    partAround: async (span, control) => {
+      const part = await read((source) => probePackets(source, first, span, control));
       return part && textPart(part, read);
     },
-    byteAt: async (place, pace) => {
-      const { index, printer } = await indexed(pace);
+    byteAt: async (place, control) => {
+      const { index, printer } = await indexed(control);
       return packetAtPlace(index, place) * printer.lineBytes;
     },
-    blocksWith: async (wanted, pace) => {
-      const { index } = await indexed(pace);
+    blocksWith: async (wanted, control) => {
+      const { index } = await indexed(control);
       return read((source) =>
         typeof wanted === 'bigint'
-          ? blocksWithId(source, index, wanted, pace)
-          : blocksWithEndpoint(source, index, wanted, pace),
+          ? blocksWithId(source, index, wanted, control)
+          : blocksWithEndpoint(source, index, wanted, control),
       );
     },
-    silences: async (ports, pace) => {
-      const { index } = await indexed(pace);
+    silences: async (ports, control) => {
+      const { index } = await indexed(control);
       const found =
-        silences.get(ports.join()) ?? (await read((source) => wireSilences(source, index, ports, pace)));
+        silences.get(ports.join()) ?? (await read((source) => wireSilences(source, index, ports, control)));
       silences.set(ports.join(), found);
       return found;
     },
-    notes: async (pace) => (await indexed(pace)).index.notes,
+    notes: async (control) => (await indexed(control)).index.notes,
   };
 }
 

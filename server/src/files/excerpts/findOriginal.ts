@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../log/record.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { LogFile } from '../logFile.ts';
 
 /** Finds the log, and its 0-based line, that a line of an excerpt was copied from. Rejects with the signal's reason. */
@@ -9,9 +9,9 @@ export async function findOriginal(
   excerpt: LogFile,
   line: number,
   logs: readonly LogFile[],
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<{ readonly log: LogFile; readonly line: number } | undefined> {
-  const fences = await excerpt.fences(pace);
+  const fences = await excerpt.fences(control);
   const quoted = await excerpt.read((source) => recordAt(source, excerpt.dialect, fences, line));
   if (!quoted || !Number.isFinite(quoted.stamp)) return undefined;
   const candidates = logs.filter(
@@ -25,17 +25,25 @@ export async function findOriginal(
     (a, b) => Number(a.packed !== undefined) - Number(b.packed !== undefined),
   )) {
     // The correlation itself reports unreadable logs.
-    const found = await sameRecordIn(log, quoted, pace).catch(() => undefined);
-    pace.signal?.throwIfAborted();
+    const found = await sameRecordIn(log, quoted, control).catch(() => undefined);
+    control.signal?.throwIfAborted();
     if (found) return { log, line: found.line };
   }
   return undefined;
 }
 
-async function sameRecordIn(log: LogFile, quoted: LogRecord, pace: Pace): Promise<LogRecord | undefined> {
+async function sameRecordIn(
+  log: LogFile,
+  quoted: LogRecord,
+  control: TaskControl,
+): Promise<LogRecord | undefined> {
   const { dialect } = log;
-  const source = { dialect, fences: await log.fences(pace), read: log.read.bind(log) };
-  for await (const batch of recordsBetween(source, { from: quoted.stamp, to: quoted.stamp }, pace.signal)) {
+  const source = { dialect, fences: await log.fences(control), read: log.read.bind(log) };
+  for await (const batch of recordsBetween(
+    source,
+    { from: quoted.stamp, to: quoted.stamp },
+    control.signal,
+  )) {
     const found = batch.find(({ record }) => isCopy(quoted, record));
     if (found) return found.record;
   }

@@ -32,7 +32,7 @@ export function notesLog(uri: string, fingerprint: string, text: string): LogFil
       Array.from({ length: last + 2 }, (_, line) => quoted.get(line) ?? '').join('\n'),
     );
     const { dialect } = recognition;
-    const fences = runOnce((pace) => fencesIn(source, dialect, pace));
+    const fences = runOnce((control) => fencesIn(source, dialect, control));
     const read: LogFile['read'] = (use) => use(source);
     return {
       recognition,

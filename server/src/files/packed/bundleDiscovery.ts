@@ -3,7 +3,7 @@ import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename } from 'node:path';
 import { BUNDLE_ENDING, bundleOf, bundleUri, type BundlePlace } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../unpack/limits.ts';
 import { mayBeLog } from '../discover.ts';
 import { readingProblem, type Unusable } from '../logFile.ts';
@@ -39,7 +39,7 @@ const CONCURRENT_HEADS = 16;
 export async function logsInside(
   bundles: Bundles,
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<LogsInside> {
   const requested = new Set(named.map(normalised));
   const unasked = others.map(normalised).filter((uri) => !requested.has(uri));
@@ -55,11 +55,11 @@ export async function logsInside(
     return true;
   });
   const opened = new Set(chosen);
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   const parts = await mapConcurrently([...requested, ...chosen], CONCURRENT_LISTINGS, (uri) =>
-    logsIn(bundles, { file: uri, inside: [] }, pace),
+    logsIn(bundles, { file: uri, inside: [] }, control),
   );
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   return {
     uris: parts.flatMap(({ uris }) => uris),
     unusable: parts.flatMap(({ unusable }) => unusable),
@@ -102,11 +102,11 @@ export function notOpenedText(count: number): string {
 
 type PartialDiscovery = Omit<LogsInside, 'notOpened'>;
 
-async function logsIn(bundles: Bundles, place: BundlePlace, pace: Pace): Promise<PartialDiscovery> {
+async function logsIn(bundles: Bundles, place: BundlePlace, control: TaskControl): Promise<PartialDiscovery> {
   const uri = place.inside.length === 0 ? place.file : bundleUri(place);
   const none: PartialDiscovery = { uris: [], unusable: [], notes: [] };
   try {
-    const { files, notes } = await bundles.list(place, pace);
+    const { files, notes } = await bundles.list(place, control);
     const parts: PartialDiscovery[] = [
       { ...none, notes: notes.map((words) => ({ uri, words, ...(files.size > 0 && { partly: true }) })) },
     ];
@@ -114,7 +114,7 @@ async function logsIn(bundles: Bundles, place: BundlePlace, pace: Pace): Promise
     for (const path of [...files.keys()].sort()) {
       const inside = { file: place.file, inside: [...place.inside, path] };
       if (mayBeLog(basename(path))) uris.push(bundleUri(inside));
-      else if (BUNDLE_ENDING.test(path)) parts.push(await logsInNested(bundles, inside, pace));
+      else if (BUNDLE_ENDING.test(path)) parts.push(await logsInNested(bundles, inside, control));
     }
     parts.push({ ...none, uris });
     return {
@@ -123,7 +123,7 @@ async function logsIn(bundles: Bundles, place: BundlePlace, pace: Pace): Promise
       notes: parts.flatMap((part) => part.notes),
     };
   } catch (error) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     if (error instanceof CannotList && error.isPlain)
       return { ...none, uris: [place.inside.length === 0 ? uri : bundleUri(place)] };
     return {
@@ -133,8 +133,12 @@ async function logsIn(bundles: Bundles, place: BundlePlace, pace: Pace): Promise
   }
 }
 
-async function logsInNested(bundles: Bundles, place: BundlePlace, pace: Pace): Promise<PartialDiscovery> {
-  if (place.inside.length < MAX_NESTED) return logsIn(bundles, place, pace);
+async function logsInNested(
+  bundles: Bundles,
+  place: BundlePlace,
+  control: TaskControl,
+): Promise<PartialDiscovery> {
+  if (place.inside.length < MAX_NESTED) return logsIn(bundles, place, control);
   const words = nestedText();
   return { uris: [], unusable: [], notes: [{ uri: bundleUri(place), words }] };
 }

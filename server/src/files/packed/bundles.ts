@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BundlePlace } from '../../protocol/documentUris.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { BUNDLE_LIMITS, type Limits, MAX_NESTED } from '../../unpack/limits.ts';
 import { type LogFile, readingProblem, type Unusable } from '../logFile.ts';
 import { LogReader } from '../logReader.ts';
@@ -27,7 +27,7 @@ export interface Bundle extends ArchiveListing {
 /** Cached data about archives, by the key of their content. */
 interface Cache {
   /** The most recently used listings. */
-  readonly listings: Map<string, (pace?: Pace) => Promise<ArchiveListing>>;
+  readonly listings: Map<string, (control?: TaskControl) => Promise<ArchiveListing>>;
   /** How many bytes must be decompressed to list each archive. */
   readonly costs: Map<string, Promise<number>>;
 }
@@ -66,17 +66,17 @@ export class Bundles {
    * Lists an archive. `inside` is the path to a nested one, or [] for one on disk. Rejects with
    * {@link CannotList}, an I/O error or the signal's reason.
    */
-  async list({ file, inside }: BundlePlace, pace?: Pace): Promise<Bundle> {
+  async list({ file, inside }: BundlePlace, control?: TaskControl): Promise<Bundle> {
     if (inside.length >= MAX_NESTED) throw new CannotList(nestedText());
     const path = fileURLToPath(file);
     const { changedMs, ...content } = await this.#contentOf(path);
     let root = path;
-    let listing = await this.#listingOf(content, basename(path), pace);
+    let listing = await this.#listingOf(content, basename(path), control);
     for (const name of inside) {
       const next = listing.files.get(name);
       if (!next) throw noSuchFile();
       root = pathInside(root, listing, name);
-      listing = await this.#listingOf(next, basename(root), pace);
+      listing = await this.#listingOf(next, basename(root), control);
     }
     return { ...listing, changedMs, root: listing.isSingle ? dirname(root) : `${root}${BUNDLE_MARK}` };
   }
@@ -99,8 +99,11 @@ export class Bundles {
   }
 
   /** Finds a file in an archive. Rejects like {@link list}. */
-  async contentOf({ file, inside }: BundlePlace, pace?: Pace): Promise<Content & { readonly path: string }> {
-    const bundle = await this.list({ file, inside: inside.slice(0, -1) }, pace);
+  async contentOf(
+    { file, inside }: BundlePlace,
+    control?: TaskControl,
+  ): Promise<Content & { readonly path: string }> {
+    const bundle = await this.list({ file, inside: inside.slice(0, -1) }, control);
     const name = inside.at(-1) ?? '';
     const content = bundle.files.get(name);
     if (!content) throw noSuchFile();
@@ -127,18 +130,19 @@ export class Bundles {
     }
   }
 
-  #listingOf(content: Content, name: string, pace?: Pace): Promise<ArchiveListing> {
+  #listingOf(content: Content, name: string, control?: TaskControl): Promise<ArchiveListing> {
     const { listings } = this.#cache;
     const cached = listings.get(content.key);
     listings.delete(content.key);
     const list =
-      cached ?? runOnce((listingPace) => listPacked(content, name, this.store, listingPace, this.#limits));
+      cached ??
+      runOnce((listingControl) => listPacked(content, name, this.store, listingControl, this.#limits));
     listings.set(content.key, list);
     for (const oldest of listings.keys()) {
       if (listings.size <= MAX_LISTINGS) break;
       listings.delete(oldest);
     }
-    return list(pace);
+    return list(control);
   }
 }
 

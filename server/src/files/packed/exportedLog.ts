@@ -7,7 +7,7 @@ import {
   isMessageName,
   messagesInJson,
 } from '../../formats/detect.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { jsonEntries, MAX_ENTRIES } from '../../unpack/jsonEntries.ts';
 import { Damaged } from '../../unpack/limits.ts';
 import { headIn } from './rearrangedLog.ts';
@@ -26,18 +26,18 @@ const LF = 0x0a;
  * Converts the messages of a JSON export to a log. Throws Damaged after the intact part, and rejects with the
  * signal's reason.
  */
-export async function* jsonLog(bytes: Buffer, pace: Pace = {}): AsyncGenerator<Uint8Array> {
-  yield* logOf(await readJson(bytes, pace));
+export async function* jsonLog(bytes: Buffer, control: TaskControl = {}): AsyncGenerator<Uint8Array> {
+  yield* logOf(await readJson(bytes, control));
 }
 
 /** Like {@link jsonLog}, for a CSV export. */
-export async function* csvLog(bytes: Buffer, pace: Pace = {}): AsyncGenerator<Uint8Array> {
-  yield* logOf(await readCsv(bytes, pace));
+export async function* csvLog(bytes: Buffer, control: TaskControl = {}): AsyncGenerator<Uint8Array> {
+  yield* logOf(await readCsv(bytes, control));
 }
 
 /** For each line that {@link csvLog} writes, the 0-based line of the CSV that it comes from. */
-export async function csvLineOrder(bytes: Buffer, pace: Pace = {}): Promise<number[]> {
-  return Array.from(exportedLines((await readCsv(bytes, pace)).messages), ({ origin }) => origin);
+export async function csvLineOrder(bytes: Buffer, control: TaskControl = {}): Promise<number[]> {
+  return Array.from(exportedLines((await readCsv(bytes, control)).messages), ({ origin }) => origin);
 }
 
 function* logOf({ messages, problem }: ExportedMessages): Generator<Uint8Array> {
@@ -57,9 +57,9 @@ const tooMany = (messages: readonly ExportedMessage[]): ExportedMessages => ({
   problem: t('only the first {0} entries were read', MAX_ENTRIES),
 });
 
-async function readJson(bytes: Buffer, pace: Pace): Promise<ExportedMessages> {
-  const { entries, problem } = await jsonEntries(bytes, isMessageName, pace);
-  const yielder = new Yielder(pace);
+async function readJson(bytes: Buffer, control: TaskControl): Promise<ExportedMessages> {
+  const { entries, problem } = await jsonEntries(bytes, isMessageName, control);
+  const yielder = new Yielder(control);
   const messages: ExportedMessage[] = [];
   let skipped = 0;
   for (const { start, end } of entries) {
@@ -78,11 +78,11 @@ export const unknownJsonText = (): string =>
     'the JSON has log lines in an unsupported structure. Export CSV with a header row, or one record per line',
   );
 
-async function readCsv(bytes: Buffer, pace: Pace): Promise<ExportedMessages> {
+async function readCsv(bytes: Buffer, control: TaskControl): Promise<ExportedMessages> {
   const table = csvTableIn(headIn(bytes));
   if (!table) return { messages: [], problem: undefined };
   const rows = new CsvMessages(table);
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const endOfLine = (from: number): number => bytes.indexOf(LF, from) + 1 || bytes.length;
   let start = 0;
   for (let line = 0; line <= table.headerLine; line++) start = endOfLine(start);

@@ -12,7 +12,7 @@ import {
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { bundleOf, bundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { LimitReached, mebibytes } from '../../unpack/limits.ts';
 import { csvLineOrder, csvLog, jsonLog, unknownJsonText } from './exportedLog.ts';
 import { headIn, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
@@ -27,7 +27,7 @@ export interface ExportKind {
   readonly matches: (head: FileHead) => boolean;
   /** Returns the name of the log inside an export with this name. */
   readonly logName: (name: string) => string;
-  readonly write: (bytes: Buffer, pace: Pace) => AsyncIterable<Uint8Array>;
+  readonly write: (bytes: Buffer, control: TaskControl) => AsyncIterable<Uint8Array>;
 }
 
 const JSON_TEXT: ExportKind = {
@@ -98,9 +98,11 @@ async function exportIn(
 }
 
 /** Maps each line of an export's log to its 0-based line in the export. Rejects like {@link wholeExport}. */
-export async function lineOrderOf(source: ByteSource, pace?: Pace): Promise<number[]> {
+export async function lineOrderOf(source: ByteSource, control?: TaskControl): Promise<number[]> {
   const bytes = await wholeExport(source);
-  return exportKindOf(bytes) === CSV ? csvLineOrder(bytes, pace) : (await linesInOrder(bytes, pace)).order;
+  return exportKindOf(bytes) === CSV
+    ? csvLineOrder(bytes, control)
+    : (await linesInOrder(bytes, control)).order;
 }
 
 /**

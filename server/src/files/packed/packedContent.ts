@@ -3,7 +3,7 @@ import { withoutHole } from '../../reading/source/hole.ts';
 import { statOf } from '../../reading/source/smallCalls.ts';
 import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
 import { UTF16_HEAD_BYTES, utf16In, utf8Of } from '../../reading/text/utf16.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { unpackDeflate } from '../../unpack/inflate.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import { entrySource, type TarEntry } from '../../unpack/tar.ts';
@@ -27,7 +27,7 @@ export interface Content {
    * Calls `use` with the bytes. Rejects with an I/O error, the signal's reason, or {@link Damaged} if
    * nothing is intact.
    */
-  withSource<Result>(use: (held: UnpackedBytes) => Promise<Result>, pace?: Pace): Promise<Result>;
+  withSource<Result>(use: (held: UnpackedBytes) => Promise<Result>, control?: TaskControl): Promise<Result>;
   /** Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`. */
   head(count: number): Promise<Uint8Array>;
 }
@@ -47,8 +47,8 @@ export async function fileContent(path: string): Promise<Content & { readonly ch
 export function partContent(of: Content, entry: TarEntry): Content {
   const { offset, size, sparse } = entry;
   return {
-    ...plainContent(`${of.key}\n${offset}+${size}`, sparse?.size ?? size, (use, pace) =>
-      of.withSource(({ source }) => use({ source: entrySource(source, entry), problem: undefined }), pace),
+    ...plainContent(`${of.key}\n${offset}+${size}`, sparse?.size ?? size, (use, control) =>
+      of.withSource(({ source }) => use({ source: entrySource(source, entry), problem: undefined }), control),
     ),
     packedSize: of.packedSize,
     isUnpacked: () => of.isUnpacked(),
@@ -70,7 +70,7 @@ function plainContent(key: string, size: number, withSource: Content['withSource
   };
 }
 
-type Unpacker = (source: ByteSource, limits: Limits, pace: Pace) => AsyncIterable<Uint8Array>;
+type Unpacker = (source: ByteSource, limits: Limits, control: TaskControl) => AsyncIterable<Uint8Array>;
 
 /** Returns the decompressed content of a compressed file. `size` is the expected decompressed size. */
 export function unpackedContent(
@@ -109,8 +109,8 @@ export async function textContent(
         ? (source: ByteSource) => withLineFeeds(source)
         : identity;
   if (asText === identity) return of;
-  const withSource: Content['withSource'] = (use, pace) =>
-    of.withSource(async ({ source, problem }) => use({ source: await asText(source), problem }), pace);
+  const withSource: Content['withSource'] = (use, control) =>
+    of.withSource(async ({ source, problem }) => use({ source: await asText(source), problem }), control);
   return { ...of, withSource, head: (count) => plainContent(of.key, of.size, withSource).head(count) };
 }
 
@@ -124,11 +124,11 @@ export function exportedContent(
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
 ): Content {
-  const unpack = withinLimits(async function* (source, pace) {
-    yield* kind.write(await wholeExport(source), pace);
+  const unpack = withinLimits(async function* (source, control) {
+    yield* kind.write(await wholeExport(source), control);
   });
   const content = storedContent(`${of.key}\nexport`, of, identity, unpack, { store, size: of.size, limits });
-  const withSource: Content['withSource'] = (use, pace) => content.withSource(use, pace);
+  const withSource: Content['withSource'] = (use, control) => content.withSource(use, control);
   return { ...content, head: (count) => plainContent(content.key, of.size, withSource).head(count) };
 }
 
@@ -141,8 +141,8 @@ export function zipContent(
 ): Content {
   const { name, offset, size } = entry;
   const packed = (source: ByteSource): Promise<ByteSource> => compressedBytesOf(source, entry);
-  const unpack: Unpacker = (source, within, pace) =>
-    checkedBytes(entry.isDeflated ? unpackDeflate(source, within, pace) : chunksOf(source), entry);
+  const unpack: Unpacker = (source, within, control) =>
+    checkedBytes(entry.isDeflated ? unpackDeflate(source, within, control) : chunksOf(source), entry);
   return storedContent(`${of.key}\n${offset} ${name}`, of, packed, unpack, { store, size, limits });
 }
 
@@ -153,17 +153,17 @@ function storedContent(
   unpack: Unpacker,
   { store, size, limits }: { store: UnpackedStore; size: number; limits: Limits },
 ): Content {
-  const unpackInto: UnpackInto = (add, pace) =>
+  const unpackInto: UnpackInto = (add, control) =>
     of.withSource(async ({ source, problem }) => {
-      for await (const chunk of unpack(await packed(source), limits, pace)) await add(chunk);
+      for await (const chunk of unpack(await packed(source), limits, control)) await add(chunk);
       if (problem !== undefined) throw new Damaged(problem);
-    }, pace);
-  const withSource: Content['withSource'] = (use, pace) =>
+    }, control);
+  const withSource: Content['withSource'] = (use, control) =>
     store.withSource(
       key,
       unpackInto,
-      (held) => use({ ...held, source: yieldingSource(held.source, pace) }),
-      pace,
+      (held) => use({ ...held, source: yieldingSource(held.source, control) }),
+      control,
     );
   return {
     key,
@@ -202,8 +202,8 @@ async function* chunksOf(source: ByteSource): AsyncGenerator<Uint8Array> {
 }
 
 /** Yields to other work between reads, since reads from memory never wait. */
-function yieldingSource(source: ByteSource, pace: Pace = {}): ByteSource {
-  const yielder = new Yielder(pace);
+function yieldingSource(source: ByteSource, control: TaskControl = {}): ByteSource {
+  const yielder = new Yielder(control);
   return {
     size: source.size,
     range: source.range,

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { HEAD_BYTES } from '../../formats/detect.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import {
   MAGIC_BYTES,
@@ -55,12 +55,12 @@ export async function listPacked(
   content: Content,
   name: string,
   store: UnpackedStore,
-  pace: Pace = {},
+  control: TaskControl = {},
   limits: Limits = BUNDLE_LIMITS,
 ): Promise<ArchiveListing> {
   const packing = packingOf(await content.head(MAGIC_BYTES));
-  if (packing === 'tar') return listTar(content, pace, limits);
-  if (packing === 'zip') return listZip(content, store, pace, limits);
+  if (packing === 'tar') return listTar(content, control, limits);
+  if (packing === 'zip') return listZip(content, store, control, limits);
   if (packing === undefined)
     return listExport(await textContent(content, store, limits), name, store, limits);
   if (!isStream(packing)) throw new CannotList(unpackByProgram(packing));
@@ -69,7 +69,7 @@ export async function listPacked(
     if (error instanceof Damaged || error instanceof LimitReached) throw new CannotList(error.message);
     throw error;
   });
-  if (packingOf(head) === 'tar') return listTar(inner, pace, limits);
+  if (packingOf(head) === 'tar') return listTar(inner, control, limits);
   return { files: new Map([[unpackedName(name) || 'unpacked', inner]]), isSingle: true, notes: [] };
 }
 
@@ -108,26 +108,26 @@ async function listExport(
   return { files: new Map([[kind.logName(name), log]]), isSingle: true, notes: [] };
 }
 
-async function listTar(content: Content, pace: Pace, limits: Limits): Promise<ArchiveListing> {
+async function listTar(content: Content, control: TaskControl, limits: Limits): Promise<ArchiveListing> {
   const builder = new ListingBuilder();
   await content.withSource(async ({ source, problem }) => {
-    const entries = tarEntries(source, limits, pace, builder.skip);
+    const entries = tarEntries(source, limits, control, builder.skip);
     await builder.addAll(entries, problem, (entry) => partContent(content, entry));
-  }, pace);
+  }, control);
   return builder.build();
 }
 
 async function listZip(
   content: Content,
   store: UnpackedStore,
-  pace: Pace,
+  control: TaskControl,
   limits: Limits,
 ): Promise<ArchiveListing> {
   const builder = new ListingBuilder();
   await content.withSource(async ({ source, problem }) => {
-    const entries = zipEntries(source, limits, pace, builder.skip);
+    const entries = zipEntries(source, limits, control, builder.skip);
     await builder.addAll(entries, problem, (entry) => zipContent(content, entry, store, limits));
-  }, pace);
+  }, control);
   return builder.build();
 }
 

@@ -67,13 +67,14 @@ export async function openPackedLog(
     path: original.path ?? path,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
-    fences: runOnce(async (pace) => {
-      await content.withSource(() => Promise.resolve(), pace);
+    fences: runOnce(async (control) => {
+      await content.withSource(() => Promise.resolve(), control);
       return (
-        (await inThreads(dialect, (file) => reader.fencesOfExtract(file, pace))) ?? original.fences(pace)
+        (await inThreads(dialect, (file) => reader.fencesOfExtract(file, control))) ??
+        original.fences(control)
       );
     }),
-    inThread: (pass, pace) => inThreads(dialect, (file) => reader.run(pass, file, pace)),
+    inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)),
     packed: {
       isUnpacked: () => content.isUnpacked(),
       firstStamp: firstStamp(bytes, dialect.heads()),

@@ -11,7 +11,7 @@ import {
   UNKNOWN_SERVER,
 } from '../../formats/detect.ts';
 import type { FileHead } from '../../log/format.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { LimitReached } from '../../unpack/limits.ts';
 
 const MAX_LINES = 5_000_000;
@@ -26,9 +26,9 @@ const LINE_END = Buffer.of(LF);
  */
 export async function linesInOrder(
   bytes: Buffer,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<{ order: number[]; starts: number[] }> {
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const kinds: LineKind[] = [];
   const starts = [0];
   for (let start = 0; start < bytes.length;) {
@@ -49,11 +49,11 @@ const LINES_PER_BATCH = 1_000;
  * Writes a log oldest line first. If it mixes several servers, each line is prefixed with its server's name.
  * Rejects like {@link linesInOrder}.
  */
-export async function* rearrangedLog(bytes: Buffer, pace: Pace): AsyncGenerator<Uint8Array> {
-  const { order, starts } = await linesInOrder(bytes, pace);
+export async function* rearrangedLog(bytes: Buffer, control: TaskControl): AsyncGenerator<Uint8Array> {
+  const { order, starts } = await linesInOrder(bytes, control);
   const lineAt = (line: number): Buffer => bytes.subarray(starts[line], starts[line + 1]);
   const servers = new ServerOfLines();
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   for (const [index, line] of needsServerPrefixes(headIn(bytes).lines) ? order.entries() : []) {
     servers.add(lineAt(line).toString('utf8', 0, LINE_PREFIX_BYTES));
     if (index % LINES_PER_BATCH === 0) await yielder.yieldIfDue();

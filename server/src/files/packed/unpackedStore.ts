@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../unpack/compressedBytes.ts';
 import { Damaged, LimitReached } from '../../unpack/limits.ts';
 import { TempFile } from './tempFile.ts';
@@ -33,7 +33,7 @@ export interface UnpackedBytes {
  * Decompresses a file chunk by chunk into `add`. Rejects with Damaged or LimitReached after the last intact
  * chunk.
  */
-export type UnpackInto = (add: (chunk: Uint8Array) => Promise<void>, pace: Pace) => Promise<void>;
+export type UnpackInto = (add: (chunk: Uint8Array) => Promise<void>, control: TaskControl) => Promise<void>;
 
 interface StoredFile extends UnpackedBytes {
   readonly memory: number;
@@ -75,9 +75,9 @@ export class UnpackedStore {
     key: string,
     unpack: UnpackInto,
     use: (bytes: UnpackedBytes) => Promise<Result>,
-    pace: Pace = {},
+    control: TaskControl = {},
   ): Promise<Result> {
-    const file = await this.#get(key, unpack, pace);
+    const file = await this.#get(key, unpack, control);
     file.readers++;
     try {
       return await use(file);
@@ -97,7 +97,7 @@ export class UnpackedStore {
     return { memory, disk };
   }
 
-  async #get(key: string, unpack: UnpackInto, pace: Pace): Promise<StoredFile> {
+  async #get(key: string, unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
     for (;;) {
       const stored = this.#files.get(key);
       if (stored) {
@@ -106,18 +106,18 @@ export class UnpackedStore {
         return stored;
       }
       const pending = this.#pending.get(key);
-      if (!pending) return this.#begin(key, unpack, pace);
+      if (!pending) return this.#begin(key, unpack, control);
       try {
         return await pending;
       } catch {
         // The caller that started it may have cancelled. This call then decompresses the file itself.
-        pace.signal?.throwIfAborted();
+        control.signal?.throwIfAborted();
       }
     }
   }
 
-  #begin(key: string, unpack: UnpackInto, pace: Pace): Promise<StoredFile> {
-    const unpacking = this.#store(unpack, pace)
+  #begin(key: string, unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
+    const unpacking = this.#store(unpack, control)
       .then((file) => {
         for (const other of this.#files.keys()) if (isOtherState(other, key)) this.#drop(other);
         this.#files.set(key, file);
@@ -129,7 +129,7 @@ export class UnpackedStore {
     return unpacking;
   }
 
-  async #store(unpack: UnpackInto, pace: Pace): Promise<StoredFile> {
+  async #store(unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
     let first: Uint8Array[] = [];
     let size = 0;
     let target: TempFile | CompressedBytes | undefined;
@@ -145,7 +145,7 @@ export class UnpackedStore {
         target ??= await this.#create(first);
         first = [];
         await target.add(chunk);
-      }, pace);
+      }, control);
     } catch (error) {
       if (!(error instanceof Damaged || error instanceof LimitReached)) {
         if (target instanceof TempFile) await target.close();

@@ -3,7 +3,7 @@ import type { Slice } from '../../protocol/documentUris.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { LogFile } from '../logFile.ts';
 
 const CHUNK = 1 << 20;
@@ -90,11 +90,11 @@ export async function isSliceCurrent(log: LogFile, slice: Slice, signal?: AbortS
 export async function lineOfHit(
   log: LogFile,
   byteOffset: number,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<number | undefined> {
-  const fences = await log.fences(pace);
-  const byte = (await log.printed?.byteAt?.(byteOffset, pace)) ?? byteOffset;
-  return byte < sizeOf(fences) ? lineAt(log, fences, byte, pace.signal) : undefined;
+  const fences = await log.fences(control);
+  const byte = (await log.printed?.byteAt?.(byteOffset, control)) ?? byteOffset;
+  return byte < sizeOf(fences) ? lineAt(log, fences, byte, control.signal) : undefined;
 }
 
 /** Returns the 0-based line that begins at `byte`, which must be the start of a line. */

@@ -3,7 +3,7 @@ import { type Stamp, stamp } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { eachLine } from '../text/lines.ts';
-import type { Pace } from '../yielder.ts';
+import type { TaskControl } from '../yielder.ts';
 
 /**
  * The time index of a file: blocks of whole records, each with its earliest and latest timestamp. It takes 48
@@ -51,7 +51,7 @@ const MAX_GAP_BYTES = 4 * BLOCK_BYTES;
 export async function buildFences(
   source: ByteSource,
   heads: HeadFinder,
-  pace: Pace = {},
+  control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
 ): Promise<Fences> {
   const columns = new FenceColumns();
@@ -69,7 +69,7 @@ export async function buildFences(
       }
       line++;
     },
-    { ...pace, from: from.byte },
+    { ...control, from: from.byte },
   );
   return columns.finish(source.size, line);
 }

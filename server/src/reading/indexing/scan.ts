@@ -1,7 +1,7 @@
 import type { Dialect, HeadFinder, HeadShape } from '../../log/format.ts';
 import { AHEAD_BYTES, BEHIND_BYTES, CHUNK_BYTES, Kernel, ROW_NUMBERS } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import type { Pace } from '../yielder.ts';
+import type { TaskControl } from '../yielder.ts';
 import { BLOCK_BYTES, type Fences, fencesOf } from './fences.ts';
 
 /** A range of a file that is scanned independently. */
@@ -55,7 +55,7 @@ export async function scanUnit(
   source: ByteSource,
   heads: ScannedHeads | undefined,
   unit: ScanUnit,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ScannedUnit> {
   const { from, to, opens } = unit;
   const lines = unit.lines && heads !== undefined;
@@ -75,7 +75,7 @@ export async function scanUnit(
   let last = LF;
   let kept = 0;
   for (let position = from, hasStarted = false; ;) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     // A growing file is scanned up to the size that it had when it was opened.
     const room = Math.min(CHUNK_BYTES, kept + source.size - position);
     const read = await source.read(chunk.subarray(kept, room), position);
@@ -94,7 +94,7 @@ export async function scanUnit(
     kernel.scan(length, offset, !isEnd);
     take();
     if (length > 0) last = chunk[length - 1] ?? LF;
-    pace.progress?.(Math.min(position, to) - from);
+    control.progress?.(Math.min(position, to) - from);
     if (isEnd) {
       if (lines) await skipNuls(kernel, source, offset, filled);
       kernel.end();
@@ -207,10 +207,10 @@ const LINE = 1;
 export async function scanFences(
   source: ByteSource,
   heads: ScannedHeads,
-  pace: Pace = {},
+  control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
 ): Promise<Fences> {
   const { size } = source;
   const unit = { from: from.byte, to: size, line: from.line, opens: true, lines: true, ids: false };
-  return joinUnits([await scanUnit(source, heads, unit, pace)]);
+  return joinUnits([await scanUnit(source, heads, unit, control)]);
 }

@@ -9,7 +9,7 @@ import {
   takeKernel,
 } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import type { Pace } from '../yielder.ts';
+import type { TaskControl } from '../yielder.ts';
 import { type ManyTexts, manyTexts } from './manyTexts.ts';
 import { type NeedleGroup, groupsOf } from './needleGroups.ts';
 
@@ -74,7 +74,7 @@ export async function findText(
   source: ByteSource,
   needles: readonly Uint8Array[],
   onLines: (lines: readonly FoundLine[], around: BufferedBytes) => unknown,
-  pace: Pace = {},
+  control: TaskControl = {},
   { from, to, beginsLine, isBare }: SearchRange = { from: 0, to: source.size },
 ): Promise<SearchEnd> {
   const kernel = takeKernel();
@@ -84,7 +84,7 @@ export async function findText(
   let kept = 0;
   let searched = from;
   for (let position = from; searched < Math.min(to, source.size);) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     const room = Math.min(CHUNK_BYTES, kept + source.size - position, kept + to + AHEAD_BYTES - position);
     const read = await source.read(chunk.subarray(kept, room), position);
     if (read === 0) break;
@@ -101,7 +101,7 @@ export async function findText(
     searched = offset + length;
     const around = { bytes: chunk.subarray(0, filled), offset };
     const isEnough = lines.length > 0 && (await onLines(lines, around)) === false;
-    pace.progress?.(Math.min(position, to) - from);
+    control.progress?.(Math.min(position, to) - from);
     if (isEnd || isEnough) break;
     kept = kernel.keep(length, filled);
   }

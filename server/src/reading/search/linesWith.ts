@@ -8,7 +8,7 @@ import {
 } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
-import { type Pace, yieldToOthers } from '../yielder.ts';
+import { type TaskControl, yieldToOthers } from '../yielder.ts';
 
 /** A text to search for. `isWanted` decides for each occurrence whether its line is wanted. */
 export interface WantedText {
@@ -42,7 +42,7 @@ export async function visitLinesWith(
   source: ByteSource,
   sought: readonly WantedText[],
   visit: (line: LineInChunk) => void | Promise<void>,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<void> {
   const kernel = takeKernel();
   const { chunk } = kernel;
@@ -50,7 +50,7 @@ export async function visitLinesWith(
   let line = 0;
   let yieldAt = performance.now() + WORK_MS;
   for (let position = 0; position < source.size;) {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     const read = await source.read(chunk.subarray(kept, CHUNK_BYTES), position);
     if (read === 0) break;
     const filled = kept + read;
@@ -77,7 +77,7 @@ export async function visitLinesWith(
       if (done) await done;
       if (++visited % CHECK_EVERY === 0 && performance.now() > yieldAt) {
         await yieldToOthers();
-        pace.signal?.throwIfAborted();
+        control.signal?.throwIfAborted();
         yieldAt = performance.now() + WORK_MS;
       }
     }
@@ -85,7 +85,7 @@ export async function visitLinesWith(
     chunk.copyWithin(0, length, filled);
     kept = filled - length;
     position += read;
-    pace.progress?.(position);
+    control.progress?.(position);
     await yieldToOthers();
     yieldAt = performance.now() + WORK_MS;
   }

@@ -1,5 +1,5 @@
 import type { ByteSource } from '../source/byteSource.ts';
-import type { Pace } from '../yielder.ts';
+import type { TaskControl } from '../yielder.ts';
 
 const LF = 0x0a;
 const CR = 0x0d;
@@ -21,7 +21,7 @@ export const MAX_LINE_BYTES = 32 << 20;
 export async function eachLine(
   source: ByteSource,
   visit: LineVisitor,
-  { from = 0, to = source.size, signal, progress }: { from?: number; to?: number } & Pace = {},
+  { from = 0, to = source.size, signal, progress }: { from?: number; to?: number } & TaskControl = {},
 ): Promise<void> {
   let buffer: Uint8Array = new Uint8Array(Math.max(0, Math.min(CHUNK, to - from)));
   let kept = 0;
@@ -56,7 +56,7 @@ async function nextLineStart(
   source: ByteSource,
   from: number,
   to: number,
-  { signal, progress }: Pace,
+  { signal, progress }: TaskControl,
 ): Promise<number> {
   const buffer = new Uint8Array(CHUNK);
   for (let position = from; position < to;) {

@@ -5,7 +5,7 @@ import { type Clock, clockErrorNotes, correctedClock } from '../../log/clock.ts'
 import { instant } from '../../log/instant.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import { formatDelta, formatSpan } from '../../protocol/spans.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import type { DatedLog } from './datedLogs.ts';
 import { measureSkews, nameOfReference, type NodeSkews } from './skew/measureSkews.ts';
@@ -206,9 +206,9 @@ const measureOnce = cachedAsync(async (ensemble: Ensemble, nameOf: (uri: string)
 export async function cachedSkews(
   ensemble: Ensemble,
   nameOf: (uri: string) => string,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<NodeSkews> {
   const measured = await measureOnce(ensemble, nameOf);
-  pace.signal?.throwIfAborted();
+  control.signal?.throwIfAborted();
   return measured;
 }

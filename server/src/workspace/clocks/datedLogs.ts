@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
@@ -20,7 +20,7 @@ export interface DatedLog {
 export type ClockErrors = ReadonlyMap<string, ClockError>;
 
 /** Information from outside the logs that helps to find their clocks. */
-export interface ClockOptions extends Pace {
+export interface ClockOptions extends TaskControl {
   /** The server of each log. A server's other logs may reveal its time zone. */
   readonly servers?: ServerOfLog | undefined;
   /** Measured errors, which the clocks then correct or report. */
@@ -68,15 +68,15 @@ export const clocksByUri = (logs: readonly DatedLog[]): ReadonlyMap<string, Cloc
 export async function clockedLogs(
   logs: readonly LogFile[],
   settings: Settings,
-  { servers, errors, ...pace }: ClockOptions = {},
+  { servers, errors, ...control }: ClockOptions = {},
 ): Promise<{ logs: readonly LogFile[]; clocks: ReadonlyMap<string, Clock> }> {
-  const clocks = await withZonesByTransactions(logs, await clocksOf(logs, settings, servers), pace);
-  const unfolded = await unfold(logs, clocks, pace);
+  const clocks = await withZonesByTransactions(logs, await clocksOf(logs, settings, servers), control);
+  const unfolded = await unfold(logs, clocks, control);
   if (unfolded === logs) return { logs, clocks: withErrors(clocks, errors) };
   const unfoldedClocks = await clocksOf(unfolded, settings, servers);
   return {
     logs: unfolded,
-    clocks: withErrors(await withZonesByTransactions(unfolded, unfoldedClocks, pace), errors),
+    clocks: withErrors(await withZonesByTransactions(unfolded, unfoldedClocks, control), errors),
   };
 }
 

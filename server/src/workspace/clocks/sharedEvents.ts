@@ -4,7 +4,7 @@ import { cached, cachedAsync } from '../../log/cached.ts';
 import { sharedMoment } from '../../log/sharedMoment.ts';
 import { lineText } from '../../reading/records/lineText.ts';
 import { findText, type OnLines } from '../../reading/search/findText.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 /** An event as one log recorded it. */
 export interface SharedEvent {
@@ -24,16 +24,19 @@ const cachedEvents = cachedAsync(readEvents);
  * Finds a log's events of the kinds that both server logs and transaction logs record. An unreadable log has
  * none. Rejects with the signal's reason.
  */
-export async function sharedEvents(log: LogFile, pace: Pace): Promise<ReadonlyMap<string, SharedEvent>> {
+export async function sharedEvents(
+  log: LogFile,
+  control: TaskControl,
+): Promise<ReadonlyMap<string, SharedEvent>> {
   try {
-    return await cachedEvents(log, pace);
+    return await cachedEvents(log, control);
   } catch {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     return new Map();
   }
 }
 
-async function readEvents(log: LogFile, pace: Pace): Promise<ReadonlyMap<string, SharedEvent>> {
+async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyMap<string, SharedEvent>> {
   const events = new Map<string, SharedEvent>();
   const { sharedMoments } = log.dialect;
   if (!sharedMoments) return events;
@@ -55,7 +58,7 @@ async function readEvents(log: LogFile, pace: Pace): Promise<ReadonlyMap<string,
       for (const { bytes, line, offset } of lines) if (bytes) add(bytes, line, offset);
       return events.size < MAX_EVENTS;
     },
-    pace,
+    control,
   );
   return events;
 }

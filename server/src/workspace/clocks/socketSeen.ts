@@ -3,7 +3,7 @@ import type { Dialect } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { findText } from '../../reading/search/findText.ts';
 import { type ByteSource, yieldingSource } from '../../reading/source/byteSource.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 /** How many bytes are read after a socket's last record, to check that the log continues. */
 const LOOKAHEAD_BYTES = 256 << 10;
@@ -20,7 +20,7 @@ export async function lastSeen(
   log: LogFile,
   addresses: readonly string[],
   continuesWithinMs: number,
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<Map<string, Stamp>> {
   const seen = new Map<string, Stamp>();
   if (addresses.length === 0) return seen;
@@ -39,7 +39,7 @@ export async function lastSeen(
           }
         }
       },
-      pace,
+      control,
     );
     for (const [index, address] of addresses.entries()) {
       const last = await lastOf(source, log.dialect, address, (places[index] ?? []).slice(-LAST_PLACES));

@@ -5,7 +5,7 @@ import { cached } from '../../log/cached.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { MIN_SETBACK_MS, type StepBack, StepSearch } from '../../passes/clockSteps.ts';
 import type { Fences } from '../../reading/indexing/fences.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 
 /** The places where the timestamps of a log go back and stay there. */
 export interface StepsBack {
@@ -18,22 +18,22 @@ export interface StepsBack {
 /** How many of the newest blocks with out-of-order lines are read: 64 MiB. */
 const MAX_BLOCKS = 2_048;
 
-const searchOf = cached((log: LogFile): RunOnce<StepsBack> => runOnce((pace) => findSteps(log, pace)));
+const searchOf = cached((log: LogFile): RunOnce<StepsBack> => runOnce((control) => findSteps(log, control)));
 
 /**
  * Finds where the timestamps of a log go back by a second or more. The index shows which blocks to read, so
  * the size of the log does not matter. A step that is shorter than the silence around it cannot be detected.
  * Rejects with the signal's reason or an I/O error.
  */
-export function stepsBackIn(log: LogFile, pace?: Pace): Promise<StepsBack> {
-  return searchOf(log)(pace);
+export function stepsBackIn(log: LogFile, control?: TaskControl): Promise<StepsBack> {
+  return searchOf(log)(control);
 }
 
 /** Returns the steps of a log if the search has already finished. */
 export const knownStepsBack = (log: LogFile): readonly StepBack[] | undefined => searchOf(log).done()?.steps;
 
-async function findSteps(log: LogFile, pace: Pace = {}): Promise<StepsBack> {
-  const fences = await log.fences(pace);
+async function findSteps(log: LogFile, control: TaskControl = {}): Promise<StepsBack> {
+  const fences = await log.fences(control);
   const { count, min, max, setbacks } = fences;
   const first = firstSearched(fences);
   const search = new StepSearch();
@@ -42,7 +42,7 @@ async function findSteps(log: LogFile, pace: Pace = {}): Promise<StepsBack> {
     const isInOrder = (setbacks?.[index] ?? 0) <= MIN_SETBACK_MS;
     if (isInOrder && search.skips(min[index] ?? Infinity, max[index] ?? -Infinity)) continue;
     await yielder.yieldIfDue();
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     const { stamps, starts, headLines, offset, firstLine } = (await blockAt(log, index)).block;
     for (const [head, at] of stamps.entries())
       if (Number.isFinite(at))

@@ -7,7 +7,7 @@ import type { Stamp } from '../../log/instant.ts';
 import { StepSearch } from '../../passes/clockSteps.ts';
 import { buildFences, type Fences } from '../../reading/indexing/fences.ts';
 import { eachLine } from '../../reading/text/lines.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { type FoldTransition, unfoldedDialect } from './unfoldedDialect.ts';
 
 /** A log up to this size is indexed on demand. A larger one is unfolded only after its index is built. */
@@ -32,13 +32,13 @@ const known = new WeakMap<LogFile, Unfolded>();
 export async function unfold(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
-  pace: Pace & { readonly whole?: boolean } = {},
+  control: TaskControl & { readonly whole?: boolean } = {},
 ): Promise<readonly LogFile[]> {
   const changed = new Map<LogFile, LogFile>();
   for (const log of logs) {
     const zone = clocks.get(log.uri)?.zone.name;
     if (log.dialect.timeBase !== 'local' || log.folds || zone === undefined || !mayFold(zone)) continue;
-    const found = await unfoldedLog(log, zone, pace);
+    const found = await unfoldedLog(log, zone, control);
     if (found) changed.set(log, found);
   }
   return changed.size === 0 ? logs : logs.map((log) => changed.get(log) ?? log);
@@ -47,24 +47,25 @@ export async function unfold(
 async function unfoldedLog(
   log: LogFile,
   zone: string,
-  { whole = false, ...pace }: Pace & { readonly whole?: boolean },
+  { whole = false, ...control }: TaskControl & { readonly whole?: boolean },
 ): Promise<LogFile | undefined> {
   const before = known.get(log);
   if (before?.zone === zone) return before.log;
   const isDeferred = !whole && log.size > SMALL_BYTES;
   const { builtFences } = log;
-  const fences = isDeferred && builtFences ? builtFences() : await fencesOrNone(log, pace);
+  const fences = isDeferred && builtFences ? builtFences() : await fencesOrNone(log, control);
   if (!fences?.range) return undefined;
   const folds = foldsBetween(zone, fences.range.min, fences.range.max);
-  const finding = folds.length === 0 ? Promise.resolve(undefined) : unfoldAt(log, zone, fences, folds, pace);
+  const finding =
+    folds.length === 0 ? Promise.resolve(undefined) : unfoldAt(log, zone, fences, folds, control);
   known.set(log, { zone, log: finding });
   finding.catch(() => known.delete(log));
   return finding;
 }
 
-const fencesOrNone = (log: LogFile, pace: Pace): Promise<Fences | undefined> =>
-  log.fences(pace).catch(() => {
-    pace.signal?.throwIfAborted();
+const fencesOrNone = (log: LogFile, control: TaskControl): Promise<Fences | undefined> =>
+  log.fences(control).catch(() => {
+    control.signal?.throwIfAborted();
     return undefined;
   });
 
@@ -73,12 +74,12 @@ async function unfoldAt(
   zone: string,
   fences: Fences,
   folds: readonly Fold[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<LogFile | undefined> {
   const transitions: FoldTransition[] = [];
   const unresolved: Fold[] = [];
   for (const fold of folds) {
-    const { line, records } = await findTransition(log, fences, fold, pace);
+    const { line, records } = await findTransition(log, fences, fold, control);
     if (line !== undefined) transitions.push({ fold, line });
     else if (records > 0) unresolved.push(fold);
   }
@@ -120,7 +121,7 @@ async function findTransition(
   log: LogFile,
   { count, offsets, lines, min, max }: Fences,
   { from, to }: Fold,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<{ line: number | undefined; records: number }> {
   const blocks = Array.from({ length: count }, (_, block) => block).filter(
     (block) => (min[block] ?? Infinity) < to + MARGIN_MS && (max[block] ?? -Infinity) >= from - MARGIN_MS,
@@ -142,7 +143,7 @@ async function findTransition(
         }
         line++;
       },
-      { ...pace, from: offsets[first] ?? 0, to: offsets[last + 1] ?? source.size },
+      { ...control, from: offsets[first] ?? 0, to: offsets[last + 1] ?? source.size },
     );
   });
   const steps = search

@@ -3,7 +3,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
 import { formatOffset } from '../../log/zone.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import { lastEvents, sharedEvents } from './sharedEvents.ts';
 
@@ -20,7 +20,7 @@ const MAX_APART_MS = 5 * 60_000;
 export async function withZonesByTransactions(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ReadonlyMap<string, Clock>> {
   const transactions = logs.filter(({ dialect }) => dialect.sharedMoments && dialect.timeBase === 'utc');
   if (transactions.length === 0) return clocks;
@@ -32,7 +32,7 @@ export async function withZonesByTransactions(
   const zones = new Map<string | undefined, Clock['zone']>();
   for (const log of logs) {
     if (!isAssumed(log) || !log.dialect.sharedMoments) continue;
-    const zone = await zoneOf(log, transactionsOf.get(nodeOf(log)) ?? [], pace);
+    const zone = await zoneOf(log, transactionsOf.get(nodeOf(log)) ?? [], control);
     if (zone) zones.set(nodeOf(log), zone);
   }
   const found = new Map(clocks);
@@ -48,14 +48,14 @@ export async function withZonesByTransactions(
 async function zoneOf(
   log: LogFile,
   transactions: readonly LogFile[],
-  pace: Pace,
+  control: TaskControl,
 ): Promise<Clock['zone'] | undefined> {
   const proposedAt = new Map<string, number>();
   for (const transactionLog of transactions)
-    for (const [event, { stamp }] of await sharedEvents(transactionLog, pace))
+    for (const [event, { stamp }] of await sharedEvents(transactionLog, control))
       if (!proposedAt.has(event)) proposedAt.set(event, stamp);
   if (proposedAt.size === 0) return undefined;
-  const first = [...(await sharedEvents(log, pace))].map(([event, { stamp }]) => [event, stamp] as const);
+  const first = [...(await sharedEvents(log, control))].map(([event, { stamp }]) => [event, stamp] as const);
   const logged = first.some(([event]) => proposedAt.has(event)) ? first : [...(await lastEvents(log))];
   const differences = logged.flatMap(([event, stamp]) => {
     const proposed = proposedAt.get(event);

@@ -3,7 +3,7 @@ import { readOnce } from '../../files/perLog.ts';
 import { instant, type Stamp } from '../../log/instant.ts';
 import { formatOffset, offsetMinutes } from '../../log/zone.ts';
 import type { NodeClock } from '../../protocol/clocks.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { NodeSkews } from './skew/measureSkews.ts';
 import { messageText } from './skew/skewTexts.ts';
@@ -83,7 +83,7 @@ const MAX_BYTES = 512 << 20;
 export async function zoneBySockets(
   { node }: Member,
   clocks: Ensemble['clocks'],
-  pace?: Pace,
+  control?: TaskControl,
 ): Promise<NodeClock['zoneTold']> {
   const server = node.logs.find(({ dialect }) => dialect.messages);
   const clock = server && clocks.get(server.uri);
@@ -96,14 +96,14 @@ export async function zoneBySockets(
       !dialect.messages,
   );
   if (trueTime.length === 0) return undefined;
-  const { ends } = await readOnce(server, 'serverMessages', pace);
+  const { ends } = await readOnce(server, 'serverMessages', control);
   const last = new Map<string, Stamp>();
   for (const { address, stamp } of ends) last.set(address, stamp);
   const addresses = [...last.keys()].slice(-MAX_SOCKETS);
   const offsets = new Map<number, number>();
   for (const log of trueTime) {
-    const seen = await lastSeen(log, addresses, MAX_GAP_MS, pace).catch(() => {
-      pace?.signal?.throwIfAborted();
+    const seen = await lastSeen(log, addresses, MAX_GAP_MS, control).catch(() => {
+      control?.signal?.throwIfAborted();
       return new Map<string, Stamp>();
     });
     for (const [address, gone] of seen) {

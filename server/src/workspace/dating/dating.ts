@@ -269,14 +269,14 @@ function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | un
     ...log,
     dialect,
     dating: { zone: { ...first, reason, plusMinusMs, assumed: known.some(({ assumed }) => assumed) } },
-    fences: (pace) => {
+    fences: (control) => {
       fences ??= log
         .read((bytes) => buildFences(bytes, dialect.heads(), {}))
         .catch((error: unknown) => {
           fences = undefined;
           throw error;
         });
-      pace?.signal?.throwIfAborted();
+      control?.signal?.throwIfAborted();
       return fences;
     },
   };

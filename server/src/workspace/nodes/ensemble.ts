@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, clockErrorNotes } from '../../log/clock.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { ClientLog } from '../clients/clientLog.ts';
 import { type ClockOptions, clockedLogs } from '../clocks/datedLogs.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
@@ -60,8 +60,8 @@ export interface EnsembleLimits {
 /** Assigns logs to servers, before the clocks are known. Rejects with the signal's reason. */
 export const firstRoster = (
   sources: RosterSources,
-  { maxUnpacked = Infinity, ...pace }: Pace & EnsembleLimits = {},
-): Promise<Roster> => rosterOf({ ...sources, logs: withoutPacked(sources.logs, maxUnpacked) }, pace);
+  { maxUnpacked = Infinity, ...control }: TaskControl & EnsembleLimits = {},
+): Promise<Roster> => rosterOf({ ...sources, logs: withoutPacked(sources.logs, maxUnpacked) }, control);
 
 export interface EnsembleSources extends RosterSources {
   readonly name?: string | undefined;
@@ -73,17 +73,21 @@ export interface EnsembleSources extends RosterSources {
 export async function ensembleOf(
   { logs: all, name = 'ensemble', roster: known, ...rest }: EnsembleSources,
   settings: Settings,
-  { maxUnpacked = Infinity, errors, ...pace }: Pace & EnsembleLimits & Pick<ClockOptions, 'errors'> = {},
+  {
+    maxUnpacked = Infinity,
+    errors,
+    ...control
+  }: TaskControl & EnsembleLimits & Pick<ClockOptions, 'errors'> = {},
 ): Promise<Ensemble> {
   const sources = { ...rest, logs: withoutPacked(all, maxUnpacked) };
-  const first = known ?? (await rosterOf(sources, pace));
+  const first = known ?? (await rosterOf(sources, control));
   const { logs, clocks } = await clockedLogs(sources.logs, settings, {
-    ...pace,
+    ...control,
     errors,
     servers: serversOf(first),
   });
-  const roster = logs === sources.logs ? first : await rosterOf({ ...sources, logs }, pace);
-  const yielder = new Yielder(pace);
+  const roster = logs === sources.logs ? first : await rosterOf({ ...sources, logs }, control);
+  const yielder = new Yielder(control);
   const found: { readonly node: RosterNode; readonly periods: RolePeriod[]; readonly notes: string[] }[] = [];
   for (const node of roster.nodes) {
     const { roleHistories, notes } = roleHistoriesOf(node, roster.factsByLog, clocks, sources.nameOf);

@@ -4,7 +4,7 @@ import { type Activity, activityOf } from '../../grouping/activity.ts';
 import type { Place, PlacedFact, ServerFact } from '../../log/server.ts';
 import type { FoundRoleChange, LostPeers, IncomingPeer } from '../../passes/roleChangeCollector.ts';
 import { factKey, type FoundFact, MAX_FACTS, type ServerFacts } from '../../passes/serverFacts.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 
 export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
   readonly at: Place;
@@ -27,8 +27,8 @@ export interface LogFacts extends Pick<
  * Reads the first and last MiB of a log, unless all of it has been read already. Rejects with the signal's reason or an I/O
  * error.
  */
-export const factsAtEnds = (log: LogFile, pace?: Pace): Promise<LogFacts> =>
-  isReadWhole(log) ? factsInWholeLog(log, pace) : readEnds(log, pace);
+export const factsAtEnds = (log: LogFile, control?: TaskControl): Promise<LogFacts> =>
+  isReadWhole(log) ? factsInWholeLog(log, control) : readEnds(log, control);
 
 /** When and where the server of a log ran; undefined for other logs and for excerpts in notes. */
 export function activityIn(log: LogFile, factsByLog: ReadonlyMap<string, LogFacts>): Activity | undefined {
@@ -50,10 +50,10 @@ export const isFiltered = (facts: LogFacts): boolean => facts.hasMissingLines ||
 export const isReadWhole = (log: LogFile): boolean => alreadyRead(log, 'scanLog') !== undefined;
 
 /** Reads all of a log. Rejects as {@link factsAtEnds}. */
-export async function factsInWholeLog(log: LogFile, pace?: Pace): Promise<LogFacts> {
-  const ends = await readEnds(log, pace);
+export async function factsInWholeLog(log: LogFile, control?: TaskControl): Promise<LogFacts> {
+  const ends = await readEnds(log, control);
   if (!ends.unread) return ends;
-  const scanned = await readOnce(log, 'scanLog', pace);
+  const scanned = await readOnce(log, 'scanLog', control);
   const { changes, lost, peerAddresses, hasMissingLines } = scanned.roles;
   // The scan skips records that merely show a role, because there are many. Keep those found at the ends.
   const shown = ends.roleChanges.filter(({ change }) => change.is === 'shows');
@@ -78,8 +78,8 @@ export async function factsInWholeLog(log: LogFile, pace?: Pace): Promise<LogFac
   };
 }
 
-async function readEnds(log: LogFile, pace?: Pace): Promise<LogFacts> {
-  const { facts, changes, commits: _commits, ...rest } = await readOnce(log, 'serverFacts', pace);
+async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> {
+  const { facts, changes, commits: _commits, ...rest } = await readOnce(log, 'serverFacts', control);
   // The myid of one server changes only with a restart.
   const isMixed =
     writersOf(facts).length > 1 &&

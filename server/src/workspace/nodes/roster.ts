@@ -10,7 +10,7 @@ import { groupByServer, type Ungrouped } from '../../grouping/groupByServer.ts';
 import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
 import type { PlacedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { type Pace, Yielder } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications.ts';
 import { type ClusterFile, clusterFilesAmong, listsInNotes } from './clusterFiles.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
@@ -63,7 +63,7 @@ const CONCURRENCY = 2;
  */
 export async function rosterOf(
   { logs: all, applications, foreign, bundles, reader, nameOf }: RosterSources,
-  { whole = false, ...pace }: Pace & { readonly whole?: boolean } = {},
+  { whole = false, ...control }: TaskControl & { readonly whole?: boolean } = {},
 ): Promise<Roster> {
   const clientUris = clientUrisOf(applications);
   const logs = clientUris.size > 0 ? all.filter(({ uri }) => !clientUris.has(uri)) : all;
@@ -80,7 +80,7 @@ export async function rosterOf(
       ? REDUCED_FULL_READ_BYTES
       : MAX_FULL_READ_BYTES;
   await mapConcurrently(informative, CONCURRENCY, async (log) => {
-    pace.signal?.throwIfAborted();
+    control.signal?.throwIfAborted();
     try {
       const isLarge = log.size > maxWholeBytes;
       if (isLarge && log.packed?.isUnpacked() === false) {
@@ -92,15 +92,18 @@ export async function rosterOf(
         );
         return;
       }
-      factsByLog.set(log.uri, await (isLarge ? factsAtEnds(log, pace) : factsInWholeLog(log, pace)));
+      factsByLog.set(log.uri, await (isLarge ? factsAtEnds(log, control) : factsInWholeLog(log, control)));
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       notes.push(t('{0}: cannot be read: {1}.', nameOf(log.uri), readingProblem(error)));
     }
   });
-  const files = [...(await clusterFilesAmong(foreign, bundles, pace.signal)), ...(await listsInNotes(logs))];
+  const files = [
+    ...(await clusterFilesAmong(foreign, bundles, control.signal)),
+    ...(await listsInNotes(logs)),
+  ];
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
-  const yielder = new Yielder(pace);
+  const yielder = new Yielder(control);
   const names = nodeNames(logs);
   const factsOf = ({ uri, fromNeighbours }: LogFile): readonly PlacedFact[] => {
     const facts = factsByLog.get(uri)?.facts ?? [];
@@ -119,7 +122,7 @@ export async function rosterOf(
   };
   await yielder.yieldIfDue();
   const { groups, configured, unowned } = reader
-    ? await reader.group(ungrouped, pace)
+    ? await reader.group(ungrouped, control)
     : groupByServer(ungrouped);
   await yielder.yieldIfDue();
   const index = new FactIndex(

@@ -3,7 +3,7 @@ import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/perLog.ts';
 import { sessionTable } from '../../passes/sessionTable.ts';
 import { mapConcurrently, within } from '../../reading/promises.ts';
-import type { Pace } from '../../reading/yielder.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import { MAX_FULL_READ_BYTES } from '../nodes/roster.ts';
 import { SessionCatalogue } from './sessionCatalogue.ts';
@@ -39,10 +39,13 @@ export class SessionReadings {
    * Returns the sessions of all logs. Unless `whole` is set, large logs that have not been read are read in
    * the background. Rejects with the signal's reason.
    */
-  async all({ whole = false, ...pace }: Pace & { readonly whole?: boolean } = {}): Promise<SessionCatalogue> {
-    const ensemble = (this.#ensemble = await this.#servers(pace.signal));
+  async all({
+    whole = false,
+    ...control
+  }: TaskControl & { readonly whole?: boolean } = {}): Promise<SessionCatalogue> {
+    const ensemble = (this.#ensemble = await this.#servers(control.signal));
     const wanted = logsOf(ensemble).filter((log) => mayNameSessions(log) && (whole || !isLarge(log)));
-    await this.#read(wanted, pace);
+    await this.#read(wanted, control);
     if (!whole) this.#readInBackground();
     return this.#catalogueOf(ensemble);
   }
@@ -110,13 +113,13 @@ export class SessionReadings {
     }
   }
 
-  async #read(logs: readonly LogFile[], pace: Pace = {}): Promise<void> {
+  async #read(logs: readonly LogFile[], control: TaskControl = {}): Promise<void> {
     await mapConcurrently(logs, CONCURRENCY, async (log) => {
       try {
-        await readOnce(log, 'sessions', pace);
+        await readOnce(log, 'sessions', control);
         this.#failed.delete(log);
       } catch (error) {
-        pace.signal?.throwIfAborted();
+        control.signal?.throwIfAborted();
         this.#failed.set(log, t('cannot be read: {0}', readingProblem(error)));
       }
     });

@@ -15,7 +15,7 @@ export const corruptStream: Rule = {
     lookalike: 'A real packet above `jute.maxbuffer`. Its length is positive and below 100 MB.',
     fix: 'Leave `jute.maxbuffer` as it is. If it happens again, capture the quorum port at both ends, and check proxies, network cards and memory.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const packet = refusedPacket(outage, cluster);
     if (!packet || isPlausibleLength(packet.bytes)) return undefined;
     return {

@@ -23,9 +23,9 @@ export const fileLimit: Rule = {
     evidence: '`Too many open files`, when it accepts a connection or opens a file.',
     fix: 'Raise `ulimit -n` (`LimitNOFILE` in systemd), and [restart](#restart) the server. `ss -tn` shows whether a client leaks connections.',
   },
-  wentOut: ({ server, from }) =>
+  whyDown: ({ server, from }) =>
     findOutage(server, { from: shift(from, -server.timeoutMs), to: shift(from, NEAR_MS) }),
-  async stayedOut(outage) {
+  async whyNotJoined(outage) {
     const finding = await findOutage(outage.server, outage);
     // Refused clients alone do not show that the server was out.
     return isOnlySuspected(outage) && finding?.certainty !== 'proven' ? undefined : finding;

@@ -15,7 +15,7 @@ export const packetTooLarge: Rule = {
       'A follower or its leader closes their connection with `Unreasonable length` and a plausible size.',
     fix: 'Set `-Djute.maxbuffer` to the same larger value on all servers, and [restart](#restart) them. Find the client that writes so much at once.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const { server } = outage;
     const { refusal, bytes = 0 } = refusedPacket(outage, cluster) ?? {};
     if (!isPlausibleLength(bytes)) return undefined;

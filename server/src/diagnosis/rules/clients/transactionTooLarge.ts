@@ -17,7 +17,7 @@ export const transactionTooLarge: Rule = {
       'A damaged file, which almost always gives a negative or huge length. If a higher limit only leads to another error, the file is damaged.',
     fix: 'Do not delete the data. Set `-Djute.maxbuffer` above that size on all servers, and [restart](#restart) them.',
   },
-  async stayedOut(outage) {
+  async whyNotJoined(outage) {
     const failures = (await messagesWith(outage.server, 'Unreasonable length', outage)).filter((failure) => {
       const length = lengthIn(failure);
       return length > 0 && length < MAX_PLAUSIBLE_BYTES;

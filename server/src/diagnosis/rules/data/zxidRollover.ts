@@ -11,7 +11,7 @@ export const zxidRollover: Rule = {
     evidence: 'The leader steps down with `zxid lower 32 bits have rolled over`.',
     fix: 'This is by design after 2³² writes in one epoch. Reduce the write rate, or restart the leader at a quiet time before then.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const [rollover] = troublesAtStart(outage, 'zxids-used-up');
     if (!rollover || outage.was.role === 'following') return undefined;
     return {

@@ -25,7 +25,7 @@ export const slowFsync: ExcerptRule = {
       'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot.',
     fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [move the transaction logs](#move-the-transaction-logs) to a disk of their own.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const fsync = findCausingSlowFsync(outage, cluster);
     // A pause prolongs the fsync that it interrupts.
     if (!fsync || (await findCausingPause(outage, cluster)) || (await processEndOf(outage, cluster)))

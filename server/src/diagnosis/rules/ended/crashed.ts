@@ -23,13 +23,13 @@ export const crashed: Rule = {
       'The process exits with a code other than 0, or it or a critical thread ends with a severe error that no other rule knows. The cause is the last error before the exit.',
     fix: "Read that error, and search ZooKeeper's issue tracker for it and your version. [Restart](#restart) the server if it is still out.",
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const end = await processEndOf(outage, cluster);
     const failure = end?.failure ?? (outage.by.isFailure && troublesAtStart(outage, 'failed').at(0));
     return failure?.is === 'failed' ? describe(failure, outage, cluster, end !== undefined) : undefined;
   },
   // A paste, or a log of warnings, shows the exit without the role that it ended.
-  stayedOut(outage, cluster) {
+  whyNotJoined(outage, cluster) {
     const failure = outage.was.role === 'unknown' ? failuresIn(outage.server, outage).at(-1) : undefined;
     return failure && OWN_EXIT.test(failure.text) ? describe(failure, outage, cluster, true) : undefined;
   },

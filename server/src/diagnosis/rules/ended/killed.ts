@@ -14,7 +14,7 @@ export const killed: Rule = {
       'The GC log lacks the heap summary that this JVM prints on a clean exit, or systemd or Kubernetes reports SIGKILL.',
     fix: 'Look for the OOM killer in `dmesg`, for `OOMKilled` in `kubectl describe pod`, and for `zookeeper.out` and `hs_err_pid*.log`.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const end = await quietEndOf(outage, cluster);
     if (end?.how !== 'killed' || end.silentSince !== undefined) return undefined;
     const finding: Finding = {

@@ -93,7 +93,7 @@ export const notLaunched: Rule = {
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Correct the option, path or variable that the error names, and [restart](#restart) the server.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const line = (await lastOutputOf(outage, cluster)).map(failureIn).find(Boolean);
     const words = line && describe({ reason: line.text });

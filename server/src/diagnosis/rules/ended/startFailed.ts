@@ -14,7 +14,7 @@ export const startFailed: Rule = {
     evidence: 'A start ends with an error that no other rule knows.',
     fix: 'Correct what the last `Caused by` of that error names, and [restart](#restart) the server.',
   },
-  async stayedOut(outage) {
+  async whyNotJoined(outage) {
     const errors = (await errorsDuring(outage)).filter(({ kind }) => kind === 'start-failed');
     const starts = failedStarts(outage);
     // Without roles, as in an excerpt, only the error itself shows a start.

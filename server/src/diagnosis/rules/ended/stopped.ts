@@ -14,7 +14,7 @@ export const stopped: Rule = {
       'The server logs its shutdown, its GC log ends with the heap summary that a JVM prints on a clean exit, or systemd or Kubernetes reports SIGTERM.',
     fix: 'If the stop was not planned, find out who sent SIGTERM: `journalctl`, or the events of the pod.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const end = await quietEndOf(outage, cluster);
     if (end?.how !== 'stopped' || end.silentSince !== undefined) return undefined;
     return {

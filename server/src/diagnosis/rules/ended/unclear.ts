@@ -16,7 +16,7 @@ export const endedUnclear: Rule = {
     lookalike: 'A freeze or a cut link. The peers then time out, and do not see the connections close.',
     fix: 'ZooKeeper logs nothing on SIGTERM or SIGKILL. `journalctl`, `zookeeper.out` or `kubectl describe pod` show what ended it.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const end = await quietEndOf(outage, cluster);
     if (end?.how !== 'unclear' || end.silentSince !== undefined) return undefined;
     const isInferred = noticedBy(outage) !== undefined;

@@ -12,7 +12,7 @@ export const unresponsive: Rule = {
       'Its connections were not closed, the others timed out waiting for it, and its next line is a start.',
     fix: 'Check the uptime and the system log of the host.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const end = await quietEndOf(outage, cluster);
     if (end?.silentSince === undefined) return undefined;
     return {

@@ -29,7 +29,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
   return {
     ...rule,
     kind: 'crashed',
-    async stayedOut(outage, cluster) {
+    async whyNotJoined(outage, cluster) {
       const { server } = outage;
       const election = longestElection(outage);
       if (!election || election.to - election.from < server.timeoutMs) return undefined;

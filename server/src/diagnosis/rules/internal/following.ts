@@ -26,12 +26,12 @@ export const followingError: Rule = {
       '`Exception when following the leader` with a `NullPointerException` or a similar error, and not with one of the connection. A brief retry during an outage with another cause is not reported.',
     fix: "See the [known bugs](#known-bugs), or search ZooKeeper's issue tracker for the first frames of the stack trace.",
   },
-  async wentOut(outage) {
+  async whyDown(outage) {
     const losses = (await errorsAtOnset(outage)).filter(isLoss);
     // Only the first loss began the outage. The others ended attempts to rejoin.
     return losses[0] && isDefect(losses[0]) ? findingOf(losses.filter(isDefect), outage.server) : undefined;
   },
-  async stayedOut(outage) {
+  async whyNotJoined(outage) {
     const losses = (await errorsDuring(outage)).filter(isLoss);
     const errors = losses.filter(isDefect);
     // A server that got past these errors stayed out for another reason.

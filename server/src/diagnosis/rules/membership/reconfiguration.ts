@@ -22,7 +22,7 @@ export const reconfiguration: Rule = {
       'A fault that happens to follow a reconfiguration. It counts only if the role ends right after the change.',
     fix: 'Check that all voters of the new configuration are running and reachable. Start a new server and let it sync before adding it.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { stated, reconfiguration: change } = handoverOf(outage, cluster) ?? {};
     if (!stated && !change) return afterUnknownChange(outage, cluster);
     const { server } = outage;

@@ -23,7 +23,7 @@ export const standalone: Rule = {
       'A server that was made standalone on purpose. The other servers then no longer run, or no longer list it.',
     fix: 'Writes that the server took meanwhile exist only there. Restore its `server.N` lines, and [resync](#resync) it, but only if the other servers have a quorum and the data. If all ran standalone, their data cannot be merged: keep copies, start the server with the data first and then one empty server, check the data, and only then start the rest.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const run = standaloneRuns(outage.server, cluster, outage).at(-1);
     return run && findingOf(outage.server, run, cluster);
   },

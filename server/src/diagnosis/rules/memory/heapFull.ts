@@ -18,7 +18,7 @@ export const heapFull: Rule = {
     lookalike: 'Full GCs that are frequent but free memory. The heap in use after each GC tells them apart.',
     fix: 'Raise `-Xmx` if the host has the memory, and [restart](#restart) the server. Then [find out](#inspect-a-server) whether znodes or watches fill the heap. If `mntr` output lies beside the logs, the advice says which.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const heap = await findFullHeap(outage);
     const end = heap && (await processEndOf(outage, cluster));
     if (!heap || end?.how === 'stopped') return undefined;

@@ -34,7 +34,7 @@ export const outOfMemory: Rule = {
       'The same error on a follower, which keeps no other server out. A failed join is blamed only on the server that was leading.',
     fix: 'For `Java heap space`, raise `-Xmx` and [find out](#inspect-a-server) whether znodes or watches fill the heap. For `native thread`, raise the limit of threads. For `direct buffer memory`, raise `-XX:MaxDirectMemorySize`. Then [restart](#restart) the server.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, from, to, stall } = outage;
     const heap = await findFullHeap(outage);
     const onset = onsetOf(outage);
@@ -45,10 +45,10 @@ export const outOfMemory: Rule = {
     const logged = stall
       ? undefined
       : await loggedIn({ ...onset, to: instant(Math.max(until, onset.to)) }, outage);
-    const found = logged ?? (await printed.wentOut(outage, cluster));
+    const found = logged ?? (await printed.whyDown(outage, cluster));
     return found && { ...found, evidence: [...found.evidence, heapEvidence(heap, serverName(server))] };
   },
-  stayedOut: async (outage, cluster) =>
+  whyNotJoined: async (outage, cluster) =>
     (await loggedIn(outage, outage)) ?? leaderOutOfThreads(outage, cluster),
   async problems(cluster) {
     const problems = await printed.problems(cluster);

@@ -13,7 +13,7 @@ export const hostUnreachable: Rule = {
       "A peer's capture shows that the host stopped acknowledging packets, and nothing shows whether it kept running.",
     fix: 'Check the uptime of the host, and the state of its network link.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const cut = await capturedCut(outage, cluster);
     if (!cut || cut.isLinkCut) return undefined;
     return {

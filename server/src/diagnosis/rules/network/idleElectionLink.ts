@@ -23,7 +23,7 @@ export const idleElectionLink: Rule = {
       'A partition or a blocked election port. The servers then lose the leader by a timeout, or log failed connections.',
     fix: '[Restart](#restart) the servers that are out, which opens new connections. Set `tcpKeepAlive=true` on all servers, and `net.ipv4.tcp_keepalive_time` below the idle timeout of the firewall.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const election = longestElection(outage);
     if (!election || beganWithSilence(outage)) return undefined;

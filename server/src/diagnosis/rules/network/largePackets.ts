@@ -17,7 +17,7 @@ export const largePackets: Rule = {
       'A sync that is [only slow](#sync-timeoutinit-limit). Data then keeps arriving, so the learner does not time out.',
     fix: 'Ping the server from the leader with large packets that must not be fragmented. Give both hosts and any tunnel between them an MTU that the path carries, and allow ICMP "fragmentation needed". Raising `initLimit` does not help.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const stalled = await stalledSyncs(outage, cluster);
     const last = stalled.at(-1);
     if (!last || stalled.length < 2) return undefined;

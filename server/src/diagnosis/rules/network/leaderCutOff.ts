@@ -21,7 +21,7 @@ export const leaderCutOff: Rule = {
     fix: "Check the network link and the firewall of the leader's host.",
   },
   // At level WARN, a log without lines during the timeout does not rule out that all froze.
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, was } = outage;
     if (
       was.role !== 'leading' ||

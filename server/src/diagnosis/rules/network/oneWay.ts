@@ -20,7 +20,7 @@ export const oneWay: Rule = {
     lookalike: 'A cut in both directions, where the vote does not reach the leader either.',
     fix: "Check the inbound firewall rules of the server's host, the outbound rules of the leader's host, and the route from the leader.",
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, to } = outage;
     const link = await timedOutLink(outage, cluster);
     if (!link) return undefined;

@@ -16,7 +16,7 @@ export const packetLoss: Rule = {
     evidence: 'A packet capture or tcpmon shows TCP retransmissions on the connection that timed out.',
     fix: 'Check both hosts and the switches between them for drops and errors: `ip -s link`, `ethtool -S`, `mtr`.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server } = outage;
     const cut = await capturedCut(outage, cluster);
     if (cut) return cut.isLinkCut ? describeLoss(server, cut.peer, cut.words, cut.evidence) : undefined;

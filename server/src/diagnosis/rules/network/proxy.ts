@@ -24,7 +24,7 @@ export const proxy: Rule = {
       'A peer that closes the connections itself, as after a failed handshake. Its log then shows that it received them.',
     fix: 'Exclude the quorum and election ports from the mesh (`traffic.sidecar.istio.io/excludeInboundPorts` and `excludeOutboundPorts`), or set `quorumListenOnAllIPs=true`. Then [restart](#restart) the servers. Without a proxy, the log of the peer shows why it closes them.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const kinds = ['peer-connection-broken', 'vote-received', 'peer-unreachable', 'peer-connecting'] as const;
     const messages = await messagesOf(server, kinds, outage);

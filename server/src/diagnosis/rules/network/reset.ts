@@ -82,7 +82,7 @@ export const connectionReset: Rule = {
       'A server that ends, or closes the connection itself. Its log then has a new start or another error.',
     fix: 'Look for a firewall, NAT or proxy between the two hosts that changed or lost its state. In a [capture](#collect-evidence) on both, an RST that neither sent comes from it.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server } = outage;
     const { leader, lost, other } = outage.dropout
       ? endsInWarnLogs(outage, cluster)

@@ -23,7 +23,7 @@ export const stalledDirection: Rule = {
       'One end times out, and the other logs the closed connection at that moment. So both were running, and packets still passed the other way. That is typical of an MTU black hole, but a one-way filter or a blocked sending thread looks the same.',
     fix: 'Ping with large packets that must not be fragmented. If they pass, a [capture](#collect-evidence) on both hosts shows whether the data is sent and lost, or never sent.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const stall = stallOf(outage, cluster);
     if (!stall || !(await keptRunning(outage, cluster))) return undefined;
     const { sender, receiver, timeout, closed } = stall;

@@ -21,7 +21,7 @@ export const networkTimeout: Rule = {
       'A freeze of either server. The frozen one does not time out by itself, and finds the connection closed when it resumes.',
     fix: 'Check firewalls and the network between the two hosts. A [capture](#collect-evidence) of the quorum ports shows which packets are lost.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const link = await timedOutLink(outage, cluster);
     if (!link) return inWarnLogs(outage, cluster);
     const [name, leader] = [serverName(outage.server), serverName(link.leader)];

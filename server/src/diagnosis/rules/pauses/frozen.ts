@@ -29,7 +29,7 @@ export const frozen: ExcerptRule = {
     lookalike: 'A cut link. A server that is only cut off goes on logging, and times out by itself.',
     fix: 'Check the host for swapping, CPU throttling, a VM snapshot or live migration. If several servers froze together, check what they share, and move them apart. Without a GC log, a GC pause is also possible: add that log, or [turn it on](#collect-evidence).',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, by } = outage;
     const pause = await findCausingPause(outage, cluster);
     if (!pause || pause.cause === 'gc') return undefined;

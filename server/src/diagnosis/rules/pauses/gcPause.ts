@@ -19,7 +19,7 @@ export const gcPause: Rule = {
       "The server's GC log or its pause monitor shows a GC pause that lasted until the server dropped out. With ZGC, that includes an allocation stall of a thread that answers pings or commits.",
     fix: 'It depends on the GC log. If the heap stays full after a full GC, raise `-Xmx`. If real time far exceeds CPU time, or the heap is too small for so long a GC, the JVM got no CPU: check the host for throttling and swapping. Otherwise the collector is too slow: change to G1 or ZGC. A new option needs a [restart](#restart).',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const pause = await findCausingPause(outage, cluster);
     return pause?.cause === 'gc' ? describeGcPause(pause, outage.server) : undefined;
   },

@@ -27,7 +27,7 @@ export const slowPing: Rule = {
       'A GC pause during a ping, which the GC log shows. A fault of the leader drops several followers at once.',
     fix: 'Take thread dumps of the follower to see what its QuorumPeer thread does in `ping()`. Check the disk that it logs to, and the number of its sessions: ids with the same Java hash code slow down the session table.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, was, from, dropout } = outage;
     // One follower's pings do not make others lose the leader at the same time.
     if (was.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;

@@ -18,7 +18,7 @@ export const stillSilent: Rule = {
       'Its log ends just when the others last heard from it, and they time out instead of seeing its connections close. A server that is only cut off goes on logging, and a process that ends closes its connections.',
     fix: 'Check whether the host is up. If the process is still there, check its state and take a [thread dump](#collect-evidence) before you restart it.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, by, isOpen } = outage;
     const noticed = noticedBy(outage);
     if (!isOpen || noticed?.how !== 'silence' || by !== server.periods.at(-1) || server.hasOnlyExcerpts)

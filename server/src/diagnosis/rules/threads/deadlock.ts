@@ -18,8 +18,8 @@ export const deadlock: Rule = {
     evidence: 'A thread dump of the server says `Found one Java-level deadlock`.',
     fix: "Keep the thread dump, and [restart](#restart) the server. Search ZooKeeper's issue tracker for the methods in the dump: most known deadlocks are fixed in later releases.",
   },
-  wentOut: findInOutage,
-  stayedOut: findInOutage,
+  whyDown: findInOutage,
+  whyNotJoined: findInOutage,
   async problems(cluster) {
     const deadlocked = (await threadDumps(cluster)).filter((dump) => dump.deadlock);
     return [...listsBy(deadlocked, ({ server }) => server).values()].flatMap(([dump]) => {

@@ -19,7 +19,7 @@ export const stuckOnDisk: Rule = {
       'A thread dump that catches an ordinary write. A dump from outside the outage does not count, and one with an idle SyncThread rules a hang out.',
     fix: 'Check `dmesg` for hung tasks and I/O errors, and the state of the volume that holds `dataLogDir`. [Restart](#restart) the server once the volume works.',
   },
-  wentOut: find,
+  whyDown: find,
 };
 
 /** The class is FileChannelImpl up to JDK 6, and UnixFileDispatcherImpl from JDK 20. */

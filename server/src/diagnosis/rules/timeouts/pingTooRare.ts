@@ -20,7 +20,7 @@ export const pingTooRare: Rule = {
       'A learner times out while its leader keeps running, and its `tickTime` × `syncLimit` is no longer than half the `tickTime` of the leader, which is the interval between pings.',
     fix: 'Give all servers the larger `tickTime`, and [restart](#restart) those that changed.',
   },
-  async wentOut(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server } = outage;
     const { leader, lost } = leaderLinkOf(outage, cluster);
     if (!leader || lost?.is !== 'leader-silence') return undefined;

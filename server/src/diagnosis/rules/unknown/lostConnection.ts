@@ -17,7 +17,7 @@ export const lostConnection: Rule = {
     evidence: 'The connection ended, and no other rule applies.',
     fix: 'Add the complete server logs and the GC logs of both ends. [Collect evidence](#collect-evidence) for the next time: the pause monitor logs freezes, and a script records packets and kernel messages.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const { server, was, dropout } = outage;
     const { lost, leader } = leaderLinkOf(outage, cluster);
     const { leader: followed, keptLeading } = cluster.followed.get(was) ?? {};

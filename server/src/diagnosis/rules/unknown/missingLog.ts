@@ -19,7 +19,7 @@ export const missingLog: Rule = {
     evidence: 'Its own log is missing, has ended, or goes on without a role change.',
     fix: 'Add the server log and the GC log of that server. Check `zookeeper.out` and `dmesg` there. [Collect evidence](#collect-evidence) for the next time.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const { server, from, was } = outage;
     const noticed = noticedBy(outage);
     if (!noticed) return undefined;

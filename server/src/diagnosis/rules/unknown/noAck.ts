@@ -16,7 +16,7 @@ export const noAck: Rule = {
       'The leader closed the connection `due to transaction timeout`, and the follower noticed at once.',
     fix: 'A thread dump of the follower shows whether its SyncThread waits for the disk. A [recording](#collect-evidence) shows whether its packets are lost.',
   },
-  wentOut(outage, cluster) {
+  whyDown(outage, cluster) {
     const { leaderTimeout } = leaderLinkOf(outage, cluster);
     if (!leaderTimeout || !noticedAtOnce(outage.server, leaderTimeout)) return undefined;
     return {

@@ -23,7 +23,7 @@ export const notJoined: ExcerptRule = {
       'It finds no leader, or cannot sync with it, and no other rule applies. In a short excerpt, one `ZooKeeperServer not running` is enough.',
     fix: 'Add the logs and `zoo.cfg` of all servers. From that host, check that the quorum and election ports of the others can be reached.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const name = serverName(server);
     const servers = allServers(cluster);

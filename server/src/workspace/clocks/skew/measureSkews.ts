@@ -4,7 +4,7 @@ import { readOnce } from '../../../files/perLog.ts';
 import type { Clock } from '../../../log/clock.ts';
 import type { StepBack } from '../../../passes/clockSteps.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';
-import type { Pace } from '../../../reading/yielder.ts';
+import type { TaskControl } from '../../../reading/yielder.ts';
 import type { Ensemble, Member } from '../../nodes/ensemble.ts';
 import { stepsBackIn } from '../stepsBack.ts';
 import type { ServerTrace } from './bounds.ts';
@@ -58,7 +58,7 @@ export interface SkewSample {
 export async function measureSkews(
   ensemble: Ensemble,
   nameOf: (uri: string) => string,
-  { isSample = false, ...pace }: Pace & SkewSample = {},
+  { isSample = false, ...control }: TaskControl & SkewSample = {},
 ): Promise<NodeSkews> {
   const { clocks, roster } = ensemble;
   const readable = ({ uri, dialect }: LogFile): boolean =>
@@ -75,24 +75,24 @@ export async function measureSkews(
     try {
       const { traces: read, isCut } = isSample
         ? {
-            traces: await sampledTraces(log, roster.factsByLog.get(log.uri), pace),
+            traces: await sampledTraces(log, roster.factsByLog.get(log.uri), control),
             isCut: false,
           }
-        : await readOnce(log, 'serverMessages', pace);
+        : await readOnce(log, 'serverMessages', control);
       if (isCut) notes.push(t('{0}: too many sessions, so only some were used.', nameOf(log.uri)));
       for (const { side, kind, key, openedBy, stamp, line, byteOffset } of read) {
         const place = { uri: log.uri, line, byteOffset };
         traces[index]?.push({ node: index, side, kind, key, openedBy, at: clock.toInstant(stamp), place });
       }
-      for (const step of isSample ? [] : (await stepsBackIn(log, pace)).steps)
+      for (const step of isSample ? [] : (await stepsBackIn(log, control)).steps)
         steps.push(placed(step, index, log.uri, clock));
     } catch (error) {
-      pace.signal?.throwIfAborted();
+      control.signal?.throwIfAborted();
       notes.push(t('{0}: cannot be read: {1}.', nameOf(log.uri), readingProblem(error)));
     }
   });
   if (!isSample)
-    for (const trace of await transactionTraces(members, clocks, pace)) traces[trace.node]?.push(trace);
+    for (const trace of await transactionTraces(members, clocks, control)) traces[trace.node]?.push(trace);
   steps.sort((a, b) => a.node - b.node || a.from - b.from);
   for (const serverTraces of traces) {
     await yieldOnce();

@@ -5,7 +5,7 @@ import { truncationOf, rowsOf, type TableRow } from '../../../passes/messageTabl
 import { searchMessages } from '../../../passes/searchMessages.ts';
 import { isReadInFull } from '../../../passes/serverFacts.ts';
 import { lineAfter } from '../../../reading/records/headsNear.ts';
-import type { Pace } from '../../../reading/yielder.ts';
+import type { TaskControl } from '../../../reading/yielder.ts';
 import type { LogFacts } from '../../nodes/logFacts.ts';
 
 interface ByteRange {
@@ -29,7 +29,7 @@ const END_BYTES = 256 << 10;
 export async function sampledTraces(
   log: LogFile,
   facts: LogFacts | undefined,
-  pace: Pace,
+  control: TaskControl,
 ): Promise<MessageTrace[]> {
   const { dialect } = log;
   const { messages, catalogue } = dialect;
@@ -40,8 +40,9 @@ export async function sampledTraces(
     for (const row of rows) collector.take(row);
     return collector.traces.map((trace) => ({ ...trace, line: NaN }));
   };
-  const table = (isReadInFull(log.size) ? await readOnce(log, 'scanLog', pace) : alreadyRead(log, 'scanLog'))
-    ?.table;
+  const table = (
+    isReadInFull(log.size) ? await readOnce(log, 'scanLog', control) : alreadyRead(log, 'scanLog')
+  )?.table;
   if (table && !truncationOf(table, messages.kinds)) return tracesOf(rowsOf(table, messages.kinds));
   const offsets = (facts?.roleChanges ?? []).flatMap(({ change, at }) =>
     change.is === 'syncs' || change.is === 'shows' ? [] : at.byteOffset,
@@ -50,7 +51,7 @@ export async function sampledTraces(
     const traces: MessageTrace[][] = [];
     for (const { from, to } of rangesAround(offsets, source.size)) {
       const range = { from: from === 0 ? 0 : await lineAfter(source, from), to, line: 0 };
-      traces.push(tracesOf(rowsOf((await searchMessages(source, dialect, texts, range, pace)).table)));
+      traces.push(tracesOf(rowsOf((await searchMessages(source, dialect, texts, range, control)).table)));
     }
     return traces.flat();
   });

@@ -1,7 +1,7 @@
 import type { LogFile } from '../../../files/logFile.ts';
 import type { Clock } from '../../../log/clock.ts';
 import { type Instant, stamp } from '../../../log/instant.ts';
-import type { Pace } from '../../../reading/yielder.ts';
+import type { TaskControl } from '../../../reading/yielder.ts';
 import { type Member, roleAt } from '../../nodes/ensemble.ts';
 import { sharedEvents } from '../sharedEvents.ts';
 import type { ServerTrace } from './bounds.ts';
@@ -13,7 +13,7 @@ import type { ServerTrace } from './bounds.ts';
 export async function transactionTraces(
   members: readonly Member[],
   clocks: ReadonlyMap<string, Clock>,
-  pace: Pace = {},
+  control: TaskControl = {},
 ): Promise<ServerTrace[]> {
   const traces: ServerTrace[] = [];
   const logs = members.flatMap(({ node }, index) =>
@@ -26,7 +26,7 @@ export async function transactionTraces(
   for (const { log, index } of logs) {
     const clock = clocks.get(log.uri);
     if (!clock) continue;
-    for (const [event, { stamp: written, line, byteOffset }] of await sharedEvents(log, pace)) {
+    for (const [event, { stamp: written, line, byteOffset }] of await sharedEvents(log, control)) {
       const at = clock.toInstant(stamp(written));
       const isFromLeader = isTransactions(log);
       const node = isFromLeader ? leaderAt(at) : index;

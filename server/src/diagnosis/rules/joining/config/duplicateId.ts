@@ -19,7 +19,7 @@ export const duplicateId: Rule = {
       'A `server.N` line of a peer that leads back to the server itself, which causes the same warning. The ids in the other logs, or the `myid` files, decide.',
     fix: "Write the N of its own `server.N` line into the `myid` file of each server, and [restart](#restart) those that changed. Docker's `ZOO_MY_ID` only creates a missing file, so change both.",
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own } = await joinLogOf(outage, cluster);
     const warnings = filterByKind(own, 'duplicate-myid').filter((line) => !isSuperseded(line, outage));

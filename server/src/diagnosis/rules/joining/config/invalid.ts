@@ -52,7 +52,7 @@ export const invalidConfig: Rule = {
       '`Invalid config, exiting abnormally`. The last `Caused by` names the setting. `Invalid arguments` with a path means one argument too many, as in `zkServer.cmd start`.',
     fix: 'Correct only the setting or line that the error names, and [restart](#restart) the server. A server line is `server.N=host:2888:3888[:observer][;2181]`. With a `dynamicConfigFile`, server lines belong only there.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const errors = (await startErrors(outage, cluster, /^Invalid (?:config|arguments)/)).filter(
       (error) =>

@@ -16,7 +16,7 @@ export const myidMissing: Rule = {
       'A [lost data directory](#data-damagedwiped), which is named instead if the log shows that the server was available before. Otherwise the answer names both, and `version-2` in `dataDir` decides.',
     fix: 'Check `dataDir`, write the N of the `server.N` line into `myid` there, and [restart](#restart) the server. If the file existed before, the data may be lost too: then start the server only while the others have a quorum.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const errors = await startErrors(
       outage,

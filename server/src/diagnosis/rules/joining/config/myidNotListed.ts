@@ -17,7 +17,7 @@ export const myidNotListed: Rule = {
     evidence: '`My id N not in the peer list`.',
     fix: 'Correct `myid`. If the id is right, [add the server](#change-the-server-list).',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const errors = await startErrors(outage, cluster, NOT_LISTED);
     const [, id] = NOT_LISTED.exec(errors.map(fullText).at(-1) ?? '') ?? [];

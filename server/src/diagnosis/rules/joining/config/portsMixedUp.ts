@@ -20,7 +20,7 @@ export const portsMixedUp: Rule = {
     lookalike: 'Another program on the quorum or election port. That port then differs from the client port.',
     fix: 'Use three different ports, such as 2181 for clients, and 2888 and 3888 in the [server list](#change-the-server-list). Keep the rest of each line, such as `:observer`. Then [restart](#restart) the servers.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server, to } = outage;
     const settings = settingsOf(server, cluster);
     const bound = filterByKind(await startupOf(server, to), 'client-port-bound')[0];

@@ -69,7 +69,7 @@ export const serverLists: Rule = {
     lookalike: 'A port scanner, whose bytes are read as an invalid server id. Those ids are huge.',
     fix: 'Give all servers the same [server list](#change-the-server-list), and [restart](#restart) those that changed.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own, others } = await joinLogOf(outage, cluster);
     const rejections = [

@@ -39,7 +39,7 @@ export const wrongAddress: Rule = {
       'A blocked port behind NAT or a port mapping. That remains possible unless both addresses are in one network, or a third server lists the address on which the peer listens.',
     fix: 'Correct that line in the [server list](#change-the-server-list) of the server that connects, and [restart](#restart) it.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const dials = await dialsToLivePeers(outage, cluster);
     for (const dial of new Map(dials.map((each) => [each.peer, each])).values()) {
       const { server, peer, address, kind } = dial;

@@ -55,7 +55,7 @@ export const ownNameUnresolved: ExcerptRule = {
     const fix = fixFor(lastAddressIn(found.last.text)?.name);
     return { ...problemOf(found, words), certainty: 'proven', label: t('DNS failure'), words, fix };
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const label = t('DNS failure');
     const config = configEvidence(server, server, cluster);

@@ -23,7 +23,7 @@ export const peerUnresolved: Rule = {
     lookalike: 'Peers that are down, since a stopped pod has no DNS record. Only their logs decide.',
     fix: 'Check the `server.N` lines in `zoo.cfg`, and DNS on that host. In Kubernetes, the headless service needs `publishNotReadyAddresses: true`.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const toLeader = (await dialsToLivePeers(outage, cluster)).filter(
       ({ kind, failure }) => kind === 'leader-unreachable' && failure === 'unresolved',

@@ -22,7 +22,7 @@ export const staleAddress: Rule = {
       'A blocked port behind NAT, where one name has two addresses. That remains possible unless both are in one network, or the peer used to listen on the old one.',
     fix: 'Correct `/etc/hosts` or DNS on the server that connects, check `networkaddress.cache.ttl` of its JVM, and [restart](#restart) it.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const dials = await dialsToLivePeers(outage, cluster);
 
     // An address that was corrected is no longer the last one dialed.

@@ -23,7 +23,7 @@ export const electionBlocked: Rule = {
       "Hosts that are down, or a cut of the whole link. The peers' logs must show them running, and the outage must not begin with a timeout.",
     fix: 'Open the election and quorum ports between all servers, in both directions: firewall, security group or NetworkPolicy.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     if (beganWithSilence(outage)) return undefined;
     const refused: Dial[] = [];

@@ -22,7 +22,7 @@ export const loopback: ExcerptRule = {
     lookalike: 'An ensemble on one host, where loopback works. The peers then have loopback addresses too.',
     fix: 'Remove its name from the loopback line in `/etc/hosts`, or put its real address into its `server.N` line. Then [restart](#restart) it.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server, to } = outage;
     const { own, others } = await joinLogOf(outage, cluster);
     const { election, quorum } = await dialsOf(outage, cluster);

@@ -19,7 +19,7 @@ export const noCallback: Rule = {
       'A server that listens on another address than its peers dial. A firewall is probable only if its log shows the very address that was refused.',
     fix: "Look for `Cannot open channel` in the peers' logs. Check the server's inbound firewall, its address in their `zoo.cfg`, and its `myid`.",
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const calls = await unansweredCalls(outage, cluster);
     if (calls.length === 0 || !neverJoined(outage)) return undefined;
     const { server } = outage;

@@ -16,7 +16,7 @@ export const notLocal: Rule = {
     evidence: '`BindException: Cannot assign requested address`.',
     fix: "Check that `myid` selects this host's `server.N` line. If that line is a public, NAT or Service address, set `quorumListenOnAllIPs=true`, which opens the quorum ports on every interface. Then [restart](#restart) the server.",
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const errors = await startErrors(outage, cluster, NOT_LOCAL);
     const last = errors.at(-1);

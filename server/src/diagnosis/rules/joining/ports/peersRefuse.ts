@@ -33,7 +33,7 @@ export const peersRefuse: ExcerptRule = {
       'Until the log ends, so many peers refuse connections that no quorum is left, and no log shows them down. In a short excerpt, one refusal is enough.',
     fix: 'Check that the peers are running, and on which address they listen (`ss -ltn`).',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const dials = await blockingDials(outage, cluster, 'refused');
     const peers = peersOf(dials);
     const last = dials.at(-1);

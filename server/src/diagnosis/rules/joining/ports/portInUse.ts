@@ -21,7 +21,7 @@ export const portInUse: Rule = {
     evidence: '`BindException: Address already in use` for the client, quorum, election or AdminServer port.',
     fix: 'Find the process with `ss -ltnp`. If it is a running ZooKeeper, this was only a second start: leave it alone. Otherwise free the port, and [restart](#restart) the server. For the AdminServer (8080), set `admin.serverPort` or `admin.enableServer=false`.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const stated = await startErrors(outage, cluster, IN_USE);
     // A paste may end before the "Caused by" that gives the reason.

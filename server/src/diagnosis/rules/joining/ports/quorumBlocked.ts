@@ -26,7 +26,7 @@ export const quorumBlocked: Rule = {
       "A host name that resolves to an old address. That remains possible unless the leader's log shows it at the address that was dialed.",
     fix: 'Open the quorum port between all servers. Only the leader listens on it, so test against the leader.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own, votes } = await joinLogOf(outage, cluster);
     const { election, quorum } = await dialsOf(outage, cluster);

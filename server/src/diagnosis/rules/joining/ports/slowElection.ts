@@ -25,7 +25,7 @@ export const slowElection: Rule = {
     lookalike: 'A missing quorum, without which no election ends. Votes from a majority rule that out.',
     fix: 'Lower `cnxTimeout`, or upgrade. In Kubernetes, use a headless service, whose names do not point to missing pods.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const election = longestElection(outage);
     if (!election) return undefined;

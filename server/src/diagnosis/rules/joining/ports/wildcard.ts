@@ -22,7 +22,7 @@ export const wildcard: Rule = {
       'An election port that the peers cannot reach. Versions with the fix word the line differently (`myId:`), and are never blamed on 0.0.0.0.',
     fix: 'Use the real address in that line together with `quorumListenOnAllIPs=true`, and [restart](#restart) the server. Or upgrade.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const calls = await unansweredCalls(outage, cluster);
     const last = calls.at(-1);

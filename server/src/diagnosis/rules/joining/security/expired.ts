@@ -16,7 +16,7 @@ export const certificateExpired: Rule = {
       'A handshake between servers fails with `CertificateExpiredException`, `CertificateNotYetValidException` or the alert `certificate_expired`.',
     fix: 'Check the clocks, renew the certificate in `ssl.quorum.keyStore.location`, and [restart](#restart) that server.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const lines = matching(
       await tlsFailures(outage, cluster),
       /CertificateExpired|NotYetValid|certificate_expired|validity check failed/,

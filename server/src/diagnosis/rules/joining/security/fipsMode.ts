@@ -33,7 +33,7 @@ export const fipsMode: Rule = {
       'A client, or a server that connects to its peers, logs `will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled`. The other end logs no reason.',
     fix: '[Restart](#restart) that process with `-Dzookeeper.fips-mode=false`, which allows the weak DIGEST-MD5 again. Use Kerberos instead if it must comply with FIPS.',
   },
-  async stayedOut(outage) {
+  async whyNotJoined(outage) {
     const { server } = outage;
     const refusals = (await messagesOf(server, ['password-sasl-refused'], outage)).filter(
       ({ fields }) => fields['entity'] === 'QuorumLearner',

@@ -19,7 +19,7 @@ export const handshakeFailed: Rule = {
       'A proxy that closes the connections. Different settings are probable only if the error is about protocols or cipher suites.',
     fix: 'Compare `sslQuorum` and the `ssl.quorum.*` settings of all servers. Change the server that is out to match those in the quorum, and [restart](#restart) it.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const lines = (await tlsFailures(outage, cluster)).filter(({ isOutgoing }) => isOutgoing);
     const last = lines.at(-1);
     if (!last || lines.length < 2) return undefined;

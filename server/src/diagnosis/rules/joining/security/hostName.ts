@@ -15,7 +15,7 @@ export const hostNameMismatch: Rule = {
       '`Failed to verify host address` and `Failed to verify hostname`. ZooKeeper checks the IP address of a peer, then the name from a reverse DNS lookup.',
     fix: 'Add that address or name to the subject alternative names, and [restart](#restart) the server with the new certificate. Or correct reverse DNS.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const lines = matching(
       await tlsFailures(outage, cluster),
       /Failed to verify|subject alternative|No name matching/,

@@ -25,7 +25,7 @@ export const keystore: Rule = {
       '`Failed to create KeyManager` or `TrustManager` as the server starts or connects to its peers. The last `Caused by` gives the reason.',
     fix: 'Check the location, password and type of the store, and that the ZooKeeper user can read it. Then [restart](#restart) the server.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own } = await joinLogOf(outage, cluster);
     const failures = matching(

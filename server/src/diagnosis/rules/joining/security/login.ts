@@ -24,7 +24,7 @@ export const loginFailed: Rule = {
     evidence: 'The server exits with a `LoginException`, or finds no section in its JAAS file.',
     fix: 'Check the JAAS file, the keytab and its permissions, and `krb5.conf`. Then [restart](#restart) the server.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const errors = await startErrors(
       outage,
       cluster,

@@ -51,7 +51,7 @@ export const tlsOneSide: Rule = {
       'A port scanner that tries TLS, or a plain TCP probe. The TLS mode that the server logged or has configured must agree with the error.',
     fix: 'Set `sslQuorum` on the server that is out as on those in the quorum, and [restart](#restart) only that server. To move a whole ensemble to TLS, follow the three rounds of "Upgrading existing non-TLS cluster" in the administrator\'s guide while all servers are up.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const failures = await tlsFailures(outage, cluster);
     const { votes, own } = await joinLogOf(outage, cluster);

@@ -18,7 +18,7 @@ export const certificateRejected: Rule = {
       'A proxy that closes the connections, or a port scanner. Without an alert, a peer must log failed handshakes that come from this server.',
     fix: 'Check the dates, issuer and names of the certificate with `keytool -list -v`. Replace it, and [restart](#restart) that server. `-Djavax.net.debug=ssl:handshake` on a peer logs the reason.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const failures = await tlsFailures(outage, cluster);
     const alerts = matching(failures, /fatal alert: \w*certificate/);
     const aborted = matching(failures, /SSL_NULL| - NONE - /);

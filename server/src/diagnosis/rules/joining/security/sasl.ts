@@ -30,7 +30,7 @@ export const quorumSasl: Rule = {
       'A `SaslException` repeats on the election or quorum port. The log of the server that accepted the connection has the reason.',
     fix: 'Give all servers the same `quorum.auth.*` settings and matching JAAS credentials or keytabs. Change the server that is out to match those in the quorum, and [restart](#restart) it.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const lines = matching(
       await handshakeFailuresOf(outage, cluster),
       /SaslException|authenticate quorum learner/,

@@ -20,7 +20,7 @@ export const certificateUntrusted: Rule = {
     evidence: 'A handshake between servers fails with `PKIX path building failed` or the alert `unknown_ca`.',
     fix: 'Give the server that is out a certificate from the common CA, or put that CA into its `ssl.quorum.trustStore.location`. Then [restart](#restart) the servers that changed.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const lines = matching(
       await tlsFailures(outage, cluster),
       /PKIX path building|signature check failed|unknown_ca|No trusted certificate|trust anchor/,

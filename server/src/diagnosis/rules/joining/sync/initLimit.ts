@@ -35,7 +35,7 @@ export const initLimitExceeded: ExcerptRule = {
       'A sync that ends with an error, such as a `NullPointerException`, or long before the limit. If [no data arrives at all](#networklarge-packets), the learner times out too.',
     fix: 'Raise `initLimit` on all servers, and [restart](#restart) them. While a voter is out of an ensemble of three, each restart of another is a short outage. Check the size of the data, the link, and the disk and heap of the learner.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server } = outage;
     // No limit is long enough for data that does not arrive.
     if ((await stalledSyncs(outage, cluster)).length > 1) return undefined;

@@ -14,7 +14,7 @@ export const slowSync: Rule = {
     evidence: 'Most of an outage lies between `Getting a snapshot from leader` and the new epoch.',
     fix: 'Check the size of the data, the link, and the disk of the learner. Keep `initLimit` well above that time.',
   },
-  async stayedOut(outage, cluster) {
+  async whyNotJoined(outage, cluster) {
     const { server, from, to } = outage;
     // 3.4 logs only that it saves the snapshot.
     const sync = (await ownSyncs(outage, cluster, 'epoch-accepted', 'snapshot-started')).at(-1);
