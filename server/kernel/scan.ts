@@ -1,6 +1,6 @@
 // Scans gigabytes of log for line ends, head lines, and ids (AssemblyScript). scripts/kernel.mjs compiles it
 // with the files that it imports into src/reading/kernel/kernelBytes.ts; src/reading/kernel/kernel.ts lays out its memory. It must agree
-// with src/reading/indexing/fences.ts: test/reading/scan.test.ts compares the two.
+// with src/reading/indexing/timeIndex.ts: test/reading/scan.test.ts compares the two.
 import { asks, findByShape, stampLikeLast } from './alike';
 import { digit, twoDigits } from './digits';
 import { idsIn, idsEnd } from './ids';
@@ -13,7 +13,7 @@ export { findMany } from './many';
 export { keepMarks } from './marks';
 
 /**
- * The size of one row of fences: the block's first byte and line, its earliest and latest timestamp, its
+ * The size of one row of the time index: the block's first byte and line, its earliest and latest timestamp, its
  * dated heads, and its setback.
  */
 const ROW: usize = 48;
@@ -68,13 +68,13 @@ let inNuls: bool = false;
 let nulLineOffset: f64 = 0;
 /** The file offset at which the search for that text continues. */
 let nulsRead: f64 = 0;
-// Columns of `columnBytes` each for the heads, if they are listed individually instead of counted in fences.
+// Columns of `columnBytes` each for the heads, if they are listed individually instead of counted in the time index.
 let columnsAt: usize = 0;
 let columnBytes: usize = 0;
 let headCount: usize = 0;
 let hasBlock: bool = false;
 
-/** Sets the shape of head lines; see HeadShape in src/log/format.ts. */
+/** Sets the shape of head lines; see HeaderShape in src/log/format.ts. */
 export function shape(bracket: usize, bracketBytes: i32, limit: i32, then: usize, thenBytes: i32, capitalLetters: i32): void {
   bracketAt = bracket;
   bracketLength = bracketBytes;

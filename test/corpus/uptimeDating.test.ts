@@ -40,7 +40,7 @@ describe('real servers', () => {
       names.map(async (name) => {
         const log = dated.find(({ uri }) => uri === folder.uri(`${node}/${name}`))!;
         assert.ok(log.dating && 'zone' in log.dating, `${node}/${name}: ${JSON.stringify(log.dating)}`);
-        const { range } = await log.fences();
+        const { range } = await log.timeIndex();
         return { name, truth: truths.get(name)!, found: range!.min, off: log.dating.zone.plusMinusMs! };
       }),
     );

@@ -213,7 +213,7 @@ gone/zookeeper.log unreadable: cannot be read: no such file
       {
         ...everywhere('UTC'),
         beforeQuery: async (folder, logs) => {
-          for (const log of logs) await log.fences();
+          for (const log of logs) await log.timeIndex();
           rmSync(folder.at('gone/zookeeper.log'));
           truncateSync(folder.at('cut/zookeeper.log'));
         },

@@ -165,11 +165,11 @@ node9 unknown: no GC log found for this server
     assert.ok(isLog(found));
     let reads = 0;
     const counted: LogFile = { ...found, read: (use) => (reads++, found.read(use)) };
-    const fences = await found.fences();
-    const { min, max } = fences.range ?? assert.fail();
-    const first = await findPauses(counted, fences, { from: min, to: max });
+    const timeIndex = await found.timeIndex();
+    const { min, max } = timeIndex.range ?? assert.fail();
+    const first = await findPauses(counted, timeIndex, { from: min, to: max });
     assert.deepEqual([first.pauses.length, first.seen, reads], [1, 2, 1]);
-    assert.deepEqual(await findPauses(counted, fences, { from: min, to: max }), first);
+    assert.deepEqual(await findPauses(counted, timeIndex, { from: min, to: max }), first);
     assert.equal(reads, 1);
   });
 });

@@ -103,7 +103,7 @@ describe('the references to an id in a large log', () => {
         .join(''),
     );
     const longer = await logAt(uri);
-    await longer.fences();
+    await longer.timeIndex();
     assert.ok(await longer.search?.knownIds(), 'the id index grows with the log');
     await check(longer);
   });

@@ -13,7 +13,7 @@ it('a record and its neighbours are found, however long they are', () => {
     ...Array.from({ length }, (_, depth) => `\tat org.example.Call.depth(Call.java:${depth})`),
   ]);
   const dialect = detect({ name: '', lines })?.dialect;
-  assert.ok(dialect?.headShape);
+  assert.ok(dialect?.headerShape);
   const source = { lineCount: lines.length, lines: (from: number, to: number) => lines.slice(from, to) };
   const all = dialect.read({ firstLine: 0, lines, offsets: lines.map(() => 0) });
   assert.equal(all.length, TRACES.length);

@@ -20,7 +20,7 @@ async function logWithSilences(): Promise<ReturnType<typeof countedLog>> {
   });
   const log = await openLogText('untitled:log', 1, lines.join(''));
   assert.ok(isLog(log));
-  await log.fences();
+  await log.timeIndex();
   return countedLog(log);
 }
 

@@ -5,7 +5,7 @@ import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { firstStampOf } from '../../server/src/files/packed/packedLog.ts';
 import { packets } from '../../server/src/formats/packets/index.ts';
-import { packetAtPlace, fencesOfPackets, placeOfPacket } from '../../server/src/packets/packetIndex.ts';
+import { packetAtPlace, timeIndexOfPackets, placeOfPacket } from '../../server/src/packets/packetIndex.ts';
 import { LINE_BYTES } from '../../server/src/packets/packetLine.ts';
 import { PacketPrinter } from '../../server/src/packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../server/src/packets/packetProbe.ts';
@@ -62,12 +62,12 @@ const shown = (
 
 async function checkInstant(bytes: Uint8Array, { index, open }: ReadCapture, stamp: number): Promise<void> {
   const around: StampWindow = { stamp, from: stamp - 2_000, to: stamp + 2_000, limit: 20 };
-  const fences = fencesOfPackets(index, LINE_BYTES);
-  const whole = await lookAround(open(), dialect, fences, around);
+  const timeIndex = timeIndexOfPackets(index, LINE_BYTES);
+  const whole = await lookAround(open(), dialect, timeIndex, around);
   const part = await partAround(bytes, around);
   assert.ok(part, `a part around ${new Date(stamp).toISOString()}`);
   const text = new PacketText(new MemorySource(bytes), new PacketPrinter(part.index, part.layout));
-  const found = await lookAround(text, dialect, fencesOfPackets(part.index, LINE_BYTES), around);
+  const found = await lookAround(text, dialect, timeIndexOfPackets(part.index, LINE_BYTES), around);
   const lineOf = (byte: number): number => packetAtPlace(index, placeOfPacket(part.index, byte / LINE_BYTES));
   assert.deepEqual(
     shown(found, lineOf),

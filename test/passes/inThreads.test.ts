@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { after, describe, it } from 'node:test';
 import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
-import { joinFences, joinIds, resumeAt } from '../../server/src/passes/growth.ts';
+import { joinTimeIndexes, joinIds, resumeAt } from '../../server/src/passes/growth.ts';
 import {
   idsFrom,
   indexLog,
@@ -61,7 +61,7 @@ describe('a large file that several threads read in parts', () => {
     for (const parts of [1, 2, 5]) {
       const scanner = scannerAt(path, parts * PART);
       assert.deepEqual(await indexAt(path, { ids: true }, scanner), whole, `${parts} at once`);
-      assert.deepEqual((await indexAt(path, {}, scanner)).fences, whole.fences);
+      assert.deepEqual((await indexAt(path, {}, scanner)).timeIndex, whole.timeIndex);
       assert.deepEqual(await idsFrom(scanner, 0), whole.ids);
     }
   });
@@ -75,7 +75,7 @@ describe('a large file that several threads read in parts', () => {
       const inThread = await indexLog(source, exportDialect, {}, scannerAt(path, PART, {}, exportDialect));
       assert.deepEqual(inThread, await indexLog(source, exportDialect, {}, scannerOf(source, exportDialect)));
     });
-    await assert.rejects(scannerAt(path).buildFences({ byte: 0, line: 0 }), isRewritten);
+    await assert.rejects(scannerAt(path).buildTimeIndex({ byte: 0, line: 0 }), isRewritten);
   });
 
   it(
@@ -101,15 +101,18 @@ describe('a large file that several threads read in parts', () => {
     const path = folder.at('zookeeper.log');
     const before = await indexAt(path, { ids: true });
     folder.write('zookeeper.log', long);
-    const resume = { ...resumeAt(before.fences), seal: before.seal };
+    const resume = { ...resumeAt(before.timeIndex), seal: before.seal };
     const rest = await indexAt(path, { resume });
-    assert.equal(rest.fences.offsets[0], resume.byte);
+    assert.equal(rest.timeIndex.offsets[0], resume.byte);
     const whole = await indexHere(path);
-    assert.deepEqual(joinFences(before.fences, rest.fences), whole.fences);
+    assert.deepEqual(joinTimeIndexes(before.timeIndex, rest.timeIndex), whole.timeIndex);
     assert.equal(rest.seal, whole.seal);
     const withIds = await indexAt(path, { resume, ids: true });
-    assert.deepEqual(withIds.fences, rest.fences);
-    assert.deepEqual(before.ids && withIds.ids && joinIds(before.fences, before.ids, withIds.ids), whole.ids);
+    assert.deepEqual(withIds.timeIndex, rest.timeIndex);
+    assert.deepEqual(
+      before.ids && withIds.ids && joinIds(before.timeIndex, before.ids, withIds.ids),
+      whole.ids,
+    );
   });
 
   it('gives the same search results as a single pass, and stops when no more are wanted', async () => {

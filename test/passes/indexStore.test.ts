@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { CacheFolder, MAX_CACHE_BYTES } from '../../server/src/passes/cacheFolder.ts';
 import { IndexStore } from '../../server/src/passes/indexStore.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { dialect, generateLog, sourceOf } from '../reading/generatedLog.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
 const entryFor = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
   path,
   beginning,
-  fences: await buildFences(sourceOf(generateLog({ seed: 71, records: 4_000 }).bytes), dialect.heads()),
+  timeIndex: await buildTimeIndex(sourceOf(generateLog({ seed: 71, records: 4_000 }).bytes), dialect.heads()),
   fingerprint: '1:2:3',
   seal: 'abc=',
   dialect: 'log4j 2 layout',
@@ -19,12 +19,12 @@ const entryFor = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
 
 const keyFor = (path: string, beginning = 'b0b0') => ({ path, beginning, dialect: 'log4j 2 layout' });
 
-describe('fences cached on disk', () => {
+describe('time index cached on disk', () => {
   it('are loaded unchanged, only for their own log, even after it is renamed', async () => {
     const folder = new LogFolder();
     const entry = await entryFor();
-    await new IndexStore(folder.at('fences')).save(entry);
-    const cache = new IndexStore(folder.at('fences'));
+    await new IndexStore(folder.at('timeIndex')).save(entry);
+    const cache = new IndexStore(folder.at('timeIndex'));
     assert.deepEqual(await cache.load(keyFor('/logs/zookeeper.log')), entry);
     assert.deepEqual(await cache.load(keyFor('/logs/zookeeper.log.1')), entry);
     assert.equal(await cache.load(keyFor('/logs/zookeeper.log', 'c0c0')), undefined);
@@ -80,19 +80,19 @@ describe('fences cached on disk', () => {
   });
 
   it('do not hang the process if the parent folder exists but accepts no entries', async () => {
-    await new IndexStore('/proc/nothing/fences').save(await entryFor());
+    await new IndexStore('/proc/nothing/timeIndex').save(await entryFor());
   });
 
   it('are ignored if the entry is damaged or the folder is not writable', async () => {
     const folder = new LogFolder({ file: '' });
-    const cache = new IndexStore(folder.at('fences'));
+    const cache = new IndexStore(folder.at('timeIndex'));
     await cache.save(await entryFor('/a', 'a'));
-    const [name = ''] = readdirSync(folder.at('fences'));
-    truncateSync(folder.at(`fences/${name}`), 700);
+    const [name = ''] = readdirSync(folder.at('timeIndex'));
+    truncateSync(folder.at(`timeIndex/${name}`), 700);
     assert.equal(await cache.load(keyFor('/a', 'a')), undefined);
-    writeFileSync(folder.at(`fences/${name}`), 'xy');
+    writeFileSync(folder.at(`timeIndex/${name}`), 'xy');
     assert.equal(await cache.load(keyFor('/a', 'a')), undefined);
-    const nowhere = new IndexStore(folder.at('file/fences'));
+    const nowhere = new IndexStore(folder.at('file/timeIndex'));
     await nowhere.save(await entryFor('/a', 'a'));
     assert.equal(await nowhere.load(keyFor('/a', 'a')), undefined);
   });

@@ -1,8 +1,8 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
 import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
-import { BLOCK_BYTES, buildFences } from '../../server/src/reading/indexing/fences.ts';
 import { joinUnits, scanUnit, UNIT_STEP } from '../../server/src/reading/indexing/scan.ts';
+import { BLOCK_BYTES, buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { findText, type FoundLine } from '../../server/src/reading/search/findText.ts';
 import { withFile } from '../../server/src/reading/source/byteSource.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -28,14 +28,14 @@ describe('in a file larger than 4 GiB', () => {
 
   it('blocks have the same boundaries as in a smaller file', async () => {
     assert.ok(log.bytes.length > 2 * UNIT_STEP);
-    const expected = await buildFences(sourceOf(log.bytes), dialect.heads());
+    const expected = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
     const found = await withFile(path, async (source) => {
       const ranges = [
         { from: START, to: 2 ** 32 },
         { from: 2 ** 32, to: source.size },
       ];
       const units = ranges.map((range, at) =>
-        scanUnit(source, dialect.headShape, { ...range, line: 0, opens: at === 0, lines: true, ids: true }),
+        scanUnit(source, dialect.headerShape, { ...range, line: 0, opens: at === 0, lines: true, ids: true }),
       );
       return joinUnits(await Promise.all(units));
     });
@@ -67,14 +67,14 @@ describe('in a file larger than 4 GiB', () => {
 
   it('the records around a timestamp are read', async () => {
     const whole = { from: START, line: 0, opens: true, lines: true, ids: false };
-    const fences = await buildFences(sourceOf(log.bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
     await withFile(path, async (source) => {
       const unit = { ...whole, to: source.size };
-      const shifted = joinUnits([await scanUnit(source, dialect.headShape, unit)]);
+      const shifted = joinUnits([await scanUnit(source, dialect.headerShape, unit)]);
       for (const { stamp } of log.records.filter((_, at) => at % 500 === 250)) {
         const around = { stamp, from: stamp - 2_000, to: stamp + 2_000, limit: 20 };
         const { hits } = await lookAround(source, dialect, shifted, around);
-        const expected = await lookAround(sourceOf(log.bytes), dialect, fences, around);
+        const expected = await lookAround(sourceOf(log.bytes), dialect, timeIndex, around);
         assert.deepEqual(
           hits.map(({ byteOffset, message }) => [byteOffset - START, message]),
           expected.hits.map(({ byteOffset, message }) => [byteOffset, message]),

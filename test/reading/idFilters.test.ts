@@ -85,10 +85,10 @@ describe('id filters', () => {
     }
   });
 
-  it('are the same whether or not fences are built in the same scan', async () => {
+  it('are the same whether or not the time index is built in the same scan', async () => {
     const text = trickyText(11, 700_000);
     const unit = { from: 0, to: text.length, line: 0, opens: true, lines: true, ids: true };
-    const { filters } = await scanUnit(sourceOf(bytesOf(text)), dialect.headShape, unit);
+    const { filters } = await scanUnit(sourceOf(bytesOf(text)), dialect.headerShape, unit);
     assert.deepEqual(filters, await scan(text));
   });
 

@@ -5,7 +5,7 @@ import {
   lookAround,
   type Neighbourhood,
 } from '../../server/src/reading/around/neighbourhood.ts';
-import { buildFences, type Fences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex, type TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import {
   dialect,
@@ -102,15 +102,15 @@ const logs: Record<string, Traits> = {
 for (const [name, traits] of Object.entries(logs)) {
   describe(`a log ${name}`, () => {
     let log: GeneratedLog;
-    let fences: Fences;
+    let timeIndex: TimeIndex;
     before(async () => {
       log = generateLog(traits);
-      fences = await buildFences(sourceOf(log.bytes), dialect.heads());
+      timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
     });
 
     it('gives the same neighbourhood as a brute-force search', async () => {
       const random = seeded(traits.seed + 100);
-      const { min: first, max: last } = fences.range!;
+      const { min: first, max: last } = timeIndex.range!;
       for (let round = 0; round < 120; round++) {
         const stamp =
           random() < 0.4
@@ -123,7 +123,7 @@ for (const [name, traits] of Object.entries(logs)) {
           to: stamp + (random() < 0.8 ? reach : 0),
           limit: randomInt(random, 1, 40),
         };
-        const answer = await lookAround(sourceOf(log.bytes), dialect, fences, around);
+        const answer = await lookAround(sourceOf(log.bytes), dialect, timeIndex, around);
         assert.deepEqual(summarise(answer), bruteForce(log.records, around), JSON.stringify(around));
         for (const record of answer.hits) {
           const {
@@ -141,8 +141,8 @@ for (const [name, traits] of Object.entries(logs)) {
     });
 
     it('counts every record if the window covers the whole log', async () => {
-      const { min: from, max: to } = fences.range!;
-      const answer = await lookAround(sourceOf(log.bytes), dialect, fences, {
+      const { min: from, max: to } = timeIndex.range!;
+      const answer = await lookAround(sourceOf(log.bytes), dialect, timeIndex, {
         stamp: from,
         from,
         to,
@@ -157,28 +157,28 @@ for (const [name, traits] of Object.entries(logs)) {
 describe('looking around', () => {
   it('reads only the relevant blocks of an ordered file', async () => {
     const log = generateLog({ seed: 31, records: 12_000 });
-    const fences = await buildFences(sourceOf(log.bytes), dialect.heads());
-    assert.ok(fences.count > 12);
+    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
+    assert.ok(timeIndex.count > 12);
     const { stamp } = log.records[6_000]!;
     const source = sourceOf(log.bytes);
-    await lookAround(source, dialect, fences, { stamp, from: stamp - 100, to: stamp + 100, limit: 10 });
-    assert.ok(source.reads() <= 4, `${source.reads()} blocks of ${fences.count}`);
+    await lookAround(source, dialect, timeIndex, { stamp, from: stamp - 100, to: stamp + 100, limit: 10 });
+    assert.ok(source.reads() <= 4, `${source.reads()} blocks of ${timeIndex.count}`);
   });
 
   it('keeps concurrent queries of several files apart', async () => {
     const all = Array.from({ length: 5 }, (_, seed) => generateLog({ seed, records: 2_000, disorder: 500 }));
     const indexed = await Promise.all(
       all.map(async ({ bytes, records }) => {
-        const fences = await buildFences(sourceOf(bytes), dialect.heads());
-        return { bytes, records, fences };
+        const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+        return { bytes, records, timeIndex };
       }),
     );
     for (let round = 1; round < 20; round++) {
       await Promise.all(
-        indexed.map(async ({ bytes, records, fences }) => {
+        indexed.map(async ({ bytes, records, timeIndex }) => {
           const { stamp } = records[100 * round]!;
           const around = { stamp, from: stamp - 2_000 * round, to: stamp + 2_000 * round, limit: 12 };
-          const answer = await lookAround(sourceOf(bytes), dialect, fences, around);
+          const answer = await lookAround(sourceOf(bytes), dialect, timeIndex, around);
           assert.deepEqual(summarise(answer), bruteForce(records, around));
         }),
       );
@@ -189,11 +189,11 @@ describe('looking around', () => {
     const line = (level: string): string =>
       `2023-10-24 10:32:31,666 - ${level} [SyncThread:8:FileTxnLog@1] - slow\n`;
     const bytes = Buffer.from(`${line('INFO ').repeat(3_000)}${line('ERROR')}${line('INFO ').repeat(3_000)}`);
-    const fences = await buildFences(sourceOf(bytes), dialect.heads());
-    const { min: moment } = fences.range!;
+    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+    const { min: moment } = timeIndex.range!;
     for (const stamp of [moment, moment - 9_000, moment + 9_000]) {
       const around = { stamp, from: stamp - 10, to: stamp + 10, limit: 3 };
-      const { nearest } = await lookAround(sourceOf(bytes), dialect, fences, around);
+      const { nearest } = await lookAround(sourceOf(bytes), dialect, timeIndex, around);
       assert.equal(nearest?.line, 3_000, `from ${stamp - moment} ms`);
     }
   });
@@ -201,8 +201,8 @@ describe('looking around', () => {
   it('finds nothing in a file without records', async () => {
     for (const text of ['', 'nothing of ours\n'.repeat(9_000)]) {
       const source = sourceOf(Buffer.from(text));
-      const fences = await buildFences(source, dialect.heads());
-      const answer = await lookAround(source, dialect, fences, { stamp: 5, from: 0, to: 10, limit: 10 });
+      const timeIndex = await buildTimeIndex(source, dialect.heads());
+      const answer = await lookAround(source, dialect, timeIndex, { stamp: 5, from: 0, to: 10, limit: 10 });
       assert.deepEqual(summarise(answer), {
         before: undefined,
         after: undefined,
@@ -215,8 +215,11 @@ describe('looking around', () => {
 
   it('propagates an I/O error', async () => {
     const { bytes } = generateLog({ seed: 32, records: 10 });
-    const fences = await buildFences(sourceOf(bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
     const broken = { size: bytes.length, read: () => Promise.reject(new Error('EIO')) };
-    await assert.rejects(lookAround(broken, dialect, fences, { stamp: 0, from: 0, to: 1, limit: 1 }), /EIO/);
+    await assert.rejects(
+      lookAround(broken, dialect, timeIndex, { stamp: 0, from: 0, to: 1, limit: 1 }),
+      /EIO/,
+    );
   });
 });

@@ -5,7 +5,7 @@ import { lookAroundUnindexed } from '../../server/src/reading/around/lookAroundU
 import { lookAround, type Neighbourhood } from '../../server/src/reading/around/neighbourhood.ts';
 import { probe } from '../../server/src/reading/around/probe.ts';
 import { ProbedHeads } from '../../server/src/reading/around/probedHeads.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialect, generateLog, sourceOf, type Traits } from './generatedLog.ts';
@@ -45,8 +45,8 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
   it(`probing a log ${name} gives the same results as reading all of it`, async () => {
     const log = generateLog(traits);
     const source = sourceOf(log.bytes);
-    const fences = await buildFences(source, dialect.heads());
-    const { min: first, max: last } = fences.range ?? assert.fail('no stamps');
+    const timeIndex = await buildTimeIndex(source, dialect.heads());
+    const { min: first, max: last } = timeIndex.range ?? assert.fail('no stamps');
     const random = seeded(traits.seed);
     const sharedHeads = new ProbedHeads();
     for (let round = 0; round < questions; round++) {
@@ -61,7 +61,7 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
       assert.ok(probed);
       const unread = await lookAroundUnindexed(source, dialect, around, heads);
       assert.ok(unread);
-      const expected = summarise(await lookAround(source, dialect, fences, around));
+      const expected = summarise(await lookAround(source, dialect, timeIndex, around));
       assert.deepEqual(summarise(unread), expected, JSON.stringify(around));
       assert.deepEqual(
         summarise(await lookAround(source, dialect, probed, around)),
@@ -84,16 +84,16 @@ for (const [name, head] of Object.entries(LAYOUTS)) {
     const text = Buffer.from(log.bytes).toString().replace(HEADS, head);
     const found = detectAny({ name: 'server.log', lines: text.slice(0, 60_000).split('\n') });
     const layout = found?.dialect ?? assert.fail('its dates are found');
-    assert.equal(layout.headShape, undefined);
+    assert.equal(layout.headerShape, undefined);
     const source = sourceOf(Buffer.from(text));
-    const fences = await buildFences(source, layout.heads());
+    const timeIndex = await buildTimeIndex(source, layout.heads());
     const random = seeded(52);
     for (let round = 0; round < 40; round++) {
       const { stamp } = oneOf(random, log.records);
       const around = { stamp, from: stamp - 5_000, to: stamp + 5_000, limit: randomInt(random, 1, 40) };
       const unread = await lookAroundUnindexed(source, layout, around, new ProbedHeads());
       assert.ok(unread && unread.hits.length > 0);
-      assert.deepEqual(summarise(unread), summarise(await lookAround(source, layout, fences, around)));
+      assert.deepEqual(summarise(unread), summarise(await lookAround(source, layout, timeIndex, around)));
     }
   });
 }

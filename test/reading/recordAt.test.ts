@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { recordAt } from '../../server/src/reading/records/recordAt.ts';
 import { dialect, generateLog, sourceOf, type Traits } from './generatedLog.ts';
 
@@ -16,10 +16,10 @@ for (const [name, traits] of Object.entries(logs)) {
     it('maps every line to its record', async () => {
       const { bytes, records, lineCount } = generateLog(traits);
       const source = sourceOf(bytes);
-      const fences = await buildFences(source, dialect.heads());
+      const timeIndex = await buildTimeIndex(source, dialect.heads());
       for (let line = 0; line < lineCount; line++) {
         const expected = records.find(({ endLine }) => line <= endLine)!;
-        const found = await recordAt(source, dialect, fences, line);
+        const found = await recordAt(source, dialect, timeIndex, line);
         assert.deepEqual(
           [found?.line, found?.endLine, found?.byteOffset, found?.stamp],
           [expected.line, expected.endLine, expected.byteOffset, expected.stamp],
@@ -27,7 +27,7 @@ for (const [name, traits] of Object.entries(logs)) {
         );
       }
       for (const line of [-1, lineCount, lineCount + 7]) {
-        assert.equal(await recordAt(source, dialect, fences, line), undefined, `line ${line + 1}`);
+        assert.equal(await recordAt(source, dialect, timeIndex, line), undefined, `line ${line + 1}`);
       }
     });
   });
@@ -37,9 +37,9 @@ describe('a text without records', () => {
   for (const text of ['', '\n', 'nothing of ours\n'.repeat(5)]) {
     it(`has no record at any line: ${JSON.stringify(text)}`, async () => {
       const source = sourceOf(Buffer.from(text));
-      const fences = await buildFences(source, dialect.heads());
+      const timeIndex = await buildTimeIndex(source, dialect.heads());
       for (let line = 0; line < 6; line++)
-        assert.equal(await recordAt(source, dialect, fences, line), undefined);
+        assert.equal(await recordAt(source, dialect, timeIndex, line), undefined);
     });
   }
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { it, mock } from 'node:test';
-import { SmallCalls } from '../../server/src/reading/source/smallCalls.ts';
+import { QuickFileCalls } from '../../server/src/reading/source/smallCalls.ts';
 
 const MOUNTS = String.raw`/dev/vda1 / ext4 rw 0 0
 filer:/logs /mnt/logs nfs4 rw,hard 0 0
@@ -23,7 +23,7 @@ it('even the first call for a file on a network mount is made off the main threa
   ]) {
     await new Promise(setImmediate);
     threads.push(
-      await new SmallCalls().run(
+      await new QuickFileCalls().run(
         path,
         () => 'here',
         () => Promise.resolve('elsewhere'),

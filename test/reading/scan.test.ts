@@ -1,26 +1,26 @@
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import type { HeadShape } from '../../server/src/log/format.ts';
-import { buildFences, type Fences } from '../../server/src/reading/indexing/fences.ts';
+import type { HeaderShape } from '../../server/src/log/format.ts';
 import {
   joinUnits,
-  scanFences,
+  scanTimeIndex,
   type ScannedUnit,
   scanUnit,
   UNIT_STEP,
 } from '../../server/src/reading/indexing/scan.ts';
+import { buildTimeIndex, type TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { AHEAD_BYTES, CHUNK_BYTES } from '../../server/src/reading/kernel/kernel.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialect, generateLog, sourceOf } from './generatedLog.ts';
 
 import assert from 'node:assert/strict';
 
-const shape: HeadShape = dialect.headShape ?? assert.fail('ZooKeeper heads have one shape');
+const shape: HeaderShape = dialect.headerShape ?? assert.fail('ZooKeeper heads have one shape');
 
 /** Asserts that the kernel and the plain pass agree on these bytes, reading at most `maxRead` at a time. */
-async function agree(bytes: Uint8Array, maxRead?: number): Promise<Fences> {
-  const plain = await buildFences(sourceOf(bytes), dialect.heads());
-  const scanned = await scanFences(sourceOf(bytes, maxRead), shape);
+async function agree(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
+  const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+  const scanned = await scanTimeIndex(sourceOf(bytes, maxRead), shape);
   assert.deepEqual(scanned, plain);
   return scanned;
 }
@@ -28,7 +28,7 @@ async function agree(bytes: Uint8Array, maxRead?: number): Promise<Fences> {
 const text = (lines: readonly string[], end = '\n'): Uint8Array => Buffer.from(lines.join(end), 'latin1');
 const HEAD = '2023-10-24 10:32:31,666 [myid:8] - WARN  [x:Y@1] - ';
 
-describe('the kernel finds the same fences as the plain pass', () => {
+describe('the kernel finds the same time index as the plain pass', () => {
   const logs = [
     { seed: 1, records: 30_000, disorder: 3_000 },
     { seed: 2, records: 20_000, lineEnd: '\r\n' as const, lastLineEnd: false },
@@ -135,7 +135,7 @@ describe('the kernel finds the same fences as the plain pass', () => {
     const whole = await agree(bytes);
     const block = whole.count - 3;
     const from = { byte: whole.offsets[block] ?? 0, line: whole.lines[block] ?? 0 };
-    const rest = await scanFences(sourceOf(bytes), shape, {}, from);
+    const rest = await scanTimeIndex(sourceOf(bytes), shape, {}, from);
     for (const column of ['offsets', 'lines', 'min', 'max', 'heads'] as const) {
       assert.deepEqual(rest[column], whole[column].slice(block), column);
     }
@@ -153,7 +153,7 @@ describe('the kernel finds the same fences as the plain pass', () => {
       [text.subarray(0, UNIT_STEP - 60), Buffer.from(`\n${HEAD}\n`.padEnd(60)), text],
     ]) {
       const all = Buffer.concat(parts);
-      const plain = await buildFences(sourceOf(all), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(all), dialect.heads());
       for (const steps of [1, 2, 3]) {
         const units: ScannedUnit[] = [];
         for (let from = 0; from < all.length; from += steps * UNIT_STEP) {
@@ -169,7 +169,7 @@ describe('the kernel finds the same fences as the plain pass', () => {
   it('with a head at each position around the end of a range', async () => {
     for (let shift = -70; shift <= 3; shift++) {
       const all = text(['x'.repeat(UNIT_STEP + shift), HEAD, `\0\0${HEAD}`, '\0', HEAD]);
-      const plain = await buildFences(sourceOf(all), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(all), dialect.heads());
       const units = [
         await scanUnit(sourceOf(all), shape, {
           from: 0,
@@ -195,7 +195,7 @@ describe('the kernel finds the same fences as the plain pass', () => {
   it('and stops when cancelled', async () => {
     const { bytes } = generateLog({ seed: 9, records: 20_000 });
     await assert.rejects(
-      scanFences(sourceOf(bytes), shape, { signal: AbortSignal.abort(new Error('enough')) }),
+      scanTimeIndex(sourceOf(bytes), shape, { signal: AbortSignal.abort(new Error('enough')) }),
       /enough/,
     );
   });

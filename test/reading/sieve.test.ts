@@ -5,7 +5,7 @@ import { mayMatter } from '../../server/src/formats/tcpmon/mayMatter.ts';
 import { trackedValue } from '../../server/src/formats/tcpmon/series.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { dialectOf } from '../support/section.ts';
@@ -54,14 +54,14 @@ for (const lineEnd of ['\n', '\r\n']) {
     const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
     const all: LogRecord[] = [];
     for await (const records of eachRecord(chunksOf(source), dialect)) all.push(...records);
-    const fences = await buildFences(source, dialect.heads());
+    const timeIndex = await buildTimeIndex(source, dialect.heads());
     const from = (START + 1) * 1000;
     const to = (START + SECONDS - 1) * 1000;
     const steps = all.filter(({ detail, stamp }) => !detail && stamp >= from && stamp <= to);
     assert.ok(steps.length >= 5 && steps.length < 100, `${steps.length} steps`);
-    assert.ok(fences.heads.reduce((a, b) => a + b) > 45_000);
+    assert.ok(timeIndex.heads.reduce((a, b) => a + b) > 45_000);
     const around = { stamp: from + 3_000, from, to, limit: 200 };
-    const found = await lookAround(source, dialect, fences, around);
+    const found = await lookAround(source, dialect, timeIndex, around);
     const places = (records: readonly LogRecord[]) =>
       records
         .filter(({ detail }) => !detail)

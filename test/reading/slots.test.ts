@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { type Fences, fencesOf } from '../../server/src/reading/indexing/fences.ts';
 import { bestBlock, blocksWhere } from '../../server/src/reading/indexing/findBlocks.ts';
+import { type TimeIndex, timeIndexOf } from '../../server/src/reading/indexing/timeIndex.ts';
 import { blockOf } from '../../server/src/reading/records/block.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialect } from './generatedLog.ts';
@@ -25,8 +25,8 @@ const LINES = [
 
 it('matching by shape finds the same heads as the finder, whatever surrounds them and wherever the text is cut', () => {
   const random = seeded(17);
-  const { headShape, ...plain } = dialect;
-  assert.ok(headShape);
+  const { headerShape, ...plain } = dialect;
+  assert.ok(headerShape);
   for (let round = 0; round < 60; round++) {
     const lineEnd = oneOf(random, ['\n', '\r\n']);
     const text = Array.from({ length: randomInt(random, 0, 900) }, () => oneOf(random, LINES)).join(lineEnd);
@@ -50,7 +50,7 @@ it('the best block is found among any number of blocks', () => {
   const random = seeded(23);
   for (let round = 0; round < 40; round++) {
     const count = oneOf(random, [1, 5, 128, 129, 700]);
-    const fences: Fences = fencesOf(
+    const timeIndex: TimeIndex = timeIndexOf(
       Array.from({ length: count }, (_, block) => {
         const min = randomInt(random, 0, 60) + (round % 2 === 0 ? block : 0);
         const isEmpty = random() < 0.05;
@@ -68,20 +68,20 @@ it('the best block is found among any number of blocks', () => {
     );
     const stamp = randomInt(random, -5, count + 80);
     const offer = (min: number, max: number): number => (min <= stamp ? Math.max(0, stamp - max) : Infinity);
-    const offers = Array.from(fences.min, (min, at) => offer(min, fences.max[at]!));
+    const offers = Array.from(timeIndex.min, (min, at) => offer(min, timeIndex.max[at]!));
     const limit = oneOf(random, [Infinity, 40, 3]);
     const except = new Set<number>();
     const inOrder = [...offers].filter((value) => value < limit).sort((a, b) => a - b);
     for (const wanted of inOrder.slice(0, 10)) {
-      const found = bestBlock(fences, offer, limit, except);
+      const found = bestBlock(timeIndex, offer, limit, except);
       assert.equal(offers[found], wanted);
       except.add(found);
     }
-    if (inOrder.length <= 10) assert.equal(bestBlock(fences, offer, limit, except), -1);
+    if (inOrder.length <= 10) assert.equal(bestBlock(timeIndex, offer, limit, except), -1);
     const holds = (min: number, max: number): boolean => min <= stamp && max >= stamp - 3;
     assert.deepEqual(
-      blocksWhere(fences, holds),
-      [...fences.min.keys()].filter((at) => holds(fences.min[at]!, fences.max[at]!)),
+      blocksWhere(timeIndex, holds),
+      [...timeIndex.min.keys()].filter((at) => holds(timeIndex.min[at]!, timeIndex.max[at]!)),
     );
   }
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, describe, it, mock } from 'node:test';
-import { SmallCalls } from '../../server/src/reading/source/smallCalls.ts';
+import { QuickFileCalls } from '../../server/src/reading/source/smallCalls.ts';
 
 let now = 0;
 mock.method(performance, 'now', () => now);
@@ -8,7 +8,7 @@ mock.method(performance, 'now', () => now);
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Returns where a call that takes `ms` was made. */
-const madeBy = async (calls: SmallCalls, ms = 0): Promise<string> =>
+const madeBy = async (calls: QuickFileCalls, ms = 0): Promise<string> =>
   calls.run(
     'zookeeper.log',
     () => {
@@ -22,12 +22,12 @@ describe('small calls', () => {
   beforeEach(nextTurn);
 
   it('are synchronous, except for a while after a slow one', async () => {
-    const calls = new SmallCalls();
+    const calls = new QuickFileCalls();
     assert.equal(await madeBy(calls, 8), 'here');
     await nextTurn();
     assert.equal(await madeBy(calls), 'elsewhere');
     await nextTurn();
-    assert.equal(await madeBy(new SmallCalls()), 'here', 'another disk is not slow for that');
+    assert.equal(await madeBy(new QuickFileCalls()), 'here', 'another disk is not slow for that');
     now += 300;
     await nextTurn();
     assert.equal(await madeBy(calls), 'here');
@@ -37,14 +37,14 @@ describe('small calls', () => {
     let others = 0;
     setImmediate(() => others++);
     let here = 0;
-    while ((await madeBy(new SmallCalls(), 1)) === 'here') assert.ok(++here < 100);
+    while ((await madeBy(new QuickFileCalls(), 1)) === 'here') assert.ok(++here < 100);
     assert.equal(others, 0, 'those here took no turn');
     await nextTurn();
-    assert.equal(await madeBy(new SmallCalls()), 'here');
+    assert.equal(await madeBy(new QuickFileCalls()), 'here');
   });
 
   it('propagate errors, whether synchronous or not', async () => {
-    const calls = new SmallCalls();
+    const calls = new QuickFileCalls();
     const fail = (where: string) => () => {
       throw new Error(where);
     };

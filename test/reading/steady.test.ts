@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
-import { type HeadPlace, withBlocks } from '../../server/src/reading/records/blocks.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
+import { type HeaderPosition, withBlocks } from '../../server/src/reading/records/blocks.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialectOf } from '../support/section.ts';
 import { sourceOf } from './generatedLog.ts';
@@ -62,10 +62,10 @@ function volatileExport(random: () => number, oddLines: readonly string[]): stri
 async function bothWays(text: string, min: number): Promise<{ all: LogRecord[]; few: LogRecord[] }> {
   const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
   const source = sourceOf(Buffer.from(text));
-  const fences = await buildFences(source, dialect.heads());
-  return withBlocks({ source, dialect, fences, signal: undefined }, async (blocks) => {
-    const places: HeadPlace[] = [];
-    for (let index = 0; index < fences.count; index++) {
+  const timeIndex = await buildTimeIndex(source, dialect.heads());
+  return withBlocks({ source, dialect, timeIndex, signal: undefined }, async (blocks) => {
+    const places: HeaderPosition[] = [];
+    for (let index = 0; index < timeIndex.count; index++) {
       const { starts } = await blocks.changeLinesAt(index);
       starts.forEach((_, head) => places.push({ index, head, sieved: true }));
     }

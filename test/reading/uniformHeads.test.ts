@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { detectAny } from '../../server/src/formats/detect.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
-import { scanFences, scannedHeads } from '../../server/src/reading/indexing/scan.ts';
+import { scanTimeIndex, scannedHeads } from '../../server/src/reading/indexing/scan.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { sourceOf } from './generatedLog.ts';
 
@@ -57,12 +57,12 @@ for (const [name, write] of Object.entries(LOGS)) {
     const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
     for (const end of ['\n', '\r\n']) {
       const bytes = Buffer.from(lines.join(end));
-      const plain = await buildFences(sourceOf(bytes), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
       assert.equal(
         plain.heads.reduce((a, b) => a + b),
         4_000,
       );
-      assert.deepEqual(await scanFences(sourceOf(bytes), heads), plain);
+      assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
     }
   });
 }
@@ -74,10 +74,10 @@ it('a scan distinguishes times that differ only in their UTC offset', async () =
   );
   const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
   const bytes = Buffer.from(lines.join('\n'));
-  const plain = await buildFences(sourceOf(bytes), dialect.heads());
+  const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
   const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
   assert.equal((plain.range?.max ?? 0) - (plain.range?.min ?? 0), 3_600_000 + 57_000 - 1_000);
-  assert.deepEqual(await scanFences(sourceOf(bytes), heads), plain);
+  assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
 });
 
 it('a scan parses only a few of the heads that share a prefix', async () => {
@@ -89,14 +89,14 @@ it('a scan parses only a few of the heads that share a prefix', async () => {
   const dialect = detectAny({ name: 'server.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
   const finder = dialect.heads();
   let calls = 0;
-  const fences = await scanFences(sourceOf(Buffer.from(lines.join('\n'))), {
+  const timeIndex = await scanTimeIndex(sourceOf(Buffer.from(lines.join('\n'))), {
     stampAt(bytes, start, end) {
       calls++;
       return finder.stampAt(bytes, start, end);
     },
   });
   assert.equal(
-    fences.heads.reduce((a, b) => a + b),
+    timeIndex.heads.reduce((a, b) => a + b),
     6_000,
   );
   assert.ok(calls < 10, `${calls} calls`);

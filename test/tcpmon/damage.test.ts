@@ -120,7 +120,7 @@ describe('a damaged data file', () => {
     const noise = Buffer.alloc(5_000, 'no record ');
     const { text: all, notes, index } = await printed([noise]);
     assert.deepEqual([all, notes], ['', ['the last 5,000 bytes (from offset 0) contain no valid record']]);
-    assert.equal(index.fences.range, undefined);
+    assert.equal(index.timeIndex.range, undefined);
     assert.deepEqual((await printed([new Uint8Array()])).notes, []);
   });
 

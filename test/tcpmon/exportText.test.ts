@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, headOf } from '../../server/src/formats/detect.ts';
 import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
-import { PRINTED_BLOCK_BYTES, buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { PRINTED_BLOCK_BYTES, buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { readBlock, changeLinesOf } from '../../server/src/reading/records/block.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { indexFile } from '../../server/src/tcpmon/captureIndex.ts';
@@ -40,25 +40,28 @@ describe('the text of raw data', () => {
     }
   });
 
-  it('has the same fences as a pass over the text finds', async () => {
+  it('has the same time index as a pass over the text finds', async () => {
     const { text, index, open } = await printed(files);
-    const { fences } = index;
-    const wanted = await buildFences(open().source, dialectOf(text).heads());
-    assert.deepEqual(fences.range, wanted.range);
-    assert.equal(fences.lines[fences.count], wanted.lines[wanted.count]);
+    const { timeIndex } = index;
+    const wanted = await buildTimeIndex(open().source, dialectOf(text).heads());
+    assert.deepEqual(timeIndex.range, wanted.range);
+    assert.equal(timeIndex.lines[timeIndex.count], wanted.lines[wanted.count]);
     assert.equal(
-      fences.heads.reduce((a, b) => a + b),
+      timeIndex.heads.reduce((a, b) => a + b),
       wanted.heads.reduce((a, b) => a + b),
     );
     const bytes = Buffer.from(text);
-    for (let block = 0; block < fences.count; block++) {
-      const [from, to] = [fences.offsets[block]!, fences.offsets[block + 1]!];
+    for (let block = 0; block < timeIndex.count; block++) {
+      const [from, to] = [timeIndex.offsets[block]!, timeIndex.offsets[block + 1]!];
       const within = bytes.subarray(from, to).toString();
       const stamps = [...within.matchAll(/ (\d{10})$/gm)].map((match) => Number(match[1]) * 1000);
       assert.match(within, /^(?:tcp,.* (?:Timer|State)=|nic,.* RxErrors=|net,.* IpForwarding=)/);
-      assert.equal(within.split('\n').length - 1, fences.lines[block + 1]! - fences.lines[block]!);
-      assert.equal(stamps.length, fences.heads[block]);
-      assert.deepEqual([Math.min(...stamps), Math.max(...stamps)], [fences.min[block], fences.max[block]]);
+      assert.equal(within.split('\n').length - 1, timeIndex.lines[block + 1]! - timeIndex.lines[block]!);
+      assert.equal(stamps.length, timeIndex.heads[block]);
+      assert.deepEqual(
+        [Math.min(...stamps), Math.max(...stamps)],
+        [timeIndex.min[block], timeIndex.max[block]],
+      );
       assert.ok(to - from < 1.3 * PRINTED_BLOCK_BYTES, `block ${block} of ${to - from} bytes`);
       const isLastOfFile = index.firstBlocks.includes(block + 1);
       assert.ok(to - from >= PRINTED_BLOCK_BYTES || isLastOfFile);
@@ -68,10 +71,10 @@ describe('the text of raw data', () => {
   it('splits one second of a busy host into blocks between sockets', async () => {
     const { index } = await printed([frame(sockets(FIRST, 500))]);
     const sizes = Array.from(
-      index.fences.offsets.slice(1),
-      (end, block) => end - index.fences.offsets[block]!,
+      index.timeIndex.offsets.slice(1),
+      (end, block) => end - index.timeIndex.offsets[block]!,
     );
-    assert.ok(index.fences.count > 40, `${index.fences.count} blocks`);
+    assert.ok(index.timeIndex.count > 40, `${index.timeIndex.count} blocks`);
     assert.ok(Math.max(...sizes) < 1.3 * PRINTED_BLOCK_BYTES);
   });
 
@@ -81,7 +84,7 @@ describe('the text of raw data', () => {
     const { source, raws } = open();
     const stamp = (FIRST + 60) * 1000;
     const around = { stamp, from: stamp - 1000, to: stamp + 1000, limit: 20 };
-    const found = await lookAround(source, dialectOf(text), index.fences, around);
+    const found = await lookAround(source, dialectOf(text), index.timeIndex, around);
     assert.deepEqual([found.before, found.after], [0, 1000]);
     assert.ok(found.hits.length === 20 && found.hits.every((hit) => Math.abs(hit.stamp - stamp) <= 1000));
     const taken = raws[0]!.taken / busy[0]!.length;
@@ -127,14 +130,14 @@ describe('the text of raw data', () => {
     const dialect = dialectOf(all);
     const { source } = open();
     let lines = 0;
-    for (let block = 0; block < index.fences.count; block++) {
-      const whole = await readBlock(source, dialect, index.fences, block);
+    for (let block = 0; block < index.timeIndex.count; block++) {
+      const whole = await readBlock(source, dialect, index.timeIndex, block);
       const changes = await source.changeLines(block, dialect);
       assert.deepEqual(changes, changeLinesOf(whole, dialect), `block ${block}`);
       assert.deepEqual(new Set(source.stampsIn(block)), new Set(whole.stamps), `block ${block}`);
       lines += changes.starts.length;
     }
-    assert.ok(lines > 1_000 && lines < index.fences.lines[index.fences.count]! / 10, `${lines} lines`);
+    assert.ok(lines > 1_000 && lines < index.timeIndex.lines[index.timeIndex.count]! / 10, `${lines} lines`);
   });
 
   it('names its own host on the lines that may show a change, whichever text was read before', async () => {

@@ -227,7 +227,7 @@ describe('the measured and the printed size', () => {
       );
       // Reading fails if the printed text is not as long as measured.
       const { text: all, index } = await printed([frame(body), dataFile(SECOND, 1)]);
-      assert.equal(all.split('\n').length - 1, index.fences.lines[index.fences.count]);
+      assert.equal(all.split('\n').length - 1, index.timeIndex.lines[index.timeIndex.count]);
     }
   });
 });

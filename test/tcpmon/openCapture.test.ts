@@ -151,7 +151,7 @@ describe('raw data as a log', () => {
       '',
       ['the last 19 bytes (from offset 0) contain no valid record'],
     ]);
-    assert.equal((await nothing.fences()).range, undefined);
+    assert.equal((await nothing.timeIndex()).range, undefined);
     const tar = Buffer.concat([gnuLike(), Buffer.alloc(900, 'x')]);
     assert.match(await refusal('tcpmon-datastore-x.tar', tar), /^no readable data: the archive is corrupt/);
     assert.match(await refusal('x.tar', tar), /compressed file \(tar\)/);

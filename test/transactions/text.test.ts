@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { transactionHeads } from '../../server/src/formats/transactions/heads.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { bytesSource } from '../../server/src/reading/source/byteSource.ts';
 import { adler32, adler32Within } from '../../server/src/transactions/adler32.ts';
 import { snapshotText } from '../../server/src/transactions/snapshotText.ts';
@@ -31,7 +31,7 @@ async function read(bytes: Uint8Array): Promise<{ text: string; damage: string |
     await source.read(text.subarray(at, Math.min(at + PIECE, source.size)), at);
   // The block offsets are known before any text is printed.
   if (index.damage === undefined)
-    assert.deepEqual(index.fences, await buildFences(bytesSource(text), transactionHeads));
+    assert.deepEqual(index.timeIndex, await buildTimeIndex(bytesSource(text), transactionHeads));
   return { text: text.toString(), damage: index.damage };
 }
 

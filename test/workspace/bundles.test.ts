@@ -149,7 +149,7 @@ describe('an archive', () => {
     folder.put('log.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 20_000));
     const log = await new LogCatalogue().find(folder.inside('log.gz', 'log'));
     assert.ok(isLog(log));
-    assert.ok((await log.fences()).count > 0);
+    assert.ok((await log.timeIndex()).count > 0);
     assert.equal(log.packed?.problem(), 'the gzip data is truncated');
   });
 });
@@ -212,7 +212,7 @@ describe('malicious archives', () => {
       undefined,
     );
     assert.ok(isLog(log));
-    await log.fences();
+    await log.timeIndex();
     assert.equal(log.packed?.problem(), `the uncompressed size exceeds 1 MiB${EXTRACT_HINT}`);
   });
 
@@ -335,8 +335,8 @@ describe('decompressed data', () => {
     const log = await new LogCatalogue().find(folder.inside('a.gz', 'a'));
     assert.ok(isLog(log));
     const gone = new AbortController();
-    const first = log.fences({ signal: gone.signal });
-    const second = log.fences();
+    const first = log.timeIndex({ signal: gone.signal });
+    const second = log.timeIndex();
     gone.abort(new Error('enough'));
     await assert.rejects(first, /enough/);
     assert.ok((await second).count > 0);

@@ -15,7 +15,7 @@ const problem = (found: LogFile | Unusable): string =>
   isLog(found) ? 'a log' : `${found.problem}: ${found.reason}`;
 
 const lineCount = async (found: LogFile | Unusable): Promise<number> => {
-  const { lines, count } = await log(found).fences();
+  const { lines, count } = await log(found).timeIndex();
   return lines[count]!;
 };
 
@@ -25,7 +25,7 @@ describe('the catalogue', () => {
     const uri = new LogFolder().write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
     const first = log(await catalogue.find(uri));
     assert.equal(await catalogue.find(uri), first);
-    assert.equal(await first.fences(), await first.fences(), 'one pass serves all requests');
+    assert.equal(await first.timeIndex(), await first.timeIndex(), 'one pass serves all requests');
   });
 
   it('sees lines that were appended to a file', async () => {
@@ -132,8 +132,8 @@ describe('the shared pass over a file', () => {
     const text = zookeeperLine('10:00:00,000', 'x'.repeat(200)).repeat(20_000);
     const found = log(await new LogCatalogue().find(new LogFolder().write('zookeeper.log', text)));
     const first = new AbortController();
-    const given = found.fences({ signal: first.signal, progress: () => first.abort(new Error('enough')) });
-    const waiting = found.fences();
+    const given = found.timeIndex({ signal: first.signal, progress: () => first.abort(new Error('enough')) });
+    const waiting = found.timeIndex();
     await assert.rejects(given, /enough/);
     const { lines, count } = await waiting;
     assert.equal(lines[count], 20_000);

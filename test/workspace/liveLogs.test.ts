@@ -14,7 +14,7 @@ import { describe, it } from 'node:test';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { LogReader } from '../../server/src/files/logReader.ts';
-import type { Fences } from '../../server/src/reading/indexing/fences.ts';
+import type { TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { generateLog } from '../reading/generatedLog.ts';
 import { bundle } from '../support/bundles.ts';
@@ -35,12 +35,12 @@ async function logAt(from: LogCatalogue, uri: string): Promise<LogFile> {
   return found;
 }
 
-const fencesAt = async (from: LogCatalogue, uri: string): Promise<Fences> =>
-  (await logAt(from, uri)).fences();
+const timeIndexAt = async (from: LogCatalogue, uri: string): Promise<TimeIndex> =>
+  (await logAt(from, uri)).timeIndex();
 
 /** Asserts that the cached index of a file equals one that is built from scratch. */
 async function assertIndexIsFresh(from: LogCatalogue, uri: string): Promise<void> {
-  assert.deepEqual(await fencesAt(from, uri), await fencesAt(newCatalogue(), uri));
+  assert.deepEqual(await timeIndexAt(from, uri), await timeIndexAt(newCatalogue(), uri));
 }
 
 const samples = (path: string): string =>
@@ -106,14 +106,14 @@ describe('a log that is being written', () => {
       const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
       writeFileSync(path, LARGE);
       const catalogue = newCatalogue();
-      assert.equal((await logAt(catalogue, uri)).builtFences?.(), undefined);
-      const first = await bytesRead(() => fencesAt(catalogue, uri));
+      assert.equal((await logAt(catalogue, uri)).timeIndexIfBuilt?.(), undefined);
+      const first = await bytesRead(() => timeIndexAt(catalogue, uri));
       assert.ok(first > LARGE.length, `${first} bytes`);
       for (let round = 0; round < 3; round++) {
         appendFileSync(path, zookeeperLine(`11:00:0${round},000`, 'newest', 'WARN', '2024-01-01'));
         const read = await bytesRead(async () => {
           const log = await logAt(catalogue, uri);
-          assert.equal(log.builtFences?.()?.range?.max, Date.UTC(2024, 0, 1, 11, 0, round));
+          assert.equal(log.timeIndexIfBuilt?.()?.range?.max, Date.UTC(2024, 0, 1, 11, 0, round));
         });
         assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
       }
@@ -126,9 +126,9 @@ describe('a log that is being written', () => {
     const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
     writeFileSync(path, LARGE.subarray(0, 3_500_000));
     const catalogue = newCatalogue();
-    await fencesAt(catalogue, uri);
+    await timeIndexAt(catalogue, uri);
     appendFileSync(path, LARGE.subarray(3_500_000, 3_600_000));
-    const read = await bytesRead(() => fencesAt(catalogue, uri));
+    const read = await bytesRead(() => timeIndexAt(catalogue, uri));
     assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
     await assertIndexIsFresh(catalogue, uri);
   });
@@ -145,7 +145,7 @@ describe('a log that was truncated or replaced', () => {
     const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
     writeFileSync(path, LARGE);
     const catalogue = newCatalogue();
-    await fencesAt(catalogue, uri);
+    await timeIndexAt(catalogue, uri);
     return { folder, path, uri, known: catalogue };
   };
 
@@ -171,7 +171,7 @@ describe('a log that was truncated or replaced', () => {
     assert.equal(other.length, LARGE.length);
     writeFileSync(folder.at('new'), other);
     renameSync(folder.at('new'), path);
-    assert.equal(new Date((await fencesAt(known, uri)).range?.min ?? 0).getUTCFullYear(), 2022);
+    assert.equal(new Date((await timeIndexAt(known, uri)).range?.min ?? 0).getUTCFullYear(), 2022);
     await assertIndexIsFresh(known, uri);
   });
 
@@ -204,7 +204,7 @@ describe('a log that was rotated', () => {
       const folder = new LogFolder();
       const catalogue = newCatalogue();
       writeFileSync(folder.at('zookeeper.log'), LARGE);
-      await fencesAt(catalogue, folder.uri('zookeeper.log'));
+      await timeIndexAt(catalogue, folder.uri('zookeeper.log'));
       appendFileSync(folder.at('zookeeper.log'), zookeeperLine('11:00:00,000', 'last', 'WARN', '2024-01-01'));
       for (const [from, to] of [
         ['zookeeper.log', 'zookeeper.log.1'],
@@ -217,8 +217,8 @@ describe('a log that was rotated', () => {
         );
         const read = await bytesRead(async () => {
           // Open the new file first, as a walk through the folder may do.
-          await fencesAt(catalogue, folder.uri('zookeeper.log'));
-          assert.ok((await logAt(catalogue, folder.uri(to))).builtFences?.());
+          await timeIndexAt(catalogue, folder.uri('zookeeper.log'));
+          assert.ok((await logAt(catalogue, folder.uri(to))).timeIndexIfBuilt?.());
         });
         assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
         await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log'));
@@ -231,12 +231,12 @@ describe('a log that was rotated', () => {
     const folder = new LogFolder();
     const catalogue = newCatalogue();
     writeFileSync(folder.at('zookeeper.log'), LARGE);
-    await fencesAt(catalogue, folder.uri('zookeeper.log'));
+    await timeIndexAt(catalogue, folder.uri('zookeeper.log'));
     copyFileSync(folder.at('zookeeper.log'), folder.at('zookeeper.log.1'));
     truncateSync(folder.at('zookeeper.log'));
     appendFileSync(folder.at('zookeeper.log'), LARGE.subarray(LARGE.indexOf('\n', 5_000_000) + 1));
-    await fencesAt(catalogue, folder.uri('zookeeper.log'));
-    const read = await bytesRead(() => fencesAt(catalogue, folder.uri('zookeeper.log.1')));
+    await timeIndexAt(catalogue, folder.uri('zookeeper.log'));
+    const read = await bytesRead(() => timeIndexAt(catalogue, folder.uri('zookeeper.log.1')));
     assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
     await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log'));
     await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log.1'));
@@ -250,9 +250,9 @@ describe('a log that was rotated', () => {
       return new LogCatalogue(undefined, passes);
     };
     writeFileSync(folder.at('zookeeper.log'), LARGE);
-    await fencesAt(persistentCatalogue(), folder.uri('zookeeper.log'));
+    await timeIndexAt(persistentCatalogue(), folder.uri('zookeeper.log'));
     renameSync(folder.at('zookeeper.log'), folder.at('zookeeper.log.1'));
-    const read = await bytesRead(() => fencesAt(persistentCatalogue(), folder.uri('zookeeper.log.1')));
+    const read = await bytesRead(() => timeIndexAt(persistentCatalogue(), folder.uri('zookeeper.log.1')));
     // This count includes reading the stored index.
     assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
     await assertIndexIsFresh(persistentCatalogue(), folder.uri('zookeeper.log.1'));
@@ -269,7 +269,7 @@ describe('a log that changes while it is read', () => {
     const catalogue = newCatalogue();
     const log = await logAt(catalogue, folder.uri('zookeeper.log'));
     let done = false;
-    await log.fences({
+    await log.timeIndex({
       progress: () => {
         if (!done) change(folder);
         done = true;
@@ -283,7 +283,7 @@ describe('a log that changes while it is read', () => {
     const { folder, known } = await changeDuringRead((changed) =>
       appendFileSync(changed.at('zookeeper.log'), zookeeperLine('11:00:00,000', 'newest')),
     );
-    const read = await bytesRead(() => fencesAt(known, folder.uri('zookeeper.log')));
+    const read = await bytesRead(() => timeIndexAt(known, folder.uri('zookeeper.log')));
     assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
     await assertIndexIsFresh(known, folder.uri('zookeeper.log'));
   });
@@ -313,16 +313,16 @@ describe('a log that changes while it is read', () => {
       writeFileSync(folder.at('zookeeper.log'), text);
       const catalogue = newCatalogue(bundle('indexer.js'));
       const read = await bytesRead(async () => {
-        const passes = [fencesAt(catalogue, folder.uri('zookeeper.log'))];
+        const passes = [timeIndexAt(catalogue, folder.uri('zookeeper.log'))];
         await catalogue.find(folder.uri('zookeeper.log'));
         appendFileSync(folder.at('zookeeper.log'), zookeeperLine('11:00:00,000', 'newest'));
-        passes.push(fencesAt(catalogue, folder.uri('zookeeper.log')));
+        passes.push(timeIndexAt(catalogue, folder.uri('zookeeper.log')));
         await catalogue.find(folder.uri('zookeeper.log'));
         renameSync(folder.at('zookeeper.log'), folder.at('zookeeper.log.1'));
         writeFileSync(folder.at('zookeeper.log'), zookeeperLine('11:00:01,000', 'first'));
         passes.push(
-          fencesAt(catalogue, folder.uri('zookeeper.log.1')),
-          fencesAt(catalogue, folder.uri('zookeeper.log')),
+          timeIndexAt(catalogue, folder.uri('zookeeper.log.1')),
+          timeIndexAt(catalogue, folder.uri('zookeeper.log')),
         );
         await Promise.all(passes);
       });

@@ -31,8 +31,8 @@ for (const [where, script] of [
         Object.fromEntries(names.map((name, at) => [`${name}.log`, TEXT.slice(at).repeat(8 + at)])),
       );
       const uris = names.map((name) => folder.uri(`${name}.log`));
-      const found = await Promise.all(uris.map(async (uri) => (await logAt(uri, passes)).fences()));
-      assert.deepEqual(found, await Promise.all(uris.map(async (uri) => (await logAt(uri)).fences())));
+      const found = await Promise.all(uris.map(async (uri) => (await logAt(uri, passes)).timeIndex()));
+      assert.deepEqual(found, await Promise.all(uris.map(async (uri) => (await logAt(uri)).timeIndex())));
     });
 
     it('report progress, and stop when they are cancelled', async () => {
@@ -42,10 +42,10 @@ for (const [where, script] of [
       const stop = { signal: gone.signal, progress: () => gone.abort(new Error('enough')) };
       // The third waits for one of the others to end.
       const logs = await Promise.all([1, 2, 3].map(() => logAt(uri, passes)));
-      await Promise.all(logs.map((log) => assert.rejects(log.fences(stop), /enough/)));
+      await Promise.all(logs.map((log) => assert.rejects(log.timeIndex(stop), /enough/)));
       const reported: number[] = [];
       const log = await logAt(uri, passes);
-      assert.ok((await log.fences({ progress: (bytes) => reported.push(bytes) })).range);
+      assert.ok((await log.timeIndex({ progress: (bytes) => reported.push(bytes) })).range);
       assert.ok(reported.length > 0);
       assert.deepEqual(
         [...reported].sort((a, b) => a - b),

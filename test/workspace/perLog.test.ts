@@ -86,7 +86,7 @@ it('a large log in an archive is read in a thread once it is extracted', async (
   assert.deepEqual(await onDisk.inThread?.('scanLog'), here);
   assert.equal(await inMemory.inThread?.('scanLog'), undefined);
   assert.deepEqual(await readOnce(inMemory, 'scanLog'), here);
-  assert.deepEqual(await onDisk.fences(), await inMemory.fences());
+  assert.deepEqual(await onDisk.timeIndex(), await inMemory.timeIndex());
   reader.dispose();
 });
 

@@ -25,11 +25,11 @@ async function unread(): Promise<LogFile & { readonly search: NonNullable<LogFil
 }
 
 describe('reading a large log in full', () => {
-  it('indexes ids in the same pass that builds the fences', async () => {
+  it('indexes ids in the same pass that builds the time index', async () => {
     const log = await unread();
     const reported: number[] = [];
     await readWhole(log, { progress: (bytes) => reported.push(bytes) }, { ids: true });
-    assert.ok(log.builtFences?.());
+    assert.ok(log.timeIndexIfBuilt?.());
     assert.ok(await log.search.knownIds());
     assert.equal(reported.at(-1), log.size);
     assert.deepEqual(
@@ -39,17 +39,17 @@ describe('reading a large log in full', () => {
     );
   });
 
-  it('builds only the fences if ids are not requested', async () => {
+  it('builds only the time index if ids are not requested', async () => {
     const [log, other] = [await unread(), await unread()];
     await readWhole(log, {}, { ids: false });
     assert.equal(await log.search.knownIds(), undefined);
     await readWhole(other, {}, { ids: true });
-    assert.deepEqual(log.builtFences?.(), other.builtFences?.());
+    assert.deepEqual(log.timeIndexIfBuilt?.(), other.timeIndexIfBuilt?.());
   });
 
   it('leaves ids to a later search if the log is already indexed', async () => {
     const log = await unread();
-    await log.fences();
+    await log.timeIndex();
     await readWhole(log, {}, { ids: true });
     assert.equal(await log.search.knownIds(), undefined);
   });

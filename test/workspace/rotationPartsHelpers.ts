@@ -21,7 +21,7 @@ export async function rotationsIn(
 ): Promise<FoundSet[]> {
   const { logs, unusable } = await catalogue.findAll(uris);
   assert.deepEqual(unusable, []);
-  if (isRead) await Promise.all(logs.map((log) => log.fences()));
+  if (isRead) await Promise.all(logs.map((log) => log.timeIndex()));
   const clocks = await clocksOf(logs, SETTINGS);
   const rotated = await rotatedLogs(logs.map((log) => ({ log, clock: clocks.get(log.uri)! })));
   return rotated.map((log) => ({

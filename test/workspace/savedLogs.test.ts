@@ -97,7 +97,7 @@ describe('a log that was truncated while its process kept writing', () => {
       for (const name of ['plain.log', 'zookeeper.out']) appendFileSync(folder.at(name), more);
       const log = await logAt(catalogue, uri);
       assert.ok(log.search);
-      assert.deepEqual(await log.fences(), await (await logAt(plain, whole)).fences());
+      assert.deepEqual(await log.timeIndex(), await (await logAt(plain, whole)).timeIndex());
     }
   });
 });

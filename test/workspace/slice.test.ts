@@ -6,7 +6,7 @@ import { readSliceText } from '../../server/src/files/slices/sliceText.ts';
 import { viewThrough } from '../../server/src/files/slices/sliceView.ts';
 import { gc as gcFormat } from '../../server/src/formats/gc/index.ts';
 import { type Slice, sliceOf, sliceUri, sourceOf } from '../../server/src/protocol/documentUris.ts';
-import { buildFences } from '../../server/src/reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { datedDialect } from '../../server/src/workspace/dating/datedDialect.ts';
 import { dialect, generateLog, sourceOf as bytesOf } from '../reading/generatedLog.ts';
 import { dialectOf } from '../support/section.ts';
@@ -31,8 +31,8 @@ function linesOf(bytes: Uint8Array): { offsets: number[]; isHead: boolean[] } {
 
 async function cut(bytes: Uint8Array, line: number, size: number, lead = 0.5): Promise<SliceRange> {
   const source = bytesOf(bytes);
-  const fences = await buildFences(source, dialect.heads());
-  return cutAround(source, fences, { line, bytes: size, lead });
+  const timeIndex = await buildTimeIndex(source, dialect.heads());
+  return cutAround(source, timeIndex, { line, bytes: size, lead });
 }
 
 const text = async (bytes: Uint8Array, range: Pick<Slice, 'fromByte' | 'toByte'>): Promise<string> =>

@@ -44,7 +44,7 @@ async function checkDating(
   for (const name of Object.keys(expected)) {
     const log = logs.find(({ uri }) => uri === folder.uri(name))!;
     const clock = clocks.get(log.uri)!;
-    const { range } = await log.fences();
+    const { range } = await log.timeIndex();
     const first =
       log.dialect.timeBase === 'utc' && range ? formatIso(clock.toInstant(range.min), '+08:00') : '-';
     actual[name] = clock.undated ?? `${first} ${clock.zone.reason}${clock.zone.assumed ? ' (assumed)' : ''}`;

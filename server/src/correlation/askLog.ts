@@ -85,7 +85,7 @@ const LARGE_BYTES = 8 << 20;
  * since it must be decompressed anyway.
  */
 export const isUnread = (log: LogFile): boolean =>
-  log.builtFences !== undefined && !log.builtFences() && !log.packed && log.size >= LARGE_BYTES;
+  log.timeIndexIfBuilt !== undefined && !log.timeIndexIfBuilt() && !log.packed && log.size >= LARGE_BYTES;
 
 /** The records that a probe found, with notes on any corruption there. */
 interface ProbeResult extends Neighbourhood {
@@ -114,9 +114,9 @@ async function lookInPart(
   control: TaskControl,
 ): Promise<ProbeResult | undefined> {
   const part = await log.printed?.partAround?.(around, control);
-  if (!part?.fences.range) return undefined;
+  if (!part?.timeIndex.range) return undefined;
   const found = await part.read((source) =>
-    lookAround(source, log.dialect, part.fences, around, control.signal),
+    lookAround(source, log.dialect, part.timeIndex, around, control.signal),
   );
   const placed = (record: LogRecord): LogRecord => ({
     ...record,
@@ -136,9 +136,9 @@ async function lookInRead(
   around: StampWindow,
   control: TaskControl,
 ): Promise<Neighbourhood | undefined> {
-  const fences = await log.fences(control);
-  if (!fences.range) return undefined;
-  return log.read((source) => lookAround(source, log.dialect, fences, around, control.signal));
+  const timeIndex = await log.timeIndex(control);
+  if (!timeIndex.range) return undefined;
+  return log.read((source) => lookAround(source, log.dialect, timeIndex, around, control.signal));
 }
 
 const probedHeadsOf = cached(() => new ProbedHeads());

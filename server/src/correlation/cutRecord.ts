@@ -37,7 +37,7 @@ export async function findCutRecord(
     const [part, before] = [log.parts[index], log.parts[index - 1]];
     if (!part || !before || missingBetween(log, before, part).length > 0) continue;
     const { log: cut, clock } = before.dated;
-    const { range, lines, count } = await cut.fences(control);
+    const { range, lines, count } = await cut.timeIndex(control);
     if (!range || part.from - clock.toInstant(range.max) > MAX_GAP_MS) return undefined;
     const reason = t(
       'the first lines of {0} belong to this entry, because {1} was rotated in the middle of it',

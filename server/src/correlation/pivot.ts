@@ -26,11 +26,11 @@ export async function pivotAt(
   line: number,
   control?: TaskControl,
 ): Promise<Pivot> {
-  const fences = await log.fences(control);
-  const lineCount = fences.lines[fences.count] ?? 0;
+  const timeIndex = await log.timeIndex(control);
+  const lineCount = timeIndex.lines[timeIndex.count] ?? 0;
   // Editors show an empty line after the last line end.
   const wanted = line === lineCount ? line - 1 : line;
-  const record = await log.read((source) => recordAt(source, log.dialect, fences, wanted));
+  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, wanted));
   if (wanted >= lineCount)
     throw new CannotAnswer(
       t('Line {0} is past the end of the log, which has {1} lines.', line + 1, lineCount),

@@ -41,7 +41,7 @@ export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise
   const { uri, line, byteOffset } = at;
   if (line !== undefined) return { uri, line };
   const log = logs.find((dated) => dated.log.uri === uri)?.log;
-  return log && { uri, line: await lineAt(log, await log.fences(), byteOffset) };
+  return log && { uri, line: await lineAt(log, await log.timeIndex(), byteOffset) };
 }
 
 /** Finds the last record of a server within one timeout before an instant. */
@@ -51,10 +51,10 @@ export async function lastLineUpTo(at: Instant, server: Server): Promise<LinePla
   for (const { log, clock } of logsReaching(server.logs, span)) {
     try {
       const [from, to] = [clock.toStamp(span.from), clock.toStamp(at)];
-      const fences = await log.fences();
-      const blocks = blocksWhere(fences, (min, max) => min <= to && max >= from);
+      const timeIndex = await log.timeIndex();
+      const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
       for (const index of blocks.reverse()) {
-        if (to - (fences.max[index] ?? to) >= (last?.before ?? Infinity)) continue;
+        if (to - (timeIndex.max[index] ?? to) >= (last?.before ?? Infinity)) continue;
         const { stamps, headLines, firstLine } = (await blockAt(log, index)).block;
         for (let head = stamps.length - 1; head >= 0; head--) {
           const before = to - (stamps[head] ?? NaN);
@@ -109,7 +109,7 @@ async function readLine(
   const node = ensemble.memberOf(uri)?.node;
   const { log, clock } = found;
   try {
-    await log.fences(control);
+    await log.timeIndex(control);
     const record = await recordOnLine(log, line);
     if (!record || !Number.isFinite(record.stamp)) return undefined;
     return {

@@ -103,17 +103,17 @@ const forgetter = (blocks: BlocksOfLog, index: number, block: Promise<CachedBloc
 
 async function read(log: LogFile, index: number): Promise<CachedBlock> {
   const { dialect } = log;
-  const fences = await log.fences();
-  return new CachedBlock(await log.read((source) => readBlock(source, dialect, fences, index)), dialect);
+  const timeIndex = await log.timeIndex();
+  return new CachedBlock(await log.read((source) => readBlock(source, dialect, timeIndex, index)), dialect);
 }
 
 /** Reads the record that a 0-based line belongs to. Undefined if the log has no such line. Rejects with an I/O error. */
 export async function recordOnLine(log: LogFile, line: number): Promise<LogRecord | undefined> {
-  const fences = await log.fences();
-  if (line < 0 || line >= (fences.lines[fences.count] ?? 0)) return undefined;
-  const index = blockOfLine(fences, line);
+  const timeIndex = await log.timeIndex();
+  if (line < 0 || line >= (timeIndex.lines[timeIndex.count] ?? 0)) return undefined;
+  const index = blockOfLine(timeIndex, line);
   let cached = await blockAt(log, index);
-  if (cached.block.starts.length === 0 && index + 1 < fences.count) cached = await blockAt(log, index + 1);
+  if (cached.block.starts.length === 0 && index + 1 < timeIndex.count) cached = await blockAt(log, index + 1);
   const { headLines, firstLine } = cached.block;
   if (headLines.length === 0) return undefined;
   const next = bisect(headLines.length, (head) => firstLine + (headLines[head] ?? 0) > line);

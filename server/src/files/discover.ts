@@ -5,7 +5,7 @@ import { basename, dirname, extname, join, sep } from 'node:path';
 import { BUNDLE_ENDING } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { SmallCalls, statOf } from '../reading/source/smallCalls.ts';
+import { QuickFileCalls, statOf } from '../reading/source/smallCalls.ts';
 import { uriOfFile } from './fileUris.ts';
 import { isGeneric } from './genericFolder.ts';
 
@@ -219,7 +219,7 @@ async function statOrNone(folder: string): Promise<Stats | undefined> {
 /** A folder whose own size is larger holds hundreds of files, which is too slow to list synchronously. */
 const SMALL_FOLDER_BYTES = 4 << 10;
 
-const calls = new SmallCalls();
+const calls = new QuickFileCalls();
 
 async function list(folder: string, size = Infinity): Promise<FolderListing> {
   const listAsync = (): Promise<Dirent[]> => readdir(folder, { withFileTypes: true });

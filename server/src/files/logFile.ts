@@ -8,8 +8,8 @@ import type { PlacedFact } from '../log/server.ts';
 import { recogniseFile } from '../passes/recogniseFile.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
 import { isRewritten, unlessRewritten } from '../passes/rewritten.ts';
-import type { Fences } from '../reading/indexing/fences.ts';
 import type { IdFilters } from '../reading/indexing/idFilters.ts';
+import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { OnLines } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt, textSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -34,7 +34,7 @@ export interface LogFile {
   readonly path: string | undefined;
   readonly recognition: Recognised;
   readonly dialect: Dialect;
-  /** The size of the file on disk. For decoded text, the fences give the size of the text. */
+  /** The size of the file on disk. For decoded text, the time index gives the size of the text. */
   readonly size: number;
   /** For a log that has only uptimes: how it was dated, or why it could not be. See dating.ts. */
   readonly dating?: { readonly zone: ZoneSource } | { readonly refusal: string };
@@ -48,12 +48,12 @@ export interface LogFile {
   /** Calls `use` with the log's bytes. Rejects with an I/O error. */
   read<Result>(use: (source: ByteSource) => Promise<Result>): Promise<Result>;
   /**
-   * Returns the file's fences, which are built on first use. Rejects with an I/O error or the signal's
+   * Returns the file's time index, which is built on first use. Rejects with an I/O error or the signal's
    * reason.
    */
-  fences(control?: TaskControl): Promise<Fences>;
-  /** Returns the fences if they are already built. Absent if building them needs no pass over a text. */
-  readonly builtFences?: () => Fences | undefined;
+  timeIndex(control?: TaskControl): Promise<TimeIndex>;
+  /** Returns the time index if it is already built. Absent if building it needs no pass over a text. */
+  readonly timeIndexIfBuilt?: () => TimeIndex | undefined;
   /** Present for a large log on disk: searches all of it in threads. */
   readonly search?: LargeSearch;
   /**
@@ -93,13 +93,15 @@ export interface LargeSearch {
   /** Finds every line that contains a needle, in order. Behaves and rejects like `findText`. */
   find(needles: readonly Uint8Array[], onLines: OnLines, control?: TaskControl): Promise<void>;
   /**
-   * Returns the id filters and the fences, if both exist. Waits while they are being built, since a search
+   * Returns the id filters and the time index, if both exist. Waits while they are being built, since a search
    * without them would read as much. Rejects with an I/O error or the signal's reason.
    */
-  knownIds(signal?: AbortSignal): Promise<{ readonly fences: Fences; readonly ids: IdFilters } | undefined>;
+  knownIds(
+    signal?: AbortSignal,
+  ): Promise<{ readonly timeIndex: TimeIndex; readonly ids: IdFilters } | undefined>;
   /**
-   * Builds the id filters once, in the same scan as the fences or in a later one. Rejects like
-   * {@link LogFile.fences}.
+   * Builds the id filters once, in the same scan as the time index or in a later one. Rejects like
+   * {@link LogFile.timeIndex}.
    */
   indexIds(control?: TaskControl): Promise<void>;
 }
@@ -220,13 +222,13 @@ export async function logOf(
     const fromFile = isReadOften ? keptIfSmall(access.read) : access.read;
     const read: SourceAccess['read'] = text ? (use) => use(text) : fromFile;
     const file = { path, fingerprint, dialect, size: (text ?? source).size, ...access, read };
-    const fences = runOnce((control) => reader.fencesOf(file, control));
+    const timeIndex = runOnce((control) => reader.timeIndexOf(file, control));
     const log = {
       uri,
       recognition,
       ...file,
-      fences,
-      builtFences: fences.done,
+      timeIndex,
+      timeIndexIfBuilt: timeIndex.done,
       ...partsOf(uri, file, place, partsIn(head, recognition), reader),
     };
     return reader.isLarge(file) ? { ...log, ...inThreads(file, reader) } : log;
@@ -269,7 +271,7 @@ function partsOf(
     parts: parts.map(({ name, recognition, isOwn, isFromOwnServer }): LogFile => {
       const { dialect } = recognition;
       const withDialect = { ...file, dialect };
-      const fences = runOnce((control) => reader.fencesOf(withDialect, control));
+      const timeIndex = runOnce((control) => reader.timeIndexOf(withDialect, control));
       const path = place === undefined || !isFromOwnServer ? place : join(`${place}!`, name, 'zookeeper.log');
       return {
         ...file,
@@ -277,8 +279,8 @@ function partsOf(
         path,
         recognition,
         dialect,
-        fences,
-        builtFences: fences.done,
+        timeIndex,
+        timeIndexIfBuilt: timeIndex.done,
         isOwn,
         ...(reader.isLarge(withDialect) && inThreads(withDialect, reader)),
       };

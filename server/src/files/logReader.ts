@@ -4,11 +4,11 @@ import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupBy
 import type { Dialect } from '../log/format.ts';
 import { timed } from '../log/timings.ts';
 import { dialectOf } from '../passes/dialectOf.ts';
-import { joinFences, joinIds, resumeAt } from '../passes/growth.ts';
+import { joinTimeIndexes, joinIds, resumeAt } from '../passes/growth.ts';
 import { type KeptIndex, IndexCache, keyOf } from '../passes/indexCache.ts';
 import {
-  fencesBy,
-  fencesIn,
+  indexWithScanner,
+  indexSource,
   idsFrom,
   indexLog,
   type LogIndex,
@@ -23,8 +23,8 @@ import type { PassName, PassResult } from '../passes/registry.ts';
 import { isRewritten, Rewritten } from '../passes/rewritten.ts';
 import { beginningOf, matchesSeal } from '../passes/seal.ts';
 import { type Threads, threadsFor } from '../passes/threads.ts';
-import type { Fences } from '../reading/indexing/fences.ts';
 import type { IdFilters } from '../reading/indexing/idFilters.ts';
+import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { withLog } from '../reading/source/hole.ts';
@@ -98,10 +98,10 @@ export class LogReader {
     return this.#threads !== undefined && range !== undefined && size >= SMALL_BYTES;
   }
 
-  /** Builds the fences of a log that passes {@link isLargeExtract}. Rejects like {@link run}. */
-  fencesOfExtract(log: FileToRead, control?: TaskControl): Promise<Fences> {
+  /** Builds the time index of a log that passes {@link isLargeExtract}. Rejects like {@link run}. */
+  timeIndexOfExtract(log: FileToRead, control?: TaskControl): Promise<TimeIndex> {
     if (!this.#threads) throw new Error(noThreads());
-    return fencesBy(threadScanner(this.#threads, log, 'index', control), log.dialect);
+    return indexWithScanner(threadScanner(this.#threads, log, 'index', control), log.dialect);
   }
 
   /** Runs a pass over a large log, in a thread. Rejects like {@link PassRunner.run}. */
@@ -129,24 +129,24 @@ export class LogReader {
   }
 
   /**
-   * Returns the fences of a log, reading only the part that is not indexed yet. Rejects with an I/O
+   * Returns the time index of a log, reading only the part that is not indexed yet. Rejects with an I/O
    * error or the signal's reason.
    */
-  async fencesOf(log: OpenedLog, control: TaskControl = {}): Promise<Fences> {
+  async timeIndexOf(log: OpenedLog, control: TaskControl = {}): Promise<TimeIndex> {
     const { path, size } = log;
     // A file smaller than the head used for recognition may still change its dialect, and is cheap to reread.
     if (size < HEAD_BYTES)
-      return log.read((source) => timed('pass', 'index', () => fencesIn(source, log.dialect, control)));
+      return log.read((source) => timed('pass', 'index', () => indexSource(source, log.dialect, control)));
     const index =
       path === undefined
         ? this.#read(log, undefined, false, control)
         : this.#indexOf({ ...log, path }, false, control);
-    return (await index).fences;
+    return (await index).timeIndex;
   }
 
   /**
-   * Adds id filters to the index of a log that passes {@link isLarge}, in the same scan as the fences or in a
-   * later one. Rejects like {@link fencesOf}.
+   * Adds id filters to the index of a log that passes {@link isLarge}, in the same scan as the time index or in a
+   * later one. Rejects like {@link timeIndexOf}.
    */
   async indexIds(log: LogOnDisk, control: TaskControl = {}): Promise<void> {
     if (!log.dialect.ids) return;
@@ -168,24 +168,26 @@ export class LogReader {
     });
   }
 
-  /** Returns a log's id filters and fences, if both exist. Rejects with an I/O error. */
-  async knownIds(log: LogOnDisk): Promise<{ readonly fences: Fences; readonly ids: IdFilters } | undefined> {
-    const { fences, ids } = (await this.#currentIndexOf(log)) ?? {};
-    return fences && ids && { fences, ids };
+  /** Returns a log's id filters and time index, if both exist. Rejects with an I/O error. */
+  async knownIds(
+    log: LogOnDisk,
+  ): Promise<{ readonly timeIndex: TimeIndex; readonly ids: IdFilters } | undefined> {
+    const { timeIndex, ids } = (await this.#currentIndexOf(log)) ?? {};
+    return timeIndex && ids && { timeIndex, ids };
   }
 
   /**
    * Indexes the new lines of an indexed log if there are few, so that the next request finds them. Never
    * rejects: later requests about the log report any error.
    */
-  async readGrowth(log: OpenedLog & { fences(): Promise<Fences> }): Promise<void> {
+  async readGrowth(log: OpenedLog & { timeIndex(): Promise<TimeIndex> }): Promise<void> {
     const { path, size } = log;
     if (path === undefined || size < HEAD_BYTES || this.#cache.isEmpty) return;
     try {
       const identity = await identityOf({ ...log, path });
       if (this.#queue.isTaken(queueKeyOf(identity))) return;
       const earlier = this.#cache.find(identity);
-      if (earlier && size - resumeAt(earlier.fences).byte < SMALL_BYTES) await log.fences();
+      if (earlier && size - resumeAt(earlier.timeIndex).byte < SMALL_BYTES) await log.timeIndex();
     } catch {
       return;
     }
@@ -224,7 +226,7 @@ export class LogReader {
     control: TaskControl,
   ): Promise<LogIndex> {
     const { dialect } = log;
-    const resume = earlier && { ...resumeAt(earlier.fences), seal: earlier.seal };
+    const resume = earlier && { ...resumeAt(earlier.timeIndex), seal: earlier.seal };
     const isLarge = this.isLarge(log) && log.size - (resume?.byte ?? 0) >= SMALL_BYTES;
     for (let attempt = 1; ; attempt++) {
       try {
@@ -269,13 +271,13 @@ export class LogReader {
     const index = await this.#store?.load(identity);
     if (index?.dialect !== identity.dialect) return undefined;
     this.#cache.keep(index);
-    if (index.path === identity.path) this.#saved.set(keyOf(index), resumeAt(index.fences).byte);
+    if (index.path === identity.path) this.#saved.set(keyOf(index), resumeAt(index.timeIndex).byte);
     return index;
   }
 
   /** Stores an index, unless the log has gained only a few lines, which are quick to reread. */
   async #save(index: KeptIndex): Promise<void> {
-    const { byte } = resumeAt(index.fences);
+    const { byte } = resumeAt(index.timeIndex);
     const gained = byte - (this.#saved.get(keyOf(index)) ?? -Infinity);
     if (!this.#store || byte < SMALL_BYTES || (gained >= 0 && gained < SMALL_BYTES)) return;
     this.#saved.set(keyOf(index), byte);
@@ -304,15 +306,15 @@ function wasEdited(index: KeptIndex, { path, fingerprint }: LogOnDisk): boolean 
 
 /** Appends an index that was resumed from the end of an earlier one. */
 function joined(earlier: KeptIndex | undefined, index: LogIndex): LogIndex {
-  if (!earlier || (index.fences.offsets[0] ?? 0) === 0) return index;
-  const fences = joinFences(earlier.fences, index.fences);
-  if (!earlier.ids || !index.ids) return { ...index, fences };
-  return { ...index, fences, ids: joinIds(earlier.fences, earlier.ids, index.ids) };
+  if (!earlier || (index.timeIndex.offsets[0] ?? 0) === 0) return index;
+  const timeIndex = joinTimeIndexes(earlier.timeIndex, index.timeIndex);
+  if (!earlier.ids || !index.ids) return { ...index, timeIndex };
+  return { ...index, timeIndex, ids: joinIds(earlier.timeIndex, earlier.ids, index.ids) };
 }
 
 /** Whether a log still begins with all that was indexed. */
-const isGrownFrom = ({ fences, seal }: KeptIndex, source: ByteSource): Promise<boolean> =>
-  matchesSeal(source, seal, resumeAt(fences).byte);
+const isGrownFrom = ({ timeIndex, seal }: KeptIndex, source: ByteSource): Promise<boolean> =>
+  matchesSeal(source, seal, resumeAt(timeIndex).byte);
 
 /**
  * Adds id filters that were built from an earlier state. Undefined if the log has changed other than by
@@ -327,7 +329,7 @@ async function withIds(
   if (latest.fingerprint === earlier.fingerprint) return { ...latest, ids };
   return withLog(latest.path, async (source) => {
     if (!(await isGrownFrom(earlier, source))) return undefined;
-    const rest = await idsFrom(scannerOf(source, dialect), resumeAt(earlier.fences).byte);
-    return { ...latest, ids: joinIds(earlier.fences, ids, rest) };
+    const rest = await idsFrom(scannerOf(source, dialect), resumeAt(earlier.timeIndex).byte);
+    return { ...latest, ids: joinIds(earlier.timeIndex, ids, rest) };
   });
 }

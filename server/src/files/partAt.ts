@@ -10,8 +10,8 @@ import type { LogFile } from './logFile.ts';
 export async function partAt(log: LogFile, line: number, control?: TaskControl): Promise<LogFile> {
   if (!log.parts) return log;
   if (log.quoted) return log.parts.find(({ quoted }) => quoted?.has(line)) ?? log;
-  const fences = await log.fences(control);
-  const text = (await log.read((source) => readLineByNumber(source, fences, line))) ?? '';
+  const timeIndex = await log.timeIndex(control);
+  const text = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? '';
   let nearest: { readonly part: LogFile; readonly line: number } | undefined;
   for (const part of log.parts.filter(({ isOwn }) => isOwn?.(text) !== false)) {
     const head = await headLine(part, line, control);
@@ -22,8 +22,8 @@ export async function partAt(log: LogFile, line: number, control?: TaskControl):
 
 /** Returns the first line of the last record that begins at or before `line`, or -1 if there is none. */
 async function headLine(log: LogFile, line: number, control?: TaskControl): Promise<number> {
-  const fences = await log.fences(control);
-  const record = await log.read((source) => recordAt(source, log.dialect, fences, line));
+  const timeIndex = await log.timeIndex(control);
+  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line));
   return record && record.line <= line ? record.line : -1;
 }
 

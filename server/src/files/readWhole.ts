@@ -11,7 +11,7 @@ export async function readWhole(
   control: TaskControl,
   { ids }: { readonly ids: boolean },
 ): Promise<void> {
-  const isUnread = log.builtFences !== undefined && log.builtFences() === undefined;
+  const isUnread = log.timeIndexIfBuilt !== undefined && log.timeIndexIfBuilt() === undefined;
   if (ids && isUnread) await log.search?.indexIds(control);
-  await log.fences(control);
+  await log.timeIndex(control);
 }

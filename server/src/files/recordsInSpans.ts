@@ -1,8 +1,8 @@
 import { bisect } from '../log/bisect.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
-import type { Fences } from '../reading/indexing/fences.ts';
 import { blocksWhere } from '../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { recordsBetween } from '../reading/records/recordsBetween.ts';
 import { blockAt } from './blockCache.ts';
 import type { LogFile } from './logFile.ts';
@@ -14,24 +14,24 @@ const overlaps = (spans: TimeRanges, min: number, max: number): boolean =>
   (spans[bisect(spans.length, (index) => (spans[index]?.to ?? Infinity) >= min)]?.from ?? Infinity) <= max;
 
 /** The blocks of a log that may have records in some spans. */
-export const blocksInSpans = (fences: Fences, spans: TimeRanges): number[] =>
-  blocksWhere(fences, (min, max) => overlaps(spans, min, max));
+export const blocksInSpans = (timeIndex: TimeIndex, spans: TimeRanges): number[] =>
+  blocksWhere(timeIndex, (min, max) => overlaps(spans, min, max));
 
 /** Reads the records in some spans, batch by batch. Rejects with an I/O error or the signal's reason. */
 export async function* recordsInSpans(
   log: LogFile,
-  fences: Fences,
+  timeIndex: TimeIndex,
   spans: TimeRanges,
   signal?: AbortSignal,
 ): AsyncGenerator<LogRecord[]> {
   // The meaning of a socket sample depends on the samples before it.
   if (log.dialect.memory) {
     for (const span of spans)
-      for await (const batch of recordsBetween({ ...log, fences }, span, signal))
+      for await (const batch of recordsBetween({ ...log, timeIndex }, span, signal))
         yield batch.map(({ record }) => record);
     return;
   }
-  for (const index of blocksInSpans(fences, spans)) {
+  for (const index of blocksInSpans(timeIndex, spans)) {
     signal?.throwIfAborted();
     yield (await blockAt(log, index)).records().filter(({ stamp }) => overlaps(spans, stamp, stamp));
   }

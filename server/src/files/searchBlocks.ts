@@ -15,7 +15,7 @@ export async function searchBlocks(
   texts: readonly SearchText[],
   control: TaskControl = {},
 ): Promise<MessageTable[]> {
-  const { offsets, lines, count } = await log.fences(control);
+  const { offsets, lines, count } = await log.timeIndex(control);
   const tables: MessageTable[] = [];
   for (const { first, last } of runsOf(blocks)) {
     // The last line of the file may have no line end.

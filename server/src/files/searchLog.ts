@@ -1,6 +1,6 @@
 import type { Endpoint } from '../log/endpoint.ts';
-import type { Fences } from '../reading/indexing/fences.ts';
 import { CELL_BYTES, CELL_MARGIN, cellsWith } from '../reading/indexing/idFilters.ts';
+import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { findText, type FoundLine, type SearchRange, type OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -24,16 +24,16 @@ export async function searchLog(
   const index = typeof wanted === 'bigint' ? await log.search?.knownIds(control.signal) : undefined;
   const blocks = wanted === undefined ? undefined : await log.printed?.blocksWith?.(wanted, control);
   if (blocks) {
-    const fences = await log.fences(control);
+    const timeIndex = await log.timeIndex(control);
     await log.read((source) =>
-      searchRanges(source, wholeBlocks(blocks, fences), fences, needles, onLines, control),
+      searchRanges(source, wholeBlocks(blocks, timeIndex), timeIndex, needles, onLines, control),
     );
     control.progress?.(log.size);
   } else if (index && typeof wanted === 'bigint') {
     const cells = cellsWith(index.ids, wanted);
     await log.read((source) => {
-      const ranges = rangesOf(cells, index.fences, source.size);
-      return searchRanges(source, ranges, index.fences, needles, onLines, control);
+      const ranges = rangesOf(cells, index.timeIndex, source.size);
+      return searchRanges(source, ranges, index.timeIndex, needles, onLines, control);
     });
     control.progress?.(log.size);
   } else if (log.search) await log.search.find(needles, onLines, control);
@@ -43,14 +43,14 @@ export async function searchLog(
 async function searchRanges(
   source: ByteSource,
   ranges: readonly BlockRange[],
-  fences: Fences,
+  timeIndex: TimeIndex,
   needles: readonly Uint8Array[],
   onLines: OnLines,
   { signal }: TaskControl,
 ): Promise<void> {
   const wants = { more: true };
   for (const { block, from, to } of ranges) {
-    const first = fences.lines[block] ?? 0;
+    const first = timeIndex.lines[block] ?? 0;
     const onPart = async (lines: readonly FoundLine[]): Promise<boolean> =>
       (wants.more =
         (await onLines(lines.map((found) => ({ ...found, line: found.line + first })))) !== false);
@@ -62,14 +62,14 @@ async function searchRanges(
 /** A byte range that starts at the beginning of a block, so that its line number is known. */
 type BlockRange = SearchRange & { readonly block: number };
 
-const wholeBlocks = (blocks: readonly number[], { offsets }: Fences): BlockRange[] =>
+const wholeBlocks = (blocks: readonly number[], { offsets }: TimeIndex): BlockRange[] =>
   blocks.map((block) => ({ block, from: offsets[block] ?? 0, to: offsets[block + 1] ?? 0 }));
 
 /**
  * Returns the non-overlapping ranges to read for these cells. Each starts at a block, so that its line number
  * is known.
  */
-function rangesOf(cells: readonly number[], { offsets, count }: Fences, size: number): BlockRange[] {
+function rangesOf(cells: readonly number[], { offsets, count }: TimeIndex, size: number): BlockRange[] {
   const ranges: { block: number; from: number; to: number }[] = [];
   let block = 0;
   for (const cell of cells) {

@@ -18,7 +18,7 @@ export async function warningsWithin(
   minLevel: 'WARN' | 'ERROR',
   control: TaskControl,
 ): Promise<LogRecord[]> {
-  const { offsets, lines } = await log.fences(control);
+  const { offsets, lines } = await log.timeIndex(control);
   const dialect: Dialect = { ...log.dialect, read: (section) => log.dialect.read(section, undefined, 'row') };
   const from = { byte: offsets[first] ?? 0, line: lines[first] ?? 0 };
   const wanted = {

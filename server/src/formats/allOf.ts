@@ -1,4 +1,4 @@
-import type { Dialect, HeadFinder } from '../log/format.ts';
+import type { Dialect, HeaderFinder } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 
 /**
@@ -36,7 +36,7 @@ function firstNonEmpty<Reader, Found>(
   return [];
 }
 
-const firstOf = (finders: readonly HeadFinder[]): HeadFinder => ({
+const firstOf = (finders: readonly HeaderFinder[]): HeaderFinder => ({
   stampAt(bytes, start, end) {
     for (const finder of finders) {
       const stamp = finder.stampAt(bytes, start, end);

@@ -15,8 +15,8 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
   const makeReader = connections?.reader;
   const base = { ...dialect };
   // These are fast paths that read the raw bytes, bypassing the mapping.
-  delete base.headShape;
-  delete base.hasUniformHeads;
+  delete base.headerShape;
+  delete base.hasUniformHeaders;
   delete base.levelAt;
   delete base.mayMatter;
   delete base.sieve;

@@ -1,4 +1,4 @@
-import type { Dialect, HeadFinder, Purpose, Section } from '../log/format.ts';
+import type { Dialect, HeaderFinder, Purpose, Section } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 
@@ -10,7 +10,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   const { sessions } = dialect;
   const base = { ...dialect };
   // Lines of other logs may start the same way.
-  delete base.hasUniformHeads;
+  delete base.hasUniformHeaders;
   return {
     ...base,
     heads: (firstLine) => ownHeads(dialect.heads(firstLine), isOwn),
@@ -27,7 +27,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   };
 }
 
-const ownHeads = (finder: HeadFinder, isOwn: IsOwn): HeadFinder => ({
+const ownHeads = (finder: HeaderFinder, isOwn: IsOwn): HeaderFinder => ({
   stampAt: (bytes, start, end) =>
     isOwn(textOf(bytes, start, end)) ? finder.stampAt(bytes, start, end) : NO_STAMP,
   isFromOtherLog: (bytes, start, end) => !isOwn(textOf(bytes, start, end)),

@@ -1,4 +1,4 @@
-import type { Dialect, FileHead, HeadFinder, LogFormat, LogPart } from '../log/format.ts';
+import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { formats } from './index.ts';
 import { sourceFilter } from './layouts/collector.ts';
@@ -96,7 +96,7 @@ function partsOfSource(head: FileHead, part: LogPart, among: readonly LogFormat[
 }
 
 /** Whether a record begins on a line. */
-function begins(finder: HeadFinder, line: string): boolean {
+function begins(finder: HeaderFinder, line: string): boolean {
   const bytes = Buffer.from(line);
   return !Number.isNaN(finder.stampAt(bytes, 0, bytes.length));
 }

@@ -1,4 +1,4 @@
-import type { Dialect, FileHead, HeadFinder, LogPart } from '../log/format.ts';
+import type { Dialect, FileHead, HeaderFinder, LogPart } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { timed } from './timed/index.ts';
@@ -34,14 +34,14 @@ const decoder = new TextDecoder();
 /** Creates a log of the records whose head passes `isOwnHead`. A stack trace stays with the line above it. */
 function partOf(name: string, recognition: Recognised, isOwnHead: (line: string) => boolean): LogPart {
   const { dialect: whole } = recognition;
-  const { hasUniformHeads: _headsAlike, sessions, ...base } = whole;
+  const { hasUniformHeaders: _headsAlike, sessions, ...base } = whole;
   const isOwn = (line: string): boolean => !KAFKA_HEAD.test(line) || isOwnHead(line);
   const isFromOtherLog = (bytes: Uint8Array, start: number, end: number): boolean =>
     !isOwn(decoder.decode(bytes.subarray(start, end)));
   const dialect: Dialect = {
     ...base,
     name: `${whole.name}, ${name}`,
-    heads(firstLine): HeadFinder {
+    heads(firstLine): HeaderFinder {
       const finder = whole.heads(firstLine);
       return {
         stampAt: (...line) => (isFromOtherLog(...line) ? NO_STAMP : finder.stampAt(...line)),

@@ -39,7 +39,7 @@ export interface Section {
   readonly lines: readonly string[];
   /** The byte offset of each line in the file. */
   readonly offsets: ArrayLike<number>;
-  /** The results of the dialect's {@link HeadFinder} for these lines, if they are already known. */
+  /** The results of the dialect's {@link HeaderFinder} for these lines, if they are already known. */
   readonly stamps?: ArrayLike<number>;
 }
 
@@ -73,7 +73,7 @@ export interface Dialect {
    * Creates a head finder for one pass that begins at the 0-based line `firstLine` (default 0). A stateless
    * format may return the same one each time.
    */
-  heads(firstLine?: number): HeadFinder;
+  heads(firstLine?: number): HeaderFinder;
   /**
    * Parses the records whose heads are in the section. Lines before the first head are ignored. `memory` is
    * the result of {@link memory} for this pass. With a `purpose`, records may have only what that needs.
@@ -133,16 +133,16 @@ export interface Dialect {
   /**
    * True if any line that begins like a head, up to the seconds of its date, is also a head whose stamp
    * differs by those seconds. {@link heads} is then not called for each line. Do not combine with
-   * {@link headShape}.
+   * {@link headerShape}.
    */
-  readonly hasUniformHeads?: true;
+  readonly hasUniformHeaders?: true;
   /** Set if colour codes may be anywhere in a line, so that a byte search has to skip them. */
   readonly isColoured?: true;
   /** The shape of the lines that {@link heads} finds, if all of them have it and no other line does. */
-  readonly headShape?: HeadShape;
+  readonly headerShape?: HeaderShape;
   /**
    * Reads a record's level from the bytes of its head, so that the most severe records can be chosen before
-   * parsing. With a {@link headShape}, `at` is the start of the level, and otherwise the start of the line.
+   * parsing. With a {@link headerShape}, `at` is the start of the level, and otherwise the start of the line.
    * The record ends at `end`. Only for logs in which no record is a detail or has an `eventPeriod`.
    */
   levelAt?(bytes: Uint8Array, at: number, end: number): Level | undefined;
@@ -186,7 +186,7 @@ export interface Dialect {
  * Finds the lines on which records begin, one line at a time. It sees every byte of every file, so it must
  * not decode or allocate.
  */
-export interface HeadFinder {
+export interface HeaderFinder {
   /**
    * Returns the stamp of the record that begins on the line `bytes[start, end)`, which has no line ending.
    * NaN if the line continues a record, and UNDATED if it begins one without a time.
@@ -201,7 +201,7 @@ export interface HeadFinder {
  * may come first. Then follow `yyyy-MM-dd[T ]HH:mm:ss[,.]SSS`, optionally `bracket`…`]`, the text `then`, and
  * capital letters. All texts are ASCII, and at most 60 bytes each.
  */
-export interface HeadShape {
+export interface HeaderShape {
   /** The beginning of the optional bracket: ` [myid:`. */
   readonly bracket: string;
   /** The maximum length of the bracket in bytes, including its beginning. */

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Fences, withRange } from '../reading/indexing/fences.ts';
+import { type TimeIndex, withRange } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { CUT_OFF, DAMAGED, FrameReader, type CaptureSection } from './frames.ts';
@@ -168,8 +168,8 @@ class PacketBlockCollector {
   }
 }
 
-/** Returns the fences of the printed text, which has one line of `lineBytes` per packet. */
-export function fencesOfPackets(index: PacketIndex, lineBytes: number): Fences {
+/** Returns the time index of the printed text, which has one line of `lineBytes` per packet. */
+export function timeIndexOfPackets(index: PacketIndex, lineBytes: number): TimeIndex {
   const { count, packets, min, max } = index;
   const heads = new Float64Array(count);
   for (let block = 0; block < count; block++)

@@ -1,5 +1,5 @@
-import { type Fences, withRange } from '../reading/indexing/fences.ts';
 import { CELL_BYTES, joinFilters, type IdFilters } from '../reading/indexing/idFilters.ts';
+import { type TimeIndex, withRange } from '../reading/indexing/timeIndex.ts';
 
 /** A block's first byte and line. */
 export interface BlockStart {
@@ -8,19 +8,19 @@ export interface BlockStart {
 }
 
 /** Finds the block from which a grown log must be read again. Earlier blocks do not change. */
-export function resumeAt({ offsets, lines, heads, count }: Fences): BlockStart {
+export function resumeAt({ offsets, lines, heads, count }: TimeIndex): BlockStart {
   const last = lastFinalBlock({ heads, count });
   return { byte: offsets[last] ?? 0, line: lines[last] ?? 0 };
 }
 
 /** A last block with only one head is not final, because the file may have ended within that line. */
-const lastFinalBlock = ({ heads, count }: Pick<Fences, 'heads' | 'count'>): number =>
+const lastFinalBlock = ({ heads, count }: Pick<TimeIndex, 'heads' | 'count'>): number =>
   Math.max(0, (heads[count - 1] ?? 0) < 2 ? count - 2 : count - 1);
 
-/** Joins the fences of a log up to {@link resumeAt} with those read from there on. */
-export function joinFences(earlier: Fences, rest: Fences): Fences {
+/** Joins the time index of a log up to {@link resumeAt} with the one read from there on. */
+export function joinTimeIndexes(earlier: TimeIndex, rest: TimeIndex): TimeIndex {
   const kept = lastFinalBlock(earlier);
-  const joined = (column: Exclude<keyof Fences, 'count' | 'range'>): Float64Array => {
+  const joined = (column: Exclude<keyof TimeIndex, 'count' | 'range'>): Float64Array => {
     const values = new Float64Array(kept + (rest[column]?.length ?? rest.count));
     values.set(earlier[column]?.subarray(0, kept) ?? []);
     values.set(rest[column] ?? [], kept);
@@ -41,5 +41,5 @@ export function joinFences(earlier: Fences, rest: Fences): Fences {
 export const cellOf = (byte: number): number => Math.floor(byte / CELL_BYTES);
 
 /** Joins the id filters up to the cell of {@link resumeAt} with those read from that cell on. */
-export const joinIds = (earlier: Fences, ids: IdFilters, rest: IdFilters): IdFilters =>
+export const joinIds = (earlier: TimeIndex, ids: IdFilters, rest: IdFilters): IdFilters =>
   joinFilters(ids, cellOf(resumeAt(earlier).byte), rest);

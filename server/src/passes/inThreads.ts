@@ -22,7 +22,7 @@ export function threadScanner(
   control: TaskControl = {},
   partBytes = PART_BYTES,
 ): Scanner {
-  const { headShape: shape, hasUniformHeads } = dialect;
+  const { headerShape: shape, hasUniformHeaders } = dialect;
   return {
     scan: async ({ from, line }, wanted) => {
       const units: Answers['scan'][] = [];
@@ -32,7 +32,7 @@ export function threadScanner(
           const opens = part.from === 0 || (isFirst && wanted.lines);
           const unit = { ...part, ...wanted, line: isFirst ? line : 0, opens };
           return threads.run(
-            { kind: 'scan', path, range, ino, shape, unit, dialect: hasUniformHeads && dialect.name },
+            { kind: 'scan', path, range, ino, shape, unit, dialect: hasUniformHeaders && dialect.name },
             urgency,
             partControl,
           );
@@ -41,8 +41,12 @@ export function threadScanner(
       });
       return units;
     },
-    buildFences: (from) =>
-      threads.run({ kind: 'buildFences', path, range, dialect: dialect.name, size, from }, urgency, control),
+    buildTimeIndex: (from) =>
+      threads.run(
+        { kind: 'buildTimeIndex', path, range, dialect: dialect.name, size, from },
+        urgency,
+        control,
+      ),
   };
 }
 

@@ -41,12 +41,12 @@ export class IndexCache {
     const sameBeginning = this.#indexes.get(file.beginning);
     if (!sameBeginning) return undefined;
     const candidates = [...sameBeginning.values()].filter(
-      (index) => index.dialect === file.dialect && resumeAt(index.fences).byte <= file.size,
+      (index) => index.dialect === file.dialect && resumeAt(index.timeIndex).byte <= file.size,
     );
     return (
       candidates.find(({ fingerprint }) => fingerprint === file.fingerprint) ??
       candidates.find(({ path }) => path === file.path) ??
-      candidates.sort((a, b) => resumeAt(b.fences).byte - resumeAt(a.fences).byte)[0]
+      candidates.sort((a, b) => resumeAt(b.timeIndex).byte - resumeAt(a.timeIndex).byte)[0]
     );
   }
 
@@ -66,7 +66,7 @@ export class IndexCache {
 
 function bytesOf(index: KeptIndex | undefined): number {
   if (!index) return 0;
-  const { fences, ids } = index;
+  const { timeIndex, ids } = index;
   const bytesOfIds = ids ? ids.starts.byteLength + ids.bits.byteLength : 0;
-  return INDEX_BYTES + fences.count * BLOCK_BYTES + bytesOfIds;
+  return INDEX_BYTES + timeIndex.count * BLOCK_BYTES + bytesOfIds;
 }

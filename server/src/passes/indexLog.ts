@@ -1,5 +1,4 @@
 import type { Dialect } from '../log/format.ts';
-import { buildFences, type Fences } from '../reading/indexing/fences.ts';
 import { CELL_BYTES, filtersOf, type IdFilters } from '../reading/indexing/idFilters.ts';
 import {
   joinUnits,
@@ -8,6 +7,7 @@ import {
   scanUnit,
   type ScanUnit,
 } from '../reading/indexing/scan.ts';
+import { buildTimeIndex, type TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { type BlockStart, cellOf, resumeAt } from './growth.ts';
@@ -16,8 +16,8 @@ import { beginningOf, matchesSeal, type ResumePoint, sealOf } from './seal.ts';
 
 /** The index with which a log's blocks are found by time and by id. */
 export interface LogIndex {
-  /** The fences of the whole file, or from the block at which the pass resumed. */
-  readonly fences: Fences;
+  /** The time index of the whole file, or from the block at which the pass resumed. */
+  readonly timeIndex: TimeIndex;
   /**
    * The id filters, likewise from that block's cell on. Absent if they were not requested, or the log has no
    * ids.
@@ -37,8 +37,8 @@ export interface Scanner {
     from: Pick<ScanUnit, 'from' | 'line'>,
     wanted: Pick<ScanUnit, 'lines' | 'ids'>,
   ): Promise<readonly ScannedUnit[]>;
-  /** Builds fences line by line, for heads that have no fixed shape. */
-  buildFences(from: BlockStart): Promise<Fences>;
+  /** Builds a time index line by line, for heads that have no fixed shape. */
+  buildTimeIndex(from: BlockStart): Promise<TimeIndex>;
 }
 
 /** Creates a scanner that runs in the calling thread. */
@@ -47,7 +47,7 @@ export const scannerOf = (source: ByteSource, dialect: Dialect, control: TaskCon
     const unit = { ...from, ...wanted, to: source.size, opens: wanted.lines || from.from === 0 };
     return [await scanUnit(source, scannedHeads(dialect), unit, control)];
   },
-  buildFences: (from) => buildFences(source, dialect.heads(from.line), control, from),
+  buildTimeIndex: (from) => buildTimeIndex(source, dialect.heads(from.line), control, from),
 });
 
 /**
@@ -65,38 +65,41 @@ export async function indexLog(
   const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
   const start = isGrown ? resume : { byte: 0, line: 0 };
   const index = await readIndex(scanner, dialect, start, ids && dialect.ids !== undefined);
-  const seal = await sealOf(source, resumeAt(index.fences).byte);
+  const seal = await sealOf(source, resumeAt(index.timeIndex).byte);
   if ((await isCutOff(source)) || (await beginningOf(source)) !== beginning) throw new Rewritten();
   return { ...index, seal, beginning, dialect: dialect.name };
 }
 
 /**
- * Builds only the fences, for a source whose index is not cached. Rejects with an I/O error or the
+ * Builds only the time index, for a source whose index is not cached. Rejects with an I/O error or the
  * signal's reason.
  */
-export const fencesIn = (source: ByteSource, dialect: Dialect, control?: TaskControl): Promise<Fences> =>
-  fencesBy(scannerOf(source, dialect, control), dialect);
+export const indexSource = (
+  source: ByteSource,
+  dialect: Dialect,
+  control?: TaskControl,
+): Promise<TimeIndex> => indexWithScanner(scannerOf(source, dialect, control), dialect);
 
 /** The same with a given scanner. */
-export const fencesBy = async (scanner: Scanner, dialect: Dialect): Promise<Fences> =>
-  (await readIndex(scanner, dialect, { byte: 0, line: 0 }, false)).fences;
+export const indexWithScanner = async (scanner: Scanner, dialect: Dialect): Promise<TimeIndex> =>
+  (await readIndex(scanner, dialect, { byte: 0, line: 0 }, false)).timeIndex;
 
 async function readIndex(
   scanner: Scanner,
   dialect: Dialect,
   start: BlockStart,
   ids: boolean,
-): Promise<Pick<LogIndex, 'fences' | 'ids'>> {
+): Promise<Pick<LogIndex, 'timeIndex' | 'ids'>> {
   if (!scannedHeads(dialect)) {
-    const fences = await scanner.buildFences(start);
-    return ids ? { fences, ids: await idsFrom(scanner, start.byte) } : { fences };
+    const timeIndex = await scanner.buildTimeIndex(start);
+    return ids ? { timeIndex, ids: await idsFrom(scanner, start.byte) } : { timeIndex };
   }
   // Id cells and blocks start at different offsets, except at the start of the file.
   const isOneScan = ids && start.byte === 0;
   const units = await scanner.scan({ from: start.byte, line: start.line }, { lines: true, ids: isOneScan });
-  const fences = joinUnits(units);
-  if (!ids) return { fences };
-  return { fences, ids: isOneScan ? idsOf(units) : await idsFrom(scanner, start.byte) };
+  const timeIndex = joinUnits(units);
+  if (!ids) return { timeIndex };
+  return { timeIndex, ids: isOneScan ? idsOf(units) : await idsFrom(scanner, start.byte) };
 }
 
 /** Reads the id filters from the cell that contains a byte. Rejects like {@link indexLog}. */

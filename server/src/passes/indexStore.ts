@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type Fences, fencesOf } from '../reading/indexing/fences.ts';
+import { type TimeIndex, timeIndexOf } from '../reading/indexing/timeIndex.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
 import { type KeptIndex, keyOf } from './indexCache.ts';
 
@@ -50,7 +50,7 @@ const entryName = (log: IndexEntry): EntryName =>
 const VERSION = 7;
 const ROW = 6;
 
-interface Heading extends Omit<KeptIndex, 'fences' | 'ids'> {
+interface Heading extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
   readonly version: number;
   readonly size: number;
   readonly lineCount: number;
@@ -59,8 +59,8 @@ interface Heading extends Omit<KeptIndex, 'fences' | 'ids'> {
   readonly ids?: { readonly cells: number; readonly bytes: number };
 }
 
-function encode({ fences, ids, ...rest }: KeptIndex): Buffer {
-  const { count, offsets, lines, min, max, heads, setbacks } = fences;
+function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
+  const { count, offsets, lines, min, max, heads, setbacks } = timeIndex;
   const heading: Heading = {
     ...rest,
     version: VERSION,
@@ -94,10 +94,10 @@ function decode(bytes: Buffer): KeptIndex | undefined {
   const bitsAt = startsAt + startsBytes;
   if (bytes.length !== bitsAt + (ids?.bytes ?? 0)) return undefined;
   const rows = new Float64Array(ownBytes(bytes, start, startsAt));
-  const fences: Fences = fencesOf(rows, size, lineCount);
-  if (!ids) return { ...rest, fences };
+  const timeIndex: TimeIndex = timeIndexOf(rows, size, lineCount);
+  if (!ids) return { ...rest, timeIndex };
   const starts = new Uint32Array(ownBytes(bytes, startsAt, bitsAt));
-  return { ...rest, fences, ids: { starts, bits: new Uint8Array(ownBytes(bytes, bitsAt, bytes.length)) } };
+  return { ...rest, timeIndex, ids: { starts, bits: new Uint8Array(ownBytes(bytes, bitsAt, bytes.length)) } };
 }
 
 /** Copies bytes to a new buffer, because typed arrays must be aligned. */

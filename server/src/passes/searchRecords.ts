@@ -184,7 +184,7 @@ export class FoundHead {
     const section = this.#linesAt(place, this.line);
     const [record] = this.#dialect.read(section, undefined, 'table');
     if (record?.line !== this.line) return undefined;
-    if (this.#dialect.headShape && !this.#dialect.restamp)
+    if (this.#dialect.headerShape && !this.#dialect.restamp)
       this.#recent.set(text, [
         {
           record,
@@ -232,7 +232,7 @@ export class FoundHead {
       if (heads.isFromOtherLog?.(bytes, start, end) !== true) lineCount++;
       else if (lineCount === 0) break;
       // Stack frames are not needed.
-      const isFrame = lineCount > 1 && bytes[start] === TAB && this.#dialect.headShape;
+      const isFrame = lineCount > 1 && bytes[start] === TAB && this.#dialect.headerShape;
       const at = isFrame ? NaN : heads.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
       const isNextRecord = stamps.length > 0 && !Number.isNaN(at);
       if (isNextRecord) break;
@@ -242,7 +242,7 @@ export class FoundHead {
       start = next + 1;
     }
     // With the timestamps, a dialect whose heads have a fixed shape need not parse them again.
-    return { firstLine: line, lines, offsets, end: start, ...(this.#dialect.headShape && { stamps }) };
+    return { firstLine: line, lines, offsets, end: start, ...(this.#dialect.headerShape && { stamps }) };
   }
 }
 

@@ -4,7 +4,7 @@ import { merged } from '../log/merged.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
 import type { ServerFact } from '../log/server.ts';
 import { sharedMoment } from '../log/sharedMoment.ts';
-import { buildFences } from '../reading/indexing/fences.ts';
+import { buildTimeIndex } from '../reading/indexing/timeIndex.ts';
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import { headBefore, lineAfter } from '../reading/records/headsNear.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
@@ -73,7 +73,7 @@ export const serverFacts: Pass<ServerFacts> = {
     const facts = await readEnds(source, dialect, all, control);
     if (isReadInFull(all.to) || facts.unread) return facts;
     // One end of the file holds something else: another server's log, or a script's output.
-    const { heads, offsets, lines } = await buildFences(source, dialect.heads(), control);
+    const { heads, offsets, lines } = await buildTimeIndex(source, dialect.heads(), control);
     const [first, last] = [heads.findIndex(Boolean), heads.findLastIndex(Boolean)];
     if (first < 0) return facts;
     const byteRange = { from: offsets[first] ?? 0, to: offsets[last + 1] ?? size, line: lines[first] };

@@ -1,9 +1,9 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupByServer.ts';
-import type { Dialect, HeadFinder, HeadShape } from '../log/format.ts';
+import type { Dialect, HeaderFinder, HeaderShape } from '../log/format.ts';
 import { useTimer } from '../log/timings.ts';
-import { buildFences, type Fences } from '../reading/indexing/fences.ts';
 import { type ScannedUnit, scanUnit, type ScanUnit } from '../reading/indexing/scan.ts';
+import { buildTimeIndex, type TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { shareKernel } from '../reading/kernel/kernelCode.ts';
 import { findText, type FoundLine, type SearchEnd, type SearchRange } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -24,12 +24,12 @@ type FileJob = FilePlace &
     | {
         readonly kind: 'scan';
         readonly ino: number | undefined;
-        readonly shape: HeadShape | undefined;
+        readonly shape: HeaderShape | undefined;
         /** The dialect whose head finder is used if the heads have no fixed shape. */
         readonly dialect: string | undefined;
         readonly unit: ScanUnit;
       }
-    | ({ readonly kind: 'buildFences'; readonly from: BlockStart } & AsLog)
+    | ({ readonly kind: 'buildTimeIndex'; readonly from: BlockStart } & AsLog)
     | { readonly kind: 'find'; readonly needles: readonly Uint8Array[]; readonly stretch: SearchRange }
     | ({ readonly kind: 'pass'; readonly pass: PassName; readonly before?: Uint8Array | undefined } & AsLog)
   );
@@ -43,7 +43,7 @@ interface AsLog {
 /** The result of each kind of job. */
 export interface Answers {
   readonly scan: ScannedUnit;
-  readonly buildFences: Fences;
+  readonly buildTimeIndex: TimeIndex;
   readonly find: SearchEnd & { readonly lines: readonly FoundLine[] };
   /** Serialised if the pass is cached. */
   readonly pass: unknown;
@@ -124,9 +124,9 @@ async function answerTo(job: Job, control: TaskControl, check: () => void): Prom
         if (scanned.to < job.unit.to) throw new Rewritten();
         return scanned;
       });
-    case 'buildFences':
+    case 'buildTimeIndex':
       return readLog(job, check, (source, dialect) =>
-        buildFences(source, dialect.heads(job.from.line), control, job.from),
+        buildTimeIndex(source, dialect.heads(job.from.line), control, job.from),
       );
     case 'find':
       return withLogSync(job, check, (source) => find(source, job.needles, job.stretch, control));
@@ -154,7 +154,7 @@ const readLog = <Result>(
     return read({ ...source, size }, await dialectNamed(name, path, source));
   });
 
-const headsOf = async (path: string, source: ByteSource, name: string): Promise<HeadFinder> =>
+const headsOf = async (path: string, source: ByteSource, name: string): Promise<HeaderFinder> =>
   (await dialectNamed(name, path, source)).heads();
 
 /** Recognises a log again. Rejects with {@link Rewritten} if it no longer has the dialect of this name. */

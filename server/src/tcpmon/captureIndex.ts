@@ -1,5 +1,5 @@
 import type { Stamp } from '../log/instant.ts';
-import { type Fences, PRINTED_BLOCK_BYTES } from '../reading/indexing/fences.ts';
+import { type TimeIndex, PRINTED_BLOCK_BYTES } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
@@ -141,8 +141,8 @@ export interface CaptureIndex {
   readonly files: readonly IndexedFile[];
   /** The first block of each file, and one more entry for the number of blocks. */
   readonly firstBlocks: readonly number[];
-  /** Fences of the text; their blocks are the files' blocks. */
-  readonly fences: Fences;
+  /** The time index of the text; its blocks are the files' blocks. */
+  readonly timeIndex: TimeIndex;
 }
 
 /** Joins the indexes of files in the order of their first seconds. Drops files that print nothing. */
@@ -173,7 +173,7 @@ export function joinFiles(indexed: readonly IndexedFile[]): CaptureIndex {
   firstBlocks.push(block);
   const { lines } = columns;
   for (let at = 0; at < count; at++) columns.heads[at] = (lines[at + 1] ?? 0) - (lines[at] ?? 0);
-  return { files, firstBlocks, fences: { count, ...columns, range: rangeOf(files) } };
+  return { files, firstBlocks, timeIndex: { count, ...columns, range: rangeOf(files) } };
 }
 
 /** Appends a column of one file at `at`, shifted by the value that the files before it end with. */
@@ -185,7 +185,7 @@ function appendShifted(column: Float64Array, at: number, fileColumn: Float64Arra
 }
 
 /** Finds the earliest and latest timestamp from the frames, because there are fewer frames than blocks. */
-function rangeOf(files: readonly IndexedFile[]): Fences['range'] {
+function rangeOf(files: readonly IndexedFile[]): TimeIndex['range'] {
   const range = { min: Infinity, max: -Infinity };
   for (const { frames } of files.map(({ index }) => index))
     for (let frame = 0; frame < frames.count; frame++) {

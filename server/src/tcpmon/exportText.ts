@@ -32,11 +32,11 @@ export class ExportText implements PrintedText {
     this.#open = open;
     this.#printer = new FramePrinter(hostname);
     this.#yielder = new Yielder(control);
-    this.size = index.fences.offsets[index.fences.count] ?? 0;
+    this.size = index.timeIndex.offsets[index.timeIndex.count] ?? 0;
   }
 
   async read(into: Uint8Array, position: number): Promise<number> {
-    const { offsets, count } = this.#index.fences;
+    const { offsets, count } = this.#index.timeIndex;
     const end = Math.min(position + into.length, this.size);
     let block = lastNotAbove(offsets, count, position);
     for (let at = position; at < end; block++) {
@@ -57,7 +57,7 @@ export class ExportText implements PrintedText {
   }
 
   async changeLines(block: number, dialect: Dialect): Promise<Block> {
-    const { offsets, lines } = this.#index.fences;
+    const { offsets, lines } = this.#index.timeIndex;
     const changes = new ChangeLines(dialect);
     await this.#eachPart(block, (bytes, kind, second) =>
       this.#printer.printChanges(bytes, kind, second, changes, this.#yielder),
@@ -81,7 +81,7 @@ export class ExportText implements PrintedText {
   }
 
   async #print(block: number): Promise<Uint8Array> {
-    const { offsets } = this.#index.fences;
+    const { offsets } = this.#index.timeIndex;
     const size = (offsets[block + 1] ?? 0) - (offsets[block] ?? 0);
     const text = new TextBuffer(size);
     await this.#eachPart(block, (bytes, kind, second) =>

@@ -1,4 +1,4 @@
-import { PRINTED_BLOCK_BYTES } from '../reading/indexing/fences.ts';
+import { PRINTED_BLOCK_BYTES } from '../reading/indexing/timeIndex.ts';
 import type { TextSize } from './itemPrinter.ts';
 
 /** The subject of a frame, by its field in tcpmon's Metric: 1 sockets, 2 interfaces, 3 the host. */

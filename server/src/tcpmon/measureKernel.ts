@@ -1,4 +1,4 @@
-import { PRINTED_BLOCK_BYTES } from '../reading/indexing/fences.ts';
+import { PRINTED_BLOCK_BYTES } from '../reading/indexing/timeIndex.ts';
 import { kernelMemory } from '../reading/kernel/kernelCode.ts';
 import { MAX_CONNECTIONS, NET } from './counters.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';

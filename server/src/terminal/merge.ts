@@ -61,13 +61,13 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
       warn(t('{0}: time zone {1} {2}', file, zoneLabel(clock.zone.name), clock.zone.reason));
     if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', file, clock.zone.reason));
     try {
-      const fences = await log.fences();
+      const timeIndex = await log.timeIndex();
       for (const note of (await log.printed?.notes()) ?? []) warn(t('{0}: {1}', file, note));
       const createJoiner = log.printed?.recordJoiner && (() => log.printed?.recordJoiner?.());
       const batches = recordsBetween(
         {
           dialect: log.dialect,
-          fences,
+          timeIndex,
           read: (use) => log.read(use),
           ...(createJoiner ? { gather: (records: LogRecord[]) => joinedBy(createJoiner(), records) } : {}),
         },

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { BLOCK_BYTES, type Fences, fencesOf } from '../reading/indexing/fences.ts';
+import { BLOCK_BYTES, type TimeIndex, timeIndexOf } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
@@ -16,8 +16,8 @@ const CHUNK = 1 << 18;
 
 /** Maps the blocks of a transaction log to their lines in its printed text. */
 export interface TransactionIndex {
-  /** The fences of the text. */
-  readonly fences: Fences;
+  /** The time index of the text. */
+  readonly timeIndex: TimeIndex;
   /** The bytes of the file that hold each block: `[starts, ends)`. */
   readonly starts: Float64Array;
   readonly ends: Float64Array;
@@ -82,7 +82,7 @@ class TransactionBlockCollector {
   readonly #printer = new TransactionPrinter(this.#text);
   readonly #starts: number[] = [];
   readonly #ends: number[] = [];
-  /** The block rows, in the form that {@link fencesOf} takes. */
+  /** The block rows, in the form that {@link timeIndexOf} takes. */
   readonly #rows: number[] = [];
   #transactions = 0;
   // The current block: where it starts in the text, and what it contains.
@@ -135,7 +135,7 @@ class TransactionBlockCollector {
     if (this.#transactions === 0) this.#rows.push(0, 0, Infinity, -Infinity, 0, 0);
     const size = this.#text.bytes + Buffer.byteLength(lastLine);
     return {
-      fences: fencesOf(this.#rows, size, this.#transactions + (lastLine === '' ? 0 : 1)),
+      timeIndex: timeIndexOf(this.#rows, size, this.#transactions + (lastLine === '' ? 0 : 1)),
       starts: new Float64Array(this.#starts),
       ends: new Float64Array(this.#ends),
       lastLine,

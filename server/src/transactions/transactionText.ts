@@ -23,7 +23,7 @@ export class TransactionBlocks {
   async print(raw: ByteSource, block: number): Promise<Uint8Array> {
     const known = this.#printed.get(block);
     if (known) return known;
-    const { fences, starts, ends, lastLine } = this.index;
+    const { timeIndex, starts, ends, lastLine } = this.index;
     const [start = 0, end = 0] = [starts[block], ends[block]];
     const bytes = Buffer.alloc(end - start);
     await raw.read(bytes, start);
@@ -35,9 +35,9 @@ export class TransactionBlocks {
       printer.print(bytes, entry);
       at = entry.to + 1;
     }
-    if (block === fences.count - 1) out.text(lastLine);
+    if (block === timeIndex.count - 1) out.text(lastLine);
     const text = out.take();
-    if (text.length !== (fences.offsets[block + 1] ?? 0) - (fences.offsets[block] ?? 0))
+    if (text.length !== (timeIndex.offsets[block + 1] ?? 0) - (timeIndex.offsets[block] ?? 0))
       throw new Error(CHANGED);
     this.#printed.set(block, text);
     for (const oldest of this.#printed.keys()) {
@@ -62,12 +62,12 @@ export class TransactionText implements ByteSource {
   constructor(raw: ByteSource, blocks: TransactionBlocks) {
     this.#raw = raw;
     this.#blocks = blocks;
-    const { count, offsets } = blocks.index.fences;
+    const { count, offsets } = blocks.index.timeIndex;
     this.size = offsets[count] ?? 0;
   }
 
   async read(into: Uint8Array, position: number): Promise<number> {
-    const { offsets } = this.#blocks.index.fences;
+    const { offsets } = this.#blocks.index.timeIndex;
     const end = Math.min(position + into.length, this.size);
     let block = blockAt(offsets, position);
     for (let at = position; at < end; block++) {

@@ -3,7 +3,7 @@ import type { LogFile } from '../files/logFile.ts';
 import { firstStampOf } from '../files/packed/packedLog.ts';
 import { runOnce } from '../files/runOnce.ts';
 import { listsBy } from '../log/listsBy.ts';
-import { fencesIn } from '../passes/indexLog.ts';
+import { indexSource } from '../passes/indexLog.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { headBefore } from '../reading/records/headsNear.ts';
 import { subSource, yieldingSource } from '../reading/source/byteSource.ts';
@@ -58,7 +58,7 @@ async function endOf(log: LogFile, bytes: number): Promise<LogFile> {
     size,
     fingerprint: `${fingerprint}\n${from}`,
     read,
-    fences: runOnce((control) => read((source) => fencesIn(yieldingSource(source), dialect, control))),
+    timeIndex: runOnce((control) => read((source) => indexSource(yieldingSource(source), dialect, control))),
     ...(isOwn && { isOwn }),
   };
 }

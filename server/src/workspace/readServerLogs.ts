@@ -52,5 +52,5 @@ interface ReadTask {
 const readsOf = (log: LogFile): ReadTask[] => [
   { size: log.size, read: (control) => readOnce(log, 'scanLog', control) },
   { size: 0, read: () => readOnce(log, 'serverFacts') },
-  { size: log.size, read: (control) => log.fences(control) },
+  { size: log.size, read: (control) => log.timeIndex(control) },
 ];

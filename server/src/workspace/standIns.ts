@@ -41,14 +41,14 @@ function snapshotOf(log: LogFile, { text, recognition }: StandIn, context: Snaps
     size: source.size,
     read,
   };
-  const fences = runOnce((control) => new LogReader().fencesOf(file, control));
+  const timeIndex = runOnce((control) => new LogReader().timeIndexOf(file, control));
   const standIn: LogFile = {
     ...file,
     uri: log.uri,
     path: log.path,
     recognition,
-    fences,
-    builtFences: fences.done,
+    timeIndex,
+    timeIndexIfBuilt: timeIndex.done,
   };
   const { bundles, nameOf } = context;
   const settings = {

@@ -10,8 +10,8 @@ import {
 } from '../../log/endpoint.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type Instant, type Interval, stamp as stampOf } from '../../log/instant.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { linesWith } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -46,17 +46,17 @@ export async function readSockets(
 ): Promise<MeasuredSockets | undefined> {
   const { dialect } = log;
   if (!dialect.connections?.reader) return undefined;
-  const fences = await log.fences(control);
+  const timeIndex = await log.timeIndex(control);
   const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND);
   const [from, to] = [toSecond(question.window.from), toSecond(question.window.to)];
   const [fromStamp, toStamp] = [from * SECOND, to * SECOND + SECOND - 1];
-  const blocks = [...blocksWhere(fences, (min, max) => min <= toStamp && max >= fromStamp)];
+  const blocks = [...blocksWhere(timeIndex, (min, max) => min <= toStamp && max >= fromStamp)];
   if (blocks.length === 0) return undefined;
   const pivot = clock.toStamp(question.at);
   const distance = (block: number): number =>
-    Math.max(0, (fences.min[block] ?? 0) - pivot, pivot - (fences.max[block] ?? 0));
+    Math.max(0, (timeIndex.min[block] ?? 0) - pivot, pivot - (timeIndex.max[block] ?? 0));
   blocks.sort((a, b) => distance(a) - distance(b) || a - b);
-  const reader = new SocketReader(dialect, fences, question, { from, to });
+  const reader = new SocketReader(dialect, timeIndex, question, { from, to });
   await log.read((source) => reader.readAll(source, blocks, control));
   const dated = (second: number): Instant => clock.toInstant(stampOf(second * SECOND));
   return reader.measured(dated);
@@ -65,7 +65,7 @@ export async function readSockets(
 /** Collects the measurements from the blocks of one log. */
 class SocketReader {
   readonly #dialect: Dialect;
-  readonly #fences: Fences;
+  readonly #timeIndex: TimeIndex;
   readonly #end: Endpoint;
   readonly #peer: Endpoint | undefined;
   readonly #span: { readonly from: number; readonly to: number };
@@ -84,12 +84,12 @@ class SocketReader {
 
   constructor(
     dialect: Dialect,
-    fences: Fences,
+    timeIndex: TimeIndex,
     { end, peer }: Pick<SocketQuestion, 'end' | 'peer'>,
     span: { from: number; to: number },
   ) {
     this.#dialect = dialect;
-    this.#fences = fences;
+    this.#timeIndex = timeIndex;
     this.#end = end;
     this.#peer = peer;
     this.#span = span;
@@ -100,8 +100,8 @@ class SocketReader {
   async readAll(source: ByteSource, blocks: readonly number[], control: TaskControl): Promise<void> {
     let remaining = MAX_BYTES;
     for (const block of blocks) {
-      const offset = this.#fences.offsets[block] ?? 0;
-      const size = (this.#fences.offsets[block + 1] ?? offset) - offset;
+      const offset = this.#timeIndex.offsets[block] ?? 0;
+      const size = (this.#timeIndex.offsets[block + 1] ?? offset) - offset;
       remaining -= size;
       if (remaining < 0) {
         for (const second of this.#secondsOf(block)) this.#unread.add(second);
@@ -124,8 +124,8 @@ class SocketReader {
   }
 
   *#secondsOf(block: number): Generator<number> {
-    const first = Math.max(this.#span.from, Math.floor((this.#fences.min[block] ?? Infinity) / SECOND));
-    const last = Math.min(this.#span.to, Math.floor((this.#fences.max[block] ?? -Infinity) / SECOND));
+    const first = Math.max(this.#span.from, Math.floor((this.#timeIndex.min[block] ?? Infinity) / SECOND));
+    const last = Math.min(this.#span.to, Math.floor((this.#timeIndex.max[block] ?? -Infinity) / SECOND));
     for (let second = first; second <= last; second++) yield second;
   }
 
@@ -192,7 +192,7 @@ class SocketReader {
     const open = new Set([...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)));
     const read = this.#dialect.connections?.reader?.();
     if (open.size === 0 || !read) return;
-    const finder = this.#dialect.heads(this.#fences.lines[block]);
+    const finder = this.#dialect.heads(this.#timeIndex.lines[block]);
     for (let start = 0, count = 0; start < bytes.length && open.size > 0; count++) {
       const lineFeed = bytes.indexOf(LF, start);
       const end = lineFeed < 0 ? bytes.length : lineFeed;

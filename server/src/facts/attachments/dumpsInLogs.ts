@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { readOnce } from '../../files/perLog.ts';
 import { THREAD_DUMP } from '../../log/catalogue.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { bytesOfBlocks } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
@@ -20,15 +20,15 @@ const MAX_DUMP_BYTES = 16 << 20;
  * its first dump, which has the time. Rejects with an I/O error.
  */
 export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const found: RawLine[][] = [];
-  for (const block of await blocksWithDumps(log, fences)) {
-    const length = Math.min(bytesOfBlocks(fences, block), MAX_DUMP_BYTES);
-    const bytes = await log.read((source) => bytesAt(source, fences.offsets[block] ?? 0, length));
+  for (const block of await blocksWithDumps(log, timeIndex)) {
+    const length = Math.min(bytesOfBlocks(timeIndex, block), MAX_DUMP_BYTES);
+    const bytes = await log.read((source) => bytesAt(source, timeIndex.offsets[block] ?? 0, length));
     if (!bytes.includes(DUMP_START)) continue;
     const lines = decodeText(bytes)
       .split('\n')
-      .map((text, index) => ({ uri: log.uri, line: (fences.lines[block] ?? 0) + index, text }))
+      .map((text, index) => ({ uri: log.uri, line: (timeIndex.lines[block] ?? 0) + index, text }))
       .filter(({ text }) => log.isOwn?.(text) !== false);
     const start = lines.findIndex(({ text }) => text.includes(DUMP_START));
     // A collector may have put a prefix before each line. JSON is not unwrapped.
@@ -44,9 +44,9 @@ export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
 }
 
 /** A block ends only where a record begins, so a dump is in the block of the record before it, or before the first record. */
-async function blocksWithDumps(log: LogFile, fences: Fences): Promise<Set<number>> {
+async function blocksWithDumps(log: LogFile, timeIndex: TimeIndex): Promise<Set<number>> {
   const rows = (await readOnce(log, 'scanLog')).table.get(THREAD_DUMP)?.rows ?? [];
-  const { lines, heads } = fences;
+  const { lines, heads } = timeIndex;
   const hasLongText = (lines[1] ?? 0) - (heads[0] ?? 0) >= MIN_DUMP_LINES;
-  return new Set([...(hasLongText ? [0] : []), ...rows.map(({ line }) => blockOfLine(fences, line))]);
+  return new Set([...(hasLongText ? [0] : []), ...rows.map(({ line }) => blockOfLine(timeIndex, line))]);
 }

@@ -56,7 +56,7 @@ export async function uptimeSteps(log: LogFile, clock: Clock): Promise<LoneStep[
 
 /** Reads the blocks of a GC log around which its dates and its uptime move apart. They are found by bisection. */
 async function blocksWithLeaps(log: LogFile): Promise<CachedBlock[]> {
-  const { count, setbacks } = await log.fences();
+  const { count, setbacks } = await log.timeIndex();
   const suspects: number[] = [];
   const bisect = async (from: number, to: number): Promise<void> => {
     if (suspects.length >= MAX_LEAPS) return;

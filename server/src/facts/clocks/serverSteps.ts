@@ -58,7 +58,7 @@ export const commitLines = (
   Promise.all(
     commits.map(async ({ uri, byteOffset }) => {
       const log = logs.find((dated) => dated.log.uri === uri)?.log;
-      const fences = await log?.fences().catch(() => undefined);
-      return log && fences && { uri, line: await lineAt(log, fences, byteOffset) };
+      const timeIndex = await log?.timeIndex().catch(() => undefined);
+      return log && timeIndex && { uri, line: await lineAt(log, timeIndex, byteOffset) };
     }),
   );

@@ -57,7 +57,7 @@ async function lastRecordTime({ logs }: Server): Promise<Instant | undefined> {
   let last: Instant | undefined;
   for (const { log, clock } of logs) {
     // Text after a quotation in notes is not the server's.
-    const range = log.quoted ? undefined : (await log.fences().catch(() => undefined))?.range;
+    const range = log.quoted ? undefined : (await log.timeIndex().catch(() => undefined))?.range;
     if (range) last = instant(Math.max(last ?? -Infinity, clock.toInstant(range.max)));
   }
   return last;
@@ -92,10 +92,10 @@ async function printedIn(
   since: Instant,
   until: Instant | undefined,
 ): Promise<RawLine[]> {
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const [from, to] = [clock.toStamp(since), until === undefined ? Infinity : clock.toStamp(until)];
   const found: RawLine[] = [];
-  for (const index of blocksWhere(fences, (min, max) => min < to && max >= from).slice(-MAX_BLOCKS)) {
+  for (const index of blocksWhere(timeIndex, (min, max) => min < to && max >= from).slice(-MAX_BLOCKS)) {
     const cached = await blockAt(log, index);
     const { bytes, offset, firstLine } = cached.block;
     const section = sectionOf(bytes, offset, firstLine);

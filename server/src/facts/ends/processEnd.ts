@@ -90,11 +90,11 @@ async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 
   for (const { log, clock } of gcLogs) {
     const { dialect } = log;
     if (dialect.timeBase !== 'local' && dialect.timeBase !== 'utc') continue;
-    const fences = await log.fences().catch(() => undefined);
-    if (!fences?.range) continue;
+    const timeIndex = await log.timeIndex().catch(() => undefined);
+    if (!timeIndex?.range) continue;
     const [from, to] = [clock.toStamp(span.from), clock.toStamp(span.to)];
-    if (fences.range.min <= to) wasWriting = true;
-    for (const index of blocksWhere(fences, (min, max) => min <= to && max >= from)) {
+    if (timeIndex.range.min <= to) wasWriting = true;
+    for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= from)) {
       const { bytes, starts, stamps, firstLine, headLines } = (await blockAt(log, index)).block;
       const head = starts.findIndex((start, at) => {
         const headStamp = stamps[at] ?? NaN;

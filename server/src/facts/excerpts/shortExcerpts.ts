@@ -40,7 +40,7 @@ export const isPastedText = ({ logs }: Cluster): boolean =>
 /** Reads every record of a short log. Empty if it cannot be read, which is reported elsewhere. */
 export async function allRecords(log: LogFile): Promise<LogRecord[]> {
   try {
-    const { count } = await log.fences();
+    const { count } = await log.timeIndex();
     const blocks = await Promise.all(Array.from({ length: count }, (_, index) => blockAt(log, index)));
     return blocks.flatMap((block) => block.records());
   } catch {

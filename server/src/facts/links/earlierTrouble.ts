@@ -6,9 +6,9 @@ import type { LogRecord } from '../../log/record.ts';
 import type { CorrelationWindow } from '../../protocol/correlation.ts';
 import type { LinePlace } from '../../protocol/incidents.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import { type Blocks, type HeadPlace, withBlocks } from '../../reading/records/blocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { type Blocks, type HeaderPosition, withBlocks } from '../../reading/records/blocks.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
@@ -170,15 +170,15 @@ async function troubleIn(
   if (log.packed && !log.packed.isUnpacked()) return [];
   control.signal?.throwIfAborted();
   try {
-    const fences = await log.fences(control);
+    const timeIndex = await log.timeIndex(control);
     const span = { from: clock.toStamp(range.from), to: clock.toStamp(range.to) };
     const key = `${lost.key} ${span.from} ${span.to}`;
-    const cache = troubleCacheOf(fences);
+    const cache = troubleCacheOf(timeIndex);
     const known = cache.get(key);
     if (known) return known;
-    const trouble = isDense(fences, span)
+    const trouble = isDense(timeIndex, span)
       ? 'dense'
-      : await readTrouble({ log, clock }, fences, span, lost, control);
+      : await readTrouble({ log, clock }, timeIndex, span, lost, control);
     if (cache.size >= MAX_CACHED) cache.clear();
     cache.set(key, trouble);
     return trouble;
@@ -193,13 +193,13 @@ interface StampSpan {
   readonly to: Stamp;
 }
 
-function isDense(fences: Fences, { from, to }: StampSpan): boolean {
-  return blocksWhere(fences, (min, max) => min <= to && max >= from).length > MAX_BLOCKS;
+function isDense(timeIndex: TimeIndex, { from, to }: StampSpan): boolean {
+  return blocksWhere(timeIndex, (min, max) => min <= to && max >= from).length > MAX_BLOCKS;
 }
 
 async function readTrouble(
   { log, clock }: Pick<DatedLog, 'log' | 'clock'>,
-  fences: Fences,
+  timeIndex: TimeIndex,
   { from, to }: StampSpan,
   lost: LostConnection,
   { signal }: TaskControl,
@@ -209,8 +209,8 @@ async function readTrouble(
   const begin = from - 2 * dialect.resolution;
   const decode = async (blocks: Blocks): Promise<LogRecord[]> => {
     const sieved = dialect.mayMatter !== undefined;
-    const places: HeadPlace[] = [];
-    for (const index of blocksWhere(fences, (min, max) => min <= to && max >= begin)) {
+    const places: HeaderPosition[] = [];
+    for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= begin)) {
       const { stamps } = sieved ? await blocks.changeLinesAt(index) : await blocks.at(index);
       stamps.forEach((stamp, head) => {
         if (stamp >= begin && stamp <= to) places.push({ index, head, sieved });
@@ -218,7 +218,7 @@ async function readTrouble(
     }
     return blocks.decode(places);
   };
-  const records = await log.read((source) => withBlocks({ source, dialect, fences, signal }, decode));
+  const records = await log.read((source) => withBlocks({ source, dialect, timeIndex, signal }, decode));
   return records.flatMap(
     ({ troubledEndpoints, eventPeriod, stamp, line, kind = 'trouble' }): ConnectionTrouble[] => {
       if (stamp < from || !troubledEndpoints || !lost.isBetween(troubledEndpoints)) return [];

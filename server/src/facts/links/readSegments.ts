@@ -17,10 +17,10 @@ const MAX_BYTES = 48 << 20;
 
 /** Whether a capture has more packets in a window than {@link readSegments} reads. Rejects with an I/O error. */
 export async function isTooDense({ log, clock }: DatedLog, { from, to }: Interval): Promise<boolean> {
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const [first, last] = [clock.toStamp(from), clock.toStamp(to)];
-  const sizes = blocksWhere(fences, (min, max) => min <= last && max >= first).map(
-    (block) => (fences.offsets[block + 1] ?? 0) - (fences.offsets[block] ?? 0),
+  const sizes = blocksWhere(timeIndex, (min, max) => min <= last && max >= first).map(
+    (block) => (timeIndex.offsets[block + 1] ?? 0) - (timeIndex.offsets[block] ?? 0),
   );
   return sizes.reduce((sum, size) => sum + size, 0) > MAX_BYTES;
 }
@@ -37,18 +37,18 @@ export async function readSegments(
   const { dialect } = log;
   const read = dialect.connections?.segment;
   if (!read) return [];
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const [first, last] = [clock.toStamp(from), clock.toStamp(to)];
   const segments: DatedSegment[] = [];
   await log.read(async (source) => {
     let remaining = MAX_BYTES;
-    for (const block of blocksWhere(fences, (min, max) => min <= last && max >= first)) {
-      const offset = fences.offsets[block] ?? 0;
-      const bytes = new Uint8Array((fences.offsets[block + 1] ?? offset) - offset);
+    for (const block of blocksWhere(timeIndex, (min, max) => min <= last && max >= first)) {
+      const offset = timeIndex.offsets[block] ?? 0;
+      const bytes = new Uint8Array((timeIndex.offsets[block + 1] ?? offset) - offset);
       remaining -= bytes.length;
       if (remaining < 0) break;
       const text = decoder.decode(bytes.subarray(0, await source.read(bytes, offset)));
-      const finder = dialect.heads(fences.lines[block]);
+      const finder = dialect.heads(timeIndex.lines[block]);
       let start = 0;
       text.split('\n').forEach((line, index) => {
         const at = finder.stampAt(bytes, start, start + line.length);
@@ -67,7 +67,7 @@ export async function readSegments(
           isRetransmission,
           ends,
           at: clock.toInstant(stamp(at)),
-          line: (fences.lines[block] ?? 0) + index,
+          line: (timeIndex.lines[block] ?? 0) + index,
           text: line,
         });
       });

@@ -5,8 +5,8 @@ import type { SearchText } from '../../log/catalogue.ts';
 import { type Instant, type Interval, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { truncationOf } from '../../passes/messageTable.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { recordsOf } from '../../reading/records/block.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -34,10 +34,10 @@ export async function recordsInSpan(
   span: Interval,
 ): Promise<RecordsInSpan> {
   const { log, clock } = dated;
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const stampOf = (at: Instant): number => (Number.isFinite(at) ? clock.toStamp(at) : at);
   const [from, to] = [stampOf(span.from), stampOf(span.to)];
-  const ends = blocksWhere(fences, (min, max) => min <= to && max >= from);
+  const ends = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
   const middle = ends.splice(MAX_CACHED_BLOCKS / 2, Math.max(0, ends.length - MAX_CACHED_BLOCKS));
   const texts = log.dialect.catalogue?.textsOf(wanted === 'warnings' ? [wanted] : wanted);
   // Some layouts do not write the level, and colour codes may split any text.
@@ -51,8 +51,8 @@ export async function recordsInSpan(
     found.push(few ? withTexts(block, few, from, to) : block.records());
   }
   if (middle.length === 0) return { records: found.flat() };
-  const { records, lastUnread } = await searchMiddle(dated, fences, middle, { texts, wanted });
-  const unread = lastUnread === undefined ? undefined : spanOf(middle[0] ?? 0, lastUnread, fences, dated);
+  const { records, lastUnread } = await searchMiddle(dated, timeIndex, middle, { texts, wanted });
+  const unread = lastUnread === undefined ? undefined : spanOf(middle[0] ?? 0, lastUnread, timeIndex, dated);
   return { records: [...found.flat(), ...records], unread };
 }
 
@@ -66,7 +66,7 @@ function withTexts(cached: CachedBlock, texts: readonly SearchText[], from: numb
 /** Searches the newest of some blocks. `lastUnread` is the last one in which records may be missing. */
 async function searchMiddle(
   { log }: DatedLog,
-  { offsets }: Fences,
+  { offsets }: TimeIndex,
   blocks: readonly number[],
   { texts, wanted }: { readonly texts: readonly SearchText[] | undefined; readonly wanted: WantedKinds },
 ): Promise<{ records: LogRecord[]; lastUnread: number | undefined }> {
@@ -96,7 +96,7 @@ async function parseAll(log: LogFile, blocks: readonly number[], wanted: WantedK
 }
 
 /** The time that the blocks from one to another cover. */
-function spanOf(first: number, last: number, { min, max }: Fences, { clock }: DatedLog): Interval {
+function spanOf(first: number, last: number, { min, max }: TimeIndex, { clock }: DatedLog): Interval {
   const from = min.subarray(first, last + 1).reduce((a, b) => Math.min(a, b));
   const to = max.subarray(first, last + 1).reduce((a, b) => Math.max(a, b));
   return { from: clock.toInstant(stamp(from)), to: clock.toInstant(stamp(to)) };

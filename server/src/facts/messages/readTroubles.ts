@@ -63,7 +63,7 @@ async function rowsAround(
   const texts = log.dialect.catalogue?.textsOf(kinds);
   if (!texts || moments.length === 0) return [];
   const spans = moments.map((at) => [-REACH_MS, REACH_MS].map((ms) => clock.toStamp(shift(at, ms))));
-  const blocks = blocksWhere(await log.fences(control), (min, max) =>
+  const blocks = blocksWhere(await log.timeIndex(control), (min, max) =>
     spans.some(([from = 0, to = 0]) => min <= to && max >= from),
   );
   return (await searchBlocks(log, blocks, texts, control))

@@ -100,19 +100,19 @@ async function* newestFirst(
   readonly end: Instant;
 }> {
   const indexed = await mapConcurrently(logs, 1, async (dated) => {
-    const fences = await dated.log.fences(control).catch(() => undefined);
-    return fences?.range ? { dated, fences, end: dated.clock.toInstant(fences.range.max) } : [];
+    const timeIndex = await dated.log.timeIndex(control).catch(() => undefined);
+    return timeIndex?.range ? { dated, timeIndex, end: dated.clock.toInstant(timeIndex.range.max) } : [];
   });
-  for (const { dated, fences } of indexed.flat().sort((a, b) => b.end - a.end)) {
+  for (const { dated, timeIndex } of indexed.flat().sort((a, b) => b.end - a.end)) {
     const { clock } = dated;
     const blocks = blocksWhere(
-      fences,
+      timeIndex,
       (min, max) => clock.toInstant(stamp(min)) <= span.to && clock.toInstant(stamp(max)) >= span.from,
     );
     const [oldest = 0, newest = -1] = [blocks[0], blocks.at(-1)];
     for (let last = newest; last >= oldest; last -= STEP_BLOCKS) {
       const first = Math.max(oldest, last - STEP_BLOCKS + 1);
-      const latest = Math.max(fences.range?.min ?? 0, ...fences.max.subarray(first, last + 1));
+      const latest = Math.max(timeIndex.range?.min ?? 0, ...timeIndex.max.subarray(first, last + 1));
       yield { dated, first, last, end: clock.toInstant(stamp(latest)) };
     }
   }

@@ -12,8 +12,8 @@ export const stackTraceOf = cached((message: Message): Promise<string> =>
 async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
   const log = server.logs.find((dated) => dated.log.uri === uri)?.log;
   if (!log) return '';
-  const fences = await log.fences();
-  const { bytes, offset, firstLine, headLines } = (await blockAt(log, blockOfLine(fences, line))).block;
+  const timeIndex = await log.timeIndex();
+  const { bytes, offset, firstLine, headLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;
   const head = line - firstLine;
   const nextHead = headLines.find((other) => other > head);
   return sectionOf(bytes, offset, firstLine)

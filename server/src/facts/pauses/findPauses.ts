@@ -3,8 +3,8 @@ import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { Yielder } from '../../reading/yielder.ts';
 
 /** A pause of a JVM, by the timestamps of its log. */
@@ -49,7 +49,7 @@ interface BlockPauses {
 }
 
 const pausesByBlock = cached(() => new Map<number, BlockPauses>());
-const blocksWithoutLongPause = cached(({ count }: Fences) => new Uint8Array(count));
+const blocksWithoutLongPause = cached(({ count }: TimeIndex) => new Uint8Array(count));
 
 /**
  * Finds the pauses of at least {@link MIN_PAUSE_MS} in a span of a log. It reads the blocks of the span and their neighbours, since a pause is
@@ -57,15 +57,17 @@ const blocksWithoutLongPause = cached(({ count }: Fences) => new Uint8Array(coun
  */
 export async function findPauses(
   log: LogFile,
-  fences: Fences,
+  timeIndex: TimeIndex,
   { from, to }: { readonly from: number; readonly to: number },
 ): Promise<FoundPauses> {
-  const blocks = blocksAround(fences, from, to);
+  const blocks = blocksAround(timeIndex, from, to);
   const middle = (from + to) / 2;
-  const near = blocks.length <= MAX_BLOCKS ? blocks : nearest(blocks, fences, middle);
+  const near = blocks.length <= MAX_BLOCKS ? blocks : nearest(blocks, timeIndex, middle);
   const read: BlockPauses[] = [];
   for (const index of near)
-    read.push(pausesByBlock(fences).get(index) ?? decodePauses(await blockAt(log, index), fences, index));
+    read.push(
+      pausesByBlock(timeIndex).get(index) ?? decodePauses(await blockAt(log, index), timeIndex, index),
+    );
   const seen = read.reduce((sum, block) => sum + block.seen, 0);
   return { pauses: pausesBetween(read, from, to), seen, isComplete: near.length === blocks.length };
 }
@@ -80,22 +82,22 @@ const LONG_DURATION =
  */
 export async function findLongPauses(
   log: LogFile,
-  fences: Fences,
+  timeIndex: TimeIndex,
   { from, to }: { readonly from: number; readonly to: number },
   maxBlocks: number,
 ): Promise<{ readonly pauses: readonly LoggedPause[]; readonly unreadUntil?: number | undefined }> {
-  const skipped = blocksWithoutLongPause(fences);
+  const skipped = blocksWithoutLongPause(timeIndex);
   const yielder = new Yielder();
   const read: BlockPauses[] = [];
   let unreadUntil: number | undefined;
-  for (const index of blocksAround(fences, from, to).reverse()) {
+  for (const index of blocksAround(timeIndex, from, to).reverse()) {
     if (skipped[index]) continue;
     await yielder.yieldIfDue();
-    const block = pausesByBlock(fences).get(index) ?? (await decodeIfLong(log, fences, index));
+    const block = pausesByBlock(timeIndex).get(index) ?? (await decodeIfLong(log, timeIndex, index));
     if (!block?.isCandidate) skipped[index] = 1;
     else if (read.length < maxBlocks) read.push(block);
     else {
-      unreadUntil = fences.max[index];
+      unreadUntil = timeIndex.max[index];
       break;
     }
   }
@@ -103,9 +105,13 @@ export async function findLongPauses(
   return { pauses, unreadUntil };
 }
 
-async function decodeIfLong(log: LogFile, fences: Fences, index: number): Promise<BlockPauses | undefined> {
+async function decodeIfLong(
+  log: LogFile,
+  timeIndex: TimeIndex,
+  index: number,
+): Promise<BlockPauses | undefined> {
   const block = await blockAt(log, index);
-  return hasLongDuration(block) ? decodePauses(block, fences, index) : undefined;
+  return hasLongDuration(block) ? decodePauses(block, timeIndex, index) : undefined;
 }
 
 const hasLongDuration = ({ block: { bytes } }: CachedBlock): boolean =>
@@ -120,13 +126,13 @@ function pausesBetween(blocks: readonly BlockPauses[], from: number, to: number)
   return pauses.filter((pause) => pause.thread !== undefined || stops.has(pause));
 }
 
-function blocksAround(fences: Fences, from: number, to: number): number[] {
-  const blocks = blocksWhere(fences, (min, max) => min <= to && max >= from);
+function blocksAround(timeIndex: TimeIndex, from: number, to: number): number[] {
+  const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
   const adjacent = new Set(blocks);
-  const first = blocks[0] ?? blockAfter(fences, from);
+  const first = blocks[0] ?? blockAfter(timeIndex, from);
   const last = blocks.at(-1) ?? first - 1;
   if (first > 0) adjacent.add(first - 1);
-  if (last + 1 < fences.count) adjacent.add(last + 1);
+  if (last + 1 < timeIndex.count) adjacent.add(last + 1);
   return [...adjacent].sort((a, b) => a - b);
 }
 
@@ -134,19 +140,19 @@ function blocksAround(fences: Fences, from: number, to: number): number[] {
  * Finds the first block whose records are all later than a timestamp. Returns the number of blocks if there
  * is none.
  */
-function blockAfter({ min, count }: Fences, stamp: number): number {
+function blockAfter({ min, count }: TimeIndex, stamp: number): number {
   const index = min.findIndex((first) => Number.isFinite(first) && first > stamp);
   return index < 0 ? count : index;
 }
 
-function nearest(blocks: readonly number[], { min, max }: Fences, stamp: number): number[] {
+function nearest(blocks: readonly number[], { min, max }: TimeIndex, stamp: number): number[] {
   const distance = (index: number): number =>
     Math.max(0, (min[index] ?? 0) - stamp, stamp - (max[index] ?? 0));
   return [...blocks].sort((a, b) => distance(a) - distance(b)).slice(0, MAX_BLOCKS);
 }
 
 /** Decodes the pauses of a block, and caches them. */
-function decodePauses(block: CachedBlock, fences: Fences, index: number): BlockPauses {
+function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): BlockPauses {
   let seen = 0;
   const pauses: LoggedPause[] = [];
   for (const record of block.collections()) {
@@ -170,7 +176,7 @@ function decodePauses(block: CachedBlock, fences: Fences, index: number): BlockP
     });
   }
   const blockPauses = { pauses, seen, isCandidate: hasLongDuration(block) };
-  const blocks = pausesByBlock(fences);
+  const blocks = pausesByBlock(timeIndex);
   if (blocks.size >= MAX_CACHED) blocks.clear();
   blocks.set(index, blockPauses);
   return blockPauses;

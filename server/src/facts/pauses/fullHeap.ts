@@ -48,10 +48,10 @@ export async function fullHeapsOf({ gcLogs }: Server, until?: Instant): Promise<
 }
 
 async function fullHeapIn({ log, clock }: DatedLog, until?: Instant): Promise<FullHeap | undefined> {
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const end = until === undefined ? Infinity : clock.toStamp(until);
   const run: LogRecord[] = [];
-  const all = blocksWhere(fences, (min) => min <= end);
+  const all = blocksWhere(timeIndex, (min) => min <= end);
   const indexes = all.slice(-MAX_BLOCKS);
   let isCut = all.length > MAX_BLOCKS;
   const blocks = await mapConcurrently(indexes, 1, (index) => blockAt(log, index));

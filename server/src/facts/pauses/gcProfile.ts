@@ -24,8 +24,8 @@ export async function gcProfileOf({ server, at, from, to }: ServerPause): Promis
   const span = { from: clock.toStamp(shift(from, -MARGIN_MS)), to: clock.toStamp(shift(to, MARGIN_MS)) };
   const records = [];
   try {
-    const fences = await log.fences();
-    for (const index of blocksWhere(fences, (min, max) => min <= span.to && max >= span.from))
+    const timeIndex = await log.timeIndex();
+    for (const index of blocksWhere(timeIndex, (min, max) => min <= span.to && max >= span.from))
       records.push(
         ...(await blockAt(log, index))
           .records()

@@ -191,17 +191,17 @@ async function pausesOf(
   if (log.packed && !log.packed.isUnpacked())
     return { ...UNREAD, problem: t('{0} was not decompressed', name) };
   const isUnread =
-    log.dating === undefined && log.builtFences !== undefined && log.builtFences() === undefined;
+    log.dating === undefined && log.timeIndexIfBuilt !== undefined && log.timeIndexIfBuilt() === undefined;
   if (isUnread && log.size > budget.bytes) return { ...UNREAD, state: 'reading' };
   if (isUnread) budget.bytes -= log.size;
   control.signal?.throwIfAborted();
   try {
-    const fences = await log.fences(control);
-    if (!fences.range) return { ...UNREAD, problem: t('{0} has no line with a date', name) };
+    const timeIndex = await log.timeIndex(control);
+    if (!timeIndex.range) return { ...UNREAD, problem: t('{0} has no line with a date', name) };
     const span = {
       name,
-      from: clock.toInstant(fences.range.min),
-      to: clock.toInstant(fences.range.max),
+      from: clock.toInstant(timeIndex.range.min),
+      to: clock.toInstant(timeIndex.range.max),
     };
     const slack = clock.zone.plusMinusMs ?? 0;
     const from = shift(question.window.from as Instant, -MAX_PRECEDING_MS - slack);
@@ -209,7 +209,7 @@ async function pausesOf(
     const isFar = span.from > to || span.to < from;
     const around: FoundPauses = isFar
       ? { pauses: [], seen: 0, isComplete: true }
-      : await findPauses(log, fences, { from: clock.toStamp(from), to: clock.toStamp(to) });
+      : await findPauses(log, timeIndex, { from: clock.toStamp(from), to: clock.toStamp(to) });
     const pauses = around.pauses.map((pause): Pause => ({
       uri: log.uri,
       line: pause.line,

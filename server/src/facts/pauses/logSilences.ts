@@ -2,8 +2,8 @@ import { blockAt } from '../../files/blockCache.ts';
 import { bisect, countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, type Instant, type Interval, shift, stamp } from '../../log/instant.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
@@ -34,11 +34,11 @@ export async function silencesIn(
   control: TaskControl = {},
 ): Promise<LogSilence[]> {
   const { log, clock } = dated;
-  const fences = await log.fences(control);
-  if (!touches(coveredBy(fences, clock), span)) return [];
+  const timeIndex = await log.timeIndex(control);
+  if (!touches(coveredBy(timeIndex, clock), span)) return [];
   const instantsBetween = async (from: Instant, to: Instant): Promise<RecordTimes> => {
     control.signal?.throwIfAborted();
-    return timesOf(dated, fences, blocksBetween(fences, clock.toStamp(from), clock.toStamp(to)));
+    return timesOf(dated, timeIndex, blocksBetween(timeIndex, clock.toStamp(from), clock.toStamp(to)));
   };
   const { sorted: near, unread } = await instantsBetween(span.from, span.to);
   const silences: LogSilence[] = [];
@@ -64,10 +64,10 @@ interface RecordTimes {
 
 async function timesOf(
   { log, clock }: DatedLog,
-  fences: Fences,
+  timeIndex: TimeIndex,
   blocks: readonly number[],
 ): Promise<RecordTimes> {
-  const { min, max } = fences;
+  const { min, max } = timeIndex;
   const widthOf = (index: number): number => (max[index] ?? 0) - (min[index] ?? 0);
   const dated = blocks.filter((index) => widthOf(index) >= 0);
   if (dated.length > MAX_BLOCKS) dated.sort((a, b) => widthOf(b) - widthOf(a));
@@ -93,8 +93,8 @@ async function timesOf(
 /** Whether any of some logs has a record in a span. One that cannot be read has none. */
 export async function hasRecordIn(logs: readonly DatedLog[], span: Interval): Promise<boolean> {
   for (const dated of logsReaching(logs, span)) {
-    const fences = await dated.log.fences().catch(() => undefined);
-    if (!fences || span.to <= span.from || !touches(coveredBy(fences, dated.clock), span)) continue;
+    const timeIndex = await dated.log.timeIndex().catch(() => undefined);
+    if (!timeIndex || span.to <= span.from || !touches(coveredBy(timeIndex, dated.clock), span)) continue;
     const silences = await silencesIn(dated, span).catch(() => [span]);
     if (!silences.some(({ from, to }) => from <= span.from && to >= span.to)) return true;
   }
@@ -103,8 +103,8 @@ export async function hasRecordIn(logs: readonly DatedLog[], span: Interval): Pr
 
 const spansOfLogs = cached((logs: readonly DatedLog[]) =>
   logs.map(({ log, clock }) => {
-    const fences = log.builtFences?.();
-    return fences ? coveredBy(fences, clock) : ALWAYS;
+    const timeIndex = log.timeIndexIfBuilt?.();
+    return timeIndex ? coveredBy(timeIndex, clock) : ALWAYS;
   }),
 );
 
@@ -116,21 +116,21 @@ export function logsReaching(logs: readonly DatedLog[], span: Interval): DatedLo
 
 const ALWAYS: Interval = { from: instant(-Infinity), to: instant(Infinity) };
 
-const coveredBy = ({ range }: Fences, clock: DatedLog['clock']): Interval | undefined =>
+const coveredBy = ({ range }: TimeIndex, clock: DatedLog['clock']): Interval | undefined =>
   range && { from: clock.toInstant(range.min), to: clock.toInstant(range.max) };
 
 const touches = (covered: Interval | undefined, { from, to }: Interval): boolean =>
   covered !== undefined && covered.to >= from && covered.from <= to;
 
 /** The blocks with timestamps in a span, and their neighbours. */
-function blocksBetween(fences: Fences, from: number, to: number): number[] {
-  const blocks = blocksWhere(fences, (min, max) => min <= to && max >= from);
-  const first = blocks[0] ?? firstAfter(fences, from);
+function blocksBetween(timeIndex: TimeIndex, from: number, to: number): number[] {
+  const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
+  const first = blocks[0] ?? firstAfter(timeIndex, from);
   const all = new Set([first - 1, ...blocks, (blocks.at(-1) ?? first - 1) + 1]);
-  return [...all].filter((index) => index >= 0 && index < fences.count).sort((a, b) => a - b);
+  return [...all].filter((index) => index >= 0 && index < timeIndex.count).sort((a, b) => a - b);
 }
 
-function firstAfter({ min, count }: Fences, time: number): number {
+function firstAfter({ min, count }: TimeIndex, time: number): number {
   const index = min.findIndex((first) => Number.isFinite(first) && first > time);
   return index < 0 ? count : index;
 }

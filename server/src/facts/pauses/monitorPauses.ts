@@ -76,7 +76,7 @@ async function logsAround(
     const isTooLarge = provisional && log.size > MAX_PROVISIONAL_BYTES && !alreadyRead(log, 'scanLog');
     if (isTooLarge || log.packed?.isUnpacked() === false) continue;
     // A log that cannot be read is named among the others.
-    const { range } = (await log.fences(control).catch(() => undefined)) ?? {};
+    const { range } = (await log.timeIndex(control).catch(() => undefined)) ?? {};
     control.signal?.throwIfAborted();
     if (range && clock.toInstant(range.max) >= window.from)
       reaching.push({ dated, from: clock.toInstant(range.min) });

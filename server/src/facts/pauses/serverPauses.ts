@@ -81,21 +81,21 @@ export async function gcPausesOf(
     const isDated = log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc';
     if (!isDated) continue;
     try {
-      const fences = await log.fences();
-      if (!fences.range) continue;
+      const timeIndex = await log.timeIndex();
+      if (!timeIndex.range) continue;
       const window = span
         ? { from: clock.toStamp(span.from), to: clock.toStamp(span.to) }
         : { from: -Infinity, to: Infinity };
       const { pauses, unreadUntil } =
         minMs < MIN_LONG_PAUSE_MS
-          ? { ...(await findPauses(log, fences, window)), unreadUntil: undefined }
-          : await findLongPauses(log, fences, window, maxBlocks);
+          ? { ...(await findPauses(log, timeIndex, window)), unreadUntil: undefined }
+          : await findLongPauses(log, timeIndex, window, maxBlocks);
       if (unreadUntil !== undefined)
         server.omissions?.add(
           t('The GC logs of {0} have too many long GCs. Older pauses may be missing.', serverName(server)),
           {
             from: span?.from ?? -Infinity,
-            to: clock.toInstant(stamp(Math.max(unreadUntil, fences.range.min))),
+            to: clock.toInstant(stamp(Math.max(unreadUntil, timeIndex.range.min))),
           },
         );
       for (const { start, end, title, line } of pauses.filter(matters))

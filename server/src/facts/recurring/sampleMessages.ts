@@ -52,17 +52,17 @@ export async function sampleMessages(
       continue;
     }
     // A log that cannot be read is named in the answer.
-    const fences = await log.fences(control).catch(() => undefined);
+    const timeIndex = await log.timeIndex(control).catch(() => undefined);
     control.signal?.throwIfAborted();
-    if (!fences?.range) continue;
-    const covered = { from: clock.toInstant(fences.range.min), to: clock.toInstant(fences.range.max) };
+    if (!timeIndex?.range) continue;
+    const covered = { from: clock.toInstant(timeIndex.range.min), to: clock.toInstant(timeIndex.range.max) };
     const plan = WINDOWS_MS.map((readMs) => {
       const spans = joined(ends.map((to) => ({ from: to - readMs, to }))).map(({ from, to }) => ({
         from: clock.toStamp(instant(from)),
         to: clock.toStamp(instant(to)),
       }));
-      const sizes = blocksInSpans(fences, spans).map(
-        (block) => (fences.offsets[block + 1] ?? log.size) - (fences.offsets[block] ?? 0),
+      const sizes = blocksInSpans(timeIndex, spans).map(
+        (block) => (timeIndex.offsets[block + 1] ?? log.size) - (timeIndex.offsets[block] ?? 0),
       );
       return { readMs, spans, bytes: sizes.reduce((sum, size) => sum + size, 0) };
     }).findLast(({ bytes }) => bytes <= Math.min(MAX_LOG_BYTES, bytesLeft));
@@ -70,7 +70,7 @@ export async function sampleMessages(
     if (!plan?.bytes) continue;
     [bytesLeft, logsLeft] = [bytesLeft - plan.bytes, logsLeft - 1];
     const records: LogRecord[][] = [];
-    for await (const batch of recordsIn(log, fences, plan.spans, control.signal)) {
+    for await (const batch of recordsIn(log, timeIndex, plan.spans, control.signal)) {
       records.push(batch);
       await yielder.yieldIfDue();
     }

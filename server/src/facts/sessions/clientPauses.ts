@@ -55,8 +55,8 @@ async function gcPausesIn({ gcLogs, events }: ClientLog, span: Interval): Promis
     const window = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
     // A log that cannot be read is named in the answer.
     const read = await log
-      .fences()
-      .then((fences) => findPauses(log, fences, window))
+      .timeIndex()
+      .then((timeIndex) => findPauses(log, timeIndex, window))
       .catch(() => undefined);
     for (const { start, end, title, line, thread } of read?.pauses ?? []) {
       const [from, to] = [clock.toInstant(start), clock.toInstant(end)];
@@ -78,7 +78,7 @@ const isDated = ({ log }: ClientLog['gcLogs'][number]): boolean =>
 /** Whether a GC log of the client began before a moment. An idle JVM logs nothing, so its end shows nothing. */
 export async function hasGcLogAt(at: Instant, { gcLogs }: ClientLog): Promise<boolean> {
   for (const { log, clock } of gcLogs.filter(isDated)) {
-    const { range } = (await log.fences().catch(() => undefined)) ?? {};
+    const { range } = (await log.timeIndex().catch(() => undefined)) ?? {};
     if (range && clock.toInstant(range.min) <= at) return true;
   }
   return false;

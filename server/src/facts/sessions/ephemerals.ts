@@ -30,7 +30,7 @@ export async function deletedZnodes(
   const window = { from: clock.toStamp(step.at), to: clock.toStamp(shift(to, SEARCH_MS)) };
   let deleted: DeletedZnodes | undefined;
   try {
-    for await (const batch of recordsBetween({ ...log, fences: await log.fences() }, window))
+    for await (const batch of recordsBetween({ ...log, timeIndex: await log.timeIndex() }, window))
       for (const { record } of batch) {
         const { line, stamp, fields } = record;
         if (line < step.line) continue;

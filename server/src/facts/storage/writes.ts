@@ -24,7 +24,7 @@ export async function writersIn(span: Interval, logs: readonly DatedLog[]): Prom
     for (const dated of filesOver(span, logs)) {
       const { log, clock } = dated;
       const window = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
-      for await (const batch of recordsBetween({ ...log, fences: await log.fences() }, window)) {
+      for await (const batch of recordsBetween({ ...log, timeIndex: await log.timeIndex() }, window)) {
         if (ofAll >= MAX_TRANSACTIONS) break;
         for (const { record } of batch) {
           const session = String(record.fields['sessionId']);

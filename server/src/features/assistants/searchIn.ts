@@ -88,12 +88,12 @@ async function recordOfLine(
   const dated = await snapshot.datedLog(uri, control);
   if (!dated) return undefined;
   const { log } = dated;
-  const fences = await log.fences(control);
-  const record = await log.read((source) => recordAt(source, log.dialect, fences, line));
+  const timeIndex = await log.timeIndex(control);
+  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line));
   if (!record) return undefined;
   const found = toProtocolRecord({ file: uri, ...dated }, record);
   if (line === record.line && showsMatch(found, texts)) return found;
-  const message = (await log.read((source) => readLineByNumber(source, fences, line))) ?? record.message;
+  const message = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? record.message;
   return { ...found, line, message };
 }
 
@@ -112,8 +112,12 @@ export async function linesBetween(
     const { dialect } = log;
     if (clock.undated !== undefined || dialect.timeBase === 'uptime' || dialect.timeBase === 'none') continue;
     const span = { from: clock.toStamp(instant(from)), to: clock.toStamp(instant(to)) };
-    const fences = await log.fences(control);
-    const batches = recordsBetween({ dialect, fences, read: (use) => log.read(use) }, span, control.signal);
+    const timeIndex = await log.timeIndex(control);
+    const batches = recordsBetween(
+      { dialect, timeIndex, read: (use) => log.read(use) },
+      span,
+      control.signal,
+    );
     for await (const batch of batches)
       for (const { record, lines } of batch)
         for (const [index, line] of lines.entries()) {

@@ -233,8 +233,8 @@ async function withRecord(
   if (!dated || dated.log.printed) return line;
   const { log, clock } = dated;
   try {
-    const fences = await log.fences(control);
-    const record = await log.read((source) => recordAt(source, log.dialect, fences, line.line));
+    const timeIndex = await log.timeIndex(control);
+    const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line.line));
     if (!record) return line;
     const { text, level } = hitOf(record, clock, instant(line.instant));
     const { named: _replaced, ...rest } = line;

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile } from '../../files/logFile.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { lineEnd, readBlock } from '../../reading/records/block.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -33,11 +33,11 @@ export async function lineOnDisk<Params>(
   if (!source || shown === undefined) return params;
   const log = snapshot.findAny(uri);
   if (!log || !isLog(log) || log.printed || log.quoted) return params;
-  const fences = await log.fences(signal ? { signal } : {});
-  const lineInFile = await log.read((bytes) => readLineByNumber(bytes, fences, place));
+  const timeIndex = await log.timeIndex(signal ? { signal } : {});
+  const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, place));
   // Editors show an empty line after the final line break.
   if ((lineInFile ?? '') === shown) return params;
-  const moved = await findMovedLine(log, fences, source, place, signal);
+  const moved = await findMovedLine(log, timeIndex, source, place, signal);
   if (moved !== undefined) return { ...params, line: moved };
   throw new CannotAnswer(
     t(
@@ -54,7 +54,7 @@ export async function lineOnDisk<Params>(
  */
 async function findMovedLine(
   log: LogFile,
-  fences: Fences,
+  timeIndex: TimeIndex,
   shown: LineSource,
   line: number,
   signal?: AbortSignal,
@@ -65,10 +65,10 @@ async function findMovedLine(
   const mayContain = (min: number, max: number): boolean => min <= stamp && stamp <= max;
   let nearest: number | undefined;
   let remaining = MAX_BLOCKS;
-  for (const index of blocksWhere(fences, mayContain)) {
+  for (const index of blocksWhere(timeIndex, mayContain)) {
     signal?.throwIfAborted();
     if (remaining-- === 0) break;
-    const block = await log.read((source) => readBlock(source, log.dialect, fences, index));
+    const block = await log.read((source) => readBlock(source, log.dialect, timeIndex, index));
     block.stamps.forEach((other, at) => {
       const start = block.starts[at] ?? 0;
       if (other !== stamp) return;

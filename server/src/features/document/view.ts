@@ -34,7 +34,7 @@ const MIN_CONTEXT_LINES = 12;
  * Finds the record that contains a line of an open log. Returns undefined if no record starts at or above it.
  */
 export function recordInPlace(source: LineSource, dialect: Dialect, line: number): RecordInPlace | undefined {
-  for (let contextLines = dialect.headShape ? MIN_CONTEXT_LINES : CONTEXT_LINES; ; contextLines *= 8) {
+  for (let contextLines = dialect.headerShape ? MIN_CONTEXT_LINES : CONTEXT_LINES; ; contextLines *= 8) {
     const from = Math.max(0, line - contextLines);
     const to = Math.min(source.lineCount, line + contextLines);
     const records = recordSpans(source.lines(from, to), from, dialect);

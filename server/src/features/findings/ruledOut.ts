@@ -109,7 +109,7 @@ async function isInQuietEnd({ from, to }: Interval, server: Server, control: Tas
   const ranges = await mapConcurrently(server.gcLogs, 1, async ({ log, clock }) => {
     const range =
       /local|utc/.test(log.dialect.timeBase) && !log.quoted
-        ? (await log.fences(control).catch(() => undefined))?.range
+        ? (await log.timeIndex(control).catch(() => undefined))?.range
         : undefined;
     return range ? { log, first: clock.toInstant(range.min), last: clock.toInstant(range.max) } : [];
   });

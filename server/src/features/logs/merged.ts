@@ -179,7 +179,7 @@ async function recordsIn(
   const batches = recordsBetween(
     {
       dialect,
-      fences: await log.fences(control),
+      timeIndex: await log.timeIndex(control),
       read: (use) => log.read(use),
       ...(printed?.recordJoiner ? { gather } : {}),
     },

@@ -65,11 +65,11 @@ export async function readRecords(
   if (!dated) return answer;
   const { log } = dated;
   const source = { file: uri, ...dated };
-  const fences = await log.fences(control);
+  const timeIndex = await log.timeIndex(control);
   let block = 0;
-  while (block + 1 < fences.count && (fences.lines[block + 1] ?? 0) <= fromLine) block++;
-  const startOffset = fences.offsets[block] ?? 0;
-  const startLine = fences.lines[block] ?? 0;
+  while (block + 1 < timeIndex.count && (timeIndex.lines[block + 1] ?? 0) <= fromLine) block++;
+  const startOffset = timeIndex.offsets[block] ?? 0;
+  const startLine = timeIndex.lines[block] ?? 0;
   await log.read(async (bytes) => {
     const chunks = chunksOf(skipBytes(bytes, startOffset));
     for await (const batch of eachRecordOfLog(chunks, log, signal, startLine)) {

@@ -123,16 +123,16 @@ async function* datedMentions(
 ): AsyncGenerator<DatedMention> {
   const { timeBase } = log.dialect;
   if (!clock || (timeBase !== 'utc' && timeBase !== 'local')) return;
-  const fences = await log.fences(control);
-  const minStampOf = (block: number): number => fences.min[block] ?? Infinity;
-  const blocks = [...groupedBy(places, ({ range }) => blockOfLine(fences, range.start.line))].sort(
+  const timeIndex = await log.timeIndex(control);
+  const minStampOf = (block: number): number => timeIndex.min[block] ?? Infinity;
+  const blocks = [...groupedBy(places, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
     ([a], [b]) => minStampOf(a) - minStampOf(b),
   );
   for (const [index, blockEntries] of blocks) {
     control.signal?.throwIfAborted();
     const { change } = log.dialect.connections ?? {};
     if (Number.isFinite(minStampOf(index)) && clock.toInstant(stampOf(minStampOf(index))) > until()) return;
-    const block = await log.read((source) => readBlock(source, log.dialect, fences, index));
+    const block = await log.read((source) => readBlock(source, log.dialect, timeIndex, index));
     for (const location of blockEntries) {
       const within = location.range.start.line - block.firstLine;
       const head = block.headLines.findLastIndex((line) => line <= within);

@@ -54,7 +54,7 @@ async function ownText(line: IncidentLine, snapshot: Snapshot): Promise<ShownLin
   const written =
     format === 'gc' &&
     (await log
-      .read(async (source) => readLineByNumber(source, await log.fences(), line.line))
+      .read(async (source) => readLineByNumber(source, await log.timeIndex(), line.line))
       .catch(() => undefined));
   if (!written) return { ...line, decoded: true };
   const { named: _, ...own } = line;

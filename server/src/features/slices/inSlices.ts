@@ -20,7 +20,7 @@ export async function inSlices(
   control: TaskControl = {},
   snapshot?: Snapshot,
 ): Promise<Location[]> {
-  const fences = await log.fences(control);
+  const timeIndex = await log.timeIndex(control);
   const moved: Location[] = [];
   let stretch: SliceRange = { fromByte: 0, toByte: 0, fromLine: 0, toLine: 0 };
   let uri = '';
@@ -28,7 +28,7 @@ export async function inSlices(
     const { line } = range.start;
     if (line >= stretch.toLine) {
       stretch = await log.read((source) =>
-        cutAround(source, fences, { line, bytes: SLICE_BYTES, lead: 0 }, control.signal),
+        cutAround(source, timeIndex, { line, bytes: SLICE_BYTES, lead: 0 }, control.signal),
       );
       const { sum } = await log.read((source) => readSliceText(source, stretch, control.signal));
       const slice = { source: log.uri, ...stretch, sum };

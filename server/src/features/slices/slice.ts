@@ -11,7 +11,7 @@ import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, sliceOf, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePlace } from '../../protocol/slice.ts';
 import { lookAround } from '../../reading/around/neighbourhood.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
 import { checkSlice, unusableReason } from './sliceOrigin.ts';
@@ -56,11 +56,11 @@ export async function slice(
       'at' in params
         ? { ...(await placeOf(workspace, log, params.at, control)), lead: 1 / 2 }
         : stepOf(given as Slice, 'step' in params ? params.step : 'later');
-    const fences = await log.fences(control);
-    const lines = fences.lines[fences.count] ?? 0;
+    const timeIndex = await log.timeIndex(control);
+    const lines = timeIndex.lines[timeIndex.count] ?? 0;
     const line = Math.max(0, Math.min(target.line, lines - 1));
     const stretch = await log.read((from) =>
-      cutAround(from, fences, { ...target, line, bytes }, control.signal),
+      cutAround(from, timeIndex, { ...target, line, bytes }, control.signal),
     );
     return await answerOf(workspace, log, { source, ...stretch }, { ...target, line }, control);
   } catch (error) {
@@ -98,9 +98,9 @@ async function placeOf(
   const datedLog = await snapshot.datedLog(log.uri, control);
   const { log: dated, clock } = datedLog ?? { log, clock: undefined };
   const { dialect } = dated;
-  const fences = await dated.fences(control);
+  const timeIndex = await dated.timeIndex(control);
   const name = workspace.shownPath(log.uri);
-  if (!clock || !fences.range || (dialect.timeBase !== 'local' && dialect.timeBase !== 'utc')) {
+  if (!clock || !timeIndex.range || (dialect.timeBase !== 'local' && dialect.timeBase !== 'utc')) {
     throw new CannotAnswer(
       clock?.undated === undefined
         ? t('{0} has no dates, so it cannot be opened around a time. Open it around a line instead.', name)
@@ -119,7 +119,7 @@ async function placeOf(
     limit: 1,
   };
   const neighbours = await dated.read((source) =>
-    lookAround(source, dialect, fences, around, control.signal),
+    lookAround(source, dialect, timeIndex, around, control.signal),
   );
   const { nearest, before, after } = neighbours;
   if (!nearest)
@@ -180,8 +180,8 @@ async function answerOf(
   const { text, sum, returns } = await log.read((bytes) => readSliceText(bytes, range, control.signal));
   const cut: Slice = { source, fromByte, toByte, fromLine, toLine, sum };
   const isStart = fromByte === 0;
-  const fences = await log.fences(control);
-  const isEnd = toByte >= sizeOf(fences);
+  const timeIndex = await log.timeIndex(control);
+  const isEnd = toByte >= sizeOf(timeIndex);
   const decoded = log.printed !== undefined;
   const server = decoded ? await serverOf(workspace, log) : undefined;
   return {
@@ -197,7 +197,7 @@ async function answerOf(
     isEnd,
     notes: [
       ...damageNotes(workspace.shownPath(source), (await log.printed?.notes(control)) ?? []),
-      ...splitRecordNotes(cut, fences, text, isEnd),
+      ...splitRecordNotes(cut, timeIndex, text, isEnd),
       ...(returns > 0
         ? [t('Carriage returns inside lines are shown as ␍ ({0} in this slice).', formatCount(returns))]
         : []),
@@ -219,7 +219,7 @@ function damageNotes(name: string, damages: readonly string[]): string[] {
  */
 function splitRecordNotes(
   { fromByte, toByte, fromLine, toLine }: Slice,
-  { offsets }: Fences,
+  { offsets }: TimeIndex,
   text: string,
   isEnd: boolean,
 ): string[] {

@@ -5,7 +5,7 @@ import type { Clock } from '../../log/clock.ts';
 import { type Instant, shift, type Stamp } from '../../log/instant.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { PastMatch, SearchPastAnswer, SearchPastNext, SearchPastParams } from '../../protocol/slice.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -52,20 +52,20 @@ export async function searchPast(
   const { log: dated, clock } = datedLog;
   const { instant: to } = await pivotAt(dated, clock, line, control);
   const from = shift(to, -hours * HOUR);
-  const fences = await dated.fences(control);
+  const timeIndex = await dated.timeIndex(control);
   const blocks = blocksBetween(
-    fences,
+    timeIndex,
     clock.toStamp(from) - MAX_OFFSET_SHIFT_MS,
     clock.toStamp(to) + MAX_OFFSET_SHIFT_MS,
   );
-  const search: SliceQuery = { log: dated, clock, fences, from, to, find: finderOf(text) };
+  const search: SliceQuery = { log: dated, clock, timeIndex, from, to, find: finderOf(text) };
   const { matches, rest } = await searchPage(search, blocks, next, control.signal);
   return {
     source: uri,
     to,
     zoneOffsetMinutes: offsetMinutes(clock.zone.name, to),
     matches,
-    bytes: blocks.reduce((sum, block) => sum + bytesOf(fences, block), 0),
+    bytes: blocks.reduce((sum, block) => sum + bytesOf(timeIndex, block), 0),
     ...(rest ? { next: rest } : {}),
   };
 }
@@ -73,7 +73,7 @@ export async function searchPast(
 interface SliceQuery {
   readonly log: LogFile;
   readonly clock: Clock;
-  readonly fences: Fences;
+  readonly timeIndex: TimeIndex;
   readonly from: Instant;
   readonly to: Instant;
   readonly find: LineFinder;
@@ -94,7 +94,7 @@ async function searchPage(
   const end = performance.now() + PAGE_MS;
   await search.log.read(async (source) => {
     do {
-      const chunk = takeChunk(left, search.fences);
+      const chunk = takeChunk(left, search.timeIndex);
       if (!chunk) return;
       matches.push(...(await searchChunk(source, search, chunk, signal)).reverse());
       bytesDone += chunk.bytes;
@@ -108,27 +108,27 @@ async function searchPage(
 /** Removes a run of consecutive blocks from the end of `blocks`. */
 function takeChunk(
   blocks: number[],
-  fences: Fences,
+  timeIndex: TimeIndex,
 ): { first: number; last: number; bytes: number } | undefined {
   const last = blocks.pop();
   if (last === undefined) return undefined;
-  let [first, bytes] = [last, bytesOf(fences, last)];
-  while (blocks.at(-1) === first - 1 && bytes + bytesOf(fences, first - 1) <= CHUNK_BYTES) {
+  let [first, bytes] = [last, bytesOf(timeIndex, last)];
+  while (blocks.at(-1) === first - 1 && bytes + bytesOf(timeIndex, first - 1) <= CHUNK_BYTES) {
     first = blocks.pop() ?? 0;
-    bytes += bytesOf(fences, first);
+    bytes += bytesOf(timeIndex, first);
   }
   return { first, last, bytes };
 }
 
 async function searchChunk(
   source: ByteSource,
-  { log, clock, fences, from, to, find }: SliceQuery,
+  { log, clock, timeIndex, from, to, find }: SliceQuery,
   { first, last }: { first: number; last: number },
   signal: AbortSignal | undefined,
 ): Promise<PastMatch[]> {
-  const heads = log.dialect.heads(fences.lines[first]);
+  const heads = log.dialect.heads(timeIndex.lines[first]);
   const matches: PastMatch[] = [];
-  let line = fences.lines[first] ?? 0;
+  let line = timeIndex.lines[first] ?? 0;
   let stamp: Stamp | undefined;
   await eachLine(
     source,
@@ -142,7 +142,7 @@ async function searchChunk(
       }
       line++;
     },
-    { from: fences.offsets[first] ?? 0, to: fences.offsets[last + 1] ?? 0, signal },
+    { from: timeIndex.offsets[first] ?? 0, to: timeIndex.offsets[last + 1] ?? 0, signal },
   );
   return matches;
 }
@@ -199,7 +199,7 @@ function excerpt(line: string, at: number): string {
   return `${from > 0 ? '…' : ''}${shown}${from + MAX_EXCERPT_LENGTH < line.length ? '…' : ''}`;
 }
 
-function blocksBetween({ min, max, count }: Fences, from: number, to: number): number[] {
+function blocksBetween({ min, max, count }: TimeIndex, from: number, to: number): number[] {
   const blocks: number[] = [];
   for (let block = 0; block < count; block++) {
     if ((min[block] ?? Infinity) <= to && (max[block] ?? -Infinity) >= from) blocks.push(block);
@@ -207,7 +207,7 @@ function blocksBetween({ min, max, count }: Fences, from: number, to: number): n
   return blocks;
 }
 
-const bytesOf = ({ offsets }: Fences, block: number): number =>
+const bytesOf = ({ offsets }: TimeIndex, block: number): number =>
   (offsets[block + 1] ?? 0) - (offsets[block] ?? 0);
 
 const encoder = new TextEncoder();

@@ -29,7 +29,7 @@ export async function sliceState(
     return { state: 'gone', words };
   }
   if (!(await isSliceCurrent(log, slice, signal))) return { state: 'replaced', words: replacedText(name) };
-  if (params.isEnd && sizeOf(await log.fences(signal ? { signal } : {})) > slice.toByte) {
+  if (params.isEnd && sizeOf(await log.timeIndex(signal ? { signal } : {})) > slice.toByte) {
     return { state: 'grown', words: t('{0} has grown. Click "Later" to see the new lines.', name) };
   }
   return { state: 'same' };

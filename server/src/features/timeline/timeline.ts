@@ -94,7 +94,7 @@ async function laneOf(
   for (const { log, clock } of server.gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
     const all = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
-    const found = await findPauses(log, await log.fences(control), all);
+    const found = await findPauses(log, await log.timeIndex(control), all);
     for (const { start, end } of found.pauses)
       pauses.push({ from: clock.toInstant(start), to: clock.toInstant(end) });
     isCut ||= !found.isComplete;

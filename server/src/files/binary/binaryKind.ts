@@ -3,7 +3,7 @@ import type { Endpoint } from '../../log/endpoint.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { WireSilence } from '../../packets/wireSilences.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
@@ -47,7 +47,7 @@ export interface Decoded {
   readonly firstStamp?: Stamp;
   /**
    * Describes the damaged parts that are missing from the text, worded to follow the file name. Computed
-   * together with the fences, and rejects like them.
+   * together with the time index, and rejects like it.
    */
   notes(control?: TaskControl): Promise<readonly string[]>;
   /**
@@ -83,7 +83,7 @@ export interface Decoded {
 /** A part of a decoded text whose position in the whole is unknown. */
 export interface TextPart {
   /** Its line numbers are NaN. */
-  readonly fences: Fences;
+  readonly timeIndex: TimeIndex;
   readonly read: WithSource;
   /** Describes its damaged parts, worded to follow the file name. */
   readonly notes: readonly string[];
@@ -101,9 +101,9 @@ export interface DecodedFile extends Decoded {
   readonly recognition: Recognised;
   /** Gives access to the text. */
   readonly read: WithSource;
-  readonly fences: (control?: TaskControl) => Promise<Fences>;
-  /** Returns the fences if they are already built. Present if {@link partAround} can answer before that. */
-  readonly builtFences?: () => Fences | undefined;
+  readonly timeIndex: (control?: TaskControl) => Promise<TimeIndex>;
+  /** Returns the time index if it is already built. Present if {@link partAround} can answer before that. */
+  readonly timeIndexIfBuilt?: () => TimeIndex | undefined;
   /** Present if the whole file is decoded at once, so that requests about other times can skip it. */
   readonly packed?: {
     isUnpacked(): boolean;

@@ -1,5 +1,5 @@
 import type { Recognised } from '../../formats/detect.ts';
-import { buildFences } from '../../reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../unpack/compressedBytes.ts';
@@ -20,15 +20,15 @@ export type Decode = (
 export function textInMemory(file: BinaryFile, recognition: Recognised, decode: Decode): DecodedFile {
   const text = (control: TaskControl = {}): Promise<UnpackedFile> =>
     unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => keep(decode(source, control))));
-  const fences = runOnce(async (control) =>
-    buildFences((await text(control)).source, recognition.dialect.heads(), control),
+  const timeIndex = runOnce(async (control) =>
+    buildTimeIndex((await text(control)).source, recognition.dialect.heads(), control),
   );
   return {
     recognition,
     read: async (use) => use((await text()).source),
-    fences,
+    timeIndex,
     packed: {
-      isUnpacked: () => fences.done() !== undefined,
+      isUnpacked: () => timeIndex.done() !== undefined,
       firstStamp: undefined,
       problem: () => undefined,
     },

@@ -38,20 +38,20 @@ function transactionLog({ head, read }: BinaryFile, recognition: Recognised): De
   const indexed = runOnce((control) =>
     read(async (source) => new TransactionBlocks(await indexTransactions(source, control))),
   );
-  const fences = runOnce(async (control) => (await indexed(control)).index.fences);
+  const timeIndex = runOnce(async (control) => (await indexed(control)).index.timeIndex);
   return {
     recognition,
     read: async (use) => {
       const blocks = await indexed();
       return read((source) => use(new TransactionText(source, blocks)));
     },
-    fences,
+    timeIndex,
     blocksWith: async (wanted, control) => {
       const { index } = await indexed(control);
       return typeof wanted === 'bigint' ? read((source) => blocksWithId(source, index, wanted, control)) : [];
     },
     packed: {
-      isUnpacked: () => fences.done() !== undefined,
+      isUnpacked: () => timeIndex.done() !== undefined,
       firstStamp: firstStampIn(head),
       problem: () => undefined,
     },

@@ -167,7 +167,7 @@ function decodedFile(
         return use(new ExportText(index, host.name, open));
       });
     },
-    fences: async (control) => (await indexed(control)).index.fences,
+    timeIndex: async (control) => (await indexed(control)).index.timeIndex,
     notes: async (control) => (await indexed(control)).notes,
     recordJoiner: () => new RecordJoiner(),
   };

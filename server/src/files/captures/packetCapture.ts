@@ -5,7 +5,7 @@ import { blocksWithEndpoint } from '../../packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
 import { hasTcp } from '../../packets/eachSegment.ts';
 import { layoutOf } from '../../packets/layout.ts';
-import { fencesOfPackets, indexPackets, packetAtPlace, placeOfPacket } from '../../packets/packetIndex.ts';
+import { timeIndexOfPackets, indexPackets, packetAtPlace, placeOfPacket } from '../../packets/packetIndex.ts';
 import { PacketPrinter } from '../../packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../packets/packetProbe.ts';
 import { PacketText } from '../../packets/packetText.ts';
@@ -47,7 +47,7 @@ async function decodedFile(
       const index = await indexPackets(source, first, control);
       const layout = await layoutOf(source, index);
       const printer = new PacketPrinter(index, layout);
-      return { index, printer, fences: fencesOfPackets(index, layout.lineBytes) };
+      return { index, printer, timeIndex: timeIndexOfPackets(index, layout.lineBytes) };
     }),
   );
   const silences = new Map<string, readonly WireSilence[]>();
@@ -69,8 +69,8 @@ async function decodedFile(
       const { printer } = await indexed();
       return read((source) => use(new PacketText(source, printer)));
     },
-    fences: async (control) => (await indexed(control)).fences,
-    builtFences: () => indexed.done()?.fences,
+    timeIndex: async (control) => (await indexed(control)).timeIndex,
+    timeIndexIfBuilt: () => indexed.done()?.timeIndex,
     partAround: async (span, control) => {
       const part = await read((source) => probePackets(source, first, span, control));
       return part && textPart(part, read);
@@ -101,9 +101,9 @@ async function decodedFile(
 function textPart({ index, layout }: ProbedPart, read: WithSource): TextPart {
   const { lineBytes } = layout;
   const printer = new PacketPrinter(index, layout);
-  const fences = fencesOfPackets(index, lineBytes);
+  const timeIndex = timeIndexOfPackets(index, lineBytes);
   return {
-    fences: { ...fences, lines: fences.lines.map(() => NaN) },
+    timeIndex: { ...timeIndex, lines: timeIndex.lines.map(() => NaN) },
     read: (use) => read((source) => use(new PacketText(source, printer))),
     notes: index.notes,
     placeOf: (byte) => placeOfPacket(index, byte / lineBytes),

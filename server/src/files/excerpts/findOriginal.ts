@@ -11,8 +11,8 @@ export async function findOriginal(
   logs: readonly LogFile[],
   control: TaskControl = {},
 ): Promise<{ readonly log: LogFile; readonly line: number } | undefined> {
-  const fences = await excerpt.fences(control);
-  const quoted = await excerpt.read((source) => recordAt(source, excerpt.dialect, fences, line));
+  const timeIndex = await excerpt.timeIndex(control);
+  const quoted = await excerpt.read((source) => recordAt(source, excerpt.dialect, timeIndex, line));
   if (!quoted || !Number.isFinite(quoted.stamp)) return undefined;
   const candidates = logs.filter(
     (log) =>
@@ -38,7 +38,7 @@ async function sameRecordIn(
   control: TaskControl,
 ): Promise<LogRecord | undefined> {
   const { dialect } = log;
-  const source = { dialect, fences: await log.fences(control), read: log.read.bind(log) };
+  const source = { dialect, timeIndex: await log.timeIndex(control), read: log.read.bind(log) };
   for await (const batch of recordsBetween(
     source,
     { from: quoted.stamp, to: quoted.stamp },

@@ -1,6 +1,6 @@
 import { basename, join, sep } from 'node:path';
 import { onlyQuotedLog, quotationsIn, type QuotedLog } from '../../formats/notes/quotedLogs.ts';
-import { fencesIn } from '../../passes/indexLog.ts';
+import { indexSource } from '../../passes/indexLog.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
 import { pathOfUri } from '../fileUris.ts';
 import type { LogFile } from '../logFile.ts';
@@ -32,7 +32,7 @@ export function notesLog(uri: string, fingerprint: string, text: string): LogFil
       Array.from({ length: last + 2 }, (_, line) => quoted.get(line) ?? '').join('\n'),
     );
     const { dialect } = recognition;
-    const fences = runOnce((control) => fencesIn(source, dialect, control));
+    const timeIndex = runOnce((control) => indexSource(source, dialect, control));
     const read: LogFile['read'] = (use) => use(source);
     return {
       recognition,
@@ -40,8 +40,8 @@ export function notesLog(uri: string, fingerprint: string, text: string): LogFil
       fingerprint,
       size: source.size,
       read,
-      fences,
-      builtFences: fences.done,
+      timeIndex,
+      timeIndexIfBuilt: timeIndex.done,
       quoted,
     };
   };

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
 import { HEAD_BYTES } from '../../formats/detect.ts';
 import { cachedAsync } from '../../log/cached.ts';
-import type { Dialect, HeadFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import type { FileToRead } from '../../passes/pass.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
@@ -57,7 +57,7 @@ export async function openPackedLog(
         ? unlessRewritten(work({ path, dialect, fingerprint, size: source.size, range: source.range }))
         : undefined,
     );
-  // Leaves out `builtFences`, because a probe would have to decompress the log as well.
+  // Leaves out `timeIndexIfBuilt`, because a probe would have to decompress the log as well.
   const unpacked = ({ uri: logUri, recognition, dialect, isOwn, readAs, ...original }: LogFile): LogFile => ({
     uri: logUri,
     recognition,
@@ -67,11 +67,11 @@ export async function openPackedLog(
     path: original.path ?? path,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
-    fences: runOnce(async (control) => {
+    timeIndex: runOnce(async (control) => {
       await content.withSource(() => Promise.resolve(), control);
       return (
-        (await inThreads(dialect, (file) => reader.fencesOfExtract(file, control))) ??
-        original.fences(control)
+        (await inThreads(dialect, (file) => reader.timeIndexOfExtract(file, control))) ??
+        original.timeIndex(control)
       );
     }),
     inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)),
@@ -152,7 +152,7 @@ const cachedFirstStamp = cachedAsync((log: LogFile) =>
   log.read((source) => readFirstStamp(source, log.dialect.heads())),
 );
 
-async function readFirstStamp(source: ByteSource, heads: HeadFinder): Promise<Stamp | undefined> {
+async function readFirstStamp(source: ByteSource, heads: HeaderFinder): Promise<Stamp | undefined> {
   const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
   return firstStamp(bytes.subarray(0, await source.read(bytes, 0)), heads);
 }
@@ -160,7 +160,7 @@ async function readFirstStamp(source: ByteSource, heads: HeadFinder): Promise<St
 const LF = 0x0a;
 
 /** Finds the stamp of the first dated head among whole lines. */
-function firstStamp(bytes: Uint8Array, heads: HeadFinder): Stamp | undefined {
+function firstStamp(bytes: Uint8Array, heads: HeaderFinder): Stamp | undefined {
   for (
     let start = 0, lineFeed = bytes.indexOf(LF);
     lineFeed >= 0;

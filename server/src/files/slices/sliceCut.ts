@@ -1,4 +1,4 @@
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 
@@ -29,31 +29,31 @@ const MAX_BLOCK_FACTOR = 2;
  */
 export async function cutAround(
   source: ByteSource,
-  fences: Fences,
+  timeIndex: TimeIndex,
   cut: SliceCut,
   signal?: AbortSignal,
 ): Promise<SliceRange> {
-  const block = blockOfLine(fences, cut.line);
-  const { offsets } = fences;
+  const block = blockOfLine(timeIndex, cut.line);
+  const { offsets } = timeIndex;
   const [start, end] = [offsets[block] ?? 0, offsets[block + 1] ?? 0];
-  if (end - start > MAX_BLOCK_FACTOR * cut.bytes) return cutInside(source, fences, block, cut, signal);
+  if (end - start > MAX_BLOCK_FACTOR * cut.bytes) return cutInside(source, timeIndex, block, cut, signal);
   const spare = Math.max(0, cut.bytes - (end - start));
-  const size = offsets[fences.count] ?? 0;
+  const size = offsets[timeIndex.count] ?? 0;
   const before = Math.min(start, Math.max(spare * cut.lead, spare - (size - end)));
   const after = Math.min(size - end, spare - before);
   let [from, to] = [block, block + 1];
   while (from > 0 && (offsets[from - 1] ?? 0) >= start - before) from--;
-  while (to < fences.count && (offsets[to + 1] ?? Infinity) <= end + after) to++;
+  while (to < timeIndex.count && (offsets[to + 1] ?? Infinity) <= end + after) to++;
   return {
     fromByte: offsets[from] ?? 0,
     toByte: offsets[to] ?? 0,
-    fromLine: fences.lines[from] ?? 0,
-    toLine: fences.lines[to] ?? 0,
+    fromLine: timeIndex.lines[from] ?? 0,
+    toLine: timeIndex.lines[to] ?? 0,
   };
 }
 
 /** Returns the block that contains a line, or the last block for a line past the end. */
-export function blockOfLine({ lines, count }: Fences, line: number): number {
+export function blockOfLine({ lines, count }: TimeIndex, line: number): number {
   let [low, high] = [0, count - 1];
   while (low < high) {
     const middle = (low + high + 1) >> 1;
@@ -69,13 +69,13 @@ export function blockOfLine({ lines, count }: Fences, line: number): number {
  */
 async function cutInside(
   source: ByteSource,
-  fences: Fences,
+  timeIndex: TimeIndex,
   block: number,
   { line: wanted, bytes, lead }: SliceCut,
   signal?: AbortSignal,
 ): Promise<SliceRange> {
-  const [from, to] = [fences.offsets[block] ?? 0, fences.offsets[block + 1] ?? 0];
-  const firstLine = fences.lines[block] ?? 0;
+  const [from, to] = [timeIndex.offsets[block] ?? 0, timeIndex.offsets[block + 1] ?? 0];
+  const firstLine = timeIndex.lines[block] ?? 0;
   const range = { from, to, signal };
   let line = firstLine;
   let [wantedFrom, wantedTo] = [from, to];
@@ -111,7 +111,7 @@ async function cutInside(
     range,
   );
   const { fromByte, fromLine } = found ?? { fromByte: wantedFrom, fromLine: wanted };
-  if (to <= fromByte + bytes) [toByte, toLine] = [to, fences.lines[block + 1] ?? line];
+  if (to <= fromByte + bytes) [toByte, toLine] = [to, timeIndex.lines[block + 1] ?? line];
   return { fromByte, toByte, fromLine, toLine };
 }
 

@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import type { Slice } from '../../protocol/documentUris.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -57,7 +57,7 @@ export async function readSliceText(
 }
 
 /** Returns the size of a log's text. For decoded text, this differs from the size of the file. */
-export const sizeOf = ({ offsets, count }: Fences): number => offsets[count] ?? 0;
+export const sizeOf = ({ offsets, count }: TimeIndex): number => offsets[count] ?? 0;
 
 /** The slices that have been verified against each state of a log. */
 const verified = cached(() => new Set<string>());
@@ -69,8 +69,8 @@ export async function isSliceCurrent(log: LogFile, slice: Slice, signal?: AbortS
   const known = verified(log);
   const key = `${slice.fromByte}:${slice.toByte}:${slice.fromLine}:${slice.sum}`;
   if (known.has(key)) return true;
-  const fences = await log.fences(signal ? { signal } : {});
-  if (slice.toByte > sizeOf(fences)) return false;
+  const timeIndex = await log.timeIndex(signal ? { signal } : {});
+  if (slice.toByte > sizeOf(timeIndex)) return false;
   const sum = await log.read(async (source) => {
     let total = FNV_OFFSET_BASIS;
     for await (const chunk of chunksIn(source, slice, signal)) total = addToSum(total, chunk);
@@ -78,29 +78,29 @@ export async function isSliceCurrent(log: LogFile, slice: Slice, signal?: AbortS
   });
   if (sum !== slice.sum) return false;
   // The same bytes at the same offset but on another line mean that the file was rewritten.
-  if ((await lineAt(log, fences, slice.fromByte, signal)) !== slice.fromLine) return false;
+  if ((await lineAt(log, timeIndex, slice.fromByte, signal)) !== slice.fromLine) return false;
   known.add(key);
   return true;
 }
 
 /**
  * Finds the 0-based line of a hit from its byte offset. Undefined past the end. Rejects like
- * {@link LogFile.fences}.
+ * {@link LogFile.timeIndex}.
  */
 export async function lineOfHit(
   log: LogFile,
   byteOffset: number,
   control: TaskControl = {},
 ): Promise<number | undefined> {
-  const fences = await log.fences(control);
+  const timeIndex = await log.timeIndex(control);
   const byte = (await log.printed?.byteAt?.(byteOffset, control)) ?? byteOffset;
-  return byte < sizeOf(fences) ? lineAt(log, fences, byte, control.signal) : undefined;
+  return byte < sizeOf(timeIndex) ? lineAt(log, timeIndex, byte, control.signal) : undefined;
 }
 
 /** Returns the 0-based line that begins at `byte`, which must be the start of a line. */
 export async function lineAt(
   log: LogFile,
-  { offsets, lines, count }: Fences,
+  { offsets, lines, count }: TimeIndex,
   byte: number,
   signal?: AbortSignal,
 ): Promise<number> {

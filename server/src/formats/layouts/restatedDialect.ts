@@ -1,5 +1,5 @@
 import type { Colour } from '../../log/colour.ts';
-import type { Dialect, HeadFinder, Purpose, Section } from '../../log/format.ts';
+import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { type RestatedLine, type LineRestater, writtenAt } from './restate.ts';
@@ -13,14 +13,14 @@ export function restatedDialect(dialect: Dialect, name: string, lines: LineResta
   const restate = (line: string): RestatedLine => lines.restate(line);
   const { writtenOffset } = lines;
   const base = { ...dialect };
-  delete base.headShape;
+  delete base.headerShape;
   const { sessions, catalogue } = dialect;
   return {
     ...base,
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
     heads: () => headsOf(lines),
-    ...(lines.needsWholeLines ? {} : { hasUniformHeads: true }),
+    ...(lines.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {
       const lineFeed = bytes.indexOf(LF, start);
       const line = textOf(bytes, start, Math.min(lineFeed < 0 ? end : lineFeed, start + headBytes(lines)));
@@ -109,7 +109,7 @@ function readRestated(
 
 const headBytes = ({ needsWholeLines }: LineRestater): number => (needsWholeLines ? Infinity : HEAD_BYTES);
 
-function headsOf(lines: LineRestater): HeadFinder {
+function headsOf(lines: LineRestater): HeaderFinder {
   const maxBytes = headBytes(lines);
   return {
     stampAt(bytes, start, end): Stamp {

@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../log/format.ts';
+import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
 
@@ -15,7 +15,7 @@ const MIN_ENDS_AT = TIME_BYTES + 10;
 const MAX_ENDS_AT = TIME_BYTES + 52;
 
 /** Finds the lines of TCP segments. Lines of other packets are indented, and continue the previous record. */
-export const heads: HeadFinder = {
+export const heads: HeaderFinder = {
   stampAt(bytes, start, end) {
     const zone = start + TIME_BYTES - 1;
     if (bytes[zone] !== CAPITAL_Z || bytes[zone + 1] !== SPACE || !isAddress(bytes[zone + 2]))

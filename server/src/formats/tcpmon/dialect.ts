@@ -1,4 +1,4 @@
-import type { Dialect, HeadFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
@@ -23,7 +23,7 @@ const PRECISIONS: Readonly<Record<Precision, string>> = {
  * in milliseconds.
  */
 export function exportDialect(form: ExportForm, precision: Precision, resolution: number): Dialect {
-  const finder: HeadFinder = {
+  const finder: HeaderFinder = {
     stampAt: (bytes, start, end) => form.stampAt(bytes, start, end, precision),
   };
   const parser = (): Parser => {

@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../log/format.ts';
+import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, twoDigits } from '../isoDate.ts';
 
@@ -24,7 +24,7 @@ const JSON_TIME = ascii(',"time":"');
  * - On the console: `2023-10-17T14:50:48+08:00 INF …`, possibly with colour codes and a journald prefix.
  * - In a file: `{"level":"info",…,"time":"…",…}`.
  */
-export const heads: HeadFinder = {
+export const heads: HeaderFinder = {
   stampAt(bytes, start, lineEnd) {
     const end = lineEnd > start && bytes[lineEnd - 1] === CR ? lineEnd - 1 : lineEnd;
     return bytes[start] === BRACE ? jsonStampAt(bytes, start, end) : consoleStampAt(bytes, start, end);

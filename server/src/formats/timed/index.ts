@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Dialect, FileHead, HeadFinder, LogFormat, Section } from '../../log/format.ts';
+import type { Dialect, FileHead, HeaderFinder, LogFormat, Section } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
@@ -42,7 +42,7 @@ function dialectOf(place: DatePlace): Dialect {
     ...(isYearless ? { writtenYear: NO_YEAR } : {}),
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
-    ...(isEpoch ? {} : { hasUniformHeads: true }),
+    ...(isEpoch ? {} : { hasUniformHeaders: true }),
     heads: () => headsOf(place),
     read: (section) => recordsOf(section, place),
     tokens(lines, index): Token[] {
@@ -63,7 +63,7 @@ function dialectOf(place: DatePlace): Dialect {
 const HEAD_BYTES = 1_400;
 const decoder = new TextDecoder();
 
-const headsOf = (place: DatePlace): HeadFinder => ({
+const headsOf = (place: DatePlace): HeaderFinder => ({
   stampAt(bytes, start, end) {
     const line = decoder.decode(
       bytes.subarray(start, place.isEpoch ? end : Math.min(end, start + HEAD_BYTES)),

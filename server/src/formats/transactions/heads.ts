@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../log/format.ts';
+import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, stamp, UNDATED } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
 
@@ -8,7 +8,7 @@ const AFTER_TIME = new TextEncoder().encode(' session 0x');
 const TIME_END = ISO_SECONDS + 5;
 
 /** Finds transactions: `2026-12-18T00:49:57.123Z session 0x…`. */
-export const transactionHeads: HeadFinder = {
+export const transactionHeads: HeaderFinder = {
   stampAt(bytes, start, end) {
     if (bytes[start + ISO_SECONDS] !== POINT || bytes[start + TIME_END - 1] !== Z) return NO_STAMP;
     if (!matchesAt(bytes, start + TIME_END, end, AFTER_TIME)) return NO_STAMP;
@@ -19,7 +19,7 @@ export const transactionHeads: HeadFinder = {
 const SNAPSHOT_HEADS = ['snapshot', 'session 0x'].map((text) => new TextEncoder().encode(text));
 
 /** Finds the lines of a snapshot, none of which has a time. */
-export const snapshotHeads: HeadFinder = {
+export const snapshotHeads: HeaderFinder = {
   stampAt: (bytes, start, end) =>
     SNAPSHOT_HEADS.some((head) => matchesAt(bytes, start, end, head)) ? UNDATED : NO_STAMP,
 };

@@ -1,4 +1,4 @@
-import type { Dialect, FileHead, HeadFinder, Section } from '../../log/format.ts';
+import type { Dialect, FileHead, HeaderFinder, Section } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { FieldValue, LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
@@ -53,7 +53,7 @@ export const auditDialect: Dialect = {
 const SPACE = 0x20;
 
 /** Head lines are those with a date and a level. Keeps no state. */
-const heads: HeadFinder = {
+const heads: HeaderFinder = {
   stampAt(bytes, lineStart, end) {
     const start = skipNuls(bytes, lineStart, end);
     const at = start + STAMP_COLUMNS;

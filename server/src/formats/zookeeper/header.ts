@@ -1,4 +1,4 @@
-import type { HeadFinder, HeadShape } from '../../log/format.ts';
+import type { HeaderFinder, HeaderShape } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { Level } from '../../log/record.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
@@ -93,7 +93,7 @@ export function isHead(line: string): boolean {
 }
 
 /** Head lines are those with a date, then `[myid:…]` or nothing, then ` - LEVEL`. Keeps no state. */
-const finder: HeadFinder = {
+const finder: HeaderFinder = {
   stampAt(bytes, lineStart, end) {
     const start = skipNuls(bytes, lineStart, end);
     const date = dateAt(bytes, start, end);
@@ -110,16 +110,16 @@ const finder: HeadFinder = {
 };
 
 /** The same finder for every pass, since it keeps no state. */
-export const heads = (): HeadFinder => finder;
+export const heads = (): HeaderFinder => finder;
 
 /** The shape that {@link heads} looks for, byte by byte. */
-export const headShape: HeadShape = { bracket: ' [myid:', bracketLimit: 120, then: ' - ', capitals: 2 };
+export const headerShape: HeaderShape = { bracket: ' [myid:', bracketLimit: 120, then: ' - ', capitals: 2 };
 
 const SPACE = 0x20;
 const DASH = 0x2d;
 const CLOSE = 0x5d;
-const MYID = encoder.encode(headShape.bracket);
-const MAX_MYID_LENGTH = headShape.bracketLimit;
+const MYID = encoder.encode(headerShape.bracket);
+const MAX_MYID_LENGTH = headerShape.bracketLimit;
 const MAX_HEAD_LENGTH = STAMP_COLUMNS + MAX_MYID_LENGTH + ' - WARN'.length;
 const headBytes = new Uint8Array(3 * MAX_HEAD_LENGTH);
 

@@ -10,7 +10,7 @@ import { classify } from './classify.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
-import { heads, headShape, levelAt } from './header.ts';
+import { heads, headerShape, levelAt } from './header.ts';
 import { isMostlyServer, isClientLog, recogniseLayout } from './recognise.ts';
 import { idsOn } from './ids.ts';
 import { messageReader } from './serverMessages/index.ts';
@@ -119,7 +119,7 @@ export const serverDialect = (name: string): Dialect => ({
   resolution: 1,
   isInOrder: true,
   heads,
-  headShape,
+  headerShape,
   levelAt,
   stepAt,
   read: readRecords,

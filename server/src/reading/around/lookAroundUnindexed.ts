@@ -22,8 +22,8 @@ export async function lookAroundUnindexed(
     const answer = span && (await lookAround(source, dialect, span, around, signal));
     if (answer && isWithin(answer, around)) return answer;
   }
-  const fences = await probe(source, dialect, around, options);
-  return fences && lookAround(source, dialect, fences, around, signal);
+  const timeIndex = await probe(source, dialect, around, options);
+  return timeIndex && lookAround(source, dialect, timeIndex, around, signal);
 }
 
 /** Whether the nearest records on both sides are in the window, so that nothing outside it matters. */

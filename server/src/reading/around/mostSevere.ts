@@ -1,7 +1,7 @@
 import type { Dialect } from '../../log/format.ts';
 import { weightOf } from '../../log/record.ts';
 import type { Block } from '../records/block.ts';
-import type { HeadPlace } from '../records/blocks.ts';
+import type { HeaderPosition } from '../records/blocks.ts';
 
 /** Returns a record's display priority: warnings and worse by their level, all others equally, and details last. */
 export const priorityOf = (weight: number): number => (weight >= 4 ? weight : Math.min(1, weight));
@@ -51,7 +51,7 @@ class WindowHeads {
    * first in the file. The nearest of all is always included, on top of the limit if a nearer one may be
    * outside the window.
    */
-  mostSevere(limit: number, isNearestInside: boolean): HeadPlace[] {
+  mostSevere(limit: number, isNearestInside: boolean): HeaderPosition[] {
     const nearest = rows[this.#nearest + 2] ?? 0;
     let min = this.#minShown(limit);
     if (isNearestInside && nearest < min.priority) min = this.#minShown(limit - 1);
@@ -60,7 +60,7 @@ class WindowHeads {
     // The nearest wins over all others at the same distance, wherever they are in the file.
     const isAmongTies = nearest === priority && rows[this.#nearest + 4] === within;
     let remaining = isNearestInside && isAmongTies ? ties - 1 : ties;
-    const chosen: HeadPlace[] = [];
+    const chosen: HeaderPosition[] = [];
     for (let at = 0; at < this.#filled; at += COLUMNS) {
       const rowPriority = rows[at + 2] ?? 0;
       const distance = rows[at + 4] ?? 0;

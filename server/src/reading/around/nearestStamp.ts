@@ -12,7 +12,7 @@ export interface Nearest {
 
 /**
  * Finds the nearest timestamps on both sides of one. It checks the blocks already read, then reads the most
- * promising ones by their fences, until none can hold a nearer timestamp.
+ * promising ones by their time ranges, until none can hold a nearer timestamp.
  */
 export async function nearestStamps(blocks: Blocks, stamp: number): Promise<Nearest> {
   const tried = new Set<number>();
@@ -31,9 +31,9 @@ export async function nearestStamps(blocks: Blocks, stamp: number): Promise<Near
   const minDistanceAfter = (min: number, max: number): number =>
     max > stamp ? Math.max(0, min - stamp) : Infinity;
   for (const [index, { stamps }] of blocks.read) checkStamps(index, stamps);
-  for (let next; (next = bestBlock(blocks.fences, minDistanceBefore, before, tried)) >= 0;)
+  for (let next; (next = bestBlock(blocks.timeIndex, minDistanceBefore, before, tried)) >= 0;)
     await checkBlock(next);
-  for (let next; (next = bestBlock(blocks.fences, minDistanceAfter, after, tried)) >= 0;)
+  for (let next; (next = bestBlock(blocks.timeIndex, minDistanceAfter, after, tried)) >= 0;)
     await checkBlock(next);
   return { before: finite(before), after: finite(after) };
 }

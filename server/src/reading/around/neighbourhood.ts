@@ -1,8 +1,8 @@
 import type { Dialect, Purpose } from '../../log/format.ts';
 import { type LogRecord, weight } from '../../log/record.ts';
-import type { Fences } from '../indexing/fences.ts';
 import { blocksAround, blocksWhere, countHeads, type WindowBlocks } from '../indexing/findBlocks.ts';
-import { type Blocks, type HeadPlace, withBlocks } from '../records/blocks.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
+import { type Blocks, type HeaderPosition, withBlocks } from '../records/blocks.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { priorityOf, weighHeads } from './mostSevere.ts';
 import { type Nearest, nearestStamps } from './nearestStamp.ts';
@@ -44,11 +44,11 @@ export interface StampWindow {
 export async function lookAround(
   source: ByteSource,
   dialect: Dialect,
-  fences: Fences,
+  timeIndex: TimeIndex,
   around: StampWindow,
   signal?: AbortSignal,
 ): Promise<Neighbourhood> {
-  return withBlocks({ source, dialect, fences, signal }, (blocks) => look(blocks, around));
+  return withBlocks({ source, dialect, timeIndex, signal }, (blocks) => look(blocks, around));
 }
 
 async function look(blocks: Blocks, around: StampWindow): Promise<Neighbourhood> {
@@ -121,8 +121,8 @@ export const canRankByLevel = (dialect: Dialect): boolean =>
 
 /** Ranks records by their level, and decodes only those that are shown. */
 async function mostSevereIn(blocks: Blocks, around: StampWindow): Promise<RecordsIn> {
-  const { fences, dialect } = blocks;
-  const { near, headsBeyond } = blocksAround(fences, around, MAX_BYTES);
+  const { timeIndex, dialect } = blocks;
+  const { near, headsBeyond } = blocksAround(timeIndex, around, MAX_BYTES);
   const { inside, before, after } = weighHeads(await blocks.readAll(near), dialect, around);
   const isAll = headsBeyond === 0 && before < Infinity && after < Infinity;
   return {
@@ -139,9 +139,9 @@ const MAX_BYTES_SIEVED = 192 << 20;
 /** How many of those records are decoded: four seconds of a host with 5,000 sockets. */
 const MAX_SIEVED = 80_000;
 
-const inFileOrder = (a: HeadPlace, b: HeadPlace): number => a.index - b.index || a.head - b.head;
+const inFileOrder = (a: HeaderPosition, b: HeaderPosition): number => a.index - b.index || a.head - b.head;
 
-type StampedPlace = HeadPlace & { readonly stamp: number };
+type StampedPlace = HeaderPosition & { readonly stamp: number };
 
 interface PlacesBetween extends Pick<WindowBlocks, 'headsBeyond'> {
   readonly places: StampedPlace[];
@@ -158,13 +158,13 @@ async function placesBetween(
   { stamp, to }: StampWindow,
   from: number,
 ): Promise<PlacesBetween> {
-  const { heads } = blocks.fences;
+  const { heads } = blocks.timeIndex;
   const window = { stamp, from, to };
-  const whole = blocksAround(blocks.fences, window, Infinity);
+  const whole = blocksAround(blocks.timeIndex, window, Infinity);
   const sieved =
-    blocks.dialect.mayMatter !== undefined && countHeads(blocks.fences, whole.near) > MAX_DECODED;
+    blocks.dialect.mayMatter !== undefined && countHeads(blocks.timeIndex, whole.near) > MAX_DECODED;
   const maxBytes = sieved ? MAX_BYTES_SIEVED : MAX_BYTES;
-  const { near, headsBeyond } = blocksAround(blocks.fences, window, maxBytes);
+  const { near, headsBeyond } = blocksAround(blocks.timeIndex, window, maxBytes);
   const places: StampedPlace[] = [];
   let details = 0;
   if (!sieved) await blocks.readAll(near);
@@ -207,8 +207,8 @@ async function recordsOutside(
   if (!Number.isFinite(minDistance)) return [];
   const mayHold = (first: number, last: number): boolean =>
     [stamp - minDistance, stamp + minDistance].some((at) => first <= at && at <= last);
-  for (const index of blocksWhere(blocks.fences, mayHold)) await blocks.at(index);
-  const places: HeadPlace[] = [];
+  for (const index of blocksWhere(blocks.timeIndex, mayHold)) await blocks.at(index);
+  const places: HeaderPosition[] = [];
   for (const [index, { stamps }] of blocks.read) {
     stamps.forEach((headStamp, head) => {
       if (Math.abs(headStamp - stamp) === minDistance && places.length < MAX_DECODED)

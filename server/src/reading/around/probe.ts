@@ -1,14 +1,14 @@
-import type { Dialect, HeadFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { stamp } from '../../log/instant.ts';
-import { BLOCK_BYTES, buildFences, type Fences } from '../indexing/fences.ts';
-import { scannedHeads, scanFences } from '../indexing/scan.ts';
+import { scannedHeads, scanTimeIndex } from '../indexing/scan.ts';
+import { BLOCK_BYTES, buildTimeIndex, type TimeIndex } from '../indexing/timeIndex.ts';
 import { takeMemory, returnMemory, SLOT_BYTES } from '../records/slots.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
 import { type ProbedHead, ProbedHeads } from './probedHeads.ts';
 
 /**
- * Bisects an unindexed file for the part with the timestamps from `from` to `to`, and builds fences for that
+ * Bisects an unindexed file for the part with the timestamps from `from` to `to`, and builds a time index for that
  * part only. It takes about twenty small reads for any file size, and fewer with heads that were `probed`
  * before. The part also includes the records just before and after the span. Its `lines` are NaN, because
  * they were not counted.
@@ -27,12 +27,12 @@ export const probe: Probe = (source, dialect, span, options) =>
     const first = start?.offset ?? 0;
     const after = await headWellAfter(probed, first, span.to + GUARD_MS);
     const end = after && (await headWellAfter(probed, after.offset, after.stamp + GUARD_MS));
-    return fencesBetween(probed, first, end?.offset ?? source.size);
+    return indexBetween(probed, first, end?.offset ?? source.size);
   });
 
 /**
  * Works like {@link probe} for the span alone, without the records around it, in half the reads. A short part
- * becomes one block with unknown fences, so that it is read only once.
+ * becomes one block with an unknown time range, so that it is read only once.
  */
 export const probeSpan: Probe = (source, dialect, span, options) =>
   withProbe(source, dialect, options, async (probed) => {
@@ -40,7 +40,7 @@ export const probeSpan: Probe = (source, dialect, span, options) =>
     const first = start?.offset ?? 0;
     const end = await firstAfter(probed, first, span.to + GUARD_MS);
     const last = end?.offset ?? source.size;
-    return last - first <= SLOT_BYTES ? oneBlock(first, last) : fencesBetween(probed, first, last);
+    return last - first <= SLOT_BYTES ? oneBlock(first, last) : indexBetween(probed, first, last);
   });
 
 type Probe = (
@@ -48,14 +48,14 @@ type Probe = (
   dialect: Dialect,
   span: { readonly from: number; readonly to: number },
   options?: { readonly signal?: AbortSignal | undefined; readonly probed?: ProbedHeads },
-) => Promise<Fences | undefined>;
+) => Promise<TimeIndex | undefined>;
 
 async function withProbe(
   source: ByteSource,
   dialect: Dialect,
   { signal, probed = new ProbedHeads() }: Parameters<Probe>[3] = {},
-  find: (probed: ProbedFile) => Promise<Fences>,
-): Promise<Fences | undefined> {
+  find: (probed: ProbedFile) => Promise<TimeIndex>,
+): Promise<TimeIndex | undefined> {
   if (!dialect.isInOrder) return undefined;
   try {
     return await find({ source, dialect, finder: dialect.heads(), heads: probed, signal });
@@ -81,7 +81,7 @@ class OutOfReach extends Error {}
 interface ProbedFile {
   readonly source: ByteSource;
   readonly dialect: Dialect;
-  readonly finder: HeadFinder;
+  readonly finder: HeaderFinder;
   readonly heads: ProbedHeads;
   readonly signal: AbortSignal | undefined;
 }
@@ -203,7 +203,7 @@ async function headFrom(
  */
 function firstHead(
   bytes: Uint8Array,
-  finder: HeadFinder,
+  finder: HeaderFinder,
   isEnd: boolean,
   to: number,
 ): ProbedHead | undefined | 'none yet' {
@@ -221,8 +221,8 @@ function firstHead(
 
 const LF = 0x0a;
 
-/** Creates the fences of a single block that may hold any timestamp. */
-const oneBlock = (start: number, end: number): Fences => ({
+/** Creates the time index of a single block that may hold any timestamp. */
+const oneBlock = (start: number, end: number): TimeIndex => ({
   count: 1,
   offsets: Float64Array.of(start, end),
   lines: Float64Array.of(NaN, NaN),
@@ -232,20 +232,20 @@ const oneBlock = (start: number, end: number): Fences => ({
   range: { min: stamp(-Infinity), max: stamp(Infinity) },
 });
 
-async function fencesBetween(
+async function indexBetween(
   { source, dialect, signal }: ProbedFile,
   start: number,
   end: number,
-): Promise<Fences> {
+): Promise<TimeIndex> {
   const part: ByteSource = {
     size: end,
     read: (into, position) => source.read(into.subarray(0, Math.max(0, end - position)), position),
   };
   const heads = scannedHeads(dialect);
   const from = { byte: start, line: 0 };
-  const fences = await (heads
-    ? scanFences(part, heads, { signal }, from)
-    : buildFences(part, dialect.heads(), { signal }, from));
-  if (!fences.range) throw new OutOfReach();
-  return { ...fences, lines: fences.lines.fill(NaN) };
+  const timeIndex = await (heads
+    ? scanTimeIndex(part, heads, { signal }, from)
+    : buildTimeIndex(part, dialect.heads(), { signal }, from));
+  if (!timeIndex.range) throw new OutOfReach();
+  return { ...timeIndex, lines: timeIndex.lines.fill(NaN) };
 }

@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { bytesOfBlocks } from '../records/block.ts';
-import type { Fences } from './fences.ts';
+import type { TimeIndex } from './timeIndex.ts';
 
 /**
  * The number of spans per group. A gigabyte has about 32,000 blocks, and no query should examine them all.
@@ -17,8 +17,8 @@ interface StampSpans {
  * Finds the blocks, in file order, whose earliest and latest timestamp satisfy `holds`. Whole groups are
  * skipped by their span, so if `holds` is true for a span, it must be true for every span that contains it.
  */
-export function blocksWhere(fences: Fences, holds: (min: number, max: number) => boolean): number[] {
-  const levels = levelsOf(fences);
+export function blocksWhere(timeIndex: TimeIndex, holds: (min: number, max: number) => boolean): number[] {
+  const levels = levelsOf(timeIndex);
   const blocks: number[] = [];
   const look = (level: number, from: number): void => {
     const { min, max } = levels[level] as StampSpans;
@@ -38,12 +38,12 @@ export function blocksWhere(fences: Fences, holds: (min: number, max: number) =>
  * and latest timestamp, and must not be higher for an enclosing span. Blocks in `except` are skipped.
  */
 export function bestBlock(
-  fences: Fences,
+  timeIndex: TimeIndex,
   offer: (min: number, max: number) => number,
   limit: number,
   except: { has(block: number): boolean },
 ): number {
-  const levels = levelsOf(fences);
+  const levels = levelsOf(timeIndex);
   let best = -1;
   let bestOffer = limit;
   const look = (level: number, from: number): void => {
@@ -75,9 +75,9 @@ export function bestBlock(
 }
 
 /** Groups spans level by level, until one level is small enough to scan. */
-const levelsOf = cached((fences: Fences): readonly StampSpans[] => {
-  const levels: StampSpans[] = [fences];
-  for (let spans: StampSpans = fences; spans.min.length > FAN;) levels.push((spans = grouped(spans)));
+const levelsOf = cached((timeIndex: TimeIndex): readonly StampSpans[] => {
+  const levels: StampSpans[] = [timeIndex];
+  for (let spans: StampSpans = timeIndex; spans.min.length > FAN;) levels.push((spans = grouped(spans)));
   return levels;
 });
 
@@ -110,38 +110,38 @@ export interface WindowBlocks {
  * pivot `stamp`.
  */
 export function blocksAround(
-  fences: Fences,
+  timeIndex: TimeIndex,
   { stamp, from, to }: { readonly stamp: number; readonly from: number; readonly to: number },
   maxBytes: number,
 ): WindowBlocks {
-  const all = blocksWhere(fences, (first, last) => first <= to && last >= from);
-  return bytesOf(fences, all) <= maxBytes
+  const all = blocksWhere(timeIndex, (first, last) => first <= to && last >= from);
+  return bytesOf(timeIndex, all) <= maxBytes
     ? { near: all, headsBeyond: 0 }
-    : upTo(fences, byDistance(fences, all, stamp), maxBytes);
+    : upTo(timeIndex, byDistance(timeIndex, all, stamp), maxBytes);
 }
 
-function byDistance({ min, max }: Fences, blocks: readonly number[], stamp: number): number[] {
+function byDistance({ min, max }: TimeIndex, blocks: readonly number[], stamp: number): number[] {
   const distance = (index: number): number =>
     Math.max(0, (min[index] ?? 0) - stamp, stamp - (max[index] ?? 0));
   return [...blocks].sort((a, b) => distance(a) - distance(b));
 }
 
 /** Takes blocks up to `maxBytes`, but at least one. */
-function upTo(fences: Fences, blocks: readonly number[], maxBytes: number): WindowBlocks {
+function upTo(timeIndex: TimeIndex, blocks: readonly number[], maxBytes: number): WindowBlocks {
   let count = 0;
   let bytes = 0;
   while (count < blocks.length) {
-    bytes += bytesOfBlocks(fences, blocks[count] ?? 0);
+    bytes += bytesOfBlocks(timeIndex, blocks[count] ?? 0);
     if (count > 0 && bytes > maxBytes) break;
     count++;
   }
   const near = blocks.slice(0, count).sort((a, b) => a - b);
-  return { near, headsBeyond: countHeads(fences, blocks.slice(count)) };
+  return { near, headsBeyond: countHeads(timeIndex, blocks.slice(count)) };
 }
 
-const bytesOf = (fences: Fences, blocks: readonly number[]): number =>
-  blocks.reduce((sum, index) => sum + bytesOfBlocks(fences, index), 0);
+const bytesOf = (timeIndex: TimeIndex, blocks: readonly number[]): number =>
+  blocks.reduce((sum, index) => sum + bytesOfBlocks(timeIndex, index), 0);
 
 /** Counts the heads in some blocks. */
-export const countHeads = ({ heads }: Fences, blocks: readonly number[]): number =>
+export const countHeads = ({ heads }: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + (heads[index] ?? 0), 0);

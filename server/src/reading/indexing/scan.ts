@@ -1,8 +1,8 @@
-import type { Dialect, HeadFinder, HeadShape } from '../../log/format.ts';
+import type { Dialect, HeaderFinder, HeaderShape } from '../../log/format.ts';
 import { AHEAD_BYTES, BEHIND_BYTES, CHUNK_BYTES, Kernel, ROW_NUMBERS } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import type { TaskControl } from '../yielder.ts';
-import { BLOCK_BYTES, type Fences, fencesOf } from './fences.ts';
+import { BLOCK_BYTES, type TimeIndex, timeIndexOf } from './timeIndex.ts';
 
 /** A range of a file that is scanned independently. */
 export interface ScanUnit {
@@ -14,7 +14,7 @@ export interface ScanUnit {
   readonly line: number;
   /** Whether a block starts with the unit, rather than with its first head. */
   readonly opens: boolean;
-  /** Whether fences are built. */
+  /** Whether the time index is built. */
   readonly lines: boolean;
   /** Whether id filters are built. If so, `from` is a multiple of {@link UNIT_STEP}. */
   readonly ids: boolean;
@@ -24,7 +24,7 @@ export interface ScanUnit {
 export interface ScannedUnit {
   /** Where it ended. This is before the unit's end if the file has shrunk meanwhile. */
   readonly to: number;
-  /** Six numbers per block, in the form that `fencesOf` takes. */
+  /** Six numbers per block, in the form that `timeIndexOf` takes. */
   readonly rows: Float64Array;
   /** The line that contains the first byte after the unit. */
   readonly line: number;
@@ -35,11 +35,11 @@ export interface ScannedUnit {
 }
 
 /** A fixed head shape, or a finder that is called for the first of a series of heads that start alike. */
-export type ScannedHeads = HeadShape | HeadFinder;
+export type ScannedHeads = HeaderShape | HeaderFinder;
 
 /** Returns how a scan finds a dialect's heads. Undefined if they must be found line by line. */
 export const scannedHeads = (dialect: Dialect): ScannedHeads | undefined =>
-  dialect.headShape ?? (dialect.hasUniformHeads ? dialect.heads() : undefined);
+  dialect.headerShape ?? (dialect.hasUniformHeaders ? dialect.heads() : undefined);
 
 /**
  * Units start at multiples of this, where a block and an id cell also start, so that they can be scanned
@@ -181,8 +181,8 @@ const MAX_IDLE = 6;
 
 const LF = 0x0a;
 
-/** Builds a file's fences from its units, given in order. Only the first unit has absolute line numbers. */
-export function joinUnits(units: readonly ScannedUnit[]): Fences {
+/** Builds a file's time index from its units, given in order. Only the first unit has absolute line numbers. */
+export function joinUnits(units: readonly ScannedUnit[]): TimeIndex {
   const rows = new Float64Array(units.reduce((sum, unit) => sum + unit.rows.length, 0));
   let at = 0;
   let lines = 0;
@@ -194,22 +194,22 @@ export function joinUnits(units: readonly ScannedUnit[]): Fences {
     lines += unit.line;
   }
   const last = units.at(-1);
-  return fencesOf(rows, last?.to ?? 0, lines + (last?.endsLine === false ? 1 : 0));
+  return timeIndexOf(rows, last?.to ?? 0, lines + (last?.endsLine === false ? 1 : 0));
 }
 
 /** The index of the line number in a row. */
 const LINE = 1;
 
 /**
- * Builds the same fences as `buildFences`, but with the fast kernel. `from` is the byte and line at which a
+ * Builds the same time index as `buildTimeIndex`, but with the fast kernel. `from` is the byte and line at which a
  * block starts: 0, or any head. Rejects with the signal's reason or an I/O error.
  */
-export async function scanFences(
+export async function scanTimeIndex(
   source: ByteSource,
   heads: ScannedHeads,
   control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
-): Promise<Fences> {
+): Promise<TimeIndex> {
   const { size } = source;
   const unit = { from: from.byte, to: size, line: from.line, opens: true, lines: true, ids: false };
   return joinUnits([await scanUnit(source, heads, unit, control)]);

@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../log/format.ts';
+import type { HeaderFinder } from '../../log/format.ts';
 
 /**
  * The start of a head line, up to the end of its date. Another line that starts alike has the same timestamp,
@@ -42,7 +42,7 @@ export function beginningOf(
   start: number,
   end: number,
   stamp: number,
-  finder: HeadFinder,
+  finder: HeaderFinder,
 ): HeadBeginning | undefined {
   const line = Buffer.from(bytes.subarray(start, end));
   const beginning = line.toString('latin1', 0, MAX_BEGINNING_BYTES);
@@ -95,7 +95,7 @@ const SECONDS_OFFSET = 3;
  * Returns how many seconds a line's timestamp changes per unit of the number at `at`: 1 for its seconds, and
  * 0 for an unrelated number.
  */
-function secondsPerUnit(line: Buffer, at: number, stamp: number, finder: HeadFinder): number {
+function secondsPerUnit(line: Buffer, at: number, stamp: number, finder: HeaderFinder): number {
   const moved = Buffer.from(line);
   const digit = (line[at + 1] ?? 0) - ZERO;
   const other = digit === 0 ? 1 : digit - 1;

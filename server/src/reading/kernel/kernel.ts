@@ -1,4 +1,4 @@
-import type { HeadFinder, HeadShape } from '../../log/format.ts';
+import type { HeaderFinder, HeaderShape } from '../../log/format.ts';
 import { HASHES, type ManyTexts, MAX_PIECES, MAX_TEXT_BYTES } from '../search/manyTexts.ts';
 import { beginningOf, MAX_BEGINNING_BYTES } from './headBeginning.ts';
 import { type KernelExports, kernelCode, kernelMemory } from './kernelCode.ts';
@@ -31,7 +31,7 @@ const NEEDLES = 256;
  */
 const BEGINNING = NEEDLES;
 const FILTER = NEEDLES + MAX_NEEDLES * MAX_NEEDLE_BYTES;
-/** The results of one chunk: rows of fences, id filters, or match positions. */
+/** The results of one chunk: rows of the time index, id filters, or match positions. */
 const OUT = 8192;
 /** How many of these bytes hold rows, if filters are built too. */
 const ROWS_BYTES = 1 << 13;
@@ -50,7 +50,7 @@ const CHUNK = TEXTS + MAX_TEXT_BYTES + BEHIND_BYTES;
 const PAGE = 65_536;
 
 /**
- * The numbers in one row of fences: first byte and line, earliest and latest timestamp, dated heads, and
+ * The numbers in one row of the time index: first byte and line, earliest and latest timestamp, dated heads, and
  * setback.
  */
 export const ROW_NUMBERS = 6;
@@ -80,7 +80,7 @@ export class Kernel {
   #pairs = 0;
   #distance = 0;
   #many: ManyTexts | undefined;
-  #finder: HeadFinder | undefined;
+  #finder: HeaderFinder | undefined;
   /** The read buffer. It is followed by room for the kernel's lookahead. */
   readonly chunk: Uint8Array;
   /** The bytes before the chunk. */
@@ -106,7 +106,7 @@ export class Kernel {
    * - `ids`: build id filters. A cell must start here, and {@link lookBehind} must be filled.
    */
   begin(
-    heads: HeadShape | HeadFinder | undefined,
+    heads: HeaderShape | HeaderFinder | undefined,
     bytesPerBlock: number,
     { offset, line, opens, lines, ids }: ScanStart,
   ): void {
@@ -154,7 +154,7 @@ export class Kernel {
     this.#exports.end(this.#lines, this.#ids);
   }
 
-  /** Rows of fences made since the last call: {@link ROW_NUMBERS} numbers each, overwritten by the next scan. */
+  /** Rows of the time index made since the last call: {@link ROW_NUMBERS} numbers each, overwritten by the next scan. */
   takeRows(): Float64Array {
     return this.#numbers.subarray(0, this.#exports.takeRows() * ROW_NUMBERS);
   }

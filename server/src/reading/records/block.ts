@@ -1,6 +1,6 @@
-import type { Dialect, HeadFinder, Purpose, Section } from '../../log/format.ts';
+import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../indexing/fences.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { lineDecoder } from '../text/codePage.ts';
 import { byteOrderMark, MAX_LINE_BYTES } from '../text/lines.ts';
@@ -17,24 +17,24 @@ export interface Block extends Heads {
 }
 
 /** Counts the bytes of the blocks `[index, end)`. */
-export const bytesOfBlocks = ({ offsets }: Fences, index: number, end = index + 1): number =>
+export const bytesOfBlocks = ({ offsets }: TimeIndex, index: number, end = index + 1): number =>
   (offsets[end] ?? 0) - (offsets[index] ?? 0);
 
 /** The memory needed for some blocks. For an extremely long line, it covers only the start. */
-export const roomForBlocks = (fences: Fences, index: number, end = index + 1): number =>
-  Math.min(bytesOfBlocks(fences, index, end), 2 * MAX_LINE_BYTES);
+export const roomForBlocks = (timeIndex: TimeIndex, index: number, end = index + 1): number =>
+  Math.min(bytesOfBlocks(timeIndex, index, end), 2 * MAX_LINE_BYTES);
 
 /** Reads block `index` of a file and finds its head lines. Rejects with an I/O error. */
 export async function readBlock(
   source: ByteSource,
   dialect: Dialect,
-  fences: Fences,
+  timeIndex: TimeIndex,
   index: number,
 ): Promise<Block> {
-  const bytes = new Uint8Array(roomForBlocks(fences, index));
-  const offset = fences.offsets[index] ?? 0;
+  const bytes = new Uint8Array(roomForBlocks(timeIndex, index));
+  const offset = timeIndex.offsets[index] ?? 0;
   const read = await source.read(bytes, offset);
-  return blockOf(bytes.subarray(0, read), dialect, offset, fences.lines[index] ?? 0);
+  return blockOf(bytes.subarray(0, read), dialect, offset, timeIndex.lines[index] ?? 0);
 }
 
 /** A range of consecutive blocks, with `to` excluded. */
@@ -47,11 +47,11 @@ export interface BlockRun {
 export async function readRun(
   source: ByteSource,
   dialect: Dialect,
-  fences: Fences,
+  timeIndex: TimeIndex,
   { from, to }: BlockRun,
   { bytes, slot }: BlockMemory,
 ): Promise<Block[]> {
-  const { offsets, lines } = fences;
+  const { offsets, lines } = timeIndex;
   const first = offsets[from] ?? 0;
   const read = await source.read(bytes, first);
   slot?.fill(read);
@@ -63,7 +63,7 @@ export async function readRun(
     const start = Math.min(offset - first, read);
     const end = Math.min((offsets[index + 1] ?? 0) - first, read);
     const part = bytes.subarray(start, end);
-    const shape = slot && dialect.headShape;
+    const shape = slot && dialect.headerShape;
     const heads = shape ? slot.headsIn(start, end, shape) : headsIn(part, dialect, firstLine);
     const { stamps, starts, headLines, capitals } = heads;
     blocks.push({ offset, firstLine, bytes: part, stamps, starts, headLines, capitals });
@@ -77,10 +77,12 @@ export function blockOf(bytes: Uint8Array, dialect: Dialect, offset = 0, firstLi
 }
 
 const headsIn = (bytes: Uint8Array, dialect: Dialect, firstLine: number): Heads =>
-  dialect.headShape ? findHeads(bytes, dialect.headShape) : findHeadsByLine(bytes, dialect.heads(firstLine));
+  dialect.headerShape
+    ? findHeads(bytes, dialect.headerShape)
+    : findHeadsByLine(bytes, dialect.heads(firstLine));
 
 /** Finds head lines one by one, for dialects whose heads have no fixed shape. */
-function findHeadsByLine(bytes: Uint8Array, finder: HeadFinder): Heads {
+function findHeadsByLine(bytes: Uint8Array, finder: HeaderFinder): Heads {
   const stamps: number[] = [];
   const starts: number[] = [];
   const headLines: number[] = [];

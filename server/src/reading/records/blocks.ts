@@ -1,6 +1,6 @@
 import type { Dialect, Purpose, Section } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../indexing/fences.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { isPrinted, type PrintedText } from '../source/printedText.ts';
 import { yieldToOthers } from '../yielder.ts';
@@ -16,7 +16,7 @@ import {
 import { takeMemory, returnMemory, type BlockMemory, SLOT_BYTES } from './slots.ts';
 
 /** A head line: its block, and its index among that block's heads. */
-export interface HeadPlace {
+export interface HeaderPosition {
   readonly index: number;
   readonly head: number;
   /** True when the head is counted among those of the block that {@link Blocks.changeLinesAt} keeps. */
@@ -32,7 +32,7 @@ const SIEVED = 4_000;
 interface LogBytes {
   readonly source: ByteSource;
   readonly dialect: Dialect;
-  readonly fences: Fences;
+  readonly timeIndex: TimeIndex;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -52,7 +52,7 @@ export async function withBlocks<Result>(
 /** Reads the blocks that one answer needs, each once. */
 export class Blocks {
   readonly dialect: Dialect;
-  readonly fences: Fences;
+  readonly timeIndex: TimeIndex;
   readonly #source: ByteSource;
   readonly #printed: PrintedText | undefined;
   readonly #read = new Map<number, Block>();
@@ -60,12 +60,12 @@ export class Blocks {
   readonly #memory: BlockMemory[] = [];
   readonly #signal: AbortSignal | undefined;
 
-  constructor({ source, dialect, fences, signal }: LogBytes) {
+  constructor({ source, dialect, timeIndex, signal }: LogBytes) {
     this.#source = source;
     this.#printed = isPrinted(source) ? source : undefined;
     this.#signal = signal;
     this.dialect = dialect;
-    this.fences = fences;
+    this.timeIndex = timeIndex;
   }
 
   /** Reads a block. Rejects with the signal's reason or an I/O error. */
@@ -82,7 +82,7 @@ export class Blocks {
     for (let at = 0; at < missing.length;) {
       const from = missing[at] ?? 0;
       let to = from + 1;
-      while (missing[++at] === to && bytesOfBlocks(this.fences, from, to + 1) <= SLOT_BYTES) to++;
+      while (missing[++at] === to && bytesOfBlocks(this.timeIndex, from, to + 1) <= SLOT_BYTES) to++;
       await this.#readRun({ from, to });
     }
     return indices.map((index) => [index, this.#read.get(index) as Block]);
@@ -114,7 +114,7 @@ export class Blocks {
    * samples. Takes sieved heads in file order, and returns all of them if the dialect cannot choose. Yields
    * while it works.
    */
-  async changing<Head extends HeadPlace>(
+  async changing<Head extends HeaderPosition>(
     places: readonly Head[],
     minLines: number,
   ): Promise<readonly Head[]> {
@@ -141,17 +141,17 @@ export class Blocks {
 
   async #readRun(run: BlockRun): Promise<void> {
     this.#signal?.throwIfAborted();
-    const memory = takeMemory(roomForBlocks(this.fences, run.from, run.to));
+    const memory = takeMemory(roomForBlocks(this.timeIndex, run.from, run.to));
     this.#memory.push(memory);
-    const blocks = await readRun(this.#source, this.dialect, this.fences, run, memory);
+    const blocks = await readRun(this.#source, this.dialect, this.timeIndex, run, memory);
     blocks.forEach((block, at) => this.#read.set(run.from + at, block));
   }
 
   async #readSieved(index: number): Promise<Block> {
     const run = { from: index, to: index + 1 };
-    const memory = takeMemory(roomForBlocks(this.fences, index));
+    const memory = takeMemory(roomForBlocks(this.timeIndex, index));
     try {
-      const [whole] = await readRun(this.#source, this.dialect, this.fences, run, memory);
+      const [whole] = await readRun(this.#source, this.dialect, this.timeIndex, run, memory);
       return changeLinesOf(whole as Block, this.dialect);
     } finally {
       returnMemory(memory);
@@ -170,7 +170,7 @@ export class Blocks {
    * Consecutive heads are read together, even across blocks, because a dialect may learn more about a line
    * from its neighbours.
    */
-  async decode(places: readonly HeadPlace[], purpose?: Purpose): Promise<LogRecord[]> {
+  async decode(places: readonly HeaderPosition[], purpose?: Purpose): Promise<LogRecord[]> {
     const records: LogRecord[] = [];
     const memory = this.dialect.memory?.();
     let atOnce = 0;
@@ -189,14 +189,14 @@ export class Blocks {
     return records;
   }
 
-  #follows(before: HeadPlace | undefined, place: HeadPlace | undefined): boolean {
+  #follows(before: HeaderPosition | undefined, place: HeaderPosition | undefined): boolean {
     if (!before || !place || before.sieved || place.sieved) return false;
     if (before.index === place.index) return place.head === before.head + 1;
     const last = (this.#read.get(before.index)?.starts.length ?? 0) - 1;
     return place.index === before.index + 1 && place.head === 0 && before.head === last;
   }
 
-  #section(run: readonly HeadPlace[]): Section {
+  #section(run: readonly HeaderPosition[]): Section {
     const parts: Required<Section>[] = [];
     for (let from = 0; from < run.length;) {
       const first = run[from];
@@ -210,7 +210,7 @@ export class Blocks {
     // With the timestamps, a dialect whose heads have a fixed shape need not parse them again.
     const { firstLine, lines, offsets, stamps } =
       parts.length === 1 ? (parts[0] as Required<Section>) : joined(parts);
-    return this.dialect.headShape ? { firstLine, lines, offsets, stamps } : { firstLine, lines, offsets };
+    return this.dialect.headerShape ? { firstLine, lines, offsets, stamps } : { firstLine, lines, offsets };
   }
 }
 

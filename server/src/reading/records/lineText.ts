@@ -1,4 +1,4 @@
-import type { Fences } from '../indexing/fences.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
 import { MAX_FOUND_LINE_BYTES } from '../search/findText.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { lineEnd } from './block.ts';
@@ -29,16 +29,16 @@ export async function lineText(source: ByteSource, offset: number): Promise<stri
  */
 export async function readLineByNumber(
   source: ByteSource,
-  fences: Fences,
+  timeIndex: TimeIndex,
   line: number,
 ): Promise<string | undefined> {
-  if (line < 0 || line >= (fences.lines[fences.count] ?? 0)) return undefined;
-  const index = blockOfLine(fences, line);
-  const offset = fences.offsets[index] ?? 0;
-  const bytes = new Uint8Array((fences.offsets[index + 1] ?? offset) - offset);
+  if (line < 0 || line >= (timeIndex.lines[timeIndex.count] ?? 0)) return undefined;
+  const index = blockOfLine(timeIndex, line);
+  const offset = timeIndex.offsets[index] ?? 0;
+  const bytes = new Uint8Array((timeIndex.offsets[index + 1] ?? offset) - offset);
   const all = bytes.subarray(0, await source.read(bytes, offset));
   let start = 0;
-  for (let at = fences.lines[index] ?? 0; at < line; at++) {
+  for (let at = timeIndex.lines[index] ?? 0; at < line; at++) {
     const lineFeed = all.indexOf(LF, start);
     if (lineFeed < 0) return undefined;
     start = lineFeed + 1;

@@ -1,6 +1,6 @@
 import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../indexing/fences.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { readBlock, recordsOf } from './block.ts';
 
@@ -11,14 +11,14 @@ import { readBlock, recordsOf } from './block.ts';
 export async function recordAt(
   source: ByteSource,
   dialect: Dialect,
-  fences: Fences,
+  timeIndex: TimeIndex,
   line: number,
 ): Promise<LogRecord | undefined> {
-  if (line < 0 || line >= (fences.lines[fences.count] ?? 0)) return undefined;
-  const index = blockOfLine(fences, line);
-  let block = await readBlock(source, dialect, fences, index);
-  if (block.starts.length === 0 && index + 1 < fences.count) {
-    block = await readBlock(source, dialect, fences, index + 1);
+  if (line < 0 || line >= (timeIndex.lines[timeIndex.count] ?? 0)) return undefined;
+  const index = blockOfLine(timeIndex, line);
+  let block = await readBlock(source, dialect, timeIndex, index);
+  if (block.starts.length === 0 && index + 1 < timeIndex.count) {
+    block = await readBlock(source, dialect, timeIndex, index + 1);
   }
   const within = line - block.firstLine;
   let head = 0;
@@ -28,7 +28,7 @@ export async function recordAt(
 }
 
 /** Finds the block that holds a 0-based line. */
-export function blockOfLine({ lines, count }: Fences, line: number): number {
+export function blockOfLine({ lines, count }: TimeIndex, line: number): number {
   let low = 0;
   let high = count - 1;
   while (low < high) {

@@ -1,8 +1,8 @@
 import type { Dialect } from '../../log/format.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../indexing/fences.ts';
 import { blocksWhere } from '../indexing/findBlocks.ts';
+import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { type Block, readBlock, sectionOf } from './block.ts';
 
@@ -15,7 +15,7 @@ export interface RecordLines {
 /** A log to read records from. */
 export interface LogToRead {
   readonly dialect: Dialect;
-  readonly fences: Fences;
+  readonly timeIndex: TimeIndex;
   read<Result>(use: (source: ByteSource) => Promise<Result>): Promise<Result>;
   /** Joins lines of a block that are one record; absent where each record is complete. */
   readonly gather?: (records: LogRecord[]) => LogRecord[];
@@ -33,16 +33,16 @@ export async function* recordsBetween(
   { from, to }: { readonly from: Stamp; readonly to: Stamp },
   signal?: AbortSignal,
 ): AsyncGenerator<readonly RecordLines[]> {
-  const { fences, dialect } = log;
+  const { timeIndex, dialect } = log;
   const memory = dialect.memory?.();
-  const blocks = blocksWhere(fences, (min, max) => min <= to && max >= from);
-  const minOf = (at: number): number => fences.min[blocks[at] ?? -1] ?? Infinity;
-  blocks.sort((a, b) => (fences.min[a] ?? 0) - (fences.min[b] ?? 0) || a - b);
+  const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
+  const minOf = (at: number): number => timeIndex.min[blocks[at] ?? -1] ?? Infinity;
+  blocks.sort((a, b) => (timeIndex.min[a] ?? 0) - (timeIndex.min[b] ?? 0) || a - b);
   let waiting: RecordLines[] = [];
   for (let at = 0; at < blocks.length; at++) {
     signal?.throwIfAborted();
     const index = blocks[at] ?? 0;
-    const block = await log.read((source) => readBlock(source, dialect, fences, index));
+    const block = await log.read((source) => readBlock(source, dialect, timeIndex, index));
     for (const item of recordsIn(block, log, { from, to }, memory)) waiting.push(item);
     waiting.sort((a, b) => a.record.stamp - b.record.stamp || a.record.byteOffset - b.record.byteOffset);
     const next = at + 1 < blocks.length ? minOf(at + 1) : Infinity;

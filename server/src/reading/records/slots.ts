@@ -1,4 +1,4 @@
-import type { HeadShape } from '../../log/format.ts';
+import type { HeaderShape } from '../../log/format.ts';
 import { type KernelExports, kernelCode, kernelMemory } from '../kernel/kernelCode.ts';
 
 /** Enough for nearly every block with its last record, or for a few consecutive blocks. */
@@ -32,7 +32,7 @@ export interface Heads {
   readonly stamps: Float64Array;
   readonly starts: Float64Array;
   readonly headLines: Float64Array;
-  /** For each head line of a {@link HeadShape}, the offset of its capitals in the block. */
+  /** For each head line of a {@link HeaderShape}, the offset of its capitals in the block. */
   readonly capitals?: Float64Array | undefined;
 }
 
@@ -53,7 +53,7 @@ class Slots {
   readonly memory = kernelMemory(Math.ceil((FIRST_SLOT + (SLOTS + 1) * SLOT_STRIDE) / PAGE));
   readonly free: Slot[];
   readonly spare: Slot;
-  #shape: HeadShape | undefined;
+  #shape: HeaderShape | undefined;
 
   constructor() {
     const { memory } = this;
@@ -64,7 +64,7 @@ class Slots {
     this.free = Array.from({ length: SLOTS }, (_, at) => new Slot(this, FIRST_SLOT + (at + 1) * SLOT_STRIDE));
   }
 
-  use(shape: HeadShape): void {
+  use(shape: HeaderShape): void {
     if (shape === this.#shape) return;
     this.#shape = shape;
     const [bracket, then] = [Buffer.from(shape.bracket, 'latin1'), Buffer.from(shape.then, 'latin1')];
@@ -123,7 +123,7 @@ export class Slot {
    * says which part of a block these bytes are. No byte may be scanned twice between two calls of
    * {@link fill}.
    */
-  headsIn(from: number, to: number, shape: HeadShape, piece: BlockPiece = WHOLE): Heads {
+  headsIn(from: number, to: number, shape: HeaderShape, piece: BlockPiece = WHOLE): Heads {
     const { exports, memory } = this.#slots;
     this.#slots.use(shape);
     const columns = this.#place + SLOT_BYTES + AHEAD_BYTES + 8 * this.#heads;
@@ -147,7 +147,7 @@ export class Slot {
  * Finds the lines that start records, if all heads have a fixed shape. The result equals that of the
  * dialect's own finder.
  */
-export function findHeads(bytes: Uint8Array, shape: HeadShape): Heads {
+export function findHeads(bytes: Uint8Array, shape: HeaderShape): Heads {
   const slot = sharedSlot();
   const parts: Heads[] = [];
   for (let at = 0; at < bytes.length; at += SLOT_BYTES) {

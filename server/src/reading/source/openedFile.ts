@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { countBytes } from '../../log/timings.ts';
 import { isRemote } from './remoteMounts.ts';
-import { SmallCalls } from './smallCalls.ts';
+import { QuickFileCalls } from './smallCalls.ts';
 
 /** Open without blocking, because a path may be a pipe with no writer. Windows has no such flag. */
 const OPEN_FLAGS = constants.O_RDONLY | ((constants.O_NONBLOCK as number | undefined) ?? 0);
@@ -26,28 +26,28 @@ type Done<Result> = (error: Error | null, result: Result) => void;
 const promisify = <Result>(call: (done: Done<Result>) => void): Promise<Result> =>
   new Promise((resolve, reject) => call((error, result) => (error ? reject(error) : resolve(result))));
 
-const opening = new SmallCalls();
+const opening = new QuickFileCalls();
 
 /**
  * A file that is open for reading. Small calls run on this thread as long as they are quick. See
- * {@link SmallCalls}.
+ * {@link QuickFileCalls}.
  */
 export class OpenedFile {
-  readonly #calls: SmallCalls;
+  readonly #calls: QuickFileCalls;
   readonly #path: string;
   readonly #descriptor: number;
   /** The number of calls in progress on other threads. */
   #pending = 0;
   #isClosed = false;
 
-  private constructor(path: string, descriptor: number, calls: SmallCalls) {
+  private constructor(path: string, descriptor: number, calls: QuickFileCalls) {
     this.#path = path;
     this.#descriptor = descriptor;
     this.#calls = calls;
   }
 
   /** Opens a file. Rejects with an I/O error. */
-  static async at(path: string, calls = new SmallCalls()): Promise<OpenedFile> {
+  static async at(path: string, calls = new QuickFileCalls()): Promise<OpenedFile> {
     const descriptor = await opening.run(
       path,
       () => openSync(path, OPEN_FLAGS),

@@ -17,7 +17,7 @@ let turnBegan: number | undefined;
  * arrives in microseconds. Another thread would take twenty times as long, or far longer if all cores are
  * busy.
  */
-export class SmallCalls {
+export class QuickFileCalls {
   #slowUntil = 0;
 
   /** Calls `onThisThread`, or `inPool` if that might block this thread, as it always might for a remote path. */
@@ -48,7 +48,7 @@ export class SmallCalls {
   }
 }
 
-const calls = new SmallCalls();
+const calls = new QuickFileCalls();
 
 /** Reads size, times and inode of a file or folder. Rejects with an I/O error. */
 export async function statOf(path: string): Promise<Stats> {

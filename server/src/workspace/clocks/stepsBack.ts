@@ -4,7 +4,7 @@ import { type RunOnce, runOnce } from '../../files/runOnce.ts';
 import { cached } from '../../log/cached.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { MIN_SETBACK_MS, type StepBack, StepSearch } from '../../passes/clockSteps.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 
 /** The places where the timestamps of a log go back and stay there. */
@@ -33,9 +33,9 @@ export function stepsBackIn(log: LogFile, control?: TaskControl): Promise<StepsB
 export const knownStepsBack = (log: LogFile): readonly StepBack[] | undefined => searchOf(log).done()?.steps;
 
 async function findSteps(log: LogFile, control: TaskControl = {}): Promise<StepsBack> {
-  const fences = await log.fences(control);
-  const { count, min, max, setbacks } = fences;
-  const first = firstSearched(fences);
+  const timeIndex = await log.timeIndex(control);
+  const { count, min, max, setbacks } = timeIndex;
+  const first = firstSearched(timeIndex);
   const search = new StepSearch();
   const yielder = new Yielder();
   for (let index = first; index < count; index++) {
@@ -52,7 +52,7 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
 }
 
 /** Returns the first block to search, so that at most {@link MAX_BLOCKS} blocks have out-of-order lines. */
-function firstSearched({ count, setbacks }: Fences): number {
+function firstSearched({ count, setbacks }: TimeIndex): number {
   let found = 0;
   for (let index = count - 1; index > 0; index--)
     if ((setbacks?.[index] ?? 0) > MIN_SETBACK_MS && ++found === MAX_BLOCKS) return index;

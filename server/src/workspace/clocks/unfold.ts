@@ -5,7 +5,7 @@ import { type Clock, localClock } from '../../log/clock.ts';
 import { type Fold, foldsBetween, mayFold } from '../../log/folds.ts';
 import type { Stamp } from '../../log/instant.ts';
 import { StepSearch } from '../../passes/clockSteps.ts';
-import { buildFences, type Fences } from '../../reading/indexing/fences.ts';
+import { buildTimeIndex, type TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { type FoldTransition, unfoldedDialect } from './unfoldedDialect.ts';
@@ -52,19 +52,19 @@ async function unfoldedLog(
   const before = known.get(log);
   if (before?.zone === zone) return before.log;
   const isDeferred = !whole && log.size > SMALL_BYTES;
-  const { builtFences } = log;
-  const fences = isDeferred && builtFences ? builtFences() : await fencesOrNone(log, control);
-  if (!fences?.range) return undefined;
-  const folds = foldsBetween(zone, fences.range.min, fences.range.max);
+  const { timeIndexIfBuilt } = log;
+  const timeIndex = isDeferred && timeIndexIfBuilt ? timeIndexIfBuilt() : await tryTimeIndex(log, control);
+  if (!timeIndex?.range) return undefined;
+  const folds = foldsBetween(zone, timeIndex.range.min, timeIndex.range.max);
   const finding =
-    folds.length === 0 ? Promise.resolve(undefined) : unfoldAt(log, zone, fences, folds, control);
+    folds.length === 0 ? Promise.resolve(undefined) : unfoldAt(log, zone, timeIndex, folds, control);
   known.set(log, { zone, log: finding });
   finding.catch(() => known.delete(log));
   return finding;
 }
 
-const fencesOrNone = (log: LogFile, control: TaskControl): Promise<Fences | undefined> =>
-  log.fences(control).catch(() => {
+const tryTimeIndex = (log: LogFile, control: TaskControl): Promise<TimeIndex | undefined> =>
+  log.timeIndex(control).catch(() => {
     control.signal?.throwIfAborted();
     return undefined;
   });
@@ -72,14 +72,14 @@ const fencesOrNone = (log: LogFile, control: TaskControl): Promise<Fences | unde
 async function unfoldAt(
   log: LogFile,
   zone: string,
-  fences: Fences,
+  timeIndex: TimeIndex,
   folds: readonly Fold[],
   control: TaskControl,
 ): Promise<LogFile | undefined> {
   const transitions: FoldTransition[] = [];
   const unresolved: Fold[] = [];
   for (const fold of folds) {
-    const { line, records } = await findTransition(log, fences, fold, control);
+    const { line, records } = await findTransition(log, timeIndex, fold, control);
     if (line !== undefined) transitions.push({ fold, line });
     else if (records > 0) unresolved.push(fold);
   }
@@ -103,13 +103,13 @@ async function unfoldAt(
     localClock({ name: zone, reason, assumed: false }),
     transitions,
   );
-  const built = runOnce((at) => log.read((source) => buildFences(source, dialect.heads(), at)));
+  const built = runOnce((at) => log.read((source) => buildTimeIndex(source, dialect.heads(), at)));
   return {
     ...log,
     dialect,
     folds: { words: reason, isResolved: true },
-    fences: built,
-    builtFences: built.done,
+    timeIndex: built,
+    timeIndexIfBuilt: built.done,
   };
 }
 
@@ -119,7 +119,7 @@ const formatStamp = (at: Stamp): string => new Date(at).toISOString().slice(0, 1
 /** Finds the line on which the repeated hour starts again, and counts the records with ambiguous times. */
 async function findTransition(
   log: LogFile,
-  { count, offsets, lines, min, max }: Fences,
+  { count, offsets, lines, min, max }: TimeIndex,
   { from, to }: Fold,
   control: TaskControl,
 ): Promise<{ line: number | undefined; records: number }> {

@@ -1,6 +1,6 @@
 import type { Clock } from '../../log/clock.ts';
 import type { Fold } from '../../log/folds.ts';
-import type { Dialect, HeadFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
@@ -31,9 +31,9 @@ export function unfoldedDialect(
   };
   // Remove the fast paths: they do not know line numbers, so they would return unconverted stamps.
   const base = { ...dialect };
-  delete base.headShape;
+  delete base.headerShape;
   delete base.levelAt;
-  delete base.hasUniformHeads;
+  delete base.hasUniformHeaders;
   delete base.isInOrder;
   return {
     ...base,
@@ -76,12 +76,12 @@ export function unfoldedDialect(
   };
 }
 
-class UnfoldedHeads implements HeadFinder {
-  readonly #heads: HeadFinder;
+class UnfoldedHeads implements HeaderFinder {
+  readonly #heads: HeaderFinder;
   readonly #toTrueTime: (at: Stamp, line: number) => Stamp;
   #line: number;
 
-  constructor(heads: HeadFinder, toTrueTime: (at: Stamp, line: number) => Stamp, firstLine: number) {
+  constructor(heads: HeaderFinder, toTrueTime: (at: Stamp, line: number) => Stamp, firstLine: number) {
     this.#heads = heads;
     this.#toTrueTime = toTrueTime;
     this.#line = firstLine;

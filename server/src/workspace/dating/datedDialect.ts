@@ -1,4 +1,4 @@
-import type { Dialect, HeadFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp as stampOf, UNDATED } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
@@ -33,14 +33,14 @@ export function datedDialect(dialect: Dialect, starts: readonly RunStart[]): Dia
   };
 }
 
-class DatedHeads implements HeadFinder {
-  readonly #heads: HeadFinder;
+class DatedHeads implements HeaderFinder {
+  readonly #heads: HeaderFinder;
   readonly #starts: readonly RunStart[];
   #line: number;
   /** Index of the first start after the current line. */
   #next = 0;
 
-  constructor(heads: HeadFinder, starts: readonly RunStart[], firstLine: number) {
+  constructor(heads: HeaderFinder, starts: readonly RunStart[], firstLine: number) {
     this.#heads = heads;
     this.#starts = starts;
     this.#line = firstLine;

@@ -6,7 +6,7 @@ import { areSame } from '../../log/cached.ts';
 import type { Clock, ZoneSource } from '../../log/clock.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { buildFences } from '../../reading/indexing/fences.ts';
+import { buildTimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { clocksOf } from '../clocks/zones.ts';
 import { nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
@@ -239,7 +239,7 @@ async function startsByServer(
 const datedBefore = new WeakMap<LogFile, { key: string; log: LogFile }>();
 
 /**
- * Applies the start times of its runs to a log. Equal starts return the same object, so its fences are built
+ * Applies the start times of its runs to a log. Equal starts return the same object, so its time index is built
  * once.
  */
 function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | undefined])[]): LogFile {
@@ -264,20 +264,20 @@ function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | un
   const reason =
     known.length < runs.length ? t('{0} of {1} JVM runs {2}', known.length, runs.length, all) : all;
   const dialect = datedDialect(log.dialect, starts);
-  let fences: ReturnType<LogFile['fences']> | undefined;
+  let timeIndex: ReturnType<LogFile['timeIndex']> | undefined;
   const dated: LogFile = {
     ...log,
     dialect,
     dating: { zone: { ...first, reason, plusMinusMs, assumed: known.some(({ assumed }) => assumed) } },
-    fences: (control) => {
-      fences ??= log
-        .read((bytes) => buildFences(bytes, dialect.heads(), {}))
+    timeIndex: (control) => {
+      timeIndex ??= log
+        .read((bytes) => buildTimeIndex(bytes, dialect.heads(), {}))
         .catch((error: unknown) => {
-          fences = undefined;
+          timeIndex = undefined;
           throw error;
         });
       control?.signal?.throwIfAborted();
-      return fences;
+      return timeIndex;
     },
   };
   datedBefore.set(log, { key, log: dated });

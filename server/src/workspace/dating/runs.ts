@@ -2,7 +2,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Anchor, ENDING } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Fences } from '../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { readBlock, recordsOf } from '../../reading/records/block.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
@@ -87,14 +87,15 @@ async function readRuns(log: LogFile, source: ByteSource): Promise<readonly Run[
   const uptime = log.dialect.timeBase === 'uptime';
   const { runs, offsets } = await scanRuns(log, source);
   if (!uptime) return runs;
-  const fences = await log.fences();
+  const timeIndex = await log.timeIndex();
   const share = MAX_PAUSE_BYTES / Math.max(1, runs.length);
   for (const [index, run] of runs.entries()) {
     const from = offsets[index] ?? 0;
     const to = Math.min(offsets[index + 1] ?? source.size, from + Math.max(MIN_PAUSE_BYTES, share));
-    for (let block = 0; block < fences.count; block++) {
-      if ((fences.offsets[block + 1] ?? 0) <= from || (fences.offsets[block] ?? 0) >= to) continue;
-      for await (const records of decoded(log, source, fences, block)) collectPauses(records, run, from, to);
+    for (let block = 0; block < timeIndex.count; block++) {
+      if ((timeIndex.offsets[block + 1] ?? 0) <= from || (timeIndex.offsets[block] ?? 0) >= to) continue;
+      for await (const records of decoded(log, source, timeIndex, block))
+        collectPauses(records, run, from, to);
     }
     // The longest pauses are the best evidence.
     run.pauses = run.pauses.sort((a, b) => b[1] - b[0] - (a[1] - a[0])).slice(0, MAX_PAUSES);
@@ -106,10 +107,10 @@ async function readRuns(log: LogFile, source: ByteSource): Promise<readonly Run[
 async function* decoded(
   { dialect }: LogFile,
   source: ByteSource,
-  fences: Fences,
+  timeIndex: TimeIndex,
   index: number,
 ): AsyncGenerator<LogRecord[]> {
-  const block = await readBlock(source, dialect, fences, index);
+  const block = await readBlock(source, dialect, timeIndex, index);
   for (let head = 0; head < block.starts.length; head += HEADS_PER_BATCH) {
     yield recordsOf(
       block,

@@ -119,14 +119,14 @@ export function overlap(before: RotatedFile, after: RotatedFile): number {
 }
 
 const isRead = (log: LogFile): boolean =>
-  log.packed ? log.packed.isUnpacked() : !log.builtFences || log.builtFences() !== undefined;
+  log.packed ? log.packed.isUnpacked() : !log.timeIndexIfBuilt || log.timeIndexIfBuilt() !== undefined;
 
 async function partOf(dated: Clocked): Promise<RotatedFile | 'undated' | 'unreadable'> {
   const { log, clock } = dated;
   const name = nameOf(log);
   try {
     if (isRead(log)) {
-      const { range } = await log.fences();
+      const { range } = await log.timeIndex();
       if (!range) return 'undated';
       return { dated, name, from: clock.toInstant(range.min), to: clock.toInstant(range.max) };
     }

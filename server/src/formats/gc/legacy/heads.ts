@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../../log/format.ts';
+import type { HeaderFinder } from '../../../log/format.ts';
 import { NO_STAMP, type Stamp, UNDATED } from '../../../log/instant.ts';
 import { StampReader } from '../stamps.ts';
 import type { LegacyClock } from './clock.ts';
@@ -34,7 +34,7 @@ const YOUNG_OCCUPANCY = bytesOf('[YG occ');
  * Finds the lines on which legacy events start. A line inside an open bracket continues its event whatever it
  * starts with, because other threads print into the middle of events.
  */
-export class LegacyHeads implements HeadFinder {
+export class LegacyHeads implements HeaderFinder {
   /** The timestamp of the most recent head line, or UNDATED if it has none. */
   stamp: Stamp = NO_STAMP;
   /** The number of open brackets at the end of the most recent line. */

@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../../log/format.ts';
+import type { HeaderFinder } from '../../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp, UNDATED } from '../../../log/instant.ts';
 import { StampReader } from '../stamps.ts';
 import type { DecoratorLayout, StampForm } from './decorators.ts';
@@ -14,7 +14,7 @@ const LETTER_S = 0x73;
  * Finds the record heads of a unified log: lines with a timestamp, or all non-blank lines if the log has no
  * timestamps.
  */
-export class UnifiedHeads implements HeadFinder {
+export class UnifiedHeads implements HeaderFinder {
   private readonly reader = new StampReader();
   private readonly column: number;
   private readonly form: StampForm | undefined;

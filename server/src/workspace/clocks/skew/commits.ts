@@ -5,7 +5,7 @@ import type { Clock } from '../../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../../log/instant.ts';
 import { sharedMoment } from '../../../log/sharedMoment.ts';
 import type { LoggedCommit, ServerFacts } from '../../../passes/serverFacts.ts';
-import type { Fences } from '../../../reading/indexing/fences.ts';
+import type { TimeIndex } from '../../../reading/indexing/timeIndex.ts';
 import { findText, type OnLines, type SearchRange } from '../../../reading/search/findText.ts';
 import { yieldingSource } from '../../../reading/source/byteSource.ts';
 
@@ -61,11 +61,11 @@ async function readMiddle(log: LogFile, clock: Clock, middle: Middle): Promise<L
   const decoder = new TextDecoder();
   const commits: LoggedCommit[] = [];
   const whole = { from: middle.offset, to: middle.offset + middle.bytes };
-  const ranges = middle.bytes <= MAX_WHOLE_BYTES ? [whole] : samplesOf(await log.fences(), clock, middle);
+  const ranges = middle.bytes <= MAX_WHOLE_BYTES ? [whole] : samplesOf(await log.timeIndex(), clock, middle);
   // The timestamps of some logs depend on their line numbers.
-  const fences = log.dialect.restamp && (await log.fences());
+  const timeIndex = log.dialect.restamp && (await log.timeIndex());
   for (const range of ranges) {
-    const firstLine = fences ? await lineAt(log, fences, range.from) : 0;
+    const firstLine = timeIndex ? await lineAt(log, timeIndex, range.from) : 0;
     const add: OnLines = (lines) => {
       for (const { bytes, offset, line } of lines) {
         const session = bytes && sharedMoments.on(decoder.decode(bytes), false);
@@ -83,14 +83,14 @@ const isCommit = (moment: string | undefined): moment is string =>
   moment?.startsWith(sharedMoment.sessionBegan('')) === true;
 
 /** Chooses byte ranges at round instants, so that the samples of all servers contain the same sessions. */
-function samplesOf(fences: Fences, clock: Clock, middle: Middle): SearchRange[] {
+function samplesOf(timeIndex: TimeIndex, clock: Clock, middle: Middle): SearchRange[] {
   const [first, last] = [clock.toInstant(middle.from), clock.toInstant(middle.to)];
   const stepMs = 2 ** Math.ceil(Math.log2(Math.max(1, last - first) / MAX_SAMPLES));
   const ranges: SearchRange[] = [];
   for (let at = Math.ceil(first / stepMs) * stepMs; at < last; at += stepMs) {
     const written = clock.toStamp(instant(at));
-    const block = fences.max.findIndex((max) => max >= written);
-    const from = Math.max(fences.offsets[block] ?? Infinity, ranges.at(-1)?.to ?? middle.offset);
+    const block = timeIndex.max.findIndex((max) => max >= written);
+    const from = Math.max(timeIndex.offsets[block] ?? Infinity, ranges.at(-1)?.to ?? middle.offset);
     const to = Math.min(from + SAMPLE_BYTES, middle.offset + middle.bytes);
     if (from < to) ranges.push({ from, to });
   }

@@ -1,4 +1,4 @@
-import type { HeadFinder } from '../../log/format.ts';
+import type { HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import type { ByteSource } from '../source/byteSource.ts';
@@ -10,7 +10,7 @@ import type { TaskControl } from '../yielder.ts';
  * bytes per block, or 1.5 MB per gigabyte. It is exact for any timestamp order, because a query rereads the
  * blocks.
  */
-export interface Fences {
+export interface TimeIndex {
   /** The number of blocks. `offsets` and `lines` have one more entry, for the end of the file. */
   readonly count: number;
   /**
@@ -45,16 +45,16 @@ export const PRINTED_BLOCK_BYTES = 64 * 1024;
 const MAX_GAP_BYTES = 4 * BLOCK_BYTES;
 
 /**
- * Builds the fences of a source, line by line. `from` is the byte and line at which a block starts: 0, or
+ * Builds the time index of a source, line by line. `from` is the byte and line at which a block starts: 0, or
  * where reading resumes in a grown file. Rejects with the signal's reason or an I/O error.
  */
-export async function buildFences(
+export async function buildTimeIndex(
   source: ByteSource,
-  heads: HeadFinder,
+  heads: HeaderFinder,
   control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
-): Promise<Fences> {
-  const columns = new FenceColumns();
+): Promise<TimeIndex> {
+  const columns = new TimeIndexBuilder();
   let { line } = from;
   columns.begin(from.byte, line);
   await eachLine(
@@ -74,7 +74,7 @@ export async function buildFences(
   return columns.finish(source.size, line);
 }
 
-class FenceColumns {
+class TimeIndexBuilder {
   /** The first head at or after this byte starts the next block. */
   nextBlock = 0;
   readonly #rows: number[] = [];
@@ -95,8 +95,8 @@ class FenceColumns {
     rows[row + HEADS] = (rows[row + HEADS] ?? 0) + 1;
   }
 
-  finish(size: number, lineCount: number): Fences {
-    return fencesOf(this.#rows, size, lineCount);
+  finish(size: number, lineCount: number): TimeIndex {
+    return timeIndexOf(this.#rows, size, lineCount);
   }
 }
 
@@ -107,11 +107,11 @@ const SETBACK = 5;
 const ROW = 6;
 
 /**
- * Creates fences from rows of six numbers per block: first byte, first line, earliest and latest timestamp
+ * Creates a time index from rows of six numbers per block: first byte, first line, earliest and latest timestamp
  * (Infinity and -Infinity without any), dated heads, and setback. `size` and `lineCount` are those of the
  * file.
  */
-export function fencesOf(rows: ArrayLike<number>, size: number, lineCount: number): Fences {
+export function timeIndexOf(rows: ArrayLike<number>, size: number, lineCount: number): TimeIndex {
   const count = rows.length / ROW;
   const column = (position: number, end?: number): Float64Array => {
     const values = new Float64Array(end === undefined ? count : count + 1);
@@ -131,10 +131,10 @@ export function fencesOf(rows: ArrayLike<number>, size: number, lineCount: numbe
 }
 
 /** Adds the range over all blocks. */
-export const withRange = (columns: Omit<Fences, 'range'>): Fences =>
+export const withRange = (columns: Omit<TimeIndex, 'range'>): TimeIndex =>
   merged(columns, { range: rangeOf(columns) });
 
-function rangeOf({ min, max }: Pick<Fences, 'min' | 'max'>): Fences['range'] {
+function rangeOf({ min, max }: Pick<TimeIndex, 'min' | 'max'>): TimeIndex['range'] {
   let [from, to] = [Infinity, -Infinity];
   for (let block = 0; block < min.length; block++) {
     from = Math.min(from, min[block] ?? Infinity);
