@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type LinePlace, wiresharkFilter } from '#protocol';
+import { type LineLocation, wiresharkFilter } from '#protocol';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
 
@@ -24,7 +24,7 @@ export async function findReferencesAt({ uri, line, character }: PlaceArgument):
 }
 
 /** Opens a line of a log, for a `file:line` link. */
-export async function openLine({ slices }: Services, { uri, line }: LinePlace): Promise<void> {
+export async function openLine({ slices }: Services, { uri, line }: LineLocation): Promise<void> {
   await openAt(slices, { uri: vscode.Uri.parse(uri), line }, { preview: true });
 }
 

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type SliceAnswer, type SliceParams, type SlicePlace, sliceOf } from '#protocol';
+import { type SliceAnswer, type SliceParams, type SlicePosition, sliceOf } from '#protocol';
 import { isHandledLog } from '../languageClient.ts';
 import { placeOf } from '../correlations.ts';
 import type { Services } from '../services.ts';
@@ -126,7 +126,7 @@ export async function askForPlace(
   services: Services,
   argument: SliceArgument,
   title: string,
-): Promise<{ source: string; at: SlicePlace } | undefined> {
+): Promise<{ source: string; at: SlicePosition } | undefined> {
   const log = await chooseLog(services, title, argument instanceof vscode.Uri ? argument : undefined);
   if (!log) return undefined;
   const time = await vscode.window.showInputBox({

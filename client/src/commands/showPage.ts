@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { EditorPage, LinePlace, PageTarget } from '#protocol';
+import type { EditorPage, LineLocation, PageTarget } from '#protocol';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
 import { type IncidentBranch, timesOf } from '../views/incidents/branches.ts';
@@ -21,7 +21,7 @@ export const showPage = (
  */
 export async function openEvidence(
   { page, slices }: Services,
-  { uri, line, text }: LinePlace & { readonly text?: string },
+  { uri, line, text }: LineLocation & { readonly text?: string },
 ): Promise<void> {
   const viewColumn = await page.groupForLogs();
   await openAt(

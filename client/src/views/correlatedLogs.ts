@@ -10,7 +10,7 @@ import {
   type Highlight,
   type Hit,
   type Incident,
-  type LinePlace,
+  type LineLocation,
   type LogHits,
   nodeLabel,
   visibleText,
@@ -244,7 +244,7 @@ function highlightItem(highlight: Highlight, current: Current | undefined): vsco
   return item;
 }
 
-const openLine = ({ uri, line, text }: LinePlace & { readonly text?: string }): vscode.Command => ({
+const openLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): vscode.Command => ({
   title: t('Open'),
   command: OPEN_HIT,
   arguments: [{ log: { uri }, hit: { line, text } }],

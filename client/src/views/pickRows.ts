@@ -7,7 +7,7 @@ import {
   isError,
   type KeyLine,
   type Landing,
-  type LinePlace,
+  type LineLocation,
   type LogHits,
 } from '#protocol';
 import { fileOf, type EditorPlace, placeOf } from '../correlations.ts';
@@ -200,7 +200,7 @@ function hiddenLogsRow({ silent, copies }: OtherLogs): PickRow[] {
   ];
 }
 
-const placeOfLine = ({ uri, line, text }: LinePlace & { readonly text?: string }): EditorPlace => ({
+const placeOfLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): EditorPlace => ({
   uri: fileOf(uri),
   line,
   endLine: line,

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { type NodePlace, visibleText } from '#protocol';
+import { type RecordLocation, visibleText } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
 
 interface RowOptions {
@@ -32,7 +32,7 @@ export function sentenceRow(text: string, icon: vscode.ThemeIcon): vscode.TreeIt
  */
 export function withOpenCommand(
   item: vscode.TreeItem,
-  { uri, line, byteOffset = 0 }: Omit<NodePlace, 'byteOffset'> & { readonly byteOffset?: number },
+  { uri, line, byteOffset = 0 }: Omit<RecordLocation, 'byteOffset'> & { readonly byteOffset?: number },
   message?: string,
 ): vscode.TreeItem {
   const hit = { byteOffset, ...(line === undefined ? {} : { line }), text: message };

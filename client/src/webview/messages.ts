@@ -1,4 +1,4 @@
-import type { Chart, ChosenEnsemble, LinePlace, PageTarget, Timeline, TimelineLine } from '#protocol';
+import type { Chart, ChosenEnsemble, LineLocation, PageTarget, Timeline, TimelineLine } from '#protocol';
 import type { TimeSpan } from './span.ts';
 
 /** An instant on one server, with the pointer's tolerance in ms. */
@@ -8,7 +8,7 @@ export interface Moment {
   readonly withinMs: number;
 }
 
-export type LineToOpen = LinePlace & { readonly text?: string };
+export type LineToOpen = LineLocation & { readonly text?: string };
 
 /** Messages from the page to the extension. */
 export type ToExtension =

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { formatSpan, roleLabel, type RoleStretch } from '#protocol';
+import { formatSpan, roleLabel, type RoleSpan } from '#protocol';
 import {
   type Brush,
   type Marks,
@@ -61,7 +61,7 @@ function paintLabels(brush: Brush, lane: LaneModel, y: number): void {
 /** The painting order. The worst state is last, so that a short outage is visible at every zoom. */
 const ORDER: readonly LaneState[] = ['follower', 'leader', 'unavailable', 'down'];
 
-export function stateOf({ role, serving }: RoleStretch): LaneState {
+export function stateOf({ role, serving }: RoleSpan): LaneState {
   if (!serving) return role === 'down' ? 'down' : 'unavailable';
   return role === 'leading' || role === 'standalone' ? 'leader' : 'follower';
 }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { roleLabel, type RoleStretch, type SessionOutcome } from '#protocol';
+import { roleLabel, type RoleSpan, type SessionOutcome } from '#protocol';
 import { formatSpan, type Lane } from '#protocol';
 import type { Model } from './model.ts';
 import { rounded } from './span.ts';
@@ -36,7 +36,7 @@ export const outcomeText = ({ outcome }: { readonly outcome: SessionOutcome }): 
   })[outcome];
 
 /** Formats `follower` or `looking, not serving`. */
-export function roleText({ role, serving }: Pick<RoleStretch, 'role' | 'serving'>): string {
+export function roleText({ role, serving }: Pick<RoleSpan, 'role' | 'serving'>): string {
   if (role === 'unknown') return t('role unknown');
   return serving ? roleLabel(role) : t('{0}, not serving', roleLabel(role));
 }

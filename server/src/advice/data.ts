@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { hasChange } from '../cluster/version.ts';
 import type { Server } from '../facts/cluster.ts';
-import { fromLog } from '../protocol/fromLog.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { checkServing, start, stop } from './restart.ts';
 import { configName } from './settings.ts';
 import { chained, pathWord, shell, windowsPathWord } from './shell.ts';
@@ -13,9 +13,9 @@ export function directoryNames(site: Site, servers: readonly Server[]): string {
   const [dataDir, dataLogDir] = (['dataDir', 'dataLogDir'] as const).map((key) =>
     commonValue(site, servers, (member) => member[key]),
   );
-  if (dataDir !== undefined && dataDir === dataLogDir) return fromLog(dataDir);
+  if (dataDir !== undefined && dataDir === dataLogDir) return quoteLog(dataDir);
   const named = (key: string, path?: string): string =>
-    path === undefined ? key : t('{0} ({1})', key, fromLog(path));
+    path === undefined ? key : t('{0} ({1})', key, quoteLog(path));
   return t('{0} and {1}', named('dataDir', dataDir), named('dataLogDir', dataLogDir));
 }
 

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { fromLog } from '../protocol/fromLog.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { type Name, NAMES, supports, versionNote } from './names.ts';
 import { commonValue, membersIn, namesOf, serversOf, type Site, type Targets } from './site.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
@@ -7,7 +7,7 @@ import { sentences, type AdviceStep, type Steps } from './step.ts';
 /** Names the configuration file, by its path if all targets have the same. */
 export function configName(site: Site, targets: Targets): string {
   const path = commonValue(site, targets, ({ configPath }) => configPath);
-  return path === undefined ? 'zoo.cfg' : fromLog(path);
+  return path === undefined ? 'zoo.cfg' : quoteLog(path);
 }
 
 export interface SettingOptions {

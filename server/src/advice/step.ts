@@ -5,7 +5,7 @@ import type { Site } from './site.ts';
 
 /** One thing for the operator to do. We print commands and never run them. */
 export interface AdviceStep {
-  /** Whole sentences that make sense without the command. Log text in them is quoted with `fromLog`. */
+  /** Whole sentences that make sense without the command. Log text in them is quoted with `quoteLog`. */
   readonly words: string;
   /** For a POSIX shell. Every value from a log has passed through `shell.ts`. */
   readonly command?: string | undefined;

@@ -10,7 +10,7 @@ import { isPasted } from '../facts/excerpts/shortExcerpts.ts';
 import { capitalised, serverName } from '../facts/names.ts';
 import { errorsAtOnset, errorsDuring, type FatalError, isOvercome } from '../facts/outages/fatalErrors.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
-import { fromLog } from '../protocol/fromLog.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import type { Finding, ProblemFinding, Rule } from './rule.ts';
 
 /** An error that a rule recognised. */
@@ -69,7 +69,7 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
     return {
       certainty: 'proven',
       servers: [server],
-      detail: count > 1 ? t('{0} attempts failed with {1}.', count, fromLog(reason)) : describeError(reason),
+      detail: count > 1 ? t('{0} attempts failed with {1}.', count, quoteLog(reason)) : describeError(reason),
       ...words,
       evidence: [
         asEvidence(error, title, count) ?? quotedLine(line, title, { server }),
@@ -102,7 +102,7 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
   };
 }
 
-export const describeError = (reason: string): string => t('The error was {0}.', fromLog(reason));
+export const describeError = (reason: string): string => t('The error was {0}.', quoteLog(reason));
 
 /** Reports an error in the console output of a server that has no log, or that logs nothing after it. */
 export async function printedProblems(
@@ -155,5 +155,5 @@ export function pathIn(reason: string): string | undefined {
 /** Names the path in an error, or else the data directories. */
 export function pathName(reason: string, site: Site, servers: readonly Server[]): string {
   const path = pathIn(reason);
-  return path === undefined ? directoryNames(site, servers) : fromLog(path);
+  return path === undefined ? directoryNames(site, servers) : quoteLog(path);
 }

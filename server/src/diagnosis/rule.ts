@@ -40,7 +40,7 @@ export interface Rule {
 
 type RuleResult<Result> = Promise<Result | undefined> | Result | undefined;
 
-/** What every finding states. Texts are translated, and quote log text only through `fromLog`. */
+/** What every finding states. Texts are translated, and quote log text only through `quoteLog`. */
 interface Statement {
   /** `proven` if a line states it, `likely` if it is the only reasonable inference, `possible` if others remain. */
   readonly certainty: Certainty;

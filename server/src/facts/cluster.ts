@@ -1,6 +1,6 @@
 import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';
-import type { LinePlace } from '../protocol/incidents.ts';
+import type { LineLocation } from '../protocol/incidents.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -58,7 +58,7 @@ export interface Server {
 export interface Noticed {
   readonly how: 'silence' | 'hung-up' | 'ended' | 'looking';
   readonly by: Server;
-  readonly at: LinePlace;
+  readonly at: LineLocation;
 }
 
 /** A period in which a server did nothing at all: a GC pause or a freeze. */
@@ -72,7 +72,7 @@ export interface ServerPause extends Interval {
   /** The name of a GC pause: `Full GC (Ergonomics)`. */
   readonly title?: string;
   /** The line that reports it; absent if it is inferred from silence. */
-  readonly at?: LinePlace;
+  readonly at?: LineLocation;
 }
 
 /** The leader that a server followed during one period. */

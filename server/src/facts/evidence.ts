@@ -2,7 +2,7 @@ import { blockAt, recordOnLine } from '../files/blockCache.ts';
 import { lineAt } from '../files/slices/sliceText.ts';
 import { type Instant, shift } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
-import type { IncidentLine, LinePlace } from '../protocol/incidents.ts';
+import type { IncidentLine, LineLocation } from '../protocol/incidents.ts';
 import { blocksWhere } from '../reading/indexing/findBlocks.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -11,7 +11,7 @@ import { logsReaching } from './pauses/logSilences.ts';
 import { configLine } from './setup/settings.ts';
 
 /** A line, and what it shows. */
-export interface Evidence extends LinePlace {
+export interface Evidence extends LineLocation {
   readonly title: string;
   /** How many similar lines it represents, itself included. */
   readonly count?: number;
@@ -20,12 +20,12 @@ export interface Evidence extends LinePlace {
 }
 
 /** Creates evidence from a line, if there is one. */
-export const asEvidence = (at: LinePlace | undefined, title: string, count = 1): Evidence | undefined =>
+export const asEvidence = (at: LineLocation | undefined, title: string, count = 1): Evidence | undefined =>
   at && { uri: at.uri, line: at.line, title, ...(count > 1 && { count }) };
 
-export const placeOf = ({ uri, line }: LinePlace): LinePlace => ({ uri, line });
+export const placeOf = ({ uri, line }: LineLocation): LineLocation => ({ uri, line });
 
-export const isSameLine = (a: LinePlace, b: LinePlace | undefined): boolean =>
+export const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
   a.uri === b?.uri && a.line === b.line;
 
 /** Keeps the first piece of evidence for each line. */
@@ -36,7 +36,7 @@ export const distinctLines = (evidence: readonly (Evidence | undefined)[]): Evid
   );
 
 /** Finds the line that begins a role. */
-export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise<LinePlace | undefined> {
+export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise<LineLocation | undefined> {
   if (!at) return undefined;
   const { uri, line, byteOffset } = at;
   if (line !== undefined) return { uri, line };
@@ -45,9 +45,9 @@ export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise
 }
 
 /** Finds the last record of a server within one timeout before an instant. */
-export async function lastLineUpTo(at: Instant, server: Server): Promise<LinePlace | undefined> {
+export async function lastLineUpTo(at: Instant, server: Server): Promise<LineLocation | undefined> {
   const span = { from: shift(at, -server.timeoutMs), to: at };
-  let last: (LinePlace & { readonly before: number }) | undefined;
+  let last: (LineLocation & { readonly before: number }) | undefined;
   for (const { log, clock } of logsReaching(server.logs, span)) {
     try {
       const [from, to] = [clock.toStamp(span.from), clock.toStamp(at)];

@@ -5,7 +5,7 @@ import { causeOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { type Instant, instant } from '../log/instant.ts';
 import { bundleOf } from '../protocol/documentUris.ts';
-import type { LinePlace } from '../protocol/incidents.ts';
+import type { LineLocation } from '../protocol/incidents.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { statOf } from '../reading/source/smallCalls.ts';
 import { pathOfUri } from './fileUris.ts';
@@ -21,7 +21,7 @@ export interface Attachment extends AttachmentType {
 }
 
 /** A line as it was written. */
-export interface RawLine extends LinePlace {
+export interface RawLine extends LineLocation {
   readonly text: string;
 }
 

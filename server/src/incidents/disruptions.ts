@@ -19,7 +19,7 @@ import {
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
 import { findDisruptions, type SessionRecords } from '../facts/sessions/findDisruptions.ts';
 import { cached } from '../log/cached.ts';
-import { fromLog } from '../protocol/fromLog.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { overlapText } from './heldTwice.ts';
@@ -124,7 +124,7 @@ export const joinSentences = (sentences: readonly string[]): string =>
 function givingUpSentence({ library, reason, ms }: ClientEvent): string {
   if (library === 'ClickHouse')
     return reason
-      ? t('ClickHouse ends its session by itself at any error, here {0}.', fromLog(reason))
+      ? t('ClickHouse ends its session by itself at any error, here {0}.', quoteLog(reason))
       : t('ClickHouse ends its session by itself at any error.');
   return library === 'Java' && ms
     ? t('The client gave the session up by itself after {0} without an answer.', formatDuration(ms))
@@ -160,7 +160,7 @@ const MAX_NAMED = 3;
 function lossSentences({ paths, count, successor }: DeletedZnodes, disruption: Disruption): string[] {
   const named = paths
     .slice(0, MAX_NAMED)
-    .map((path) => fromLog(path))
+    .map((path) => quoteLog(path))
     .join(t(', '));
   const deleted =
     count === 1
@@ -173,7 +173,7 @@ function lossSentences({ paths, count, successor }: DeletedZnodes, disruption: D
   const created = t(
     'Session {0} created {1} again {2} later.',
     session,
-    fromLog(path),
+    quoteLog(path),
     formatDuration(Math.max(0, at - disruption.end.at)),
   );
   return [deleted, created, overlapText(successor, disruption)].filter(isText);

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Cluster } from '../facts/cluster.ts';
 import { type Disruption, refusalOf } from '../facts/sessions/disruption.ts';
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
-import { fromLog } from '../protocol/fromLog.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 
 /** A shorter overlap may be an error of the clocks, in ms. */
@@ -26,6 +26,6 @@ export function overlapText(
   return t(
     'For {0}, until the first client learned of its expiry, two clients could believe that they held {1}.',
     formatDuration(overlapMs),
-    fromLog(successor.path),
+    quoteLog(successor.path),
   );
 }

@@ -10,8 +10,8 @@ import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import { fromLog } from '../protocol/fromLog.ts';
 import type { Incident } from '../protocol/incidents.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { FoundIncident } from './classify.ts';
 import { dropoutSentences } from './dropoutTexts.ts';
@@ -248,7 +248,7 @@ function endedMeanwhile({ outages }: FoundIncident): string | undefined {
   for (const outage of outages) {
     const why = failureMeanwhile(outage)?.text.replace(/\.$/, '');
     if (why !== undefined)
-      return t('{0} exited during the outage: {1}.', capitalised(serverName(outage.server)), fromLog(why));
+      return t('{0} exited during the outage: {1}.', capitalised(serverName(outage.server)), quoteLog(why));
   }
   return undefined;
 }

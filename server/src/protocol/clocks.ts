@@ -1,5 +1,5 @@
 import type { ZoneOfLog } from './correlation.ts';
-import type { NodePlace } from './nodePlace.ts';
+import type { RecordLocation } from './recordLocation.ts';
 import type { UnreadFile } from './unread.ts';
 
 /** Asks how the servers' clocks differ. It has no parameters. */
@@ -71,8 +71,8 @@ export interface Skew {
  */
 export interface SkewEvidence {
   what: string;
-  sent: NodePlace & { node: string };
-  received: NodePlace & { node: string };
+  sent: RecordLocation & { node: string };
+  received: RecordLocation & { node: string };
   /** The most that the receiver's clock can be ahead of the sender's, in ms. */
   atMost: number;
 }
@@ -97,6 +97,6 @@ export interface ClockStep {
   after: number;
   before: number;
   /** The first record after it, if a file shows the change. */
-  at?: NodePlace;
+  at?: RecordLocation;
   words: string;
 }

@@ -1,5 +1,5 @@
 import type { ServerName } from './incidents.ts';
-import type { NodePlace } from './nodePlace.ts';
+import type { RecordLocation } from './recordLocation.ts';
 
 /** The leaders of the cluster over time, according to all logs. */
 export interface ClusterHistory {
@@ -8,11 +8,11 @@ export interface ClusterHistory {
   /** The time zone that most servers use. */
   zone: string;
   /** In time order, without gaps. Empty if no log shows a cluster. */
-  stretches: ClusterStretch[];
+  stretches: ClusterPeriod[];
 }
 
 /** A period in which the state of the cluster did not change. Instants are in ms since the Unix epoch. */
-export interface ClusterStretch {
+export interface ClusterPeriod {
   from: number;
   to: number;
   /**
@@ -40,7 +40,7 @@ export interface ClusterStretch {
   /** `epoch 1 · 3 to 5 of 5 available · until it lost its followers`. */
   details: string;
   /** The record that shows best how it began. */
-  at?: NodePlace;
+  at?: RecordLocation;
   /** The UTC offset of the time zone at `from`, in minutes. */
   zoneOffsetMinutes: number;
 }

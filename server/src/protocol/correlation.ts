@@ -1,4 +1,4 @@
-import type { Highlight, Incident, LinePlace, PauseOrFreeze, Writer } from './incidents.ts';
+import type { Highlight, Incident, LineLocation, PauseOrFreeze, Writer } from './incidents.ts';
 import type { MemberAt } from './member.ts';
 import type { UnreadFile } from './unread.ts';
 
@@ -124,7 +124,7 @@ export interface PacketVerdict {
 }
 
 /** A packet in a capture, and what it proves. */
-export interface PacketLine extends LinePlace {
+export interface PacketLine extends LineLocation {
   instant: number;
   title: string;
   text: string;

@@ -58,7 +58,7 @@ export const BUNDLE_SCHEME = 'log-lens-bundle';
 export const BUNDLE_ENDING = /\.(?:gz|tgz|zst|tzst|xz|txz|bz2|tbz2?|lz4|snappy|tar|zip|7z|rar)$/i;
 
 /** An archive and a location in it. */
-export interface BundlePlace {
+export interface BundleLocation {
   /** `file:` URI of the archive. */
   file: string;
   /** One path for each level of nested archives. The last is the target, and '' is an archive's root. */
@@ -70,7 +70,7 @@ export interface BundlePlace {
  * `log-lens-bundle:/cases/node8.tar.gz%21/var/log/zookeeper.log`. A trailing `!` in a name is doubled, so
  * that it is not mistaken for an archive. Encoded as VS Code encodes URIs.
  */
-export function bundleUri({ file, inside }: BundlePlace): string {
+export function bundleUri({ file, inside }: BundleLocation): string {
   const [, authority = '', path = ''] = /^file:(?:\/\/([^/?#]*))?([^?#]*)/.exec(file) ?? [];
   const outer = path.split('/').map((segment) => doubleMarks(decoded(segment)));
   const inner = inside.map((innerPath) => innerPath.split('/').map(doubleMarks).map(encodeSegment).join('/'));
@@ -79,7 +79,7 @@ export function bundleUri({ file, inside }: BundlePlace): string {
 }
 
 /** Parses an archive URI in any encoding. Undefined for any other URI. */
-export function bundleOf(uri: string): BundlePlace | undefined {
+export function bundleOf(uri: string): BundleLocation | undefined {
   const match = /^log-lens-bundle:(?:\/\/([^/?#]*))?(\/[^?#]*)/.exec(uri);
   if (!match) return undefined;
   const places: string[][] = [[]];

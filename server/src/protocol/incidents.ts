@@ -101,11 +101,11 @@ export interface CommonTrait {
   /** For a message: its text, with numbers, ids and addresses masked. */
   template?: string;
   /** A line that shows it. */
-  at?: LinePlace;
+  at?: LineLocation;
 }
 
 /** Something that was changed, as notes or the logs show. */
-export interface Change extends LinePlace {
+export interface Change extends LineLocation {
   instant: number;
   /** `systemctl restart zookeeper on node-41` */
   words: string;
@@ -169,7 +169,7 @@ export interface Incident {
   /** Sentences about the impact on clients that are not in `words`. Set only in the list of incidents. */
   clientImpact?: string[];
   /** For a restart that is recorded in notes: the line that records it. */
-  planned?: LinePlace;
+  planned?: LineLocation;
   /** A short label, cause first: `Full GC 15.7 s · server 4`. */
   title: string;
   /** The impact, for the same row: `quorum kept · rejoined after 15.8 s`. */
@@ -218,7 +218,7 @@ export interface Pattern {
   to: number;
   servers: ServerName[];
   /** The first occurrence. */
-  at: LinePlace;
+  at: LineLocation;
   /** The index of the incident in which it first appears. */
   newIn?: number;
   /** Present when only the newest part of large logs was counted. `from` and `at` are then the first in that part. */
@@ -280,7 +280,7 @@ export interface IncidentCause {
   kind: 'stood-still' | 'jvm-pause' | 'ended' | 'crashed' | 'disk' | 'network' | 'clients' | 'unknown';
   /** `Full GC (Ergonomics) lasting 12.9 s`. */
   words: string;
-  at?: LinePlace;
+  at?: LineLocation;
   /** Present if the logs show that the fault was fixed by this time. `steps` then has no repair. */
   fixedAt?: number;
   /** A ZooKeeper bug that matches the logs and the version. */
@@ -295,7 +295,7 @@ export interface KnownBug {
   /** Describes the bug, and how certain the match is. */
   words: string;
   /** The line with its signature. */
-  at: LinePlace;
+  at: LineLocation;
 }
 
 /** What a step can cost: data, an outage, or security. */
@@ -320,16 +320,16 @@ export interface Outage extends ServerName {
   endUnknown?: true;
   /** What the server did, to follow its name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;
-  at?: LinePlace;
+  at?: LineLocation;
 }
 
 /** A line of a log, 0-based. */
-export interface LinePlace {
+export interface LineLocation {
   uri: string;
   line: number;
 }
 
-export interface IncidentLine extends LinePlace {
+export interface IncidentLine extends LineLocation {
   /** When its event began. For a pause or a slow fsync, that is before the line was logged. */
   instant: number;
   /** Present for a line of zoo.cfg, which has no time. `instant` then only keeps the order. */
@@ -354,11 +354,11 @@ export interface PauseOrFreeze extends ServerName {
   cause: 'gc' | 'process' | 'unknown';
   /** Describes the period and the evidence for it. */
   words: string;
-  at?: LinePlace;
+  at?: LineLocation;
 }
 
 /** A key line around an instant, with our summary: `server 9 timed out waiting for server 8`. */
-export interface Highlight extends LinePlace, Partial<ServerName> {
+export interface Highlight extends LineLocation, Partial<ServerName> {
   instant: number;
   /** Milliseconds after the pivot; negative before it. */
   deltaMs: number;

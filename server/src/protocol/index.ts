@@ -15,7 +15,7 @@ export type * from './documentUris.ts';
 export * from './incidents.ts';
 export type * from './member.ts';
 export type * from './merged.ts';
-export type * from './nodePlace.ts';
+export type * from './recordLocation.ts';
 export type * from './ensembleChoice.ts';
 export * from './nodes.ts';
 export type * from './records.ts';

@@ -1,6 +1,6 @@
 import type { ClusterHistory } from './cluster.ts';
 import type { ZoneOfLog } from './correlation.ts';
-import type { NodePlace } from './nodePlace.ts';
+import type { RecordLocation } from './recordLocation.ts';
 import type { UnreadFile } from './unread.ts';
 
 /** Asks which servers there are. */
@@ -106,7 +106,7 @@ export interface NodeRole {
    * The record that began the role. For `down`, the one that ended it. For a role that began before the log,
    * one that shows it.
    */
-  at?: NodePlace;
+  at?: RecordLocation;
   /** True if the role began before the log. `from` is then the start of the log. */
   beganBefore?: true;
   /** True if the logs show this role for only one instant, as excerpts do. `to` then equals `from`. */
@@ -119,7 +119,7 @@ export interface NodeRole {
 
 export interface NodeConflict {
   words: string;
-  at: NodePlace[];
+  at: RecordLocation[];
 }
 
 /** One fact about a server, with its first occurrence and how often it appears in what was read. */
@@ -128,5 +128,5 @@ export interface NodeEvidence {
   what: string;
   value: string;
   count: number;
-  at: NodePlace;
+  at: RecordLocation;
 }

@@ -2,7 +2,7 @@ import type {
   Change,
   EnsembleName,
   Incident,
-  LinePlace,
+  LineLocation,
   Pattern,
   Problem,
   Recurrence,
@@ -11,7 +11,7 @@ import type {
   PauseOrFreeze,
 } from './incidents.ts';
 import type { ClientLane } from './session.ts';
-import type { RoleStretch } from './timeline.ts';
+import type { RoleSpan } from './timeline.ts';
 import type { UnreadFile } from './unread.ts';
 
 /**
@@ -81,7 +81,7 @@ export interface ReportedServer extends ServerName {
   ensemble?: string | undefined;
   address?: string;
   /** Its roles in time order, clipped to the period. */
-  roles: RoleStretch[];
+  roles: RoleSpan[];
   still: PauseOrFreeze[];
   /** Its key lines, in time order. */
   lines: ReportedLine[];
@@ -99,7 +99,7 @@ export interface ReportedPauses {
   longest?: { from: number; to: number; text: string };
 }
 
-export interface ReportedLine extends LinePlace {
+export interface ReportedLine extends LineLocation {
   instant: number;
   /** The time as the log has it, on its own clock. */
   written: string;

@@ -1,4 +1,4 @@
-import type { IncidentCause, IncidentLine, LinePlace } from './incidents.ts';
+import type { IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
 
 export interface SessionParams {
@@ -66,20 +66,20 @@ export interface SessionInLogs {
   /** The origin of `stampMs`: when the creating server's host booted, or when its wall clock was last set. */
   boot?: { instant: number; plusMinusMs: number; reason: string };
   /** Where it is named. Absent if no log names it. */
-  seen?: { logs: number; lines: number; first?: SessionPlace; last?: SessionPlace };
+  seen?: { logs: number; lines: number; first?: SessionLocation; last?: SessionLocation };
   /** Other ids in the logs with the same Java hash. */
   sharesHashWith: string[];
   /** The steps of its life, in time order. */
   life: SessionStep[];
   /** Why it expired, if the logs show that: `server 4 paused for 15.7 s (Full GC)`. */
-  expiryCause?: { words: string; at?: LinePlace };
+  expiryCause?: { words: string; at?: LineLocation };
   /** Sentences that say what is unknown, and why. */
   notes: string[];
   /** URIs of logs that are still being read. `logLens/settled` signals when they are done. */
   pending: string[];
 }
 
-export interface SessionPlace {
+export interface SessionLocation {
   uri: string;
   /** 0-based. */
   line: number;
@@ -90,7 +90,7 @@ export interface SessionPlace {
 }
 
 /** A step of a session's life, merged across all logs that record it. */
-export interface SessionStep extends SessionPlace {
+export interface SessionStep extends SessionLocation {
   /**
    * `created`, `established`, `requested`, `renewing`, `upgraded`, `moved`, `refused`, `password-wrong`, `expired`, `ended`, `closing`,
    * `closed-by-server`, `expired-by-force`, `client-left` or `disconnected`.
@@ -134,8 +134,8 @@ export interface SessionListed {
   myid: number;
   logs: number;
   lines: number;
-  first?: SessionPlace;
-  last?: SessionPlace;
+  first?: SessionLocation;
+  last?: SessionLocation;
 }
 
 /** A client on the timeline. */
@@ -155,6 +155,6 @@ export interface ClientLane {
     /** `the client paused 56 s for GC`. */
     words: string;
     /** The line that shows the cause. */
-    at?: LinePlace;
+    at?: LineLocation;
   }[];
 }

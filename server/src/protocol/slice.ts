@@ -4,11 +4,11 @@ import type { Slice } from './documentUris.ts';
  * The position to cut a slice around: a 0-based line, the byte offset of a hit without a line, or a time. A
  * time without a time zone is on the log's own clock.
  */
-export type SlicePlace = { line: number } | { byte: number } | { time: string } | { instant: number };
+export type SlicePosition = { line: number } | { byte: number } | { time: string } | { instant: number };
 
 /** Asks for a slice: around a position in a log, before or after another slice, or a known slice again. */
 export type SliceParams = SliceOptions &
-  ({ source: string; at: SlicePlace } | { slice: string; step: 'earlier' | 'later' } | { slice: string });
+  ({ source: string; at: SlicePosition } | { slice: string; step: 'earlier' | 'later' } | { slice: string });
 
 export interface SliceOptions {
   /** The maximum size of a slice: 64 KiB to 16 MiB. Default: 2 MiB. */

@@ -38,7 +38,7 @@ export interface ShownZone {
 export interface Lane extends ServerName {
   address?: string;
   /** Its roles, in time order. */
-  roles: RoleStretch[];
+  roles: RoleSpan[];
   /** The server's pauses and freezes. `isInferred` is set if no line reports one. */
   still: { from: number; to: number; words: string; cause?: PauseOrFreeze['cause']; isInferred?: true }[];
   /** Pauses of its JVM over 50 ms, in time order, none within another. */
@@ -48,7 +48,7 @@ export interface Lane extends ServerName {
 }
 
 /** A period in which a server had one role. `serving` is false if it served no clients. */
-export interface RoleStretch {
+export interface RoleSpan {
   from: number;
   to: number;
   /** As {@link NodeRole.role}. */

@@ -3,7 +3,7 @@ import { clocks as clocksIn } from '../features/clocks/clocks.ts';
 import type { Instant } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { ClocksAnswer, ClockStep, NodeClock, Skew } from '../protocol/clocks.ts';
-import type { NodePlace } from '../protocol/nodePlace.ts';
+import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatDelta } from '../protocol/spans.ts';
 import { padded } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
@@ -86,7 +86,7 @@ const row = (label: string, text: string): string => `  ${padded(label, 11)}${vi
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: ClocksAnswer): ClocksAnswer {
-  const toOneBasedPlace = <Place extends NodePlace>(at: Place): Place =>
+  const toOneBasedPlace = <Place extends RecordLocation>(at: Place): Place =>
     at.line === undefined ? at : { ...at, line: at.line + 1 };
   const toOneBasedSkew = (skew: Skew): Skew => ({
     ...skew,

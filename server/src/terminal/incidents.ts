@@ -5,7 +5,7 @@ import { forReaders } from '../features/render/forReaders.ts';
 import { headingOf, layoutIn, omissionBlocks } from '../features/render/incidentBlocks.ts';
 import { asText } from '../features/render/text.ts';
 import { mostCommonZone } from '../features/servers/cluster.ts';
-import { type Incident, type IncidentsAnswer, type LinePlace, otherNotes } from '../protocol/incidents.ts';
+import { type Incident, type IncidentsAnswer, type LineLocation, otherNotes } from '../protocol/incidents.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -71,9 +71,12 @@ const withOneBasedLines = (answer: IncidentsAnswer): IncidentsAnswer => ({
   ...(answer.changes ? { changes: answer.changes.map(toOneBasedPlace) } : {}),
 });
 
-export const toOneBasedPlace = <Place extends LinePlace>(at: Place): Place => ({ ...at, line: at.line + 1 });
+export const toOneBasedPlace = <Place extends LineLocation>(at: Place): Place => ({
+  ...at,
+  line: at.line + 1,
+});
 
-const withOneBasedPlace = <Item extends { at?: LinePlace }>(item: Item): Item =>
+const withOneBasedPlace = <Item extends { at?: LineLocation }>(item: Item): Item =>
   item.at ? { ...item, at: toOneBasedPlace(item.at) } : item;
 
 /** Converts the line numbers of an incident to 1-based ones. */

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Instant } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { ClusterHistory } from '../protocol/cluster.ts';
-import type { NodePlace } from '../protocol/nodePlace.ts';
+import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { padded, textWidth } from '../protocol/textWidth.ts';
 import { visibleText } from '../protocol/visibleText.ts';
@@ -10,7 +10,7 @@ import { visibleText } from '../protocol/visibleText.ts';
 /** Formats the leaders over time, one line per period. Returns '' if the logs show none. */
 export function leadersText(
   { stretches, zone }: ClusterHistory,
-  describePlace: (at: NodePlace) => string,
+  describePlace: (at: RecordLocation) => string,
 ): string {
   if (stretches.length === 0) return '';
   const widest = Math.max(...stretches.map(({ title }) => textWidth(title)));

@@ -3,7 +3,6 @@ import { nodes as nodesIn } from '../features/servers/nodes.ts';
 import type { Instant } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { ClusterHistory } from '../protocol/cluster.ts';
-import type { NodePlace } from '../protocol/nodePlace.ts';
 import {
   byEnsemble,
   type EnsembleNodes,
@@ -11,14 +10,15 @@ import {
   type NodeRole,
   type NodesAnswer,
 } from '../protocol/nodes.ts';
+import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { padded } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type Arguments, UsageError } from './arguments.ts';
+import { leadersText } from './leaders.ts';
 import { noServer, openPaths, warnOfUnread } from './openPaths.ts';
 import { describePlace, warn, shownPath } from './shown.ts';
-import { leadersText } from './leaders.ts';
 
 /** `log-lens nodes PATH…`: prints the servers and leaders of the cluster. */
 export async function nodes(args: Arguments, print: (text: string) => void): Promise<number> {
@@ -129,7 +129,7 @@ function roleText(
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: NodesAnswer): NodesAnswer {
-  const toOneBasedPlace = (at: NodePlace): NodePlace =>
+  const toOneBasedPlace = (at: RecordLocation): RecordLocation =>
     at.line === undefined ? at : { ...at, line: at.line + 1 };
   const toOneBasedHistory = (cluster: ClusterHistory): ClusterHistory => ({
     ...cluster,

@@ -6,7 +6,7 @@ import { asMarkdown } from '../features/render/markdown.ts';
 import { pageOf } from '../features/report/page.ts';
 import { report as readReport } from '../features/report/report.ts';
 import { readingProblem } from '../files/logFile.ts';
-import type { LinePlace } from '../protocol/incidents.ts';
+import type { LineLocation } from '../protocol/incidents.ts';
 import type { Report, ReportSubject } from '../protocol/report.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -63,7 +63,7 @@ async function subjectOf(args: Arguments, snapshot: Snapshot): Promise<ReportSub
   return spanOf(args, snapshot);
 }
 
-const withOneBasedPlace = <Item extends { at?: LinePlace }>(item: Item): Item =>
+const withOneBasedPlace = <Item extends { at?: LineLocation }>(item: Item): Item =>
   item.at ? { ...item, at: toOneBasedPlace(item.at) } : item;
 
 /** Converts the line numbers of a report to 1-based ones. */

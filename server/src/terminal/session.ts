@@ -2,7 +2,7 @@ import { forReaders } from '../features/render/forReaders.ts';
 import { withDisruptions } from '../features/sessions/disruptions.ts';
 import { session as explainSession } from '../features/sessions/session.ts';
 import { sessionText, zoneOfSession } from '../features/sessions/sessionText.ts';
-import { type LinePlace, otherNotes } from '../protocol/incidents.ts';
+import { type LineLocation, otherNotes } from '../protocol/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../protocol/session.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -72,7 +72,7 @@ const toOneBasedDisruption = ({ cause, lines, ...disruption }: SessionDisruption
 });
 
 /** Converts the line number of a place to a 1-based one. */
-export const toOneBasedPlace = <Place extends LinePlace>(place: Place): Place => ({
+export const toOneBasedPlace = <Place extends LineLocation>(place: Place): Place => ({
   ...place,
   line: place.line + 1,
 });

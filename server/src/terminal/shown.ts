@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundleOf } from '../protocol/documentUris.ts';
-import type { NodePlace } from '../protocol/nodePlace.ts';
+import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { nameOfText } from '../workspace/pastedText.ts';
 import { eraseProgress } from './progress.ts';
@@ -14,7 +14,7 @@ export function warn(text: string): void {
 }
 
 /** Formats `node8/zookeeper.log:88`, or the byte offset if the line is unknown. */
-export const describePlace = ({ uri, line, byteOffset }: NodePlace): string =>
+export const describePlace = ({ uri, line, byteOffset }: RecordLocation): string =>
   line === undefined ? t('{0} at byte {1}', shownPath(uri), byteOffset) : `${shownPath(uri)}:${line + 1}`;
 
 /**

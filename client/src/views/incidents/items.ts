@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type IncidentLine,
-  type LinePlace,
+  type LineLocation,
   type PageTarget,
   type Pattern,
   targetOf,
@@ -99,7 +99,7 @@ function withPageCommand(item: vscode.TreeItem, target: PageTarget): vscode.Tree
 
 function withEvidenceCommand(
   item: vscode.TreeItem,
-  { uri, line }: LinePlace,
+  { uri, line }: LineLocation,
   text?: string,
 ): vscode.TreeItem {
   item.command = { title: t('Open'), command: OPEN_EVIDENCE, arguments: [{ uri, line, text }] };

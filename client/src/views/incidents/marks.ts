@@ -3,7 +3,7 @@ import {
   type Incident,
   type IncidentLine,
   type IncidentsAnswer,
-  type LinePlace,
+  type LineLocation,
   type PageTarget,
   type Problem,
   type Step,
@@ -12,7 +12,7 @@ import {
 
 /** A cause as the Problems panel shows it, on one line of one file. */
 export interface Mark {
-  readonly at: LinePlace & Partial<Pick<IncidentLine, 'level' | 'text'>>;
+  readonly at: LineLocation & Partial<Pick<IncidentLine, 'level' | 'text'>>;
   /** The id of the rule. */
   readonly id: string;
   readonly severity: 'error' | 'warning' | 'information';

@@ -2,12 +2,12 @@ import { t } from '@vscode/l10n';
 import {
   byEnsemble,
   type ClusterHistory,
-  type ClusterStretch,
+  type ClusterPeriod,
   type EnsembleNodes,
   type Node,
   type NodeConflict,
   type NodeEvidence,
-  type NodePlace,
+  type RecordLocation,
   type NodeRole,
   type NodesAnswer,
 } from '#protocol';
@@ -20,7 +20,7 @@ export type NodeBranch =
   | { readonly kind: 'cluster'; readonly cluster: ClusterHistory; readonly ensemble?: string }
   | {
       readonly kind: 'stretch';
-      readonly stretch: ClusterStretch;
+      readonly stretch: ClusterPeriod;
       readonly isOneDay: boolean;
       /** True before the first leader. */
       readonly isStart: boolean;
@@ -33,7 +33,7 @@ export type NodeBranch =
   | { readonly kind: 'role'; readonly role: NodeRole; readonly isOneDay: boolean }
   | { readonly kind: 'facts'; readonly node: Node }
   | { readonly kind: 'fact'; readonly fact: Fact }
-  | { readonly kind: 'place'; readonly at: NodePlace }
+  | { readonly kind: 'place'; readonly at: RecordLocation }
   | { readonly kind: 'others'; readonly uris: readonly string[] }
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'note'; readonly text: string };
@@ -42,7 +42,7 @@ export type NodeBranch =
 export interface Fact {
   readonly what: string;
   readonly value: string;
-  readonly places: readonly NodePlace[];
+  readonly places: readonly RecordLocation[];
 }
 
 /** The maximum number of facts or leader changes in a list. A forged log may name thousands of addresses. */
@@ -149,7 +149,7 @@ const FACT_ORDER = [
 
 /** Groups evidence into facts, so that a fact stated in several files is one row. */
 function factsOf(evidence: readonly NodeEvidence[]): Fact[] {
-  const facts = new Map<string, Fact & { readonly places: NodePlace[] }>();
+  const facts = new Map<string, Fact & { readonly places: RecordLocation[] }>();
   for (const { what, value, at } of evidence) {
     const key = `${what} ${value}`;
     const fact = facts.get(key);

@@ -6,7 +6,7 @@ import { stackTraceOf } from '../../facts/messages/stackTrace.ts';
 import { fullText } from '../../facts/peers/joinLog.ts';
 import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 
 /**
  * A known ZooKeeper bug that is visible in logs. It is never a cause by itself: a rule finds the fault, and
@@ -46,7 +46,7 @@ export interface SearchScope {
 /** The line that shows a bug. The version that counts is that of the process that logged it. */
 export type Signature = Message | ClientSignature;
 
-export interface ClientSignature extends LinePlace {
+export interface ClientSignature extends LineLocation {
   readonly client: ClientLog;
   readonly at: Instant;
   readonly text: string;

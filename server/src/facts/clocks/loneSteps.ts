@@ -4,7 +4,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { firstStampOf } from '../../files/packed/packedLog.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
 import type { Omissions } from '../omissions.ts';
@@ -16,7 +16,7 @@ export interface LoneStep {
   /** The last record before the step, and the first one after it. */
   readonly after: Instant;
   readonly before: Instant;
-  readonly at: LinePlace & { readonly byteOffset: number };
+  readonly at: LineLocation & { readonly byteOffset: number };
 }
 
 const MIN_STEP_MS = 2_000;

@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { lineAt } from '../../files/slices/sliceText.ts';
 import type { Clock, MeasuredStep } from '../../log/clock.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
@@ -54,7 +54,7 @@ const isInterruption = ({ byMs, after, before }: LoneStep, periods: readonly Rol
 export const commitLines = (
   { commits }: MeasuredStep,
   { logs }: Cluster,
-): Promise<(LinePlace | undefined)[]> =>
+): Promise<(LineLocation | undefined)[]> =>
   Promise.all(
     commits.map(async ({ uri, byteOffset }) => {
       const log = logs.find((dated) => dated.log.uri === uri)?.log;

@@ -2,7 +2,7 @@ import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { ENDING } from '../../log/format.ts';
 import { type Instant, instant, type Interval, shift, stamp } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { lineEnd } from '../../reading/records/block.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
@@ -13,7 +13,7 @@ import { pauseUntil } from '../pauses/serverPauses.ts';
 import { nextPeriod, periodsBegunIn } from '../roles/periods.ts';
 import { silentSinceFor, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
 
-type JvmEnd = LinePlace & { readonly at: Instant };
+type JvmEnd = LineLocation & { readonly at: Instant };
 
 /** How the process of a server ended as its outage began. */
 export interface ProcessEnd {

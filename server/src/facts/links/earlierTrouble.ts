@@ -4,7 +4,7 @@ import { type Instant, type Interval, shift, type Stamp } from '../../log/instan
 import { isQuorumPort, portOf } from '../../log/ports.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { CorrelationWindow } from '../../protocol/correlation.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
@@ -30,7 +30,7 @@ export interface ConnectionTrouble {
   /** `retransmission`. */
   readonly kind: string;
   /** The line that shows it. */
-  readonly at: LinePlace;
+  readonly at: LineLocation;
 }
 
 /**

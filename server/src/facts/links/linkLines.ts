@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { LinkEvent } from '../../log/server.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { writersOf } from '../../workspace/nodes/logFacts.ts';
@@ -10,7 +10,7 @@ import type { ScannedKind } from '../messages/logMessage.ts';
 import { scannedRows } from '../messages/scannedRows.ts';
 
 /** A line about the connection between a leader and a learner. `writer` and `learner` are filled in from all other lines. */
-export interface LinkLine extends LinkEvent, LinePlace {
+export interface LinkLine extends LinkEvent, LineLocation {
   readonly at: Instant;
   /** The host part of `address`. */
   readonly host: string | undefined;

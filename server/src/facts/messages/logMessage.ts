@@ -1,13 +1,13 @@
 import type { MessageKind } from '../../formats/zookeeper/catalogue/kinds.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { Fields, Level, LogRecord } from '../../log/record.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
 export type { MessageKind, ScannedException, ScannedKind } from '../../formats/zookeeper/catalogue/kinds.ts';
 
 /** A record of a server log, in true time. */
-export interface LogMessage extends LinePlace {
+export interface LogMessage extends LineLocation {
   readonly at: Instant;
   readonly byteOffset: number;
   /** Its `kind` in the catalogue of ZooKeeper's messages. */

@@ -3,7 +3,7 @@ import { warningsWithin } from '../../files/warningsWithin.ts';
 import { type Instant, instant, type Span, stamp } from '../../log/instant.ts';
 import type { Level, LogRecord } from '../../log/record.ts';
 import { maskSecrets } from '../../log/secrets.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -20,7 +20,7 @@ export interface WarningGroup {
   to: Instant;
   readonly servers: Set<Server>;
   /** The first of them. */
-  at: LinePlace;
+  at: LineLocation;
 }
 
 /** Blocks that are searched at once. */

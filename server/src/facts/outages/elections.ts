@@ -1,5 +1,5 @@
 import { type Interval, shift } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { Server } from '../cluster.ts';
 import { messagesOf } from '../messages/messages.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
@@ -33,7 +33,7 @@ export async function withUnloggedElection(outage: ServerOutage): Promise<Server
 }
 
 /** The first warning of an election: it usually names the address that was not reached. */
-export async function firstWarning(server: Server, { from }: Interval): Promise<LinePlace | undefined> {
+export async function firstWarning(server: Server, { from }: Interval): Promise<LineLocation | undefined> {
   const [warning] = await messagesOf(server, 'warnings', { from, to: shift(from, server.timeoutMs) });
   return warning && { uri: warning.uri, line: warning.line };
 }

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { instant } from '../../log/instant.ts';
-import { fromLog } from '../../protocol/fromLog.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isServing, type Server, troublesBetween } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
@@ -67,14 +67,14 @@ export function failedStartText(outage: ServerOutage): string | undefined {
   if (text === undefined) return undefined;
   const starts = failedStarts(outage).length;
   return starts === 0
-    ? t('Repeated attempts to follow the leader failed: {0}.', fromLog(exceptionOf(text)))
+    ? t('Repeated attempts to follow the leader failed: {0}.', quoteLog(exceptionOf(text)))
     : startText(starts, exceptionOf(text));
 }
 
 export const startText = (count: number, reason: string): string =>
   count === 1
-    ? t('One start attempt failed: {0}.', fromLog(reason))
-    : t('{0} start attempts failed: {1}.', count, fromLog(reason));
+    ? t('One start attempt failed: {0}.', quoteLog(reason))
+    : t('{0} start attempts failed: {1}.', count, quoteLog(reason));
 
 /** The exception in the text of a record, without its package; the whole text if there is none. */
 export const exceptionOf = (text: string): string =>

@@ -1,5 +1,5 @@
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
@@ -36,7 +36,7 @@ export interface ServerOutage extends Interval {
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
   /** Set if the outage is known only from a lost connection in an excerpt. */
   readonly dropout?: {
-    readonly line: LinePlace | undefined;
+    readonly line: LineLocation | undefined;
     readonly isConnectFailed: boolean;
     /** True if other learners dropped out at the same time. */
     readonly isOneOfSeveral: boolean;

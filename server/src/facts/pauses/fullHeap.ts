@@ -2,7 +2,7 @@ import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -12,7 +12,7 @@ import { NEAR_MS } from '../outages/failures.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 
 /** Full GCs in a row that left the heap full. The place is that of the last one. */
-export interface FullHeap extends Interval, LinePlace {
+export interface FullHeap extends Interval, LineLocation {
   readonly count: number;
   /** True if the run began before the part of the log that was read. */
   readonly isCut: boolean;

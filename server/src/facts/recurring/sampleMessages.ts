@@ -1,7 +1,7 @@
 import { blocksInSpans, recordsInSpans } from '../../files/recordsInSpans.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { maskedText } from '../messages/repeatedWarnings.ts';
@@ -20,7 +20,7 @@ export interface SampledMessage extends Sightings {
   readonly covered: Span[];
   readMs: number;
   /** Its line at each of `times`. */
-  readonly places: Map<number, LinePlace>;
+  readonly places: Map<number, LineLocation>;
 }
 
 /** Bytes that are read of one log, and of all logs. */

@@ -1,13 +1,13 @@
 import { bisect, countBelow } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { PeerSign } from '../../log/server.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { only } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Followed, isSameEpoch, MAX_UNLOGGED_MS, type Server } from '../cluster.ts';
 
 /** What a server logged about its peers, in true time. */
-export interface DatedPeerSign extends PeerSign, LinePlace {
+export interface DatedPeerSign extends PeerSign, LineLocation {
   readonly at: Instant;
 }
 

@@ -1,6 +1,6 @@
 import { countBelow } from '../../log/bisect.ts';
 import { type Instant, instant, shift } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Followed,
@@ -18,7 +18,7 @@ export interface PeerObservation {
   readonly at: Instant;
   readonly role: 'leading' | 'following' | 'looking' | 'down';
   readonly by: Server;
-  readonly place: LinePlace;
+  readonly place: LineLocation;
   readonly noticed?: Noticed['how'];
 }
 

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { membershipOf, type Reconfiguration, removalsOf } from '../../workspace/nodes/membership.ts';
 import type { Cluster } from '../cluster.ts';
 import { lineOfRole } from '../evidence.ts';
@@ -16,7 +16,7 @@ const reconfigurationsOf = ({ ensemble }: Cluster): readonly Reconfiguration[] =
 export const lineOfReconfiguration = (
   { at, place }: Reconfiguration,
   cluster: Cluster,
-): Promise<LinePlace | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, at: place }, cluster);
+): Promise<LineLocation | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, at: place }, cluster);
 
 /** `Reconfiguration: servers 4 and 5 removed`. */
 export function reconfigurationText({ before, after }: Reconfiguration): string {
@@ -45,7 +45,7 @@ export function reconfigurationText({ before, after }: Reconfiguration): string 
 /** The reconfigurations as changes to show beside the incidents. */
 export async function reconfigurationChanges(
   cluster: Cluster,
-): Promise<(LinePlace & { at: Instant; words: string })[]> {
+): Promise<(LineLocation & { at: Instant; words: string })[]> {
   const changes = [];
   const newest = cluster.omissions.keepNewest(
     reconfigurationsOf(cluster),

@@ -1,12 +1,12 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { findPauses } from '../pauses/findPauses.ts';
 import type { ClientLog } from './clientLogs.ts';
 import { type Disruption, expiryOf } from './disruption.ts';
 
 /** A GC pause of a client. */
-export interface ClientPause extends Interval, LinePlace {
+export interface ClientPause extends Interval, LineLocation {
   /** The collector's name for it, or the application's line that reports it. */
   readonly text: string;
   /** When it was logged. */

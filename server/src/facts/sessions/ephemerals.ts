@@ -1,17 +1,21 @@
 import { type Instant, shift } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Disruption } from './disruption.ts';
 
 /** The ephemeral znodes that an expiry deleted. */
-export interface DeletedZnodes extends LinePlace {
+export interface DeletedZnodes extends LineLocation {
   /** Log text; the first 20. */
   readonly paths: readonly string[];
   readonly count: number;
   /** The first creation of one of these paths afterwards. */
-  readonly successor?: LinePlace & { readonly path: string; readonly session: string; readonly at: Instant };
+  readonly successor?: LineLocation & {
+    readonly path: string;
+    readonly session: string;
+    readonly at: Instant;
+  };
 }
 
 /** How long after a disruption, and among how many transactions, a successor is looked for. */

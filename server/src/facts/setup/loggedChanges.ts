@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
@@ -8,7 +8,7 @@ import { serverName } from '../names.ts';
 import { bannerOf } from './banners.ts';
 
 /** A start of a server with another version, heap size or setting than before. */
-export interface LoggedChange extends LinePlace {
+export interface LoggedChange extends LineLocation {
   readonly server: Server;
   readonly at: Instant;
   /** `syncLimit 5 → 10, maximum heap 92MB → 185MB`. */

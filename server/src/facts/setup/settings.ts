@@ -2,17 +2,17 @@ import type { ConfiguredServer } from '../../cluster/zooCfg.ts';
 import { cached } from '../../log/cached.ts';
 import { isSecretName } from '../../log/secretNames.ts';
 import { MASK, maskSecrets } from '../../log/secrets.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { type ConfigFile, configFilesOf } from '../../workspace/nodes/configFiles.ts';
 import type { Cluster, Server } from '../cluster.ts';
 
 /** The value of a key in zoo.cfg. It can be evidence as it is: `titled(setting, …)`. */
-export interface Setting extends LinePlace {
+export interface Setting extends LineLocation {
   readonly value: string;
 }
 
 /** A `server.N` line. A server with several addresses has one entry for each. */
-export type ServerEntry = ConfiguredServer & LinePlace;
+export type ServerEntry = ConfiguredServer & LineLocation;
 
 /** A server's configuration when the files were collected. It may have been different earlier in the logs. */
 export interface ServerConfig {
@@ -53,7 +53,7 @@ export const settingsOf = cached((server: Server, { ensemble }: Cluster): Server
 
 /** Reads a line of a configuration file for quoting. Secrets are masked. */
 export function configLine(
-  { uri, line }: LinePlace,
+  { uri, line }: LineLocation,
   { ensemble }: Cluster,
 ): { readonly text: string; readonly node?: string; readonly myid?: number } | undefined {
   const file = configFilesOf(ensemble.roster).find((config) => config.uri === uri);

@@ -4,7 +4,7 @@ import type { TroubleKind } from '../../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../../facts/messages/troubleTexts.ts';
 import { serverName } from '../../facts/names.ts';
 import type { Interval } from '../../log/instant.ts';
-import type { Highlight, LinePlace } from '../../protocol/incidents.ts';
+import type { Highlight, LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 
@@ -39,7 +39,7 @@ interface TroubleGroup {
 
 interface HighlightOrigin {
   readonly instant: number;
-  readonly at: LinePlace | undefined;
+  readonly at: LineLocation | undefined;
 }
 
 /** Finds the server log lines that explain a span, best first. The pivot's own line is left out. */

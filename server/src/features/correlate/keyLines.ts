@@ -8,7 +8,7 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Correlation, KeyLine } from '../../protocol/correlation.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { isDebug, isError, LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
@@ -77,14 +77,15 @@ export async function keyLinesOf(
     .sort((a, b) => b.weight - a.weight || Math.abs(a.highlight.deltaMs) - Math.abs(b.highlight.deltaMs))
     .slice(0, MAX_HIGHLIGHTS);
   const lines = await Promise.all(ranked.map(({ highlight }) => withRecord(highlight, cluster, control)));
-  const isOverlap = (line: LinePlace): boolean => isSameLine(line, answer.overlappingPauses?.[0]);
+  const isOverlap = (line: LineLocation): boolean => isSameLine(line, answer.overlappingPauses?.[0]);
   return {
     highlights: lines.filter((line) => isOverlap(line) || !isSameLine(line, incident?.cause.at)),
     keyLines: lines.slice(0, MAX_KEY_LINES).sort((a, b) => a.instant - b.instant),
   };
 }
 
-const isSameLine = (a: LinePlace, b: LinePlace | undefined): boolean => a.uri === b?.uri && a.line === b.line;
+const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
+  a.uri === b?.uri && a.line === b.line;
 
 /** Keeps the first candidate for each line, with the greatest weight of all that name it. */
 function distinct(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[] {
@@ -110,7 +111,7 @@ function notablePauses({ pauses, at }: KeyLineContext): ServerPause[] {
 
 /** The fields of a key line that follow from its place and its time. */
 function located(
-  { uri, line }: LinePlace,
+  { uri, line }: LineLocation,
   loggedAt: number,
   { cluster, at }: KeyLineContext,
 ): Omit<KeyLine, 'title' | 'text'> {

@@ -1,7 +1,7 @@
 import type { Location } from 'vscode-languageserver-types';
 import { fileOf } from '../../files/partAt.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 
 /**
  * Lists the lines of a correlation to jump to, most relevant first.
@@ -17,7 +17,7 @@ export function placesInOtherLogs(
   const nearest = logs
     .filter(({ hits }) => hits.length > 0)
     .map(({ uri, nearest: hit }) => ({ uri, line: hit?.line }));
-  const hasLine = (place: { uri: string; line: number | undefined }): place is LinePlace =>
+  const hasLine = (place: { uri: string; line: number | undefined }): place is LineLocation =>
     place.line !== undefined;
   const places = new Map(
     [...important, ...nearest]

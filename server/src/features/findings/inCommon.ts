@@ -12,8 +12,8 @@ import {
 import { leaderDuring } from '../../facts/roles/leaders.ts';
 import { instant } from '../../log/instant.ts';
 import { offsetMinutes } from '../../log/zone.ts';
-import { fromLog } from '../../protocol/fromLog.ts';
 import type { CommonTrait, Incident } from '../../protocol/incidents.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -107,8 +107,8 @@ function messageTrait(
 ): CommonTrait {
   const { event, template, log, places } = message;
   const quoted = isSummarised(log.log.recognition.format.id)
-    ? t('{0} (decoded)', fromLog(template))
-    : fromLog(template);
+    ? t('{0} (decoded)', quoteLog(template))
+    : quoteLog(template);
   const what = event ? eventName(event) : quoted;
   const lead = formatDuration(Math.ceil(Math.max(...leads.map(({ ms }) => ms)) / 1000) * 1000);
   const { hits, of } = occurrences;

@@ -5,7 +5,7 @@ import { allRecords, isPastedText, shortExcerpts } from '../../facts/excerpts/sh
 import { whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
-import { fromLog } from '../../protocol/fromLog.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';
 
 const MAX_NOTES = 5;
@@ -48,7 +48,7 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
         ? t('This message is not known, so it may or may not matter.')
         : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
-    const quote = fromLog(shortened(textOfRecord(record), MAX_QUOTE));
+    const quote = quoteLog(shortened(textOfRecord(record), MAX_QUOTE));
     const words = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
     notes.set(meaning, { words, isHarmless: reason !== undefined });
   }

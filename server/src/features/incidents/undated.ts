@@ -4,7 +4,7 @@ import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
 import { labelled } from '../../incidents/titles.ts';
 import type { StandIn } from '../../log/format.ts';
-import type { Incident, IncidentsAnswer, LinePlace, Problem } from '../../protocol/incidents.ts';
+import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
@@ -113,7 +113,10 @@ async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Proble
 }
 
 function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
-  const inLog = <Place extends LinePlace>(at: Place): Place => ({ ...at, line: lines[at.line]?.line ?? 0 });
+  const inLog = <Place extends LineLocation>(at: Place): Place => ({
+    ...at,
+    line: lines[at.line]?.line ?? 0,
+  });
   const { at, knownBug } = problem.cause;
   return {
     ...problem,

@@ -10,7 +10,7 @@ import type {
   BundleStat,
   OpenedBundle,
 } from '../../protocol/bundle.ts';
-import { BUNDLE_ENDING, bundleOf, type BundlePlace, bundleUri } from '../../protocol/documentUris.ts';
+import { BUNDLE_ENDING, bundleOf, type BundleLocation, bundleUri } from '../../protocol/documentUris.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
@@ -121,15 +121,15 @@ export async function readBundle(
   });
 }
 
-function placeOf({ uri }: BundleParams): BundlePlace {
+function placeOf({ uri }: BundleParams): BundleLocation {
   const place = bundleOf(uri);
   if (place) return place;
-  if (uri.startsWith('file:')) return bundleOf(bundleUri({ file: uri, inside: [''] })) as BundlePlace;
+  if (uri.startsWith('file:')) return bundleOf(bundleUri({ file: uri, inside: [''] })) as BundleLocation;
   throw new CannotAnswer(t("{0}: only archives on this machine's disk can be opened.", uri));
 }
 
 /** Splits a place into the innermost archive and the path within it. */
-const splitPlace = ({ file, inside }: BundlePlace): { outer: BundlePlace; path: string } => ({
+const splitPlace = ({ file, inside }: BundleLocation): { outer: BundleLocation; path: string } => ({
   outer: { file, inside: inside.slice(0, -1) },
   path: (inside.at(-1) ?? '').replace(/\/$/, ''),
 });
@@ -137,7 +137,7 @@ const splitPlace = ({ file, inside }: BundlePlace): { outer: BundlePlace; path: 
 /** Runs `answer`, and turns its errors into {@link CannotAnswer} with the name of the file. */
 async function withPlainErrors<Result>(
   workspace: Workspace,
-  place: BundlePlace,
+  place: BundleLocation,
   { signal }: TaskControl,
   answer: () => Promise<Result>,
 ): Promise<Result> {

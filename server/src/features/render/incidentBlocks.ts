@@ -11,7 +11,7 @@ import type {
   IncidentCause,
   IncidentLine,
   IncidentsAnswer,
-  LinePlace,
+  LineLocation,
   Problem,
   ServerName,
 } from '../../protocol/incidents.ts';
@@ -177,7 +177,7 @@ export const evidenceField = (lines: readonly IncidentLine[], layout: OutputStyl
     ? []
     : [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, layout)) }];
 
-export const placeName = ({ uri, line }: LinePlace, { nameOf }: OutputStyle): string =>
+export const placeName = ({ uri, line }: LineLocation, { nameOf }: OutputStyle): string =>
   `${nameOf(uri)}:${line + 1}`;
 
 /** Quotes a line without its level, which GC logs and packets do not have. */

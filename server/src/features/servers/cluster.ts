@@ -3,7 +3,7 @@ import type { Place } from '../../log/server.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
-import type { NodePlace } from '../../protocol/nodePlace.ts';
+import type { RecordLocation } from '../../protocol/recordLocation.ts';
 import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../workspace/nodes/clusterStretch.ts';
 import { clusterTimeline } from '../../workspace/nodes/clusterTimeline.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
@@ -35,7 +35,7 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
   };
 }
 
-export const toProtocolPlace = ({ uri, line, byteOffset }: Place): NodePlace => ({
+export const toProtocolPlace = ({ uri, line, byteOffset }: Place): RecordLocation => ({
   uri,
   ...(line === undefined ? {} : { line }),
   byteOffset,

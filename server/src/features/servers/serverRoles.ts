@@ -2,11 +2,11 @@ import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
 import { isInOwnLog } from '../../facts/outages/outages.ts';
 import type { FoundIncident } from '../../incidents/classify.ts';
 import type { Interval } from '../../log/instant.ts';
-import type { RoleStretch } from '../../protocol/timeline.ts';
+import type { RoleSpan } from '../../protocol/timeline.ts';
 import { servingSince } from '../../workspace/nodes/voterHistory.ts';
 
 /** Returns the roles of a server in a span, split where it started and stopped serving clients. */
-export function rolesIn(server: Server, span: Interval, incidents: readonly FoundIncident[]): RoleStretch[] {
+export function rolesIn(server: Server, span: Interval, incidents: readonly FoundIncident[]): RoleSpan[] {
   const stops = new Map(
     incidents
       .flatMap(({ outages }) => outages)
@@ -15,7 +15,7 @@ export function rolesIn(server: Server, span: Interval, incidents: readonly Foun
       .map(({ was, from }) => [was, from]),
   );
   return server.periods
-    .flatMap((period): RoleStretch[] => {
+    .flatMap((period): RoleSpan[] => {
       const { from, to, role, epoch } = period;
       const base = { role, ...(epoch === undefined ? {} : { epoch }) };
       const serves = servingSince(period) ?? (isServing(period) ? (period.serves ?? from) : undefined);

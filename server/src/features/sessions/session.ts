@@ -9,7 +9,7 @@ import {
 import { clockErrorNotes } from '../../log/clock.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
-import type { SessionAnswer, SessionInLogs, SessionPlace, SessionStep } from '../../protocol/session.ts';
+import type { SessionAnswer, SessionInLogs, SessionLocation, SessionStep } from '../../protocol/session.ts';
 import type { SessionCatalogue, SessionMention as Seen } from '../../workspace/sessions/sessionCatalogue.ts';
 import { nameOf as serverName } from '../../workspace/sessions/sessionLife.ts';
 import type { SessionStepKind } from '../../log/session.ts';
@@ -94,7 +94,7 @@ function inLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs
     : isOfAnyServer
       ? t('an unknown server')
       : t('server {0}', myid);
-  const place = (at: Seen): SessionPlace => toProtocolPlace(at, catalogue);
+  const place = (at: Seen): SessionLocation => toProtocolPlace(at, catalogue);
   const omissions = catalogueOmissions(catalogue, nameOf);
   return {
     ...(creator
@@ -139,7 +139,7 @@ function inLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs
 export function toProtocolPlace(
   { uri, line, byteOffset, at }: Seen,
   { ensemble }: SessionCatalogue,
-): SessionPlace {
+): SessionLocation {
   const node = nodeLabel(ensemble, uri);
   return { uri, line, byteOffset, instant: at, ...(node === undefined ? {} : { node }) };
 }

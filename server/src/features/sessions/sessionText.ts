@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import type {
   SessionAnswer,
   SessionDisruption,
   SessionInLogs,
-  SessionPlace,
+  SessionLocation,
 } from '../../protocol/session.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { padded, textWidth } from '../../protocol/textWidth.ts';
@@ -29,7 +29,7 @@ export function zoneOfSession({ logs, client }: SessionAnswer, lookup: SessionLo
 }
 
 type SessionRow = readonly string[];
-type PlaceTexts = (place: LinePlace) => string;
+type PlaceTexts = (place: LineLocation) => string;
 
 /**
  * Formats a session as text: the decoded id and its fate, its disruptions, its history and details. `nameOf`
@@ -159,7 +159,8 @@ function historyLines({ life }: SessionInLogs, zone: string, place: PlaceTexts):
 function logRows({ seen, pending }: SessionInLogs, zone: string, place: PlaceTexts): SessionRow[] {
   if (!seen)
     return [[t('Found in'), pending.length > 0 ? t('none of the logs read so far') : t('none of the logs')]];
-  const at = (line: SessionPlace): string => `${formatMoment(instant(line.instant), zone)}  ${place(line)}`;
+  const at = (line: SessionLocation): string =>
+    `${formatMoment(instant(line.instant), zone)}  ${place(line)}`;
   return [
     [t('Found in'), countText(seen.logs, seen.lines)],
     ...(seen.first ? [[t('First line'), at(seen.first)]] : []),

@@ -9,7 +9,7 @@ import { instant, type Instant, stamp } from '../../log/instant.ts';
 import { parseIso, parseLocalIso } from '../../log/zone.ts';
 import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, sliceOf, sliceUri } from '../../protocol/documentUris.ts';
-import type { SliceAnswer, SliceParams, SlicePlace } from '../../protocol/slice.ts';
+import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
 import { lookAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -88,7 +88,7 @@ const FAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['silent', 'ends-bef
 async function placeOf(
   workspace: Workspace,
   log: LogFile,
-  at: SlicePlace,
+  at: SlicePosition,
   control: TaskControl,
 ): Promise<SliceTarget> {
   if ('line' in at) return { line: at.line };

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename } from 'node:path';
-import { BUNDLE_ENDING, bundleOf, bundleUri, type BundlePlace } from '../../protocol/documentUris.ts';
+import { BUNDLE_ENDING, bundleOf, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../unpack/limits.ts';
@@ -102,7 +102,11 @@ export function notOpenedText(count: number): string {
 
 type PartialDiscovery = Omit<LogsInside, 'notOpened'>;
 
-async function logsIn(bundles: Bundles, place: BundlePlace, control: TaskControl): Promise<PartialDiscovery> {
+async function logsIn(
+  bundles: Bundles,
+  place: BundleLocation,
+  control: TaskControl,
+): Promise<PartialDiscovery> {
   const uri = place.inside.length === 0 ? place.file : bundleUri(place);
   const none: PartialDiscovery = { uris: [], unusable: [], notes: [] };
   try {
@@ -135,7 +139,7 @@ async function logsIn(bundles: Bundles, place: BundlePlace, control: TaskControl
 
 async function logsInNested(
   bundles: Bundles,
-  place: BundlePlace,
+  place: BundleLocation,
   control: TaskControl,
 ): Promise<PartialDiscovery> {
   if (place.inside.length < MAX_NESTED) return logsIn(bundles, place, control);

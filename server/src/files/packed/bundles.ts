@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { BundlePlace } from '../../protocol/documentUris.ts';
+import type { BundleLocation } from '../../protocol/documentUris.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { BUNDLE_LIMITS, type Limits, MAX_NESTED } from '../../unpack/limits.ts';
 import { type LogFile, readingProblem, type Unusable } from '../logFile.ts';
@@ -66,7 +66,7 @@ export class Bundles {
    * Lists an archive. `inside` is the path to a nested one, or [] for one on disk. Rejects with
    * {@link CannotList}, an I/O error or the signal's reason.
    */
-  async list({ file, inside }: BundlePlace, control?: TaskControl): Promise<Bundle> {
+  async list({ file, inside }: BundleLocation, control?: TaskControl): Promise<Bundle> {
     if (inside.length >= MAX_NESTED) throw new CannotList(nestedText());
     const path = fileURLToPath(file);
     const { changedMs, ...content } = await this.#contentOf(path);
@@ -100,7 +100,7 @@ export class Bundles {
 
   /** Finds a file in an archive. Rejects like {@link list}. */
   async contentOf(
-    { file, inside }: BundlePlace,
+    { file, inside }: BundleLocation,
     control?: TaskControl,
   ): Promise<Content & { readonly path: string }> {
     const bundle = await this.list({ file, inside: inside.slice(0, -1) }, control);
@@ -116,7 +116,7 @@ export class Bundles {
    */
   async openLog(
     uri: string,
-    place: BundlePlace,
+    place: BundleLocation,
     previous: LogFile | Unusable | undefined,
     reader = new LogReader(),
   ): Promise<LogFile | Unusable> {

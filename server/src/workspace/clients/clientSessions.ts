@@ -1,12 +1,12 @@
 import type { ClientEventKind, ClientLine } from '../../log/clientEvent.ts';
 import type { Instant } from '../../log/instant.ts';
-import type { LinePlace } from '../../protocol/incidents.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 
 /**
  * A client's log line in true time. `session`, `server` and `client` are filled in from earlier lines of the
  * same connection.
  */
-export interface ClientEvent extends ClientLine, LinePlace {
+export interface ClientEvent extends ClientLine, LineLocation {
   /** It happened between `at` and `at + resolutionMs`. */
   readonly at: Instant;
   readonly resolutionMs: number;

@@ -2,13 +2,13 @@ import { t } from '@vscode/l10n';
 import type { Evidence } from '../../../facts/evidence.ts';
 import { addressesOf, type FailedAttempt } from '../../../facts/sessions/attempts.ts';
 import { clientEvidence, type Disruption, lossEvidence } from '../../../facts/sessions/disruption.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 
 const MAX_NAMED = 3;
 
 /** Quotes a few addresses or names. */
 export function quotedList(names: readonly string[]): string {
-  const named = names.slice(0, MAX_NAMED).map(fromLog).join(t(', '));
+  const named = names.slice(0, MAX_NAMED).map(quoteLog).join(t(', '));
   return names.length > MAX_NAMED ? t('{0} and {1} more', named, names.length - MAX_NAMED) : named;
 }
 

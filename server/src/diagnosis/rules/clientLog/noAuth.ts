@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
 import { clientsAlone } from '../../../facts/sessions/clientLogs.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
 import { problemOfLines } from './problemOfLines.ts';
 
@@ -23,7 +23,7 @@ export const clientNoAuth: Rule = {
           label: t('Denied by an ACL'),
           words: sentences(
             path
-              ? t("An ACL denied the client's request for {0} (NoAuth).", fromLog(path))
+              ? t("An ACL denied the client's request for {0} (NoAuth).", quoteLog(path))
               : t("An ACL denied the client's request (NoAuth)."),
             client.notices.some(({ kind }) => kind === 'sasl-not-configured') &&
               t('The client connected without SASL, because its SASL configuration failed.'),

@@ -3,7 +3,7 @@ import { addServerLogs, askFromClient } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
 import { type ClientLog, type ClientNotice, clientsAlone } from '../../../facts/sessions/clientLogs.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { problemOfLines } from './problemOfLines.ts';
 
@@ -50,7 +50,7 @@ function findProblem(client: ClientLog): ProblemFinding[] {
         : lines.every(isTimeout)
           ? t('A request of the client got no answer in time.')
           : t('The client had no connection to ZooKeeper.'),
-      connectString && t('Its connect string is {0}.', fromLog(connectString)),
+      connectString && t('Its connect string is {0}.', quoteLog(connectString)),
       t('These lines do not show why.'),
     ),
     fix: () => [

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { clientsAlone } from '../../../facts/sessions/clientLogs.ts';
 import { listsBy } from '../../../log/listsBy.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
 import { problemOfLines } from './problemOfLines.ts';
 
@@ -94,7 +94,7 @@ export const clientRequestFailed: Rule = {
         return problemOfLines(client, lines, t('a request failed'), ({ path }) => {
           const lacksSasl =
             code === 'AuthFailed' && client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-          const [words, fix] = lacksSasl ? withoutSasl() : meaning(path ? fromLog(path) : t('a znode'));
+          const [words, fix] = lacksSasl ? withoutSasl() : meaning(path ? quoteLog(path) : t('a znode'));
           return { label: t('Request failed ({0})', code), words, fix: () => fix };
         });
       }),

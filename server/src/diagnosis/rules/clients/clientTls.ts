@@ -6,7 +6,7 @@ import type { AdviceStep, Steps } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { byFrequency, findRepeats, problemOf } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
@@ -44,7 +44,7 @@ export const clientTlsHandshake: Rule = {
         words: t(
           '{0} could not complete TLS handshakes with clients: {1}.',
           capitalised(formatServerList(failures.servers)),
-          fromLog(reason),
+          quoteLog(reason),
         ),
         fix: (site, servers) => [fixFor(reason, site, servers), verifyLogsAreClean()],
       },

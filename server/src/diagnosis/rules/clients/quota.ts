@@ -4,7 +4,7 @@ import { hostWord, pathWord, shell } from '../../../advice/shell.ts';
 import { commonValue } from '../../../advice/site.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { listsBy } from '../../../log/listsBy.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { findRepeats, problemOf, type Repeats, repeatsOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
@@ -41,11 +41,11 @@ function describeQuota(refusals: Repeats): ProblemFinding {
     subject: path,
     label: t('Quota exceeded'),
     words: isCount
-      ? t('Writes under {0} were refused at its hard quota of {1} znodes.', fromLog(path), limit)
-      : t('Writes under {0} were refused at its hard quota of {1} bytes.', fromLog(path), limit),
+      ? t('Writes under {0} were refused at its hard quota of {1} znodes.', quoteLog(path), limit)
+      : t('Writes under {0} were refused at its hard quota of {1} bytes.', quoteLog(path), limit),
     fix: (site, servers) => [
       {
-        words: t('Compare the quota of {0} with its usage.', fromLog(path)),
+        words: t('Compare the quota of {0} with its usage.', quoteLog(path)),
         command: commonValue(
           site,
           servers,

@@ -10,7 +10,7 @@ import { exceptionOf } from '../../../facts/outages/failedStarts.ts';
 import { troublesAtStart } from '../../../facts/outages/failures.ts';
 import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { failuresIn, type ServerOutage } from '../../../facts/outages/outages.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
@@ -47,7 +47,7 @@ async function describe(
   const error = (await errorsAtOnset(outage)).find((other) => isSameLine(failure, other));
   const exit = await exitAfter(failure, outage.server);
   const cause = error ?? exit?.error;
-  const reason = fromLog(cause?.reason ?? exceptionOf(failure.text));
+  const reason = quoteLog(cause?.reason ?? exceptionOf(failure.text));
   return {
     certainty: 'proven',
     servers: [outage.server],

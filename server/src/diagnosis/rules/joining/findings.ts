@@ -13,7 +13,7 @@ import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import type { Listener } from '../../../facts/peers/peers.ts';
 import { leaderDuring } from '../../../facts/roles/leaders.ts';
 import { settingsOf } from '../../../facts/setup/settings.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
 
 /** The last of some lines, representing all that its server logged. `title` gets the name of that server. */
@@ -51,7 +51,7 @@ export function configEvidence(
 /** A sentence that quotes an error. By default that is the innermost `Caused by` that has a message. */
 export function errorSentence({ server, text, exceptions }: Message, reason?: string): string {
   const quoted = reason ?? exceptions.findLast(({ message }) => message !== '')?.message ?? text;
-  return t('The log of {0} says {1}.', serverName(server), fromLog(quoted.replace(/\.$/, '')));
+  return t('The log of {0} says {1}.', serverName(server), quoteLog(quoted.replace(/\.$/, '')));
 }
 
 /** What all findings of an error at start have in common. */

@@ -12,7 +12,7 @@ import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { matching } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
-import type { LinePlace } from '../../../protocol/incidents.ts';
+import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Rule } from '../../rule.ts';
 import { keptRunning } from './brokenLink.ts';
 
@@ -27,7 +27,7 @@ const wasReset = (trouble: TroubleMessage): boolean =>
 const SAME_RESET_MS = 100;
 
 /** Finds where a learner logged a reset of the connection that it lost, in the reading thread or in one that was writing. */
-async function resetOf(lost: TroubleMessage, server: Server): Promise<LinePlace | undefined> {
+async function resetOf(lost: TroubleMessage, server: Server): Promise<LineLocation | undefined> {
   if (wasReset(lost)) return lost;
   if (!/EOFException|Socket closed/.test(lost.text)) return undefined;
   const span = { from: shift(lost.at, -SAME_RESET_MS), to: shift(lost.at, SAME_RESET_MS) };

@@ -4,7 +4,7 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { pauseBeforeBurst } from '../../../facts/sessions/expiries.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
@@ -38,7 +38,7 @@ async function describeGcPause(pause: ServerPause, server: Server): Promise<Find
       : t(
           'paused for {0} (ZGC allocation stall of the thread {1})',
           longestPause([{ pause }]),
-          fromLog(thread),
+          quoteLog(thread),
         );
   const detail = await starvedSentence(pause);
   return {

@@ -7,7 +7,7 @@ import { capitalised, serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { instant } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
-import { fromLog } from '../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
 export const deadlock: Rule = {
@@ -46,7 +46,7 @@ const describe = ({ server, at, deadlock: found }: ThreadDump): Finding => ({
   certainty: 'proven',
   servers: [server],
   label: t('Deadlock'),
-  verbPhrase: t('had a deadlock between the threads {0}', fromLog(found?.threads.join(', ') ?? '')),
+  verbPhrase: t('had a deadlock between the threads {0}', quoteLog(found?.threads.join(', ') ?? '')),
   fix: (site, servers) => [
     t(
       "Keep the thread dump, and search ZooKeeper's issue tracker for its methods. Most known deadlocks are fixed in later releases.",

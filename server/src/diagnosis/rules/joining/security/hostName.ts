@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching, filterByKind } from '../../../../facts/peers/joinLog.ts';
-import { fromLog } from '../../../../protocol/fromLog.ts';
+import { quoteLog } from '../../../../protocol/quoteLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { errorSentence, failedHandshake, handshakeEvidence } from '../findings.ts';
 
@@ -33,7 +33,7 @@ export const hostNameMismatch: Rule = {
       fix: (site, servers) => [
         t(
           "Add {0} to the subject alternative names of that server's certificate, or make reverse DNS return a name that the certificate lists.",
-          typeof host === 'string' ? fromLog(host) : t('its host name'),
+          typeof host === 'string' ? quoteLog(host) : t('its host name'),
         ),
         restartChangedServers(site, servers),
       ],
