@@ -221,7 +221,7 @@ const lineOf = (prefix: string, run: string, suffix: string, length: number): st
 /** Everything the server does with a line of a known dialect. */
 function read(dialect: Dialect, seed: string, line: string): void {
   const bytes = Buffer.from(line);
-  dialect.heads().stampAt(bytes, 0, bytes.length);
+  dialect.headerFinder().stampAt(bytes, 0, bytes.length);
   dialect.read({
     firstLine: 0,
     lines: [seed, line, seed],

@@ -21,7 +21,7 @@ describe('head timestamps', () => {
     for (const moment of moments) {
       const line = `${new Date(moment).toISOString().slice(0, -1)} - INFO  [main:QuorumPeer@1] - x`;
       const bytes = Buffer.from(`${'-'.repeat(moment % 7)}${line}`);
-      assert.equal(dialect.heads().stampAt(bytes, moment % 7, bytes.length), moment, line);
+      assert.equal(dialect.headerFinder().stampAt(bytes, moment % 7, bytes.length), moment, line);
     }
   });
 });

@@ -16,7 +16,7 @@ describe('the index of a log', () => {
   it('has the same time index as a plain pass', async () => {
     const { bytes } = generateLog({ seed: 61, records: 9_000, disorder: 900 });
     const index = await indexOf(bytes);
-    assert.deepEqual(index.timeIndex, await buildTimeIndex(sourceOf(bytes), dialect.heads()));
+    assert.deepEqual(index.timeIndex, await buildTimeIndex(sourceOf(bytes), dialect.headerFinder()));
     assert.match(index.dialect, /log4j/);
   });
 
@@ -26,7 +26,7 @@ describe('the index of a log', () => {
     const exportDialect = dialectOf(tcpmon, text);
     assert.deepEqual(
       (await indexLog(source, exportDialect)).timeIndex,
-      await buildTimeIndex(source, exportDialect.heads()),
+      await buildTimeIndex(source, exportDialect.headerFinder()),
     );
   });
 

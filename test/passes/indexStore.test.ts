@@ -11,7 +11,10 @@ import { LogFolder } from '../support/logFolder.ts';
 const entryFor = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
   path,
   beginning,
-  timeIndex: await buildTimeIndex(sourceOf(generateLog({ seed: 71, records: 4_000 }).bytes), dialect.heads()),
+  timeIndex: await buildTimeIndex(
+    sourceOf(generateLog({ seed: 71, records: 4_000 }).bytes),
+    dialect.headerFinder(),
+  ),
   fingerprint: '1:2:3',
   seal: 'abc=',
   dialect: 'log4j 2 layout',

@@ -71,7 +71,7 @@ export const dateProperties: readonly Property[] = [
       const found = detectAny(headOf(`${valid}\n${valid}\n`));
       assert.ok(found);
       const bytes = Buffer.from(line.replace('@', written));
-      const stamp = found.dialect.heads().stampAt(bytes, 0, bytes.length);
+      const stamp = found.dialect.headerFinder().stampAt(bytes, 0, bytes.length);
       const moment = momentOf(date);
       assert.equal(stamp, moment === undefined ? NaN : moment - offsetMinutes * 60_000);
     },

@@ -64,7 +64,7 @@ function processLine(line: string): void {
   for (const head of [line, [...intact, line].join('\n')]) {
     const found = detectAny(headOf(head));
     const bytes = Buffer.from(line);
-    found?.dialect.heads().stampAt(bytes, 0, bytes.length);
+    found?.dialect.headerFinder().stampAt(bytes, 0, bytes.length);
     found?.dialect.tokens([line], 0);
     found?.dialect.colours?.([line]);
     found?.dialect.read({ firstLine: 0, lines: [line], offsets: [0] });
@@ -86,7 +86,7 @@ export async function checkRecords(text: string): Promise<void> {
   const bytes = Buffer.from(text);
   for (const dialect of dialectsOf(text, true)) {
     const { headLines, stamps } = blockOf(bytes, dialect);
-    const finder = dialect.heads();
+    const finder = dialect.headerFinder();
     const found = text.split('\n').flatMap((line, index) => {
       const lineBytes = Buffer.from(line.replace(/^\ufeff/, '').replace(/\r$/, ''));
       const stamp = finder.stampAt(lineBytes, 0, lineBytes.length);

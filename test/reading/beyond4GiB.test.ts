@@ -28,7 +28,7 @@ describe('in a file larger than 4 GiB', () => {
 
   it('blocks have the same boundaries as in a smaller file', async () => {
     assert.ok(log.bytes.length > 2 * UNIT_STEP);
-    const expected = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
+    const expected = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     const found = await withFile(path, async (source) => {
       const ranges = [
         { from: START, to: 2 ** 32 },
@@ -44,7 +44,7 @@ describe('in a file larger than 4 GiB', () => {
       [...found.offsets].map((offset) => offset - START),
       [...expected.offsets],
     );
-    for (const column of ['lines', 'min', 'max', 'heads'] as const)
+    for (const column of ['lines', 'min', 'max', 'recordCounts'] as const)
       assert.deepEqual(found[column], expected[column]);
   });
 
@@ -67,7 +67,7 @@ describe('in a file larger than 4 GiB', () => {
 
   it('the records around a timestamp are read', async () => {
     const whole = { from: START, line: 0, opens: true, lines: true, ids: false };
-    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     await withFile(path, async (source) => {
       const unit = { ...whole, to: source.size };
       const shifted = joinUnits([await scanUnit(source, dialect.headerShape, unit)]);

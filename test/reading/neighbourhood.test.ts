@@ -105,7 +105,7 @@ for (const [name, traits] of Object.entries(logs)) {
     let timeIndex: TimeIndex;
     before(async () => {
       log = generateLog(traits);
-      timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
+      timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     });
 
     it('gives the same neighbourhood as a brute-force search', async () => {
@@ -157,7 +157,7 @@ for (const [name, traits] of Object.entries(logs)) {
 describe('looking around', () => {
   it('reads only the relevant blocks of an ordered file', async () => {
     const log = generateLog({ seed: 31, records: 12_000 });
-    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     assert.ok(timeIndex.count > 12);
     const { stamp } = log.records[6_000]!;
     const source = sourceOf(log.bytes);
@@ -169,7 +169,7 @@ describe('looking around', () => {
     const all = Array.from({ length: 5 }, (_, seed) => generateLog({ seed, records: 2_000, disorder: 500 }));
     const indexed = await Promise.all(
       all.map(async ({ bytes, records }) => {
-        const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+        const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
         return { bytes, records, timeIndex };
       }),
     );
@@ -189,7 +189,7 @@ describe('looking around', () => {
     const line = (level: string): string =>
       `2023-10-24 10:32:31,666 - ${level} [SyncThread:8:FileTxnLog@1] - slow\n`;
     const bytes = Buffer.from(`${line('INFO ').repeat(3_000)}${line('ERROR')}${line('INFO ').repeat(3_000)}`);
-    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
     const { min: moment } = timeIndex.range!;
     for (const stamp of [moment, moment - 9_000, moment + 9_000]) {
       const around = { stamp, from: stamp - 10, to: stamp + 10, limit: 3 };
@@ -201,7 +201,7 @@ describe('looking around', () => {
   it('finds nothing in a file without records', async () => {
     for (const text of ['', 'nothing of ours\n'.repeat(9_000)]) {
       const source = sourceOf(Buffer.from(text));
-      const timeIndex = await buildTimeIndex(source, dialect.heads());
+      const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
       const answer = await lookAround(source, dialect, timeIndex, { stamp: 5, from: 0, to: 10, limit: 10 });
       assert.deepEqual(summarise(answer), {
         before: undefined,
@@ -215,7 +215,7 @@ describe('looking around', () => {
 
   it('propagates an I/O error', async () => {
     const { bytes } = generateLog({ seed: 32, records: 10 });
-    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+    const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
     const broken = { size: bytes.length, read: () => Promise.reject(new Error('EIO')) };
     await assert.rejects(
       lookAround(broken, dialect, timeIndex, { stamp: 0, from: 0, to: 1, limit: 1 }),

@@ -45,7 +45,7 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
   it(`probing a log ${name} gives the same results as reading all of it`, async () => {
     const log = generateLog(traits);
     const source = sourceOf(log.bytes);
-    const timeIndex = await buildTimeIndex(source, dialect.heads());
+    const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
     const { min: first, max: last } = timeIndex.range ?? assert.fail('no stamps');
     const random = seeded(traits.seed);
     const sharedHeads = new ProbedHeads();
@@ -86,7 +86,7 @@ for (const [name, head] of Object.entries(LAYOUTS)) {
     const layout = found?.dialect ?? assert.fail('its dates are found');
     assert.equal(layout.headerShape, undefined);
     const source = sourceOf(Buffer.from(text));
-    const timeIndex = await buildTimeIndex(source, layout.heads());
+    const timeIndex = await buildTimeIndex(source, layout.headerFinder());
     const random = seeded(52);
     for (let round = 0; round < 40; round++) {
       const { stamp } = oneOf(random, log.records);

@@ -16,7 +16,7 @@ for (const [name, traits] of Object.entries(logs)) {
     it('maps every line to its record', async () => {
       const { bytes, records, lineCount } = generateLog(traits);
       const source = sourceOf(bytes);
-      const timeIndex = await buildTimeIndex(source, dialect.heads());
+      const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
       for (let line = 0; line < lineCount; line++) {
         const expected = records.find(({ endLine }) => line <= endLine)!;
         const found = await recordAt(source, dialect, timeIndex, line);
@@ -37,7 +37,7 @@ describe('a text without records', () => {
   for (const text of ['', '\n', 'nothing of ours\n'.repeat(5)]) {
     it(`has no record at any line: ${JSON.stringify(text)}`, async () => {
       const source = sourceOf(Buffer.from(text));
-      const timeIndex = await buildTimeIndex(source, dialect.heads());
+      const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
       for (let line = 0; line < 6; line++)
         assert.equal(await recordAt(source, dialect, timeIndex, line), undefined);
     });

@@ -19,7 +19,7 @@ const shape: HeaderShape = dialect.headerShape ?? assert.fail('ZooKeeper heads h
 
 /** Asserts that the kernel and the plain pass agree on these bytes, reading at most `maxRead` at a time. */
 async function agree(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
-  const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+  const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
   const scanned = await scanTimeIndex(sourceOf(bytes, maxRead), shape);
   assert.deepEqual(scanned, plain);
   return scanned;
@@ -72,11 +72,11 @@ describe('the kernel finds the same time index as the plain pass', () => {
       ]),
     );
     for (const nuls of [CHUNK_BYTES - 100, CHUNK_BYTES, 2 * CHUNK_BYTES + 17]) {
-      const { heads } = await agree(
+      const { recordCounts } = await agree(
         text([HEAD, '\0'.repeat(nuls) + HEAD, '\0'.repeat(nuls), HEAD, '\0'.repeat(nuls)]),
       );
       assert.equal(
-        heads.reduce((a, b) => a + b),
+        recordCounts.reduce((a, b) => a + b),
         3,
       );
     }
@@ -85,15 +85,15 @@ describe('the kernel finds the same time index as the plain pass', () => {
   it('if a head crosses the end of a read at any position', async () => {
     for (let before = 0; before < AHEAD_BYTES + 80; before += 7) {
       const filler = 'x'.repeat(CHUNK_BYTES - AHEAD_BYTES - before);
-      const { heads } = await agree(text([filler, HEAD, HEAD, '']));
+      const { recordCounts } = await agree(text([filler, HEAD, HEAD, '']));
       assert.equal(
-        heads.reduce((a, b) => a + b),
+        recordCounts.reduce((a, b) => a + b),
         2,
       );
     }
   });
 
-  it('in lines that are nearly heads', async () => {
+  it('in lines that are nearly headers', async () => {
     const random = seeded(99);
     const near = [
       HEAD,
@@ -136,7 +136,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
     const block = whole.count - 3;
     const from = { byte: whole.offsets[block] ?? 0, line: whole.lines[block] ?? 0 };
     const rest = await scanTimeIndex(sourceOf(bytes), shape, {}, from);
-    for (const column of ['offsets', 'lines', 'min', 'max', 'heads'] as const) {
+    for (const column of ['offsets', 'lines', 'min', 'max', 'recordCounts'] as const) {
       assert.deepEqual(rest[column], whole[column].slice(block), column);
     }
   });
@@ -153,7 +153,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
       [text.subarray(0, UNIT_STEP - 60), Buffer.from(`\n${HEAD}\n`.padEnd(60)), text],
     ]) {
       const all = Buffer.concat(parts);
-      const plain = await buildTimeIndex(sourceOf(all), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(all), dialect.headerFinder());
       for (const steps of [1, 2, 3]) {
         const units: ScannedUnit[] = [];
         for (let from = 0; from < all.length; from += steps * UNIT_STEP) {
@@ -169,7 +169,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
   it('with a head at each position around the end of a range', async () => {
     for (let shift = -70; shift <= 3; shift++) {
       const all = text(['x'.repeat(UNIT_STEP + shift), HEAD, `\0\0${HEAD}`, '\0', HEAD]);
-      const plain = await buildTimeIndex(sourceOf(all), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(all), dialect.headerFinder());
       const units = [
         await scanUnit(sourceOf(all), shape, {
           from: 0,

@@ -54,12 +54,12 @@ for (const lineEnd of ['\n', '\r\n']) {
     const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
     const all: LogRecord[] = [];
     for await (const records of eachRecord(chunksOf(source), dialect)) all.push(...records);
-    const timeIndex = await buildTimeIndex(source, dialect.heads());
+    const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
     const from = (START + 1) * 1000;
     const to = (START + SECONDS - 1) * 1000;
     const steps = all.filter(({ detail, stamp }) => !detail && stamp >= from && stamp <= to);
     assert.ok(steps.length >= 5 && steps.length < 100, `${steps.length} steps`);
-    assert.ok(timeIndex.heads.reduce((a, b) => a + b) > 45_000);
+    assert.ok(timeIndex.recordCounts.reduce((a, b) => a + b) > 45_000);
     const around = { stamp: from + 3_000, from, to, limit: 200 };
     const found = await lookAround(source, dialect, timeIndex, around);
     const places = (records: readonly LogRecord[]) =>

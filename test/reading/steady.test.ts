@@ -62,7 +62,7 @@ function volatileExport(random: () => number, oddLines: readonly string[]): stri
 async function bothWays(text: string, min: number): Promise<{ all: LogRecord[]; few: LogRecord[] }> {
   const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
   const source = sourceOf(Buffer.from(text));
-  const timeIndex = await buildTimeIndex(source, dialect.heads());
+  const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
   return withBlocks({ source, dialect, timeIndex, signal: undefined }, async (blocks) => {
     const places: HeaderPosition[] = [];
     for (let index = 0; index < timeIndex.count; index++) {

@@ -6,7 +6,7 @@ import { BLOCK_BYTES, buildTimeIndex, type TimeIndex } from '../../server/src/re
 import { dialect, generateLog, sourceOf } from './generatedLog.ts';
 
 const timeIndexOf = (bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> =>
-  buildTimeIndex(sourceOf(bytes, maxRead), dialect.heads());
+  buildTimeIndex(sourceOf(bytes, maxRead), dialect.headerFinder());
 
 describe('time index', () => {
   it('start a block at the first head after each multiple of the block size, and record its timestamp range', async () => {
@@ -90,7 +90,7 @@ describe('time index', () => {
     const { bytes } = generateLog({ seed: 23, records: 500 });
     const stop = new AbortController();
     const source = sourceOf(bytes, 1_000);
-    const building = buildTimeIndex(source, dialect.heads(), {
+    const building = buildTimeIndex(source, dialect.headerFinder(), {
       signal: stop.signal,
       progress: (read) => {
         if (read >= 3_000) stop.abort(new Error('closed'));

@@ -57,9 +57,9 @@ for (const [name, write] of Object.entries(LOGS)) {
     const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
     for (const end of ['\n', '\r\n']) {
       const bytes = Buffer.from(lines.join(end));
-      const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+      const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
       assert.equal(
-        plain.heads.reduce((a, b) => a + b),
+        plain.recordCounts.reduce((a, b) => a + b),
         4_000,
       );
       assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
@@ -74,7 +74,7 @@ it('a scan distinguishes times that differ only in their UTC offset', async () =
   );
   const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
   const bytes = Buffer.from(lines.join('\n'));
-  const plain = await buildTimeIndex(sourceOf(bytes), dialect.heads());
+  const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
   const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
   assert.equal((plain.range?.max ?? 0) - (plain.range?.min ?? 0), 3_600_000 + 57_000 - 1_000);
   assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
@@ -87,7 +87,7 @@ it('a scan parses only a few of the heads that share a prefix', async () => {
       `[${DAY} 10:${twoDigits(Math.floor(at / 100))}:${twoDigits(at % 60)},000] WARN late (${CLASS})`,
   );
   const dialect = detectAny({ name: 'server.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   let calls = 0;
   const timeIndex = await scanTimeIndex(sourceOf(Buffer.from(lines.join('\n'))), {
     stampAt(bytes, start, end) {
@@ -96,7 +96,7 @@ it('a scan parses only a few of the heads that share a prefix', async () => {
     },
   });
   assert.equal(
-    timeIndex.heads.reduce((a, b) => a + b),
+    timeIndex.recordCounts.reduce((a, b) => a + b),
     6_000,
   );
   assert.ok(calls < 10, `${calls} calls`);

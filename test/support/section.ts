@@ -24,7 +24,7 @@ export function dialectOf(format: LogFormat, text: string, name = ''): Dialect {
 
 /** Returns the head finder's result for each line of `text`: a stamp, or NaN for a continuation line. */
 export function stampsOf(dialect: Dialect, text: string): number[] {
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   return text
     .replace(/\n$/, '')
     .split('\n')

@@ -43,12 +43,12 @@ describe('the text of raw data', () => {
   it('has the same time index as a pass over the text finds', async () => {
     const { text, index, open } = await printed(files);
     const { timeIndex } = index;
-    const wanted = await buildTimeIndex(open().source, dialectOf(text).heads());
+    const wanted = await buildTimeIndex(open().source, dialectOf(text).headerFinder());
     assert.deepEqual(timeIndex.range, wanted.range);
     assert.equal(timeIndex.lines[timeIndex.count], wanted.lines[wanted.count]);
     assert.equal(
-      timeIndex.heads.reduce((a, b) => a + b),
-      wanted.heads.reduce((a, b) => a + b),
+      timeIndex.recordCounts.reduce((a, b) => a + b),
+      wanted.recordCounts.reduce((a, b) => a + b),
     );
     const bytes = Buffer.from(text);
     for (let block = 0; block < timeIndex.count; block++) {
@@ -57,7 +57,7 @@ describe('the text of raw data', () => {
       const stamps = [...within.matchAll(/ (\d{10})$/gm)].map((match) => Number(match[1]) * 1000);
       assert.match(within, /^(?:tcp,.* (?:Timer|State)=|nic,.* RxErrors=|net,.* IpForwarding=)/);
       assert.equal(within.split('\n').length - 1, timeIndex.lines[block + 1]! - timeIndex.lines[block]!);
-      assert.equal(stamps.length, timeIndex.heads[block]);
+      assert.equal(stamps.length, timeIndex.recordCounts[block]);
       assert.deepEqual(
         [Math.min(...stamps), Math.max(...stamps)],
         [timeIndex.min[block], timeIndex.max[block]],

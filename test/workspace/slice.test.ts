@@ -31,7 +31,7 @@ function linesOf(bytes: Uint8Array): { offsets: number[]; isHead: boolean[] } {
 
 async function cut(bytes: Uint8Array, line: number, size: number, lead = 0.5): Promise<SliceRange> {
   const source = bytesOf(bytes);
-  const timeIndex = await buildTimeIndex(source, dialect.heads());
+  const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
   return cutAround(source, timeIndex, { line, bytes: size, lead });
 }
 
@@ -185,7 +185,7 @@ describe('a log seen through a slice', () => {
     const [record] = seen.read({ firstLine: 7, lines: [line], offsets: [0] });
     assert.deepEqual([record?.line, record?.endLine, record?.stamp], [7, 7, 9_005_000]);
     const bytes = Buffer.from(line);
-    assert.equal(seen.heads(7).stampAt(bytes, 0, bytes.length), 9_005_000);
+    assert.equal(seen.headerFinder(7).stampAt(bytes, 0, bytes.length), 9_005_000);
     assert.deepEqual(seen.tokens([line], 0, 7), log.dialect.tokens([line], 0, 607));
     assert.notDeepEqual(seen.tokens([line], 0, 7), log.dialect.tokens([line], 0, 7));
   });

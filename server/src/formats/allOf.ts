@@ -11,7 +11,7 @@ export function allOf(dialects: readonly Dialect[]): Dialect {
   delete base.levelAt;
   return {
     ...base,
-    heads: (firstLine) => firstOf(dialects.map((dialect) => dialect.heads(firstLine))),
+    headerFinder: (firstLine) => firstOf(dialects.map((dialect) => dialect.headerFinder(firstLine))),
     read: (section, memory, purpose) =>
       dialects.flatMap((dialect) => dialect.read(section, memory, purpose)).sort((a, b) => a.line - b.line),
     tokens: (lines, index, firstLine) =>

@@ -22,8 +22,8 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
   delete base.sieve;
   return {
     ...base,
-    heads(firstLine) {
-      const finder = dialect.heads(firstLine);
+    headerFinder(firstLine) {
+      const finder = dialect.headerFinder(firstLine);
       return {
         stampAt: onBytes(finder.stampAt.bind(finder)),
         ...(finder.isFromOtherLog && { isFromOtherLog: onBytes(finder.isFromOtherLog.bind(finder)) }),

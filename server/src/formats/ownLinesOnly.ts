@@ -13,7 +13,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   delete base.hasUniformHeaders;
   return {
     ...base,
-    heads: (firstLine) => ownHeads(dialect.heads(firstLine), isOwn),
+    headerFinder: (firstLine) => ownHeads(dialect.headerFinder(firstLine), isOwn),
     read: (section, memory, purpose) => readOwn(dialect, isOwn, section, memory, purpose),
     tokens: (lines, index, firstLine) =>
       isOwn(lines[index] ?? '') ? dialect.tokens(lines, index, firstLine) : [],

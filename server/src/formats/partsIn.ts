@@ -19,7 +19,7 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
       ...otherSources(head, found, among),
     ];
   if (found.format.isGeneric) return [];
-  const finder = found.dialect.heads();
+  const finder = found.dialect.headerFinder();
   // A line with a level is the logger's. That is quicker to check than whether it starts a record.
   const lines = found.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
   const unrecognised = lines.filter((line) => !FRAME.test(line) && !begins(finder, line));
@@ -39,8 +39,8 @@ export function partsIn(head: FileHead, found: Recognised, among = formats): rea
       // A GC log without timestamps would accept every line.
       (recognition.dialect.levelAt !== undefined &&
         LEVEL.test(line) &&
-        begins(recognition.dialect.heads(), line)) ||
-      !neighbours.some((other) => begins(other.heads(), line));
+        begins(recognition.dialect.headerFinder(), line)) ||
+      !neighbours.some((other) => begins(other.headerFinder(), line));
     const dialect = datedBetween(recognition.dialect, neighbours);
     return partOf(recognition.format.id, { ...recognition, dialect }, isOwn);
   });
@@ -106,7 +106,7 @@ function datedBetween(dialect: Dialect, others: readonly Dialect[]): Dialect {
   const dated = others.filter(({ timeBase }) => timeBase === 'local' || timeBase === 'utc');
   if (dialect.timeBase !== 'uptime' || dated.length === 0) return dialect;
   const finders = dated.map((other) => ({
-    finder: other.heads(),
+    finder: other.headerFinder(),
     timeBase: other.timeBase,
     resolution: other.resolution,
   }));

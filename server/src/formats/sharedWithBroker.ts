@@ -41,8 +41,8 @@ function partOf(name: string, recognition: Recognised, isOwnHead: (line: string)
   const dialect: Dialect = {
     ...base,
     name: `${whole.name}, ${name}`,
-    heads(firstLine): HeaderFinder {
-      const finder = whole.heads(firstLine);
+    headerFinder(firstLine): HeaderFinder {
+      const finder = whole.headerFinder(firstLine);
       return {
         stampAt: (...line) => (isFromOtherLog(...line) ? NO_STAMP : finder.stampAt(...line)),
         isFromOtherLog,

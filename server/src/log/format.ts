@@ -68,12 +68,12 @@ export interface Dialect {
   /** True if the file describes a state and not events, so that it is never queried by time. */
   readonly describesState?: true;
   /** The placeholder year in its stamps, if the log writes none. See workspace/clocks/dateOtherLogs.ts. */
-  readonly writtenYear?: number;
+  readonly placeholderYear?: number;
   /**
    * Creates a head finder for one pass that begins at the 0-based line `firstLine` (default 0). A stateless
    * format may return the same one each time.
    */
-  heads(firstLine?: number): HeaderFinder;
+  headerFinder(firstLine?: number): HeaderFinder;
   /**
    * Parses the records whose heads are in the section. Lines before the first head are ignored. `memory` is
    * the result of {@link memory} for this pass. With a `purpose`, records may have only what that needs.
@@ -132,13 +132,13 @@ export interface Dialect {
   readonly isInOrder?: true;
   /**
    * True if any line that begins like a head, up to the seconds of its date, is also a head whose stamp
-   * differs by those seconds. {@link heads} is then not called for each line. Do not combine with
+   * differs by those seconds. {@link headerFinder} is then not called for each line. Do not combine with
    * {@link headerShape}.
    */
   readonly hasUniformHeaders?: true;
   /** Set if colour codes may be anywhere in a line, so that a byte search has to skip them. */
   readonly isColoured?: true;
-  /** The shape of the lines that {@link heads} finds, if all of them have it and no other line does. */
+  /** The shape of the lines that {@link headerFinder} finds, if all of them have it and no other line does. */
   readonly headerShape?: HeaderShape;
   /**
    * Reads a record's level from the bytes of its head, so that the most severe records can be chosen before

@@ -171,16 +171,16 @@ class PacketBlockCollector {
 /** Returns the time index of the printed text, which has one line of `lineBytes` per packet. */
 export function timeIndexOfPackets(index: PacketIndex, lineBytes: number): TimeIndex {
   const { count, packets, min, max } = index;
-  const heads = new Float64Array(count);
+  const recordCounts = new Float64Array(count);
   for (let block = 0; block < count; block++)
-    heads[block] = (packets[block + 1] ?? 0) - (packets[block] ?? 0);
+    recordCounts[block] = (packets[block + 1] ?? 0) - (packets[block] ?? 0);
   return withRange({
     count,
     offsets: packets.map((packet) => packet * lineBytes),
     lines: packets,
     min,
     max,
-    heads,
+    recordCounts,
   });
 }
 

@@ -70,7 +70,7 @@ async function readClientLines(
         failedRequests.set(parsed.code, count);
         if (count > MAX_FAILED_REQUESTS) continue;
       }
-      const headStamp = dialect.heads(line).stampAt(bytes, byteOrderMark(bytes, 0, end), end);
+      const headStamp = dialect.headerFinder(line).stampAt(bytes, byteOrderMark(bytes, 0, end), end);
       // A line with a time in another layout does not belong to the record above it.
       if (!Number.isFinite(headStamp) && OWN_TIME.test(text)) continue;
       // An exception has no timestamp, and java.util.logging puts the date on the line above.

@@ -8,14 +8,14 @@ export interface BlockStart {
 }
 
 /** Finds the block from which a grown log must be read again. Earlier blocks do not change. */
-export function resumeAt({ offsets, lines, heads, count }: TimeIndex): BlockStart {
-  const last = lastFinalBlock({ heads, count });
+export function resumeAt({ offsets, lines, recordCounts, count }: TimeIndex): BlockStart {
+  const last = lastFinalBlock({ recordCounts, count });
   return { byte: offsets[last] ?? 0, line: lines[last] ?? 0 };
 }
 
 /** A last block with only one head is not final, because the file may have ended within that line. */
-const lastFinalBlock = ({ heads, count }: Pick<TimeIndex, 'heads' | 'count'>): number =>
-  Math.max(0, (heads[count - 1] ?? 0) < 2 ? count - 2 : count - 1);
+const lastFinalBlock = ({ recordCounts, count }: Pick<TimeIndex, 'recordCounts' | 'count'>): number =>
+  Math.max(0, (recordCounts[count - 1] ?? 0) < 2 ? count - 2 : count - 1);
 
 /** Joins the time index of a log up to {@link resumeAt} with the one read from there on. */
 export function joinTimeIndexes(earlier: TimeIndex, rest: TimeIndex): TimeIndex {
@@ -32,7 +32,7 @@ export function joinTimeIndexes(earlier: TimeIndex, rest: TimeIndex): TimeIndex 
     lines: joined('lines'),
     min: joined('min'),
     max: joined('max'),
-    heads: joined('heads'),
+    recordCounts: joined('recordCounts'),
     setbacks: joined('setbacks'),
   });
 }

@@ -47,7 +47,7 @@ export const scannerOf = (source: ByteSource, dialect: Dialect, control: TaskCon
     const unit = { ...from, ...wanted, to: source.size, opens: wanted.lines || from.from === 0 };
     return [await scanUnit(source, scannedHeads(dialect), unit, control)];
   },
-  buildTimeIndex: (from) => buildTimeIndex(source, dialect.heads(from.line), control, from),
+  buildTimeIndex: (from) => buildTimeIndex(source, dialect.headerFinder(from.line), control, from),
 });
 
 /**

@@ -60,7 +60,7 @@ interface Heading extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
 }
 
 function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
-  const { count, offsets, lines, min, max, heads, setbacks } = timeIndex;
+  const { count, offsets, lines, min, max, recordCounts, setbacks } = timeIndex;
   const heading: Heading = {
     ...rest,
     version: VERSION,
@@ -71,7 +71,7 @@ function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
   };
   const rows = new Float64Array(count * ROW);
   for (let block = 0; block < count; block++) {
-    [offsets, lines, min, max, heads, setbacks].forEach((column, position) => {
+    [offsets, lines, min, max, recordCounts, setbacks].forEach((column, position) => {
       rows[block * ROW + position] = column?.[block] ?? 0;
     });
   }

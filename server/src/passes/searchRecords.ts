@@ -171,7 +171,7 @@ export class FoundHead {
     const lineFeed = this.#bytes.indexOf(LF, start);
     const end = lineFeed < 0 ? this.#bytes.length : lineFeed;
     const text = start + byteOrderMark(this.#bytes, start, end);
-    return stamp(this.#dialect.heads(this.line).stampAt(this.#bytes, text, end));
+    return stamp(this.#dialect.headerFinder(this.line).stampAt(this.#bytes, text, end));
   }
 
   /** Decodes the record that starts on this line, if there is one. */
@@ -212,7 +212,9 @@ export class FoundHead {
     const end = position + STAMP_BYTES + bytes.length;
     if (this.#bytes[end - 2] !== bytes[bytes.length - 2]) return false;
     if (Buffer.compare(this.#bytes.subarray(position + STAMP_BYTES, end), bytes) !== 0) return false;
-    return !isCut || !Number.isNaN(this.#dialect.heads().stampAt(this.#bytes, end, this.#bytes.length));
+    return (
+      !isCut || !Number.isNaN(this.#dialect.headerFinder().stampAt(this.#bytes, end, this.#bytes.length))
+    );
   }
 
   /** The lines of the record that begins at `position`, as many as are needed, and where they end. */
@@ -220,7 +222,7 @@ export class FoundHead {
     const bytes = this.#bytes;
     const lines: string[] = [];
     const offsets: number[] = [];
-    const heads = this.#dialect.heads(line);
+    const heads = this.#dialect.headerFinder(line);
     const stamps: number[] = [];
     const limit = Math.min(bytes.length, position + MAX_RECORD_BYTES);
     let start = position;

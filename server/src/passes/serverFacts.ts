@@ -73,8 +73,8 @@ export const serverFacts: Pass<ServerFacts> = {
     const facts = await readEnds(source, dialect, all, control);
     if (isReadInFull(all.to) || facts.unread) return facts;
     // One end of the file holds something else: another server's log, or a script's output.
-    const { heads, offsets, lines } = await buildTimeIndex(source, dialect.heads(), control);
-    const [first, last] = [heads.findIndex(Boolean), heads.findLastIndex(Boolean)];
+    const { recordCounts, offsets, lines } = await buildTimeIndex(source, dialect.headerFinder(), control);
+    const [first, last] = [recordCounts.findIndex(Boolean), recordCounts.findLastIndex(Boolean)];
     if (first < 0) return facts;
     const byteRange = { from: offsets[first] ?? 0, to: offsets[last + 1] ?? size, line: lines[first] };
     return readEnds(source, dialect, byteRange, control);

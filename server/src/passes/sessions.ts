@@ -23,7 +23,7 @@ async function readSessions(
     needle: encoder.encode(text),
     isWanted,
   }));
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   const visit = (found: LineInChunk): void | Promise<void> => {
     const { bytes, start, end, offset, line } = found;
     const named = reader.on(decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_LINE_BYTES))));

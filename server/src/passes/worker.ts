@@ -126,7 +126,7 @@ async function answerTo(job: Job, control: TaskControl, check: () => void): Prom
       });
     case 'buildTimeIndex':
       return readLog(job, check, (source, dialect) =>
-        buildTimeIndex(source, dialect.heads(job.from.line), control, job.from),
+        buildTimeIndex(source, dialect.headerFinder(job.from.line), control, job.from),
       );
     case 'find':
       return withLogSync(job, check, (source) => find(source, job.needles, job.stretch, control));
@@ -155,7 +155,7 @@ const readLog = <Result>(
   });
 
 const headsOf = async (path: string, source: ByteSource, name: string): Promise<HeaderFinder> =>
-  (await dialectNamed(name, path, source)).heads();
+  (await dialectNamed(name, path, source)).headerFinder();
 
 /** Recognises a log again. Rejects with {@link Rewritten} if it no longer has the dialect of this name. */
 async function dialectNamed(name: string, path: string, source: ByteSource): Promise<Dialect> {

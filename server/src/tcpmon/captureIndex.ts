@@ -157,7 +157,7 @@ export function joinFiles(indexed: readonly IndexedFile[]): CaptureIndex {
     lines: new Float64Array(count + 1),
     min: new Float64Array(count),
     max: new Float64Array(count),
-    heads: new Float64Array(count),
+    recordCounts: new Float64Array(count),
   };
   const firstBlocks: number[] = [];
   let block = 0;
@@ -172,7 +172,7 @@ export function joinFiles(indexed: readonly IndexedFile[]): CaptureIndex {
   }
   firstBlocks.push(block);
   const { lines } = columns;
-  for (let at = 0; at < count; at++) columns.heads[at] = (lines[at + 1] ?? 0) - (lines[at] ?? 0);
+  for (let at = 0; at < count; at++) columns.recordCounts[at] = (lines[at + 1] ?? 0) - (lines[at] ?? 0);
   return { files, firstBlocks, timeIndex: { count, ...columns, range: rangeOf(files) } };
 }
 

@@ -122,8 +122,8 @@ function clockOf(dialect: Dialect, head: Uint8Array, path: string, args: Argumen
   };
   const offset = offsetOf(path, args);
   const written = dialect.timeBase === 'local' ? localClock(zone, offset) : utcClock(zone, offset);
-  const [firstRecord] = dialect.writtenYear === undefined ? [] : dialect.read(sectionOf(head, 0, 0));
-  return firstRecord ? inNearestYear(written, dialect.writtenYear ?? 0, firstRecord.stamp) : written;
+  const [firstRecord] = dialect.placeholderYear === undefined ? [] : dialect.read(sectionOf(head, 0, 0));
+  return firstRecord ? inNearestYear(written, dialect.placeholderYear ?? 0, firstRecord.stamp) : written;
 }
 
 /**

@@ -192,7 +192,7 @@ class SocketReader {
     const open = new Set([...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)));
     const read = this.#dialect.connections?.reader?.();
     if (open.size === 0 || !read) return;
-    const finder = this.#dialect.heads(this.#timeIndex.lines[block]);
+    const finder = this.#dialect.headerFinder(this.#timeIndex.lines[block]);
     for (let start = 0, count = 0; start < bytes.length && open.size > 0; count++) {
       const lineFeed = bytes.indexOf(LF, start);
       const end = lineFeed < 0 ? bytes.length : lineFeed;

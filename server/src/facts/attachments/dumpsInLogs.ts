@@ -46,7 +46,7 @@ export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
 /** A block ends only where a record begins, so a dump is in the block of the record before it, or before the first record. */
 async function blocksWithDumps(log: LogFile, timeIndex: TimeIndex): Promise<Set<number>> {
   const rows = (await readOnce(log, 'scanLog')).table.get(THREAD_DUMP)?.rows ?? [];
-  const { lines, heads } = timeIndex;
-  const hasLongText = (lines[1] ?? 0) - (heads[0] ?? 0) >= MIN_DUMP_LINES;
+  const { lines, recordCounts } = timeIndex;
+  const hasLongText = (lines[1] ?? 0) - (recordCounts[0] ?? 0) >= MIN_DUMP_LINES;
   return new Set([...(hasLongText ? [0] : []), ...rows.map(({ line }) => blockOfLine(timeIndex, line))]);
 }

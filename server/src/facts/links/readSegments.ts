@@ -48,7 +48,7 @@ export async function readSegments(
       remaining -= bytes.length;
       if (remaining < 0) break;
       const text = decoder.decode(bytes.subarray(0, await source.read(bytes, offset)));
-      const finder = dialect.heads(timeIndex.lines[block]);
+      const finder = dialect.headerFinder(timeIndex.lines[block]);
       let start = 0;
       text.split('\n').forEach((line, index) => {
         const at = finder.stampAt(bytes, start, start + line.length);

@@ -90,7 +90,7 @@ function headAbove(
   for (let at = lines.length - 1; at >= 0; at--) {
     const text = lines[at] ?? '';
     const bytes = encoder.encode(text);
-    const stamp = dialect.heads(from + at).stampAt(bytes, 0, bytes.length);
+    const stamp = dialect.headerFinder(from + at).stampAt(bytes, 0, bytes.length);
     if (Number.isFinite(stamp)) return { line: from + at, stamp, text };
   }
   return undefined;

@@ -17,7 +17,7 @@ export async function foldingRanges(
 ): Promise<FoldingRange[]> {
   const ranges: FoldingRange[] = [];
   const bySecond = dialect.resolution >= 1000;
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   let start: { line: number; stamp: number } | undefined;
   const close = (last: number): void => {
     if (start && last > start.line && ranges.length < MAX_RANGES)

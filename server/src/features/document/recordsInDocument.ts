@@ -40,7 +40,7 @@ export async function* recordsInDocument(
  * Returns the first line of the last record, which may be incomplete. Returns 0 if there is only one record.
  */
 function lastHead(lines: readonly string[], dialect: Dialect): number {
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   let last = 0;
   lines.forEach((line, index) => {
     const bytes = encoder.encode(line);

@@ -51,7 +51,7 @@ export function recordInPlace(source: LineSource, dialect: Dialect, line: number
 
 /** Finds the records that start on these lines. `firstLine` is the number of the first one in the file. */
 function recordSpans(lines: readonly string[], firstLine: number, dialect: Dialect): RecordSpan[] {
-  const heads = dialect.heads(firstLine);
+  const heads = dialect.headerFinder(firstLine);
   const records: { line: number; endLine: number; stamp: Stamp }[] = [];
   lines.forEach((text, index) => {
     const line = firstLine + index;

@@ -126,7 +126,7 @@ async function searchChunk(
   { first, last }: { first: number; last: number },
   signal: AbortSignal | undefined,
 ): Promise<PastMatch[]> {
-  const heads = log.dialect.heads(timeIndex.lines[first]);
+  const heads = log.dialect.headerFinder(timeIndex.lines[first]);
   const matches: PastMatch[] = [];
   let line = timeIndex.lines[first] ?? 0;
   let stamp: Stamp | undefined;

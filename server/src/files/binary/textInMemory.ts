@@ -21,7 +21,7 @@ export function textInMemory(file: BinaryFile, recognition: Recognised, decode: 
   const text = (control: TaskControl = {}): Promise<UnpackedFile> =>
     unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => keep(decode(source, control))));
   const timeIndex = runOnce(async (control) =>
-    buildTimeIndex((await text(control)).source, recognition.dialect.heads(), control),
+    buildTimeIndex((await text(control)).source, recognition.dialect.headerFinder(), control),
   );
   return {
     recognition,

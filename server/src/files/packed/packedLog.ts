@@ -77,7 +77,7 @@ export async function openPackedLog(
     inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)),
     packed: {
       isUnpacked: () => content.isUnpacked(),
-      firstStamp: firstStamp(bytes, dialect.heads()),
+      firstStamp: firstStamp(bytes, dialect.headerFinder()),
       problem: () => problem,
     },
     ...(isOwn && { isOwn }),
@@ -149,7 +149,7 @@ export async function firstStampOf(log: LogFile): Promise<Stamp | undefined> {
 }
 
 const cachedFirstStamp = cachedAsync((log: LogFile) =>
-  log.read((source) => readFirstStamp(source, log.dialect.heads())),
+  log.read((source) => readFirstStamp(source, log.dialect.headerFinder())),
 );
 
 async function readFirstStamp(source: ByteSource, heads: HeaderFinder): Promise<Stamp | undefined> {

@@ -17,7 +17,7 @@ export function viewThrough(log: LogFile, { fromLine }: Pick<Slice, 'fromLine'>)
 function fromLineOn(dialect: Dialect, first: number): Dialect {
   return {
     ...dialect,
-    heads: (firstLine = 0) => dialect.heads(firstLine + first),
+    headerFinder: (firstLine = 0) => dialect.headerFinder(firstLine + first),
     read: (section, memory, purpose) =>
       dialect
         .read({ ...section, firstLine: section.firstLine + first }, memory, purpose)

@@ -53,7 +53,7 @@ export function collectedDialect(dialect: Dialect, collector: Collector): Dialec
       const { text, collectedAt } = collector(textOf(bytes, start, end));
       if (collectedAt === undefined) return undefined;
       const line = encoder.encode(text);
-      const uptime = dialect.heads().stampAt(line, 0, line.length);
+      const uptime = dialect.headerFinder().stampAt(line, 0, line.length);
       if (!Number.isFinite(uptime)) return undefined;
       return {
         wall: stamp(collectedAt),

@@ -18,7 +18,7 @@ const parseLineTime = (line: string): number =>
 
 /** Whether the last record of a head is older than its first: a quick test that nearly all logs fail. */
 export function lastIsOlderThanFirst({ lines }: FileHead, dialect: Dialect): boolean {
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   const stampOn = (line = ''): number => finder.stampAt(Buffer.from(line), 0, Buffer.byteLength(line));
   const isDated = (line: string): boolean => Number.isFinite(stampOn(line));
   return stampOn(lines.findLast(isDated)) < stampOn(lines.find(isDated));

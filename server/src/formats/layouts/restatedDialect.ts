@@ -19,7 +19,7 @@ export function restatedDialect(dialect: Dialect, name: string, lines: LineResta
     ...base,
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
-    heads: () => headsOf(lines),
+    headerFinder: () => headsOf(lines),
     ...(lines.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {
       const lineFeed = bytes.indexOf(LF, start);

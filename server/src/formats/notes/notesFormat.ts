@@ -27,7 +27,7 @@ export const notesRecognition: Recognised = {
     name: 'Markdown',
     timeBase: 'none',
     resolution: 1,
-    heads: () => ({ stampAt: () => NO_STAMP }),
+    headerFinder: () => ({ stampAt: () => NO_STAMP }),
     read: () => [],
     ids: bareIdsOn,
     tokens: (lines, index) => tokensOf([lines[index] ?? ''], 0),

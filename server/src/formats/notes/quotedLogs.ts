@@ -128,7 +128,7 @@ const encoder = new TextEncoder();
 
 /** Creates a predicate for lines that start a record. It must be called on lines in order. */
 function headTest(dialect: Dialect): (line: string) => boolean {
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   return (line) => {
     const bytes = encoder.encode(line);
     return !Number.isNaN(finder.stampAt(bytes, 0, bytes.length));

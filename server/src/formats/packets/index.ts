@@ -10,7 +10,7 @@ const dialect: Dialect = {
   name: 'one line a packet',
   timeBase: 'utc',
   resolution: 1,
-  heads: () => heads,
+  headerFinder: () => heads,
   read: recordsOf,
   tokens: tokensOf,
   ids: idsOf,

@@ -37,7 +37,7 @@ export function exportDialect(form: ExportForm, precision: Precision, resolution
     name: `${form.name} (dialect ${form.id}), ${PRECISIONS[precision]}`,
     timeBase: 'utc',
     resolution,
-    heads: () => finder,
+    headerFinder: () => finder,
     hasTrouble: true,
     memory: () => new ParseState(parser()),
     // If a sample can span several lines, its relevance cannot be judged from the end of one line.

@@ -20,7 +20,7 @@ export const tcpmonLog: LogFormat = {
       timeBase: 'utc',
       resolution,
       ...(offset === undefined || canonicalZone(offset) === undefined ? {} : { writtenOffset: offset }),
-      heads: () => heads,
+      headerFinder: () => heads,
       read: recordsOf,
       tokens: tokensOf,
       colours: coloursOf,

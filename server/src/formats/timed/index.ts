@@ -39,11 +39,11 @@ function dialectOf(place: DatePlace): Dialect {
     name: 'lines with dates',
     timeBase: offset === undefined ? 'local' : 'utc',
     ...(offset === undefined || isEpoch || !isOffset(offset) ? {} : { writtenOffset: formatOffset(offset) }),
-    ...(isYearless ? { writtenYear: NO_YEAR } : {}),
+    ...(isYearless ? { placeholderYear: NO_YEAR } : {}),
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
     ...(isEpoch ? {} : { hasUniformHeaders: true }),
-    heads: () => headsOf(place),
+    headerFinder: () => headsOf(place),
     read: (section) => recordsOf(section, place),
     tokens(lines, index): Token[] {
       const line = lines[index] ?? '';

@@ -102,7 +102,7 @@ const recordsIn = (lines: readonly string[], dialect: Dialect): ReturnType<Diale
 
 function isHead(line: string, dialect: Dialect): boolean {
   const bytes = Buffer.from(line);
-  return !Number.isNaN(dialect.heads().stampAt(bytes, 0, bytes.length));
+  return !Number.isNaN(dialect.headerFinder().stampAt(bytes, 0, bytes.length));
 }
 
 /**
@@ -164,7 +164,7 @@ const essentialsOf = (dialect: Dialect): Dialect => {
     timeBase,
     resolution,
     ...(writtenOffset !== undefined && { writtenOffset }),
-    heads: (firstLine) => dialect.heads(firstLine),
+    headerFinder: (firstLine) => dialect.headerFinder(firstLine),
     read: (section) => dialect.read(section, undefined, 'row'),
     tokens: (lines, index) => dialect.tokens(lines, index),
   };
@@ -202,11 +202,11 @@ function hoversOf(paste: Paste, lines: readonly string[]): Dialect {
 
 function undatedPaste(paste: Paste, { lines }: FileHead): Recognised {
   const hovers = hoversOf(paste, lines);
-  const finder = hovers.heads();
+  const finder = hovers.headerFinder();
   return recognitionOf({
     ...essentialsOf(hovers),
     timeBase: 'none',
-    heads: () => ({
+    headerFinder: () => ({
       stampAt: (...line) => (Number.isNaN(finder.stampAt(...line)) ? finder.stampAt(...line) : UNDATED),
     }),
     read: (section) =>

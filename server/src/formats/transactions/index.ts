@@ -30,7 +30,7 @@ const dialect: Dialect = {
   name: 'transactions',
   timeBase: 'utc',
   resolution: 1,
-  heads: () => transactionHeads,
+  headerFinder: () => transactionHeads,
   read: transactionsIn,
   tokens: (lines, index) => tokensOn(lines[index] ?? ''),
   ids: idsOn,

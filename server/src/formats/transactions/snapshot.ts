@@ -19,7 +19,7 @@ export const snapshotDialect: Dialect = {
   timeBase: 'none',
   resolution: 1,
   describesState: true,
-  heads: () => snapshotHeads,
+  headerFinder: () => snapshotHeads,
   read: recordsIn,
   tokens: (lines, index) => idsInSnapshot(lines[index] ?? ''),
   ids: idsInSnapshot,

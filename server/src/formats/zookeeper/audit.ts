@@ -42,7 +42,7 @@ export const auditDialect: Dialect = {
   name: 'audit log',
   timeBase: 'local',
   resolution: 1,
-  heads: () => heads,
+  headerFinder: () => heads,
   read: readAudit,
   tokens: auditTokens,
   ids: valuesIn,

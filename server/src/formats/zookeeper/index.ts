@@ -118,7 +118,7 @@ export const serverDialect = (name: string): Dialect => ({
   timeBase: 'local',
   resolution: 1,
   isInOrder: true,
-  heads,
+  headerFinder: heads,
   headerShape,
   levelAt,
   stepAt,

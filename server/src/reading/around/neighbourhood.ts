@@ -158,7 +158,7 @@ async function placesBetween(
   { stamp, to }: StampWindow,
   from: number,
 ): Promise<PlacesBetween> {
-  const { heads } = blocks.timeIndex;
+  const { recordCounts } = blocks.timeIndex;
   const window = { stamp, from, to };
   const whole = blocksAround(blocks.timeIndex, window, Infinity);
   const sieved =
@@ -170,7 +170,7 @@ async function placesBetween(
   if (!sieved) await blocks.readAll(near);
   for (const index of near) {
     const { stamps } = sieved ? await blocks.changeLinesAt(index) : await blocks.at(index);
-    details += sieved ? (heads[index] ?? 0) - stamps.length : 0;
+    details += sieved ? (recordCounts[index] ?? 0) - stamps.length : 0;
     for (let head = 0; head < stamps.length; head++) {
       const headStamp = stamps[head] ?? NaN;
       if (headStamp >= from && headStamp <= to) places.push({ index, head, stamp: headStamp, sieved });

@@ -58,7 +58,7 @@ async function withProbe(
 ): Promise<TimeIndex | undefined> {
   if (!dialect.isInOrder) return undefined;
   try {
-    return await find({ source, dialect, finder: dialect.heads(), heads: probed, signal });
+    return await find({ source, dialect, finder: dialect.headerFinder(), heads: probed, signal });
   } catch (error) {
     if (error instanceof OutOfReach) return undefined;
     throw error;
@@ -228,7 +228,7 @@ const oneBlock = (start: number, end: number): TimeIndex => ({
   lines: Float64Array.of(NaN, NaN),
   min: Float64Array.of(-Infinity),
   max: Float64Array.of(Infinity),
-  heads: Float64Array.of(0),
+  recordCounts: Float64Array.of(0),
   range: { min: stamp(-Infinity), max: stamp(Infinity) },
 });
 
@@ -245,7 +245,7 @@ async function indexBetween(
   const from = { byte: start, line: 0 };
   const timeIndex = await (heads
     ? scanTimeIndex(part, heads, { signal }, from)
-    : buildTimeIndex(part, dialect.heads(), { signal }, from));
+    : buildTimeIndex(part, dialect.headerFinder(), { signal }, from));
   if (!timeIndex.range) throw new OutOfReach();
   return { ...timeIndex, lines: timeIndex.lines.fill(NaN) };
 }

@@ -143,5 +143,5 @@ const bytesOf = (timeIndex: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + bytesOfBlocks(timeIndex, index), 0);
 
 /** Counts the heads in some blocks. */
-export const countHeads = ({ heads }: TimeIndex, blocks: readonly number[]): number =>
-  blocks.reduce((sum, index) => sum + (heads[index] ?? 0), 0);
+export const countHeads = ({ recordCounts }: TimeIndex, blocks: readonly number[]): number =>
+  blocks.reduce((sum, index) => sum + (recordCounts[index] ?? 0), 0);

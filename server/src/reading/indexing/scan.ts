@@ -39,7 +39,7 @@ export type ScannedHeads = HeaderShape | HeaderFinder;
 
 /** Returns how a scan finds a dialect's heads. Undefined if they must be found line by line. */
 export const scannedHeads = (dialect: Dialect): ScannedHeads | undefined =>
-  dialect.headerShape ?? (dialect.hasUniformHeaders ? dialect.heads() : undefined);
+  dialect.headerShape ?? (dialect.hasUniformHeaders ? dialect.headerFinder() : undefined);
 
 /**
  * Units start at multiples of this, where a block and an id cell also start, so that they can be scanned

@@ -24,7 +24,7 @@ export interface TimeIndex {
   readonly min: Float64Array;
   readonly max: Float64Array;
   /** The number of timestamped records in each block. */
-  readonly heads: Float64Array;
+  readonly recordCounts: Float64Array;
   /**
    * The furthest that a timestamp in each block falls behind an earlier one in that block, in ms. Absent for
    * the text of a capture.
@@ -125,7 +125,7 @@ export function timeIndexOf(rows: ArrayLike<number>, size: number, lineCount: nu
     lines: column(1, lineCount),
     min: column(MIN),
     max: column(MAX),
-    heads: column(HEADS),
+    recordCounts: column(HEADS),
     setbacks: column(SETBACK),
   });
 }

@@ -79,7 +79,7 @@ export function blockOf(bytes: Uint8Array, dialect: Dialect, offset = 0, firstLi
 const headsIn = (bytes: Uint8Array, dialect: Dialect, firstLine: number): Heads =>
   dialect.headerShape
     ? findHeads(bytes, dialect.headerShape)
-    : findHeadsByLine(bytes, dialect.heads(firstLine));
+    : findHeadsByLine(bytes, dialect.headerFinder(firstLine));
 
 /** Finds head lines one by one, for dialects whose heads have no fixed shape. */
 function findHeadsByLine(bytes: Uint8Array, finder: HeaderFinder): Heads {

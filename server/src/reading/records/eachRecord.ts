@@ -80,7 +80,7 @@ class Batch {
     this.#around = dialect.linesAround ?? 0;
     this.#bytes = new Uint8Array(4 * batchBytes);
     this.#line = firstLine;
-    this.#finder = dialect.heads(firstLine);
+    this.#finder = dialect.headerFinder(firstLine);
     this.#memory = dialect.memory?.();
   }
 

@@ -42,7 +42,7 @@ export async function headBefore(source: ByteSource, dialect: Dialect, near: num
   const from = Math.max(0, near - MAX_HEAD_BYTES);
   const bytes = new Uint8Array(near - from);
   const all = bytes.subarray(0, await source.read(bytes, from));
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   let end = all.length;
   for (;;) {
     const lineFeed = all.lastIndexOf(LF, end - 1);
@@ -85,7 +85,7 @@ export async function stampBefore(
     const from = Math.max(0, offset - distance);
     const bytes = new Uint8Array(offset - from);
     const all = bytes.subarray(0, await source.read(bytes, from));
-    const finder = dialect.heads();
+    const finder = dialect.headerFinder();
     let last: Stamp | undefined;
     for (let start = from === 0 ? 0 : all.indexOf(LF) + 1; start < all.length;) {
       const lineFeed = all.indexOf(LF, start);

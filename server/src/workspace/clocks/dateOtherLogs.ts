@@ -32,7 +32,7 @@ export async function dateOtherLogs(
     return [
       {
         log,
-        clock: log.dialect.writtenYear === undefined ? clock : await inYearOf(anchor, log, clock),
+        clock: log.dialect.placeholderYear === undefined ? clock : await inYearOf(anchor, log, clock),
         node,
       },
     ];
@@ -68,9 +68,9 @@ async function anchorAmong(
   clocks: ReadonlyMap<string, Clock>,
 ): Promise<ReferenceTime> {
   for (const log of logs) {
-    const { timeBase, writtenYear } = log.dialect;
+    const { timeBase, placeholderYear } = log.dialect;
     const clock = clocks.get(log.uri);
-    if (!clock || writtenYear !== undefined || timeBase === 'uptime' || timeBase === 'none') continue;
+    if (!clock || placeholderYear !== undefined || timeBase === 'uptime' || timeBase === 'none') continue;
     const first = await firstStampOf(log).catch(() => undefined);
     if (first !== undefined) return { instant: clock.toInstant(first), isFromLog: true };
   }
@@ -79,7 +79,7 @@ async function anchorAmong(
 
 async function inYearOf(anchor: ReferenceTime, log: LogFile, clock: Clock): Promise<Clock> {
   const first = await firstStampOf(log).catch(() => undefined);
-  return first === undefined ? clock : inNearestYear(clock, log.dialect.writtenYear ?? 0, first, anchor);
+  return first === undefined ? clock : inNearestYear(clock, log.dialect.placeholderYear ?? 0, first, anchor);
 }
 
 const DAY_MS = 86_400_000;

@@ -40,7 +40,7 @@ async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyM
   const events = new Map<string, SharedEvent>();
   const { sharedMoments } = log.dialect;
   if (!sharedMoments) return events;
-  const heads = log.dialect.heads();
+  const heads = log.dialect.headerFinder();
   const add = (bytes: Uint8Array, line: number, byteOffset: number, isFirst = false): void => {
     const event = sharedMoments.on(decoder.decode(bytes), isFirst);
     const stamp = heads.stampAt(bytes, 0, bytes.length);
@@ -77,7 +77,7 @@ export const lastEvents = cached((log: LogFile): Promise<ReadonlyMap<string, num
 async function readLastEvents(log: LogFile): Promise<ReadonlyMap<string, number>> {
   const { sharedMoments } = log.dialect;
   const needles = sharedMoments?.texts.map((text) => encoder.encode(text)) ?? [];
-  const heads = log.dialect.heads();
+  const heads = log.dialect.headerFinder();
   const events: [string, number][] = [];
   const add: OnLines = (lines) => {
     for (const bytes of lines.flatMap((line) => line.bytes ?? [])) {

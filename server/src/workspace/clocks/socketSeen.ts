@@ -69,7 +69,7 @@ async function lastOf(
     const lineEnd = all.indexOf(LF);
     const line = all.subarray(0, lineEnd < 0 ? all.length : lineEnd);
     if (!anchored.test(decoder.decode(line))) continue;
-    const at = dialect.heads().stampAt(line, 0, line.length);
+    const at = dialect.headerFinder().stampAt(line, 0, line.length);
     if (Number.isFinite(at) && (!last || at >= last.at)) last = { at: stamp(at), offset };
   }
   return last;
@@ -84,7 +84,7 @@ async function logContinues(
 ): Promise<boolean> {
   const bytes = new Uint8Array(Math.min(LOOKAHEAD_BYTES, source.size - offset));
   const all = bytes.subarray(0, await source.read(bytes, offset));
-  const heads = dialect.heads();
+  const heads = dialect.headerFinder();
   for (let start = 0; ;) {
     const lineEnd = all.indexOf(LF, start);
     if (lineEnd < 0) return false;

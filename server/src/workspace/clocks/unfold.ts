@@ -103,7 +103,7 @@ async function unfoldAt(
     localClock({ name: zone, reason, assumed: false }),
     transitions,
   );
-  const built = runOnce((at) => log.read((source) => buildTimeIndex(source, dialect.heads(), at)));
+  const built = runOnce((at) => log.read((source) => buildTimeIndex(source, dialect.headerFinder(), at)));
   return {
     ...log,
     dialect,
@@ -132,7 +132,7 @@ async function findTransition(
   let line = lines[first] ?? 0;
   let records = 0;
   await log.read(async (source) => {
-    const heads = log.dialect.heads(line);
+    const heads = log.dialect.headerFinder(line);
     await eachLine(
       source,
       (bytes, start, end, offset) => {

@@ -37,7 +37,8 @@ export function unfoldedDialect(
   delete base.isInOrder;
   return {
     ...base,
-    heads: (firstLine = 0) => new UnfoldedHeads(dialect.heads(firstLine), toTrueTime, firstLine),
+    headerFinder: (firstLine = 0) =>
+      new UnfoldedHeads(dialect.headerFinder(firstLine), toTrueTime, firstLine),
     restamp: toTrueTime,
     // The section's stamps come from these heads, so they are not passed to the wrapped dialect.
     read: ({ firstLine, lines, offsets }, memory, purpose) =>

@@ -24,7 +24,7 @@ export function datedDialect(dialect: Dialect, starts: readonly RunStart[]): Dia
   return {
     ...dialect,
     timeBase: 'utc',
-    heads: (firstLine = 0) => new DatedHeads(dialect.heads(firstLine), starts, firstLine),
+    headerFinder: (firstLine = 0) => new DatedHeads(dialect.headerFinder(firstLine), starts, firstLine),
     restamp: (at, line) => stampOf(at + startAt(line)),
     read: (section, memory, purpose) =>
       dialect.read(section, memory, purpose).map((record) => datedRecord(record, startAt(record.line))),

@@ -271,7 +271,7 @@ function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | un
     dating: { zone: { ...first, reason, plusMinusMs, assumed: known.some(({ assumed }) => assumed) } },
     timeIndex: (control) => {
       timeIndex ??= log
-        .read((bytes) => buildTimeIndex(bytes, dialect.heads(), {}))
+        .read((bytes) => buildTimeIndex(bytes, dialect.headerFinder(), {}))
         .catch((error: unknown) => {
           timeIndex = undefined;
           throw error;

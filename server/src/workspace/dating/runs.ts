@@ -139,7 +139,7 @@ async function scanRuns(
 ): Promise<{ runs: MutableRun[]; offsets: number[] }> {
   const { dialect } = log;
   const uptime = dialect.timeBase === 'uptime';
-  const finder = dialect.heads();
+  const finder = dialect.headerFinder();
   const runs: MutableRun[] = [];
   const offsets: number[] = [];
   let run = emptyRun(0);

@@ -31,7 +31,7 @@ export function legacyDialect(traits: LegacyTraits): Dialect {
     timeBase: traits.timeBase,
     resolution: 1,
     ...(traits.writtenOffset !== undefined && { writtenOffset: traits.writtenOffset }),
-    heads: () => new LegacyHeads(clock()),
+    headerFinder: () => new LegacyHeads(clock()),
     hasPauses: true,
     linesAround: LINES_AROUND,
     anchorAt,

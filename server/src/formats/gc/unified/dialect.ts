@@ -38,7 +38,7 @@ export function unifiedDialect(traits: UnifiedTraits): Dialect {
     timeBase: traits.timeBase,
     resolution: 1,
     ...(traits.writtenOffset !== undefined && { writtenOffset: traits.writtenOffset }),
-    heads: () => new UnifiedHeads(traits.layout),
+    headerFinder: () => new UnifiedHeads(traits.layout),
     hasPauses: true,
     linesAround: LINES_AROUND,
     ...(traits.isDetailed && { logsShutdown: true as const }),

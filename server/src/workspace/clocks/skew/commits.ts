@@ -70,7 +70,7 @@ async function readMiddle(log: LogFile, clock: Clock, middle: Middle): Promise<L
       for (const { bytes, offset, line } of lines) {
         const session = bytes && sharedMoments.on(decoder.decode(bytes), false);
         if (!bytes || !isCommit(session)) continue;
-        const written = log.dialect.heads(firstLine + line).stampAt(bytes, 0, bytes.length);
+        const written = log.dialect.headerFinder(firstLine + line).stampAt(bytes, 0, bytes.length);
         if (Number.isFinite(written)) commits.push({ session, byteOffset: offset, stamp: stamp(written) });
       }
     };
@@ -106,7 +106,7 @@ export async function findOnlySilence(
   if (next.log !== log || next.byteOffset - byteOffset > MAX_WHOLE_BYTES) return undefined;
   const bytes = new Uint8Array(Math.max(0, next.byteOffset - byteOffset));
   await log.read((source) => source.read(bytes, byteOffset)).catch(() => 0);
-  const heads = log.dialect.heads();
+  const heads = log.dialect.headerFinder();
   const times: Instant[] = [];
   for (let start = 0, end; (end = bytes.indexOf(0x0a, start)) >= 0; start = end + 1) {
     const written = heads.stampAt(bytes, start, end);
