@@ -34,7 +34,9 @@ const oneOut = example(['out', 'up', 'leader']);
 const list = (steps) =>
   flatSteps(steps)
     .map((step, index) => {
-      const words = stepText(step).replaceAll(/[“”]/g, '`').replaceAll('*', '\\*');
+      const words = stepText({ ...step, words: step.text })
+        .replaceAll(/[“”]/g, '`')
+        .replaceAll('*', '\\*');
       return `${index + 1}. ${words}${step.command ? ` \`${step.command}\`` : ''}`;
     })
     .join('\n');

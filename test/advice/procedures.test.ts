@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { hostWord, pathWord, windowsPathWord } from '../../server/src/advice/shell.ts';
+import { hostArg, pathArg, windowsPathArg } from '../../server/src/advice/shell.ts';
 import type { Step } from '../../server/src/protocol/incidents.ts';
 import { diagnose, ensemble, type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -170,12 +170,12 @@ describe('a command', () => {
       '',
     ])
       assert.deepEqual(
-        [hostWord(text), pathWord(text), windowsPathWord(text)],
+        [hostArg(text), pathArg(text), windowsPathArg(text)],
         [undefined, undefined, undefined],
         text,
       );
     assert.deepEqual(
-      [hostWord('zk-1.test'), hostWord('::1'), pathWord('data')],
+      [hostArg('zk-1.test'), hostArg('::1'), pathArg('data')],
       ['zk-1.test', '::1', undefined],
     );
   });

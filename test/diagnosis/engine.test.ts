@@ -64,7 +64,7 @@ describe('a finding that is not proven', () => {
 
   it('leaves quoted log text as it is, and takes no hedge from it', () =>
     assert.equal(
-      hedged({ ...finding, words: 'It logged “No. It probably closed”. More.' }).words,
+      hedged({ ...finding, text: 'It logged “No. It probably closed”. More.' }).text,
       'It logged “No. It probably closed” (probably). More.',
     ));
 });

@@ -1,6 +1,6 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
-import { type Site, siteOf } from './site.ts';
+import { type Deployment, deploymentOf } from './deployment.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
 /** Writes the advice for some servers of a cluster, in its JSON form. `stillOut` are servers that are known to be unavailable. */
@@ -10,19 +10,19 @@ export async function advise(
   cluster: Cluster,
   stillOut: readonly Server[] = [],
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
-  const site = await siteOf(cluster, stillOut);
-  const steps = flatSteps(advice(site, servers)).map((step) => shown(step, site));
+  const deployment = await deploymentOf(cluster, stillOut);
+  const steps = flatSteps(advice(deployment, servers)).map((step) => shown(step, deployment));
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 
 function shown(
-  { words, command, powershell, risk, forNextTime, servers = [] }: AdviceStep,
-  { members }: Site,
+  { text, command, powershell, risk, forNextTime, servers = [] }: AdviceStep,
+  { members }: Deployment,
 ): ShownStep {
-  const text = members.some(({ isWindows }) => isWindows) ? powershell : command;
+  const platformCommand = members.some(({ isWindows }) => isWindows) ? powershell : command;
   return {
-    words,
-    ...(text !== undefined && { command: text }),
+    words: text,
+    ...(platformCommand !== undefined && { command: platformCommand }),
     ...(risk && { risk }),
     ...(forNextTime && { forNextTime }),
     ...(servers.length > 0 && {

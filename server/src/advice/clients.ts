@@ -1,16 +1,16 @@
 import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
-import { hostWord, shell } from './shell.ts';
+import { hostArg, shell } from './shell.ts';
 import type { AdviceStep } from './step.ts';
 
 /** Asks a server for its role from the client's host. Every version allows `srvr` by default. */
 export function askFromClient(address: string | undefined): AdviceStep {
   const { host, port } = splitAddress(address ?? '');
   return {
-    words: t(
+    text: t(
       "From the client's host, send srvr to each address of the connect string. A server that is serving answers with its Mode.",
     ),
-    command: shell`echo srvr | nc ${hostWord(host)} ${port}`,
+    command: shell`echo srvr | nc ${hostArg(host)} ${port}`,
   };
 }
 

@@ -1,14 +1,14 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
+import { commonValue, membersIn, namesOf, serversOf, type Deployment } from './deployment.ts';
 import { setting } from './settings.ts';
-import { hostWord, pathWord, shell } from './shell.ts';
-import { commonValue, membersIn, namesOf, serversOf, type Site } from './site.ts';
+import { hostArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
 const QUORUM_PORTS = [2888, 3888];
 
 /** Records the traffic between servers in a ring buffer. Only the first bytes of each packet are kept, which leaves out znode data. */
-function tcpdump({ members }: Site, output: string): string {
+function tcpdump({ members }: Deployment, output: string): string {
   const configured = members.flatMap(({ settings }) =>
     (settings?.servers ?? []).flatMap(({ quorumPort, electionPort }) =>
       [quorumPort, electionPort ?? []].flat(),
@@ -18,12 +18,12 @@ function tcpdump({ members }: Site, output: string): string {
   return `tcpdump -i any -s 96 -C 100 -W 5 ${output} '${ports.map((port) => `port ${port}`).join(' or ')}'`;
 }
 
-export const capturePackets = (site: Site, servers: readonly Server[]): AdviceStep => ({
-  words: t(
+export const capturePackets = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
+  text: t(
     'To see packet loss next time, capture the quorum ports on {0}. The capture keeps its last 500 MB.',
-    namesOf(site, servers),
+    namesOf(deployment, servers),
   ),
-  command: tcpdump(site, '-w /var/tmp/zookeeper.pcap'),
+  command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
   servers,
 });
 
@@ -31,28 +31,28 @@ export const capturePackets = (site: Site, servers: readonly Server[]): AdviceSt
  * A script that captures packets until Ctrl+C, and then saves the kernel's messages and the server's state. It writes only into a new folder.
  * It asks `srvr`, the one command that every version allows by default.
  */
-export function recordNextTime(site: Site, servers: readonly Server[]): AdviceStep {
+export function recordNextTime(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const srvr = commonValue(
-    site,
+    deployment,
     servers,
-    ({ client }) => shell`echo srvr | nc -w 5 ${hostWord(client?.host)} ${client?.port} >srvr.txt`,
+    ({ client }) => shell`echo srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port} >srvr.txt`,
   );
-  const config = commonValue(site, servers, ({ configPath }) => pathWord(configPath));
-  const lacksConfig = membersIn(site, servers).some(({ settings }) => !settings);
+  const config = commonValue(deployment, servers, ({ configPath }) => pathArg(configPath));
+  const lacksConfig = membersIn(deployment, servers).some(({ settings }) => !settings);
   const commands = [
     'd=$(mktemp -d /var/tmp/zookeeper-XXXXXX) && cd $d || exit',
     'trap : INT',
     // Without -Z, tcpdump changes to a user that may not write into the folder.
-    tcpdump(site, '-Z root -w quorum.pcap'),
+    tcpdump(deployment, '-Z root -w quorum.pcap'),
     'dmesg -T | tail -n 5000 >dmesg.txt',
     srvr,
     lacksConfig && shell`grep -Eiv 'password|secret|digest' ${config} >zoo.cfg`,
     'pwd',
   ];
   return {
-    words: t(
+    text: t(
       'Until it happens again, record the quorum traffic on {0}, as root. Stop right afterwards with Ctrl+C, because only the last 500 MB are kept. Add the files to the logs of each server.',
-      namesOf(site, servers),
+      namesOf(deployment, servers),
     ),
     command: `(${commands.filter(Boolean).join('; ')})`,
     forNextTime: true,
@@ -61,19 +61,19 @@ export function recordNextTime(site: Site, servers: readonly Server[]): AdviceSt
 }
 
 /** Turns on a rotating GC log, with the options of the logged JDK: a JVM refuses to start with those of another. */
-export function gcLogging(site: Site, servers: readonly Server[]): AdviceStep | undefined {
+export function gcLogging(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
   const without = servers.filter(({ gcLogs }) => gcLogs.length === 0);
   if (without.length === 0) return undefined;
-  const jdk = commonValue(site, without, (member) => member.jdk);
+  const jdk = commonValue(deployment, without, (member) => member.jdk);
   const options =
     jdk !== undefined && jdk <= 8
       ? '-Xloggc:gc-%t.log -XX:+PrintGCDetails -XX:+PrintGCDateStamps -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=5 -XX:GCLogFileSize=20M'
       : '-Xlog:gc*:file=gc.log:time,uptime,level,tags:filecount=5,filesize=20m';
   return {
-    words: sentences(
+    text: sentences(
       t(
         'If {0} has no GC log, add {1} to its JVM options for the next restart, with a path that it may write.',
-        namesOf(site, without),
+        namesOf(deployment, without),
         options,
       ),
       jdk === undefined && t('That option needs JDK 9 or later.'),
@@ -83,19 +83,19 @@ export function gcLogging(site: Site, servers: readonly Server[]): AdviceStep | 
 }
 
 /** Turns on the log of freezes, on servers whose version has it. */
-export function pauseMonitor(site: Site, servers: readonly Server[]): AdviceStep | undefined {
-  const off = membersIn(site, servers).filter(
+export function pauseMonitor(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
+  const off = membersIn(deployment, servers).filter(
     ({ settings }) => settings?.values.get('jvm.pause.monitor')?.value !== 'true',
   );
   return off.length === 0
     ? undefined
-    : setting(site, serversOf(off), 'jvm.pause.monitor', true, {
+    : setting(deployment, serversOf(off), 'jvm.pause.monitor', true, {
         note: t('From the next restart on, it logs every freeze.'),
       });
 }
 
-export const threadDump = (words: string, servers: readonly Server[]): AdviceStep => ({
-  words,
+export const threadDump = (text: string, servers: readonly Server[]): AdviceStep => ({
+  text,
   command: 'jstack PID',
   powershell: 'jstack PID',
   servers,

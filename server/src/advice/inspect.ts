@@ -3,9 +3,9 @@ import { hasChange } from '../cluster/version.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import { type PeerAddress, showAddress } from '../facts/peers/addresses.ts';
+import { commonValue, namesOf, type Deployment, type DeployedServer } from './deployment.ts';
 import { type Name, supports } from './names.ts';
-import { hostWord, nameWord, pathWord, shell, windowsPathWord } from './shell.ts';
-import { commonValue, namesOf, type Site, type SiteServer } from './site.ts';
+import { hostArg, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
 import { type AdviceStep, sentences, type Steps } from './step.ts';
 
 /** Each four-letter word, and the AdminServer's command with the same answer. */
@@ -16,7 +16,7 @@ type FourLetterWord = keyof typeof ADMIN_COMMANDS;
 const WHITELISTED = ['3.5.3'];
 const ADMIN_PORT = 8080;
 
-function allows({ settings, version }: SiteServer, word: FourLetterWord): boolean {
+function allows({ settings, version }: DeployedServer, word: FourLetterWord): boolean {
   const list = settings?.values.get('4lw.commands.whitelist')?.value.split(',');
   if (list) return list.some((allowed) => [word, '*'].includes(allowed.trim()));
   return version !== undefined && !hasChange(version, WHITELISTED);
@@ -24,34 +24,34 @@ function allows({ settings, version }: SiteServer, word: FourLetterWord): boolea
 
 /** Asks running servers for their connections or metrics, in a way that their version and settings allow. `task` says what to look for. */
 export function inspect(
-  site: Site,
+  deployment: Deployment,
   servers: readonly Server[],
   word: FourLetterWord,
   task: string,
 ): AdviceStep {
   const fourLetters = (how: string): AdviceStep => ({
-    words: sentences(task, how),
+    text: sentences(task, how),
     command: commonValue(
-      site,
+      deployment,
       servers,
-      ({ client }) => shell`echo ${word} | nc -w 5 ${hostWord(client?.host)} ${client?.port}`,
+      ({ client }) => shell`echo ${word} | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
     ),
     servers,
   });
   if (
-    commonValue(site, servers, (member) => allows(member, word)) ||
-    supports(site, 'AdminServer', servers) === false
+    commonValue(deployment, servers, (member) => allows(member, word)) ||
+    supports(deployment, 'AdminServer', servers) === false
   )
     return fourLetters(t('The {0} command shows that.', word));
-  const port = commonValue(site, servers, ({ adminPort }) => adminPort);
+  const port = commonValue(deployment, servers, ({ adminPort }) => adminPort);
   if (port === false)
     return fourLetters(t('The {0} command shows that, once 4lw.commands.whitelist allows it.', word));
   const path = `/commands/${ADMIN_COMMANDS[word]}`;
   const url = `http://localhost:${port ?? ADMIN_PORT}${path}`;
   return {
-    words: sentences(
+    text: sentences(
       task,
-      port === undefined && supports(site, 'AdminServer', servers) === undefined
+      port === undefined && supports(deployment, 'AdminServer', servers) === undefined
         ? t('From 3.5, the AdminServer shows that under {0}. Before, use the {1} command.', path, word)
         : t('The AdminServer shows that under {0}.', path),
     ),
@@ -62,12 +62,12 @@ export function inspect(
 }
 
 /** Lists client connections from outside the server, which would refuse one more. */
-export function listConnections(site: Site, servers: readonly Server[]): AdviceStep {
-  const port = commonValue(site, servers, ({ client }) => client?.port);
+export function listConnections(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+  const port = commonValue(deployment, servers, ({ client }) => client?.port);
   return {
-    words: t(
+    text: t(
       'List the connections of {0}, and look for a client host that leaks them.',
-      namesOf(site, servers),
+      namesOf(deployment, servers),
     ),
     command: port === undefined ? 'ss -tn' : `ss -tn 'sport = :${port}'`,
     powershell: port === undefined ? 'netstat -an' : `Get-NetTCPConnection -LocalPort ${port}`,
@@ -77,11 +77,11 @@ export function listConnections(site: Site, servers: readonly Server[]): AdviceS
 
 /** Shows which process listens on a port, and on which address. */
 export const findListener = (
-  words: string,
+  text: string,
   port: number | undefined,
   servers: readonly Server[],
 ): AdviceStep => ({
-  words,
+  text,
   command: port === undefined ? 'ss -ltnp' : `ss -ltnp 'sport = :${port}'`,
   powershell: port === undefined ? 'netstat -ano' : `Get-NetTCPConnection -State Listen -LocalPort ${port}`,
   servers,
@@ -89,9 +89,9 @@ export const findListener = (
 
 /** How to see that a server reaches an address. */
 export function checkPort(from: Server, address: PeerAddress): AdviceStep {
-  const host = hostWord(address.ip ?? address.name);
+  const host = hostArg(address.ip ?? address.name);
   return {
-    words: t(
+    text: t(
       'It worked if {0} can connect to {1}. It keeps retrying by itself.',
       serverName(from),
       showAddress(address),
@@ -103,10 +103,10 @@ export function checkPort(from: Server, address: PeerAddress): AdviceStep {
 }
 
 /** Looks up host names as the operating system does, /etc/hosts included. */
-export function lookUp(words: string, hosts: readonly string[], servers: readonly Server[]): AdviceStep {
-  const valid = hosts.flatMap((host) => hostWord(host) ?? []);
+export function lookUp(text: string, hosts: readonly string[], servers: readonly Server[]): AdviceStep {
+  const valid = hosts.flatMap((host) => hostArg(host) ?? []);
   return {
-    words,
+    text,
     command: valid.length > 0 ? `getent hosts ${valid.join(' ')}` : undefined,
     powershell: valid.length > 0 ? valid.map((host) => `Resolve-DnsName ${host}`).join('; ') : undefined,
     servers,
@@ -114,20 +114,24 @@ export function lookUp(words: string, hosts: readonly string[], servers: readonl
 }
 
 /** Reads the kernel's messages, where hung disks, I/O errors and the OOM killer appear. */
-export const kernelLog = (words: string, servers: readonly Server[]): AdviceStep => ({
-  words,
+export const kernelLog = (text: string, servers: readonly Server[]): AdviceStep => ({
+  text,
   command: 'dmesg -T',
   powershell: 'Get-WinEvent -LogName System -MaxEvents 200',
   servers,
 });
 
 /** Shows what ended a process, from whatever runs it. */
-export const launcherLog = (site: Site, servers: readonly Server[], words: string): AdviceStep => ({
-  words,
-  command: commonValue(site, servers, ({ launcher }) => {
-    if (launcher?.is === 'systemd') return shell`journalctl -u ${nameWord(launcher.unit)}`;
+export const launcherLog = (
+  deployment: Deployment,
+  servers: readonly Server[],
+  text: string,
+): AdviceStep => ({
+  text,
+  command: commonValue(deployment, servers, ({ launcher }) => {
+    if (launcher?.is === 'systemd') return shell`journalctl -u ${nameArg(launcher.unit)}`;
     return launcher?.is === 'pod'
-      ? shell`kubectl -n ${nameWord(launcher.namespace)} describe pod ${nameWord(launcher.name)}`
+      ? shell`kubectl -n ${nameArg(launcher.namespace)} describe pod ${nameArg(launcher.name)}`
       : undefined;
   }),
   servers,
@@ -135,16 +139,16 @@ export const launcherLog = (site: Site, servers: readonly Server[], words: strin
 
 /** Lists the certificates in the store that a setting names. */
 export function listCertificates(
-  site: Site,
+  deployment: Deployment,
   servers: readonly Server[],
   key: Name,
-  words: string,
+  text: string,
 ): AdviceStep {
-  const path = commonValue(site, servers, ({ settings }) => settings?.values.get(key)?.value);
+  const path = commonValue(deployment, servers, ({ settings }) => settings?.values.get(key)?.value);
   return {
-    words,
-    command: `keytool -list -v -keystore ${pathWord(path) ?? 'STORE_FILE'}`,
-    powershell: `keytool -list -v -keystore ${windowsPathWord(path) ?? 'STORE_FILE'}`,
+    text,
+    command: `keytool -list -v -keystore ${pathArg(path) ?? 'STORE_FILE'}`,
+    powershell: `keytool -list -v -keystore ${windowsPathArg(path) ?? 'STORE_FILE'}`,
     servers,
   };
 }
@@ -155,10 +159,10 @@ export const verifyLogsAreClean = (): string => t('It worked if new logs no long
 /** Tests whether the path between two servers carries packets of the full MTU, and says what to do if not. */
 export function pingLargePackets(from: Server, to: Server, { ensemble }: Cluster): Steps {
   const address = ensemble.members.find(({ node }) => node.name === to.node)?.node.addresses[0];
-  const host = hostWord(address) ?? 'HOST';
+  const host = hostArg(address) ?? 'HOST';
   return [
     {
-      words: t(
+      text: t(
         'Ping {0} from {1} with small and with large packets. The size of 1472 bytes is for an MTU of 1500; use 8972 for jumbo frames.',
         serverName(to),
         serverName(from),

@@ -1,29 +1,33 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { fileIn } from './data.ts';
+import { commonValue, membersIn, namesOf, type Deployment, type Targets } from './deployment.ts';
 import { supports } from './names.ts';
 import { restartIfStillOut, restartChangedServers } from './restart.ts';
 import { configName } from './settings.ts';
 import { shell } from './shell.ts';
-import { commonValue, membersIn, namesOf, type Site, type Targets } from './site.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /** Whether the server list is in a dynamic configuration file; undefined if no zoo.cfg was collected. */
-export function isDynamic(site: Site, targets: Targets): boolean | undefined {
-  if (supports(site, 'dynamicConfigFile', targets) === false) return false;
+export function isDynamic(deployment: Deployment, targets: Targets): boolean | undefined {
+  if (supports(deployment, 'dynamicConfigFile', targets) === false) return false;
   const [forTargets = [], all = []] = [targets, 'all' as const].map((among) =>
-    membersIn(site, among).flatMap(({ settings }) => settings ?? []),
+    membersIn(deployment, among).flatMap(({ settings }) => settings ?? []),
   );
   const known = forTargets.length > 0 ? forTargets : all;
   return known.length === 0 ? undefined : known.some(({ values }) => values.has('dynamicConfigFile'));
 }
 
 /** Changes `server.N` lines in the file that holds them. `change` is a sentence that says how. A restart must follow. */
-export function editServerLines(site: Site, servers: readonly Server[], change: string): AdviceStep {
-  const dynamic = isDynamic(site, servers);
-  const file = configName(site, servers);
+export function editServerLines(
+  deployment: Deployment,
+  servers: readonly Server[],
+  change: string,
+): AdviceStep {
+  const dynamic = isDynamic(deployment, servers);
+  const file = configName(deployment, servers);
   return {
-    words: sentences(
+    text: sentences(
       change,
       dynamic === true &&
         t(
@@ -37,32 +41,32 @@ export function editServerLines(site: Site, servers: readonly Server[], change: 
 }
 
 /** Adds a server to the ensemble. Running servers overwrite a dynamic configuration, so it can only be changed with reconfig. */
-export function addMember(site: Site, servers: readonly Server[], id: string): Steps {
-  const dynamic = isDynamic(site, servers);
+export function addMember(deployment: Deployment, servers: readonly Server[], id: string): Steps {
+  const dynamic = isDynamic(deployment, servers);
   const withReconfig = t(
     'With a dynamicConfigFile, add the line only to that of the new server, start it, and then add it to the running ensemble with reconfig, which must be enabled there.',
   );
   if (dynamic)
     return [
       sentences(t('If the id is right, the server is new.'), withReconfig),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ];
   return [
     sentences(
       t('If the id is right, add server.{0} to zoo.cfg on all servers instead.', id),
       dynamic === undefined && withReconfig,
     ),
-    restartChangedServers(site, servers),
+    restartChangedServers(deployment, servers),
   ];
 }
 
 /** Writes the myid file. The Docker image's ZOO_MY_ID only creates a file that is missing. */
-export function writeMyid(site: Site, servers: readonly Server[], id?: number): AdviceStep {
-  const file = commonValue(site, servers, ({ dataDir }) => fileIn(dataDir, 'myid'));
-  const names = namesOf(site, servers);
+export function writeMyid(deployment: Deployment, servers: readonly Server[], id?: number): AdviceStep {
+  const file = commonValue(deployment, servers, ({ dataDir }) => fileIn(dataDir, 'myid'));
+  const names = namesOf(deployment, servers);
   const isKnown = id !== undefined && servers.length === 1;
   return {
-    words: isKnown
+    text: isKnown
       ? t('Write only {0} into the file myid in dataDir on {1}.', id, names)
       : t("Write only the N of the host's own server.N line into the file myid in dataDir on {0}.", names),
     command: isKnown ? shell`echo ${id} > ${file}` : undefined,

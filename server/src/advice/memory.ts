@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
+import { commonValue, membersIn, namesOf, type Deployment } from './deployment.ts';
 import { inspect } from './inspect.ts';
 import { checkServing, restart } from './restart.ts';
-import { commonValue, membersIn, namesOf, type Site } from './site.ts';
 import { type Advice, sentences, type Steps } from './step.ts';
 
 /** Rough sizes in the heap, in bytes. A znode's data comes on top. */
@@ -12,29 +12,38 @@ const WATCH_BYTES = 150;
 const MIN_SHARE = 0.1;
 
 /** Makes room in a full heap, and then finds or removes what fills it. `why` is a sentence to begin with. */
-export function growHeap(site: Site, servers: readonly Server[], heapMb?: number, why?: string): Steps {
-  const names = namesOf(site, servers);
-  const mb = heapMb ?? commonValue(site, servers, ({ maxHeapMb }) => maxHeapMb);
+export function growHeap(
+  deployment: Deployment,
+  servers: readonly Server[],
+  heapMb?: number,
+  why?: string,
+): Steps {
+  const names = namesOf(deployment, servers);
+  const mb = heapMb ?? commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb);
   const raise =
     mb === undefined
       ? t('Raise -Xmx on {0}, as far as its host or container has the memory.', names)
       : t('Raise -Xmx on {0} above its {1} MB, as far as its host or container has the memory.', names, mb);
   return [
-    { words: sentences(why, raise), servers },
-    restart(site, servers, [heapContents(site, servers, mb), checkServing(site, servers)]),
+    { text: sentences(why, raise), servers },
+    restart(deployment, servers, [heapContents(deployment, servers, mb), checkServing(deployment, servers)]),
   ];
 }
 
-export function heapContents(site: Site, servers: readonly Server[], heapMb: number | undefined): Steps {
+export function heapContents(
+  deployment: Deployment,
+  servers: readonly Server[],
+  heapMb: number | undefined,
+): Steps {
   const { znodes, watches, dataBytes } =
-    membersIn(site, servers).find(({ metrics }) => metrics?.znodes)?.metrics ?? {};
+    membersIn(deployment, servers).find(({ metrics }) => metrics?.znodes)?.metrics ?? {};
   if (!znodes || !watches)
-    return inspect(site, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
+    return inspect(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
   const znodeBytes = znodes.value * ZNODE_BYTES + (dataBytes?.value ?? 0);
   const watchBytes = watches.value * WATCH_BYTES;
   if (Math.max(znodeBytes, watchBytes) < MIN_SHARE * (heapMb ?? 0) * 2 ** 20)
     return {
-      words: t(
+      text: t(
         'Its {0} znodes and {1} watches do not explain the full heap. When it fills again, list its largest classes. That pauses the server briefly.',
         znodes.value,
         watches.value,
@@ -55,10 +64,10 @@ export function heapContents(site: Site, servers: readonly Server[], heapMb: num
       );
 }
 
-export const raiseThreadLimit: Advice = (site, servers) => [
+export const raiseThreadLimit: Advice = (deployment, servers) => [
   t(
     'Raise the limit of threads for {0}: ulimit -u, TasksMax in systemd, or the pids limit of the container. A larger heap does not help.',
-    namesOf(site, servers),
+    namesOf(deployment, servers),
   ),
-  restart(site, servers),
+  restart(deployment, servers),
 ];

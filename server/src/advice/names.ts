@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { hasChange } from '../cluster/version.ts';
-import { membersIn, type Site, type Targets } from './site.ts';
+import { membersIn, type Deployment, type Targets } from './deployment.ts';
 
 /** Where a ZooKeeper setting or command applies. A `property` works only as a JVM option, and `client` names belong to the Java client. */
 export type NameKind = 'zoo.cfg' | 'property' | 'client' | 'script' | 'metric' | 'command';
@@ -100,18 +100,22 @@ export type Name = keyof typeof NAMES;
 export const sinceOf = (name: Name): readonly string[] => NAMES[name].slice(1);
 
 /** Whether the targets support a setting or command. Undefined if neither their version nor that of a peer is known. */
-export function supports(site: Site, name: Name, targets: Targets = 'all'): boolean | undefined {
+export function supports(deployment: Deployment, name: Name, targets: Targets = 'all'): boolean | undefined {
   const since = sinceOf(name);
   if (since.length === 0) return true;
   const [forTargets = [], all = []] = [targets, 'all' as const].map((among) =>
-    membersIn(site, among).flatMap(({ version }) => (version ? [version] : [])),
+    membersIn(deployment, among).flatMap(({ version }) => (version ? [version] : [])),
   );
   const versions = forTargets.length > 0 ? forTargets : all;
   return versions.length === 0 ? undefined : versions.every((version) => hasChange(version, since));
 }
 
 /** Says which version a name needs, if the logs do not show that the targets have it. */
-export const versionNote = (site: Site, name: Name, targets: Targets = 'all'): string | undefined =>
-  supports(site, name, targets) === true
+export const versionNote = (
+  deployment: Deployment,
+  name: Name,
+  targets: Targets = 'all',
+): string | undefined =>
+  supports(deployment, name, targets) === true
     ? undefined
     : t('{0} exists from ZooKeeper {1}.', name, sinceOf(name)[0] ?? '');

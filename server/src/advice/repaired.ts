@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
+import { namesOf } from './deployment.ts';
 import { checkServing } from './restart.ts';
-import { namesOf } from './site.ts';
 import type { Advice } from './step.ts';
 
 /**
@@ -10,30 +10,30 @@ import type { Advice } from './step.ts';
  */
 export const afterRepair =
   (prevention: Advice | undefined, stillOut: readonly Server[]): Advice =>
-  (site, servers) => [
+  (deployment, servers) => [
     stillOut.length === 0
       ? t('This fault needs no further repair.')
       : [
           t(
             'Do not repeat that repair. Check whether {0} joined after the logs were collected. If not, collect the newest lines from all servers.',
-            namesOf(site, stillOut),
+            namesOf(deployment, stillOut),
           ),
-          checkServing(site, stillOut),
+          checkServing(deployment, stillOut),
         ],
-    prevention?.(site, servers),
+    prevention?.(deployment, servers),
   ];
 
 /** Puts a check before the advice for a fault that may have been repaired, since its server was started again at `moment`. */
 export const afterNewStart =
   (server: Server, moment: string, fix: Advice): Advice =>
-  (site, servers) => [
+  (deployment, servers) => [
     {
-      ...checkServing(site, [server]),
-      words: t(
+      ...checkServing(deployment, [server]),
+      text: t(
         'The logs end before they show whether the start of {0} at {1} succeeded. Check that first. Go on only if it does not join, and logs the same fault again.',
-        namesOf(site, [server]),
+        namesOf(deployment, [server]),
         moment,
       ),
     },
-    fix(site, servers),
+    fix(deployment, servers),
   ];

@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import { isVoter, type Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
-import { chained, hostWord, nameWord, pathWord, shell } from './shell.ts';
 import {
   commonValue,
   isStandalone,
@@ -10,32 +9,35 @@ import {
   namesOf,
   unavailableAmong,
   serversOf,
-  type Site,
-  type SiteServer,
+  type Deployment,
+  type DeployedServer,
   type Targets,
-} from './site.ts';
+} from './deployment.ts';
+import { chained, hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /** Restarts servers one at a time, those that are out first and the leader last. It says when that stops writes, and ends with the check. */
-export const restart = (site: Site, targets: Targets, check: Steps = checkServing(site, targets)): Steps => [
-  restartStep(site, targets),
-  check,
-];
+export const restart = (
+  deployment: Deployment,
+  targets: Targets,
+  check: Steps = checkServing(deployment, targets),
+): Steps => [restartStep(deployment, targets), check];
 
 /** Restarts those of the servers that are still out. A server does not retry after a fatal error, even if its process keeps running. `ifItFails` comes before the check. */
 export function restartIfStillOut(
-  site: Site,
+  deployment: Deployment,
   servers: readonly Server[],
   ifItFails?: (targets: readonly Server[]) => Steps,
 ): Steps {
-  const targets = unavailableAmong(site, servers);
+  const targets = unavailableAmong(deployment, servers);
   if (servers.length > 0 && targets.length === 0) return undefined;
-  const check = [ifItFails?.(targets), checkServing(site, targets)];
-  if (commonValue(site, targets, ({ state }) => state) === 'out') return restart(site, targets, check);
+  const check = [ifItFails?.(targets), checkServing(deployment, targets)];
+  if (commonValue(deployment, targets, ({ state }) => state) === 'out')
+    return restart(deployment, targets, check);
   return [
     {
-      words: t('Restart {0}, if still out.', namesOf(site, targets)),
-      command: launchCommand(site, targets, 'restart'),
+      text: t('Restart {0}, if still out.', namesOf(deployment, targets)),
+      command: launchCommand(deployment, targets, 'restart'),
       servers: targets,
     },
     check,
@@ -43,54 +45,54 @@ export function restartIfStillOut(
 }
 
 /** Stops servers before their files are touched. */
-export function stop(site: Site, servers: readonly Server[]): AdviceStep {
-  const outage = outageWarning(site, membersIn(site, servers));
-  const isPod = membersIn(site, servers).some(({ launcher }) => launcher?.is === 'pod');
+export function stop(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+  const outage = outageWarning(deployment, membersIn(deployment, servers));
+  const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.is === 'pod');
   return {
-    words: sentences(
-      t('Stop {0}, and prevent automatic restarts.', namesOf(site, servers)),
+    text: sentences(
+      t('Stop {0}, and prevent automatic restarts.', namesOf(deployment, servers)),
       isPod && t('In Kubernetes, do the next steps from a pod that mounts its volume.'),
       outage,
     ),
-    command: launchCommand(site, servers, 'stop'),
+    command: launchCommand(deployment, servers, 'stop'),
     risk: outage === undefined ? undefined : 'outage',
     servers,
   };
 }
 
 /** Starts servers that an earlier step stopped. */
-export const start = (site: Site, servers: readonly Server[], note?: string): AdviceStep => ({
-  words: sentences(t('Start {0}.', namesOf(site, servers)), note),
-  command: launchCommand(site, servers, 'start'),
+export const start = (deployment: Deployment, servers: readonly Server[], note?: string): AdviceStep => ({
+  text: sentences(t('Start {0}.', namesOf(deployment, servers)), note),
+  command: launchCommand(deployment, servers, 'start'),
   servers,
 });
 
 /** The step that verifies that servers are available again. A server outside the quorum reports no mode, whatever role it has logged. */
-export function checkServing(site: Site, targets: Targets): AdviceStep {
+export function checkServing(deployment: Deployment, targets: Targets): AdviceStep {
   // A server that is starting or frozen may accept the connection and never answer.
   const srvr = commonValue(
-    site,
+    deployment,
     targets,
-    ({ client }) => shell`echo srvr | nc -w 5 ${hostWord(client?.host)} ${client?.port}`,
+    ({ client }) => shell`echo srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
   );
   return {
-    words: t('It worked if srvr reports a Mode on {0}.', namesOf(site, targets)),
+    text: t('It worked if srvr reports a Mode on {0}.', namesOf(deployment, targets)),
     command: srvr ?? 'zkServer.sh status',
-    servers: serversOf(membersIn(site, targets)),
+    servers: serversOf(membersIn(deployment, targets)),
   };
 }
 
 const ORDER = ['out', 'unknown', 'up', 'leader'];
 
-function restartStep(site: Site, targets: Targets): AdviceStep {
-  const members = membersIn(site, targets).toSorted(
+function restartStep(deployment: Deployment, targets: Targets): AdviceStep {
+  const members = membersIn(deployment, targets).toSorted(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   );
-  const outage = outageWarning(site, members, targets === 'all');
-  const command = launchCommand(site, serversOf(members), 'restart');
+  const outage = outageWarning(deployment, members, targets === 'all');
+  const command = launchCommand(deployment, serversOf(members), 'restart');
   return {
-    words: sentences(
-      orderText(site, targets, members),
+    text: sentences(
+      orderText(deployment, targets, members),
       outage,
       command?.startsWith('kubectl') &&
         t('dataDir must be on a persistent volume, or the data goes with the pod.'),
@@ -101,14 +103,14 @@ function restartStep(site: Site, targets: Targets): AdviceStep {
   };
 }
 
-function orderText(site: Site, targets: Targets, members: readonly SiteServer[]): string {
-  const isComplete = targets !== 'all' || members.length > 1 || isStandalone(site);
+function orderText(deployment: Deployment, targets: Targets, members: readonly DeployedServer[]): string {
+  const isComplete = targets !== 'all' || members.length > 1 || isStandalone(deployment);
   const areAllOut = members.every(({ state }) => state === 'out');
-  if (isComplete && (members.length < 2 || areAllOut)) return t('Restart {0}.', namesOf(site, targets));
+  if (isComplete && (members.length < 2 || areAllOut)) return t('Restart {0}.', namesOf(deployment, targets));
   if (!isComplete || members.some(({ state }) => state === 'unknown'))
     return t(
       'Restart {0} one at a time, those that are out first and the leader last. Wait for each running one to rejoin.',
-      namesOf(site, targets),
+      namesOf(deployment, targets),
     );
   return t(
     'Restart {0}. Wait for each running one to rejoin.',
@@ -117,13 +119,18 @@ function orderText(site: Site, targets: Targets, members: readonly SiteServer[])
 }
 
 /** Says so if taking these servers down, one at a time, stops writes. */
-function outageWarning(site: Site, members: readonly SiteServer[], hasOthers = false): string | undefined {
+function outageWarning(
+  deployment: Deployment,
+  members: readonly DeployedServer[],
+  hasOthers = false,
+): string | undefined {
   const running = members.filter(({ state, server }) => state !== 'out' && isVoter(server));
-  if (isStandalone(site)) return running.length > 0 ? t('Clients have no service meanwhile.') : undefined;
+  if (isStandalone(deployment))
+    return running.length > 0 ? t('Clients have no service meanwhile.') : undefined;
   if (running.length === 0 && !(hasOthers && members.length < 2)) return undefined;
   // Without a quorum, there are no writes to stop.
-  if (!running.some(isUp) && site.hasQuorumWithout([]) === false) return undefined;
-  const spare = running.map(({ server }) => site.hasQuorumWithout([server]));
+  if (!running.some(isUp) && deployment.hasQuorumWithout([]) === false) return undefined;
+  const spare = running.map(({ server }) => deployment.hasQuorumWithout([server]));
   if (spare.includes(false))
     return t('No voter can be spared now, so taking a running one down is an outage until it is back.');
   if (spare.length === 0 || spare.includes(undefined))
@@ -135,19 +142,19 @@ function outageWarning(site: Site, members: readonly SiteServer[], hasOthers = f
 
 /** There is a command only if the files show what runs the servers: zkServer.sh in addition to a service manager would start a second process. */
 function launchCommand(
-  site: Site,
+  deployment: Deployment,
   servers: readonly Server[],
   verb: 'start' | 'stop' | 'restart',
 ): string | undefined {
-  return commonValue(site, servers, ({ launcher, configPath }) => {
+  return commonValue(deployment, servers, ({ launcher, configPath }) => {
     switch (launcher?.is) {
       case 'systemd':
-        return shell`systemctl ${verb} ${nameWord(launcher.unit)}`;
+        return shell`systemctl ${verb} ${nameArg(launcher.unit)}`;
       case 'script':
-        return chained([`zkServer.sh ${verb}`, pathWord(configPath)], ' ');
+        return chained([`zkServer.sh ${verb}`, pathArg(configPath)], ' ');
       case 'pod':
         return verb === 'restart'
-          ? shell`kubectl -n ${nameWord(launcher.namespace)} delete pod ${nameWord(launcher.name)}`
+          ? shell`kubectl -n ${nameArg(launcher.namespace)} delete pod ${nameArg(launcher.name)}`
           : undefined;
       default:
         return undefined;
@@ -156,29 +163,29 @@ function launchCommand(
 }
 
 /** Starts servers that are still down, unless someone took them down on purpose. */
-export function startIfMeant(site: Site, servers: readonly Server[]): Steps {
-  const out = serversOf(membersIn(site, servers).filter(({ state }) => state === 'out'));
+export function startIfMeant(deployment: Deployment, servers: readonly Server[]): Steps {
+  const out = serversOf(membersIn(deployment, servers).filter(({ state }) => state === 'out'));
   const starting = out.filter(({ periods }) => periods.at(-1)?.role === 'starting');
   const down = out.filter((server) => !starting.includes(server));
-  const words = t('Unless the stop was intended, start {0}.', namesOf(site, down));
+  const text = t('Unless the stop was intended, start {0}.', namesOf(deployment, down));
   return [
     starting.map((server) => ({
-      ...checkServing(site, [server]),
-      words: t(
+      ...checkServing(deployment, [server]),
+      text: t(
         'The logs end before {0} has joined again. Check whether it has joined since.',
-        namesOf(site, [server]),
+        namesOf(deployment, [server]),
       ),
     })),
-    down.length > 0 && [{ ...start(site, down), words }, checkServing(site, down)],
+    down.length > 0 && [{ ...start(deployment, down), text }, checkServing(deployment, down)],
   ];
 }
 
 /** Restarts whichever servers the operator changed. Only `expected` are known to be among them. */
-export function restartChangedServers(site: Site, expected: readonly Server[]): Steps {
-  const outage = outageWarning(site, site.members, true);
+export function restartChangedServers(deployment: Deployment, expected: readonly Server[]): Steps {
+  const outage = outageWarning(deployment, deployment.members, true);
   return [
     {
-      words: sentences(
+      text: sentences(
         t(
           'Restart the servers that you changed one at a time, those that are out first and the leader last.',
         ),
@@ -186,12 +193,12 @@ export function restartChangedServers(site: Site, expected: readonly Server[]): 
       ),
       risk: outage === undefined ? undefined : 'outage',
     },
-    checkServing(site, expected),
+    checkServing(deployment, expected),
   ];
 }
 
 /** The restart that an optional change to all servers needs. */
-export function restartIfChanged(site: Site): AdviceStep {
-  const step = restartStep(site, 'all');
-  return { ...step, words: sentences(t('A changed setting needs a restart.'), step.words) };
+export function restartIfChanged(deployment: Deployment): AdviceStep {
+  const step = restartStep(deployment, 'all');
+  return { ...step, text: sentences(t('A changed setting needs a restart.'), step.text) };
 }

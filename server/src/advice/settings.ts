@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import { quoteLog } from '../protocol/quoteLog.ts';
+import { commonValue, membersIn, namesOf, serversOf, type Deployment, type Targets } from './deployment.ts';
 import { type Name, NAMES, supports, versionNote } from './names.ts';
-import { commonValue, membersIn, namesOf, serversOf, type Site, type Targets } from './site.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /** Names the configuration file, by its path if all targets have the same. */
-export function configName(site: Site, targets: Targets): string {
-  const path = commonValue(site, targets, ({ configPath }) => configPath);
+export function configName(deployment: Deployment, targets: Targets): string {
+  const path = commonValue(deployment, targets, ({ configPath }) => configPath);
   return path === undefined ? 'zoo.cfg' : quoteLog(path);
 }
 
@@ -20,24 +20,24 @@ export interface SettingOptions {
 
 /** Sets a key in zoo.cfg or a system property, whichever it is. There is no step if the logged version lacks it. A restart must follow. */
 export function setting(
-  site: Site,
+  deployment: Deployment,
   targets: Targets,
   name: Name,
   value: string | number | boolean,
   { note, risk, isAvailable }: SettingOptions = {},
 ): AdviceStep | undefined {
-  if (!isAvailable && supports(site, name, targets) === false) return undefined;
-  const [assignment, names] = [`${name}=${value}`, namesOf(site, targets)];
+  if (!isAvailable && supports(deployment, name, targets) === false) return undefined;
+  const [assignment, names] = [`${name}=${value}`, namesOf(deployment, targets)];
   return {
-    words: sentences(
+    text: sentences(
       NAMES[name][0] === 'zoo.cfg'
-        ? t('Set {0} in {1} on {2}.', assignment, configName(site, targets), names)
+        ? t('Set {0} in {1} on {2}.', assignment, configName(deployment, targets), names)
         : t('Add {0} to the JVM options of {1}.', `-D${assignment}`, names),
-      !isAvailable && versionNote(site, name, targets),
+      !isAvailable && versionNote(deployment, name, targets),
       note,
     ),
     risk,
-    servers: serversOf(membersIn(site, targets)),
+    servers: serversOf(membersIn(deployment, targets)),
   };
 }
 
@@ -45,8 +45,8 @@ export function setting(
 export const bufferFor = (bytes: number): number => Math.ceil((1.25 * bytes) / 2 ** 20) * 2 ** 20;
 
 /** Sets up the TLS port for clients. With the default connection factory, a server that has such a port does not start. */
-export const clientTlsSettings = (site: Site, targets: Targets, note?: string): Steps =>
-  setting(site, targets, 'serverCnxnFactory', 'org.apache.zookeeper.server.NettyServerCnxnFactory', {
+export const clientTlsSettings = (deployment: Deployment, targets: Targets, note?: string): Steps =>
+  setting(deployment, targets, 'serverCnxnFactory', 'org.apache.zookeeper.server.NettyServerCnxnFactory', {
     note: sentences(
       t(
         'Beside secureClientPort, also set ssl.keyStore.location and ssl.trustStore.location, each with its password.',

@@ -3,21 +3,21 @@
 const PLAIN = /^[\w./@%+=:,-]+$/;
 
 /** A host name or an IP address. */
-export const hostWord = (host: string | undefined): string | undefined =>
+export const hostArg = (host: string | undefined): string | undefined =>
   host !== undefined && /^[a-z\d:][\w.:-]{0,252}$/i.test(host) ? host : undefined;
 
 /** The name of a unit, pod or namespace. */
-export const nameWord = (name: string | undefined): string | undefined =>
+export const nameArg = (name: string | undefined): string | undefined =>
   name !== undefined && /^[a-z\d][\w.@-]{0,252}$/i.test(name) ? name : undefined;
 
 /** An absolute POSIX path. A relative one would depend on where the command is run. */
-export function pathWord(path: string | undefined): string | undefined {
+export function pathArg(path: string | undefined): string | undefined {
   if (path === undefined || !/^\/[\p{L}\p{N} _./@%+=:,-]{1,300}$/u.test(path)) return undefined;
   return PLAIN.test(path) ? path : `'${path}'`;
 }
 
 /** An absolute Windows path, for PowerShell. */
-export const windowsPathWord = (path: string | undefined): string | undefined =>
+export const windowsPathArg = (path: string | undefined): string | undefined =>
   path !== undefined && /^[A-Za-z]:[\\/][\p{L}\p{N} _.\\/()+=,-]{1,300}$/u.test(path)
     ? `'${path.replaceAll('/', '\\')}'`
     : undefined;

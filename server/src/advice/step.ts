@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import type { Risk } from '../protocol/incidents.ts';
-import type { Site } from './site.ts';
+import type { Deployment } from './deployment.ts';
 
 /** One thing for the operator to do. We print commands and never run them. */
 export interface AdviceStep {
   /** Whole sentences that make sense without the command. Log text in them is quoted with `quoteLog`. */
-  readonly words: string;
+  readonly text: string;
   /** For a POSIX shell. Every value from a log has passed through `shell.ts`. */
   readonly command?: string | undefined;
   /** The same for PowerShell. On Windows, a step without it has no command. */
@@ -23,12 +23,12 @@ export interface AdviceStep {
 export type Steps = AdviceStep | string | false | undefined | readonly Steps[];
 
 /** What to do about a finding. `servers` are all that have this cause in one incident or problem. */
-export type Advice = (site: Site, servers: readonly Server[]) => Steps;
+export type Advice = (deployment: Deployment, servers: readonly Server[]) => Steps;
 
 export function flatSteps(steps: Steps): AdviceStep[] {
   if (!steps) return [];
-  if (typeof steps === 'string') return [{ words: steps }];
-  return 'words' in steps ? [steps] : steps.flatMap(flatSteps);
+  if (typeof steps === 'string') return [{ text: steps }];
+  return 'text' in steps ? [steps] : steps.flatMap(flatSteps);
 }
 
 /** Joins sentences, and leaves out those that do not apply. */

@@ -146,7 +146,7 @@ export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<readonly DiagnosedOutage[]> {
-  const [shared] = await ask((rule) => rule.shared?.(outages, cluster));
+  const [shared] = await ask((rule) => rule.sharedCause?.(outages, cluster));
   if (!shared) return outages;
   const { outage, effects = [], ...cause } = shared;
   const others = outages
@@ -158,7 +158,7 @@ export async function diagnoseTogether(
 
 /** Finds out why many sessions expired at once. */
 export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>
-  (await ask((rule) => rule.sessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
+  (await ask((rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
 
 /** Finds out why a session was disrupted. */
 export async function diagnoseDisruption(
@@ -168,7 +168,7 @@ export async function diagnoseDisruption(
   // The line that shows a bug may come just before the first failure.
   const span = { from: shift(found.from, -NEAR_MS), to: found.to };
   const scene = { cluster, servers: [], clients: found.client ? [found.client] : [], span };
-  return (await ask((rule) => rule.disrupted?.(found, cluster), scene))[0] as Diagnosed<SessionFinding>;
+  return (await ask((rule) => rule.whyDisrupted?.(found, cluster), scene))[0] as Diagnosed<SessionFinding>;
 }
 
 /** Finds what is wrong without an outage, in time order. */

@@ -35,13 +35,13 @@ export function fromEndReports(
       if (end?.report.how !== how) return undefined;
       const { server } = outage;
       const name = serverName(server);
-      const words = await describe({ ...end.report, server, at: end.report.at ?? outage.from }, name);
+      const texts = await describe({ ...end.report, server, at: end.report.at ?? outage.from }, name);
       const title =
         end.report.isAboutZooKeeper || end.certainty === 'proven'
-          ? t('{server} {did}', { server: name, did: words.verbPhrase })
+          ? t('{server} {did}', { server: name, did: texts.verbPhrase })
           : t('a Java process ended');
       return {
-        ...words,
+        ...texts,
         certainty: end.certainty,
         servers: [server],
         restart: 'no',
@@ -79,7 +79,7 @@ export function fromEndReports(
           fix,
           repair,
           prevention,
-          words:
+          text:
             detail === undefined
               ? sentence(name, verbPhrase)
               : t('{0} {1}', sentence(name, verbPhrase), detail),

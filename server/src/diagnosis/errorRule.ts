@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { directoryNames } from '../advice/data.ts';
-import type { Site } from '../advice/site.ts';
+import type { Deployment } from '../advice/deployment.ts';
 import { quotedLine, type RawLine } from '../facts/attachments/attachments.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { type ConsoleOutput, consoleOutputs, lastOutputOf } from '../facts/ends/consoleOutput.ts';
@@ -63,17 +63,17 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
     const { server } = outage;
     const { reason, error, line, count = 1 } = found;
     const name = serverName(server);
-    const words = await describe({ reason, name, cluster, outage, ...(error && { error }) });
-    if (!words) return undefined;
-    const title = t('{server} {did}', { server: name, did: words.verbPhrase });
+    const texts = await describe({ reason, name, cluster, outage, ...(error && { error }) });
+    if (!texts) return undefined;
+    const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
     return {
       certainty: 'proven',
       servers: [server],
       detail: count > 1 ? t('{0} attempts failed with {1}.', count, quoteLog(reason)) : describeError(reason),
-      ...words,
+      ...texts,
       evidence: [
         asEvidence(error, title, count) ?? quotedLine(line, title, { server }),
-        ...(words.evidence ?? []),
+        ...(texts.evidence ?? []),
       ],
     };
   }
@@ -116,19 +116,19 @@ export async function printedProblems(
     const { server, modified, isAboutZooKeeper } = output;
     const line = isWanted(output) ? find(output) : undefined;
     const name = server ? serverName(server) : 'ZooKeeper';
-    const words = line && (await describe({ reason: line.text, name, cluster }));
-    if (!words) continue;
+    const texts = line && (await describe({ reason: line.text, name, cluster }));
+    if (!texts) continue;
     const logged = parseLineTime(line, output, cluster) ?? server?.periods.at(-1)?.to ?? cluster.span?.to;
     const at = logged ?? modified;
-    const stated = t('{0} {1}', sentence(name, words.verbPhrase), describeError(line.text));
-    const title = t('{server} {did}', { server: name, did: words.verbPhrase });
+    const stated = t('{0} {1}', sentence(name, texts.verbPhrase), describeError(line.text));
+    const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
     const evidence: Evidence | undefined = quotedLine(line, title, { server });
     problems.push({
       certainty: isAboutZooKeeper ? 'proven' : 'likely',
       servers: server ? [server] : [],
-      label: words.label,
-      fix: words.fix,
-      words:
+      label: texts.label,
+      fix: texts.fix,
+      text:
         logged === undefined && !isPasted(line)
           ? t('{0} The time shown is that of the file.', stated)
           : stated,
@@ -153,7 +153,7 @@ export function pathIn(reason: string): string | undefined {
 }
 
 /** Names the path in an error, or else the data directories. */
-export function pathName(reason: string, site: Site, servers: readonly Server[]): string {
+export function pathName(reason: string, deployment: Deployment, servers: readonly Server[]): string {
   const path = pathIn(reason);
-  return path === undefined ? directoryNames(site, servers) : quoteLog(path);
+  return path === undefined ? directoryNames(deployment, servers) : quoteLog(path);
 }

@@ -10,18 +10,18 @@ const FIRST_SENTENCE = /^(?:“[^”]*”|[^“.。]|\.(?! |$))*/;
 export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
 ): Diagnosed<Result> {
-  const { certainty, label, words } = finding;
+  const { certainty, label, text } = finding;
   // "Cause unknown" claims nothing.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
   const word = certainty === 'likely' ? t('probably') : t('possibly');
-  const clause = (text: string): string => (isHedged(text) ? text : t('{0} ({1})', text, word));
+  const hedgedClause = (clause: string): string => (isHedged(clause) ? clause : t('{0} ({1})', clause, word));
   const texts: {
-    -readonly [Key in 'label' | 'words' | 'verbPhrase' | 'verbPhraseForAll']?: NonNullable<Finding[Key]>;
+    -readonly [Key in 'label' | 'text' | 'verbPhrase' | 'verbPhraseForAll']?: NonNullable<Finding[Key]>;
   } = {
-    label: clause(label),
+    label: hedgedClause(label),
   };
   // The hedge belongs to the first sentence.
-  if (words !== undefined) texts.words = words.replace(FIRST_SENTENCE, clause);
+  if (text !== undefined) texts.text = text.replace(FIRST_SENTENCE, hedgedClause);
   if ('verbPhrase' in finding) {
     const { verbPhrase, verbPhraseForAll } = finding;
     texts.verbPhrase = hedgedVerb(verbPhrase, certainty);

@@ -97,11 +97,7 @@ function repairByJoining(
   if (leaders.size > 1 && (id.startsWith('unreachable-port/') || servers.some(isUntouched))) return undefined;
   return {
     at: to,
-    words: t(
-      'The fault was fixed, and {0} was available from {1}.',
-      serverName(server),
-      momentOn(server, to),
-    ),
+    text: t('The fault was fixed, and {0} was available from {1}.', serverName(server), momentOn(server, to)),
   };
 }
 
@@ -117,7 +113,7 @@ function repairBeforeLastRun(
   if (!hasLongLastRun(outage) && !(isBlocking(id) && gotFurther(outage, run))) return undefined;
   return {
     at: next.from,
-    words: t(
+    text: t(
       'The log of {0} has not shown this fault since its restart at {1}.',
       serverName(server),
       momentOn(server, next.from),

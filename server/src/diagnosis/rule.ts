@@ -29,11 +29,11 @@ export interface Rule {
   /** Why did it not join, or not come back? */
   whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
   /** Which cause do outages that began together share? It is asked once their own causes are known. */
-  shared?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
+  sharedCause?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
   /** Why did many sessions expire although no server dropped out? */
-  sessionsExpired?(burst: ExpiryBurst, cluster: Cluster): RuleResult<Finding>;
+  whySessionsExpired?(burst: ExpiryBurst, cluster: Cluster): RuleResult<Finding>;
   /** Why was one session disrupted? */
-  disrupted?(disruption: Disruption, cluster: Cluster): RuleResult<SessionFinding>;
+  whyDisrupted?(disruption: Disruption, cluster: Cluster): RuleResult<SessionFinding>;
   /** What is wrong although no server lost its role? */
   problems?(cluster: Cluster): Promise<ProblemFinding[]> | ProblemFinding[];
 }
@@ -65,7 +65,7 @@ export interface Repair {
   /** The fault was gone by then. */
   readonly at: Instant;
   /** A sentence with that time. */
-  readonly words: string;
+  readonly text: string;
 }
 
 /** The cause of one outage. */
@@ -75,7 +75,7 @@ export interface Finding extends Statement {
   /** The same for several servers, given all their findings. Defaults to `verbPhrase`. */
   readonly verbPhraseForAll?: (findings: readonly Finding[]) => string;
   /** The cause without a subject: `fsync took 12 s`. Defaults to `verbPhrase`. */
-  readonly words?: string;
+  readonly text?: string;
   /** A sentence that follows the first one. */
   readonly detail?: string;
   /** Evidence that is costly to find. It is read only for incidents that are shown. */
@@ -97,7 +97,7 @@ export interface Finding extends Statement {
 /** The cause of a session's disruption. Its `fix` has no steps if nothing is wrong. */
 export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   /** One clause: `the client paused 56 s for GC`. */
-  readonly words: string;
+  readonly text: string;
 }
 
 /** A cause that several outages share. */
@@ -111,7 +111,7 @@ export interface SharedFinding extends Finding {
 /** Harm or misconfiguration without an outage. Repeats are one problem with a count. */
 export interface ProblemFinding extends Statement, Interval {
   /** What is wrong, in whole sentences. */
-  readonly words: string;
+  readonly text: string;
   readonly count: number;
   /** True if only a part of large logs was counted. */
   readonly atLeast?: true;

@@ -89,11 +89,11 @@ export async function storyOf(
     injected && givingUpSentence(injected),
     resigned && t('The application gave up leadership, although its session lived.'),
   ];
-  const fix: Advice = (site, servers) => [
-    cause.fix(site, servers),
+  const fix: Advice = (deployment, servers) => [
+    cause.fix(deployment, servers),
     wouldHold && [
-      setting(site, 'all', 'maxSessionTimeout', requestedMs),
-      restart(site, 'all', t('It worked if the client logs the timeout that it asked for.')),
+      setting(deployment, 'all', 'maxSessionTimeout', requestedMs),
+      restart(deployment, 'all', t('It worked if the client logs the timeout that it asked for.')),
     ],
     resigned &&
       t(
@@ -141,18 +141,18 @@ function outcomeSentence(
     // The sentence follows the time at which the disruption began.
     const afterMs = (end?.at ?? from) - from;
     return afterMs < 1_000
-      ? t('The session expired: {0}.', cause.words)
-      : t('The session expired {0} into the disruption: {1}.', formatDuration(afterMs), cause.words);
+      ? t('The session expired: {0}.', cause.text)
+      : t('The session expired {0} into the disruption: {1}.', formatDuration(afterMs), cause.text);
   }
   if (outcome === 'survived' && isFirstAttempt && loss)
-    return t('The client connected only after failed attempts: {0}.', cause.words);
-  if (outcome === 'survived') return t('The session survived a lost connection: {0}.', cause.words);
-  if (isOrderlyClose(cause)) return capitalised(t('{0}.', cause.words));
-  if (isFirstAttempt) return t('The client could not connect: {0}.', cause.words);
+    return t('The client connected only after failed attempts: {0}.', cause.text);
+  if (outcome === 'survived') return t('The session survived a lost connection: {0}.', cause.text);
+  if (isOrderlyClose(cause)) return capitalised(t('{0}.', cause.text));
+  if (isFirstAttempt) return t('The client could not connect: {0}.', cause.text);
   // A client's log alone is often an excerpt, which may end before the client reconnects.
   return hasServerLogs(cluster)
-    ? t('The client lost its connection and did not get it back: {0}.', cause.words)
-    : t('The client lost its connection: {0}.', cause.words);
+    ? t('The client lost its connection and did not get it back: {0}.', cause.text)
+    : t('The client lost its connection: {0}.', cause.text);
 }
 
 const MAX_NAMED = 3;

@@ -49,7 +49,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentTexts {
     words: joinSentences([
       ...leadSentences(found, similar),
       ...others,
-      repair?.words,
+      repair?.text,
       ...otherFaults,
       first.isStartUnknown && t('The outage began before the logs start.'),
       ...impact,
@@ -169,7 +169,7 @@ function joinFailureText(found: FoundIncident): string | undefined {
   if (first.joinFailure && !first.joinFailure.isSymptom)
     return joinSentences([
       t('Then {0} {1}.', serverName(first.server), first.joinFailure.verbPhrase),
-      first.joinFailure.repair?.words,
+      first.joinFailure.repair?.text,
     ]);
   if (found.kind === 'not-joined' && cause.detail !== undefined) return undefined;
   return first.joinFailure?.detail ?? failedStartText(first) ?? electionText(found);
@@ -195,7 +195,7 @@ const otherFaultSentences = (found: FoundIncident): string[] =>
     joinFailure && server !== found.first.server
       ? joinSentences([
           t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
-          joinFailure.repair?.words,
+          joinFailure.repair?.text,
         ])
       : [],
   );

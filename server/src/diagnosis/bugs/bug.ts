@@ -1,4 +1,4 @@
-import type { Site } from '../../advice/site.ts';
+import type { Deployment } from '../../advice/deployment.ts';
 import type { Steps } from '../../advice/step.ts';
 import type { Cluster, Server } from '../../facts/cluster.ts';
 import { type Message, type MessageKind, messagesOf } from '../../facts/messages/messages.ts';
@@ -31,7 +31,7 @@ export interface BugDefinition {
   /** Its row in docs/causes.md, in Markdown. */
   readonly doc: { readonly signature: string; readonly workaround: string };
   /** What to do instead of the `usual` advice of the rule; absent if that is the workaround. */
-  readonly workaround?: (site: Site, servers: readonly Server[], usual: Steps) => Steps;
+  readonly workaround?: (deployment: Deployment, servers: readonly Server[], usual: Steps) => Steps;
   readonly signature: (scope: SearchScope) => Promise<Signature | undefined> | Signature | undefined;
 }
 

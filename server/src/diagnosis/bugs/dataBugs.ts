@@ -104,7 +104,7 @@ export const dataBugs: readonly BugDefinition[] = [
         '`The current epoch, …, is older than the last zxid`, with `currentEpoch.tmp` in `version-2`',
       workaround: 'Copy `version-2`, then rename `currentEpoch.tmp` to `currentEpoch`',
     },
-    workaround: (_site, _servers, usual) => [
+    workaround: (_deployment, _servers, usual) => [
       t(
         'If version-2 has a file currentEpoch.tmp with a number in it, it is this bug. Then stop the server, copy version-2, rename that file to currentEpoch, start it, and skip the repair below.',
       ),

@@ -45,9 +45,9 @@ export const joiningBugs: readonly BugDefinition[] = [
       signature: '`IllegalArgumentException` from `ThreadPoolExecutor` under `Learner.connectToLeader`',
       workaround: 'Set `multiAddress.reachabilityCheckEnabled=false`',
     },
-    workaround: (site, servers) => [
-      setting(site, 'all', 'multiAddress.reachabilityCheckEnabled', false, { isAvailable: true }),
-      restart(site, servers),
+    workaround: (deployment, servers) => [
+      setting(deployment, 'all', 'multiAddress.reachabilityCheckEnabled', false, { isAvailable: true }),
+      restart(deployment, servers),
     ],
     signature: async (scope) =>
       lastThrownIn(

@@ -29,20 +29,20 @@ function attributed<Result extends Finding | ProblemFinding | SessionFinding>(
   match: BugMatch,
 ): Diagnosed<Result> {
   const { id, fixedIn, workaround } = match.bug;
-  const words = sentences(attribution(match), match.bug.summary());
+  const text = sentences(attribution(match), match.bug.summary());
   const line = evidenceOf(match);
   const { fix, prevention } = finding;
   const added: Partial<Finding> = {
-    knownBug: { id, fixedIn: [...fixedIn], words, at: placeOf(line) },
+    knownBug: { id, fixedIn: [...fixedIn], words: text, at: placeOf(line) },
     ...('count' in finding
-      ? { words: sentences(finding.words, words) }
-      : { detail: sentences(finding.detail, words) }),
+      ? { text: sentences(finding.text, text) }
+      : { detail: sentences(finding.detail, text) }),
     evidence: [...finding.evidence, line],
-    fix: (site, servers) => {
-      const usual = fix(site, servers);
-      return [workaround?.(site, servers, usual) ?? usual, upgrade(match)];
+    fix: (deployment, servers) => {
+      const usual = fix(deployment, servers);
+      return [workaround?.(deployment, servers, usual) ?? usual, upgrade(match)];
     },
-    prevention: (site, servers) => [prevention?.(site, servers), upgrade(match)],
+    prevention: (deployment, servers) => [prevention?.(deployment, servers), upgrade(match)],
   };
   return Object.assign({}, finding, added);
 }

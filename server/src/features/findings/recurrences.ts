@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { advise } from '../../advice/advise.ts';
 import { recordNextTime } from '../../advice/collect.ts';
-import { isStandalone } from '../../advice/site.ts';
+import { isStandalone } from '../../advice/deployment.ts';
 import { sentences } from '../../advice/step.ts';
 import { isUnexplainedFreeze } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
@@ -107,7 +107,7 @@ async function withRecording(cause: IncidentCause, cluster: Cluster): Promise<In
   if (!isUnexplainedFreeze(cause)) return cause;
   const all = [...allServers(cluster), ...cluster.excerptServers];
   const { fix, steps = [] } = await advise(
-    (site, servers) => !isStandalone(site) && recordNextTime(site, servers),
+    (deployment, servers) => !isStandalone(deployment) && recordNextTime(deployment, servers),
     cause.servers.flatMap(({ node }) => all.find((server) => server.node === node) ?? []),
     cluster,
   );

@@ -231,7 +231,7 @@ const toProtocolCause = async (
   stillOut: readonly Server[] = [],
 ): Promise<IncidentCause> => ({
   kind: cause.kind,
-  words: 'verbPhrase' in cause ? (cause.words ?? cause.verbPhrase) : cause.words,
+  words: 'verbPhrase' in cause ? (cause.text ?? cause.verbPhrase) : cause.text,
   ...decidingLine(cause),
   id: cause.id,
   certainty: cause.certainty,
@@ -265,7 +265,7 @@ async function remainingProblems(
   const problems = [...found, ...stated].filter((problem) => isAsked(problem) && !isNamed(problem));
   return mapConcurrently(problems, 1, async (problem) => {
     const { from, to, count, label, subject, servers, evidence } = problem;
-    const words = sentences(problem.words, problem.repair?.words);
+    const words = sentences(problem.text, problem.repair?.text);
     const title =
       subject === undefined
         ? servers.length > 0

@@ -142,7 +142,7 @@ export async function toProtocolDisruption(
   cluster: Cluster,
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client } = disruption;
-  const { id, kind, certainty, words, label, servers, knownBug, since = from } = cause;
+  const { id, kind, certainty, text, label, servers, knownBug, since = from } = cause;
   const { sentences, impact, fix, ephemerals, evidence } = await storyOf(disruption, cluster);
   const deciding = cause.evidence.find((line) => line !== undefined);
   return {
@@ -153,7 +153,7 @@ export async function toProtocolDisruption(
       id,
       kind,
       certainty,
-      words,
+      words: text,
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
       ...(deciding && { at: placeOf(deciding) }),
       ...(await advise(fix, servers, cluster)),

@@ -185,7 +185,7 @@ function inLane({
     ...(id !== undefined && { session: formatSessionId(id) }),
     ...(outcome === 'expired' && end && { expiredAt: end.at }),
     label: cause?.label ?? t('Not analysed'),
-    words: cause?.words ?? t('only the last {0} disruptions of a client are analysed here', MAX_IN_LANE),
+    words: cause?.text ?? t('only the last {0} disruptions of a client are analysed here', MAX_IN_LANE),
     ...(deciding && { at: { uri: deciding.uri, line: deciding.line } }),
   };
 }

@@ -13,7 +13,7 @@ export const clientHandshake: Rule = {
       '`Unable to read additional data from server`, a reset or a timeout after the TCP connection was made, and before a session is established on it.',
     fix: 'Send `srvr` to see whether the server is serving. Its log gives the reason: no quorum, `Too many connections`, `Refusing session request`, or TLS on one side only.',
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const all = failedAttempts(disruption, cluster);
     // A server that is shutting down closes new connections, and then refuses them.
     const lastByServer = new Map(all.map(({ server, how }) => [server, how]));
@@ -31,14 +31,14 @@ export const clientHandshake: Rule = {
       ...(closed.length > 0
         ? {
             label: t('Closed during the handshake'),
-            words: t('{0} closed the connection during the handshake', targets),
+            text: t('{0} closed the connection during the handshake', targets),
             detail: t(
               'A server does that while it has no quorum. A connection limit, a client that has seen a newer zxid, TLS on one side only and a proxy without a server behind it look the same.',
             ),
           }
         : {
             label: t('No answer to the handshake'),
-            words: t('{0} accepted the connection, but did not answer in time', targets),
+            text: t('{0} accepted the connection, but did not answer in time', targets),
             detail: t('The server may be paused or unable to write, or another program may own that port.'),
           }),
       fix: () => [

@@ -18,7 +18,7 @@ export const clientLost: Rule = {
       "`have not heard from server in`, a closed socket or an expiry in the client's log, and nothing that shows which side was at fault. A session timeout of 6 s or less is pointed out.",
     fix: "Add the servers' logs and the client's GC log. Raise a session timeout of a few seconds.",
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const [loss] = disruption.events;
     const texts = loss && !hasServerLogs(cluster) ? describe(loss, disruption) : undefined;
     return (
@@ -33,7 +33,7 @@ export const clientLost: Rule = {
   },
 };
 
-type SessionTexts = Pick<SessionFinding, 'label' | 'words' | 'detail' | 'fix'>;
+type SessionTexts = Pick<SessionFinding, 'label' | 'text' | 'detail' | 'fix'>;
 
 const checkPauses = (): string =>
   t(
@@ -46,14 +46,14 @@ function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | und
   if (loss.failure === 'unstated')
     return {
       label: t('No connection'),
-      words: t('the cause is unknown'),
+      text: t('the cause is unknown'),
       fix: () =>
         t('Read the exception below that line, which gives the reason. Add it if it is missing here.'),
     };
   if (loss.kind === 'connection-closed')
     return {
       label: t('Connection closed'),
-      words: t('the other side closed the connection'),
+      text: t('the other side closed the connection'),
       detail: t(
         'A server does that when it stops or loses its quorum, when the session has expired, and when a request is too large. A proxy may do it too.',
       ),
@@ -62,7 +62,7 @@ function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | und
   if (loss.kind !== 'expired' && loss.kind !== 'expiry-injected') return undefined;
   return {
     label: t('Session expired'),
-    words:
+    text:
       loss.library === 'ClickHouse'
         ? t('the cause is unknown')
         : t('the client was out of contact with the servers for too long'),
@@ -80,10 +80,10 @@ function describeLength({ bytes = 0 }: ClientEvent): SessionTexts {
     "Check that the connect string has ZooKeeper's clientPort, and not the port of the AdminServer or of another program.",
   );
   return bytes === HTTP_AS_LENGTH
-    ? { label: t('Wrong port'), words: t('a web server answered instead of ZooKeeper'), fix: () => checkPort }
+    ? { label: t('Wrong port'), text: t('a web server answered instead of ZooKeeper'), fix: () => checkPort }
     : {
         label: t('Implausible response'),
-        words: t('it rejected a response that announced {0} bytes', bytes),
+        text: t('it rejected a response that announced {0} bytes', bytes),
         detail: t('Either a znode has millions of children, or the answer is in another protocol.'),
         fix: () => [
           checkPort,
@@ -104,7 +104,7 @@ function describeTimeout({ ms, library }: ClientEvent, { timeoutMs }: Disruption
   const isShort = sessionMs <= SHORT_TIMEOUT_MS * 1.1;
   return {
     label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Client timed out'),
-    words: silentMs
+    text: silentMs
       ? t('it timed out after {0} without an answer from its server', formatDuration(silentMs))
       : t('it timed out without an answer from its server'),
     detail: sentences(

@@ -21,7 +21,7 @@ export const clientNoAuth: Rule = {
         t('a request was denied'),
         ({ path }) => ({
           label: t('Denied by an ACL'),
-          words: sentences(
+          text: sentences(
             path
               ? t("An ACL denied the client's request for {0} (NoAuth).", quoteLog(path))
               : t("An ACL denied the client's request (NoAuth)."),

@@ -44,7 +44,7 @@ function findProblem(client: ClientLog): ProblemFinding[] {
       : lines.every(isTimeout)
         ? t('Client timed out')
         : t('No connection'),
-    words: sentences(
+    text: sentences(
       hasExpired
         ? t("The client's session had expired.")
         : lines.every(isTimeout)

@@ -3,7 +3,7 @@ import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { MAX_FAILED_REQUESTS } from '../../../log/clientEvent.ts';
 import type { ProblemFinding } from '../../rule.ts';
 
-type ProblemTexts = Pick<ProblemFinding, 'label' | 'words' | 'fix'>;
+type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
 
 /** Makes one problem of similar lines of a client, if there are any. `title` says what the first one shows. */
 export function problemOfLines(

@@ -24,7 +24,7 @@ export const clientRanLate: Rule = {
       const longest = formatDuration(delays.reduce((max, { ms = 0 }) => Math.max(max, ms), 0));
       return problemOfLines(client, delays, t('the client runs again'), () => ({
         label: t('Client {0} late', longest),
-        words: t(
+        text: t(
           'The client ran {0} late: its process froze, its host was suspended, or its clock jumped.',
           longest,
         ),

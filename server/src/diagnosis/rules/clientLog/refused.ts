@@ -14,7 +14,7 @@ export const clientRefused: Rule = {
     evidence: "`Connection refused` in the client's log.",
     fix: 'Check that ZooKeeper runs and listens there, and that the connect string is right. `localhost:2181` is the default of many applications.',
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const { id, events, outcome } = disruption;
     const all = failedAttempts(disruption, cluster);
     const attempts = all.filter(({ how }) => how === 'refused');
@@ -32,7 +32,7 @@ export const clientRefused: Rule = {
         (hadSession && addresses.length > 1)) && { isSymptom: true }),
       servers: [],
       label: t('Connection refused'),
-      words: t('{0} refused the connection', targetsOf(attempts)),
+      text: t('{0} refused the connection', targetsOf(attempts)),
       detail: sentences(
         t('Nothing was listening there, or a firewall rejected the connection.'),
         mayBeDefault &&

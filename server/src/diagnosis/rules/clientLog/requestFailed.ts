@@ -6,7 +6,7 @@ import type { Rule } from '../../rule.ts';
 import { problemOfLines } from './problemOfLines.ts';
 
 /** What an error code means for a znode, and what to check. */
-const MEANINGS: Readonly<Record<string, (znode: string) => readonly [words: string, fix: string]>> = {
+const MEANINGS: Readonly<Record<string, (znode: string) => readonly [text: string, fix: string]>> = {
   NoNode: (znode) => [
     t(
       'A request failed because {0} or its parent does not exist (NoNode). ZooKeeper itself answered normally.',
@@ -68,7 +68,7 @@ const MEANINGS: Readonly<Record<string, (znode: string) => readonly [words: stri
   ],
 };
 
-const withoutSasl = (): readonly [words: string, fix: string] => [
+const withoutSasl = (): readonly [text: string, fix: string] => [
   t(
     'The application reported an authentication failure, because the SASL configuration of its client failed.',
   ),
@@ -94,8 +94,8 @@ export const clientRequestFailed: Rule = {
         return problemOfLines(client, lines, t('a request failed'), ({ path }) => {
           const lacksSasl =
             code === 'AuthFailed' && client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-          const [words, fix] = lacksSasl ? withoutSasl() : meaning(path ? quoteLog(path) : t('a znode'));
-          return { label: t('Request failed ({0})', code), words, fix: () => fix };
+          const [text, fix] = lacksSasl ? withoutSasl() : meaning(path ? quoteLog(path) : t('a znode'));
+          return { label: t('Request failed ({0})', code), text, fix: () => fix };
         });
       }),
     ),

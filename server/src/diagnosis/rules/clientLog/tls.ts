@@ -13,14 +13,14 @@ export const clientTlsFailed: Rule = {
       "`SSLHandshakeException` or `NotSslRecordException` as the reason for a failed attempt in the client's log.",
     fix: "Check that the client uses the `secureClientPort`, and that each side trusts the other's certificate.",
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const attempts = failedAttempts(disruption, cluster).filter(({ how }) => how === 'tls');
     if (attempts.length === 0) return undefined;
     return {
       certainty: 'proven',
       servers: [],
       label: t('TLS handshake failed'),
-      words: t('the TLS handshake with {0} failed', targetsOf(attempts)),
+      text: t('the TLS handshake with {0} failed', targetsOf(attempts)),
       fix: () => [
         t(
           "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",

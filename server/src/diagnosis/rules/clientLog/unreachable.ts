@@ -12,7 +12,7 @@ export const clientUnreachable: Rule = {
     evidence: '`No route to host`, or a timeout before the client has a session on that connection.',
     fix: "Send `srvr` from the client's host. Check the connect string, firewalls, and that the server's host is up.",
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const attempts = failedAttempts(disruption, cluster).filter(({ how }) =>
       ['unreachable', 'timeout', 'failed'].includes(how),
     );
@@ -24,7 +24,7 @@ export const clientUnreachable: Rule = {
       isSymptom: true,
       servers: [],
       label: t('Server not reached'),
-      words:
+      text:
         first.how === 'timeout'
           ? t('its attempts on {0} timed out', targets)
           : t('it could not reach {0}', targets),

@@ -13,7 +13,7 @@ export const clientUnresolved: Rule = {
       "`Unable to resolve address`, `UnknownHostException`, `Cannot resolve` or `no such host` in the client's log.",
     fix: "Look the name up on the client's host. Correct the connect string, or the DNS entry. A container's name resolves only while it runs, and only in its own network.",
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const all = failedAttempts(disruption, cluster);
     const attempts = all.filter(({ how }) => how === 'unresolved');
     if (attempts.length === 0) return undefined;
@@ -26,7 +26,7 @@ export const clientUnresolved: Rule = {
       }),
       servers: [],
       label: t('Name not resolved'),
-      words:
+      text:
         hosts.length > 0
           ? t('it could not resolve {0}', quotedList(hosts))
           : t('it could not resolve a name in its connect string'),

@@ -51,7 +51,7 @@ function describe(refusals: Repeats): ProblemFinding {
     ...subject,
     certainty: 'proven',
     label: t('Client ahead of the server'),
-    words: t(
+    text: t(
       '{0} refused {1}, because the client has seen a newer zxid ({2}) than the server has ({3}). The server probably lost its data, or the client comes from another ensemble.',
       capitalised(formatServerList(refusals.servers)),
       names,

@@ -33,7 +33,7 @@ export const clientAuth: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Client authentication failed'),
-        words: t('{0} could not authenticate {1}.', capitalised(formatServerList(failures.servers)), names),
+        text: t('{0} could not authenticate {1}.', capitalised(formatServerList(failures.servers)), names),
         fix: () => [fixFor(errorText), verifyLogsAreClean()],
       },
     ];

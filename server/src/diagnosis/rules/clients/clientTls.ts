@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean, listCertificates } from '../../../advice/inspect.ts';
 import { restart, restartIfChanged } from '../../../advice/restart.ts';
-import type { Site } from '../../../advice/site.ts';
 import type { AdviceStep, Steps } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
@@ -41,12 +41,12 @@ export const clientTlsHandshake: Rule = {
         evidence: problemOf({ ...failures, first }, t('a TLS handshake with a client failed')).evidence,
         certainty: 'proven',
         label: t('Client TLS failed'),
-        words: t(
+        text: t(
           '{0} could not complete TLS handshakes with clients: {1}.',
           capitalised(formatServerList(failures.servers)),
           quoteLog(reason),
         ),
-        fix: (site, servers) => [fixFor(reason, site, servers), verifyLogsAreClean()],
+        fix: (deployment, servers) => [fixFor(reason, deployment, servers), verifyLogsAreClean()],
       },
     ];
   },
@@ -54,9 +54,9 @@ export const clientTlsHandshake: Rule = {
 
 const isFromClient = ({ kind }: Message): boolean => kind === 'client-channel-error';
 
-function fixFor(reason: string, site: Site, servers: readonly Server[]): Steps {
-  const keyStore = (words: string): AdviceStep =>
-    listCertificates(site, servers, 'ssl.keyStore.location', words);
+function fixFor(reason: string, deployment: Deployment, servers: readonly Server[]): Steps {
+  const keyStore = (text: string): AdviceStep =>
+    listCertificates(deployment, servers, 'ssl.keyStore.location', text);
   if (/No available authentication scheme/.test(reason))
     return [
       keyStore(
@@ -64,7 +64,7 @@ function fixFor(reason: string, site: Site, servers: readonly Server[]): Steps {
           'The server has no private key that the client can use. Set ssl.keyStore.location to a store with a PrivateKeyEntry.',
         ),
       ),
-      restart(site, servers, false),
+      restart(deployment, servers, false),
     ];
   if (/NotAfter|expired|validity/i.test(reason))
     return [
@@ -73,7 +73,7 @@ function fixFor(reason: string, site: Site, servers: readonly Server[]): Steps {
           'Check the dates of the certificates on both sides, and the clocks. Renew the one that has expired.',
         ),
       ),
-      restartIfChanged(site),
+      restartIfChanged(deployment),
     ];
   if (/(?:Empty|null) (?:client )?cert/i.test(reason))
     return t(
@@ -87,7 +87,7 @@ function fixFor(reason: string, site: Site, servers: readonly Server[]): Steps {
           'Check that ssl.keyStore.location has a PrivateKeyEntry. If it does, make the client and the servers share a cipher suite (ssl.ciphersuites).',
         ),
       ),
-      restartIfChanged(site),
+      restartIfChanged(deployment),
     ];
   if (/protocol|cipher/i.test(reason))
     return t(
@@ -102,12 +102,12 @@ function fixFor(reason: string, site: Site, servers: readonly Server[]): Steps {
   if (/PKIX|certification path|trust anchor|trusted certificate|signature check failed/i.test(reason))
     return [
       {
-        words: t(
+        text: t(
           'If you know this client, give it a certificate from a CA in ssl.trustStore.location of the servers. Adding its own CA there admits every certificate of that CA.',
         ),
         risk: 'security',
       },
-      restartIfChanged(site),
+      restartIfChanged(deployment),
     ];
   return keyStore(
     t("Read the error in the client's log too. Check the key store and the trust store of both sides."),

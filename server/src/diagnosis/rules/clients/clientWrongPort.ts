@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
+import { commonValue } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { supports } from '../../../advice/names.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
 import { clientTlsSettings } from '../../../advice/settings.ts';
-import { commonValue } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { isPastedText } from '../../../facts/excerpts/shortExcerpts.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
@@ -37,7 +37,7 @@ export const clientWrongPort: Rule = {
       problems.push({
         ...problemOf(plain, t('a client used plain text on the TLS port')),
         ...shared,
-        words: t(
+        text: t(
           '{0} refused clients that used plain text on the TLS port.',
           capitalised(formatServerList(plain.servers)),
         ),
@@ -59,7 +59,7 @@ export const clientWrongPort: Rule = {
         ...problemOf(secure, t('a client used TLS on the plain text port')),
         ...shared,
         ...subject,
-        words: t(
+        text: t(
           '{0} refused {1}, which used TLS on the plain text port.',
           capitalised(formatServerList(secure.servers)),
           names,
@@ -75,23 +75,23 @@ export const clientWrongPort: Rule = {
 const isSessionRequest = ({ exceptions }: Message): boolean =>
   exceptions.some(({ message }) => /not an SSL\/TLS record: 0000002[cd]/.test(message));
 
-const toSecurePort: Advice = (site) => {
-  if (supports(site, 'secureClientPort') === false)
+const toSecurePort: Advice = (deployment) => {
+  if (supports(deployment, 'secureClientPort') === false)
     return [
       {
-        words: t(
+        text: t(
           'This version has no TLS. Upgrade the servers to 3.5.5 or later, or turn TLS off in the client, which leaves its traffic unencrypted.',
         ),
         risk: 'security',
       },
       verifyLogsAreClean(),
     ];
-  const isSetUp = commonValue(site, 'all', ({ settings }) => settings?.values.has('secureClientPort'));
+  const isSetUp = commonValue(deployment, 'all', ({ settings }) => settings?.values.has('secureClientPort'));
   return [
     t('Connect the client to secureClientPort, or turn its TLS off if it needs none.'),
     !isSetUp && [
-      clientTlsSettings(site, 'all', t('Skip this if the servers have a TLS port already.')),
-      restartIfChanged(site),
+      clientTlsSettings(deployment, 'all', t('Skip this if the servers have a TLS port already.')),
+      restartIfChanged(deployment),
     ],
     verifyLogsAreClean(),
   ];

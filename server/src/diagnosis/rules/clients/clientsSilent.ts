@@ -13,13 +13,13 @@ export const clientsSilent: Rule = {
       'Short-lived clients that never close their sessions, which expire at a steady rate. A pause of the leader shows in its own logs.',
     fix: "Check the clients' logs and GC logs, and the network between them and the servers.",
   },
-  sessionsExpired: ({ server, first }) => ({
+  whySessionsExpired: ({ server, first }) => ({
     certainty: 'likely',
     isSymptom: true,
     servers: [],
     label: t('Clients silent'),
     verbPhrase: t('paused, exited or lost their network connection'),
-    words: t('the clients paused, exited or lost their network connection'),
+    text: t('the clients paused, exited or lost their network connection'),
     fix: () => t("Check the clients' logs and GC logs, and the network between the clients and the servers."),
     evidence: [asEvidence(first, t('{0} expired the first of these sessions', serverName(server)))],
   }),

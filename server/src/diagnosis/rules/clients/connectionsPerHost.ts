@@ -28,13 +28,13 @@ export const connectionsPerHost: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Too many connections'),
-        words: t(
+        text: t(
           '{0} refused connections from {1}, which had reached maxClientCnxns ({2}).',
           capitalised(formatServerList(refusals.servers)),
           names,
           limit,
         ),
-        fix: (site) => [
+        fix: (deployment) => [
           t(
             'Find the application on {0} that opens connections without closing them.',
             subject.subject ?? names,
@@ -43,7 +43,7 @@ export const connectionsPerHost: Rule = {
             'Only if more than {0} clients really share that address, as behind NAT or a proxy, raise maxClientCnxns.',
             limit,
           ),
-          restartIfChanged(site),
+          restartIfChanged(deployment),
           verifyLogsAreClean(),
         ],
       },

@@ -23,15 +23,18 @@ export const connectionsPerServer: Rule = {
         ...problemOf(refusals, t('a connection was refused')),
         certainty: 'proven',
         label: t('Too many connections'),
-        words: t(
+        text: t(
           '{0} refused clients at the limit of {1} connections (maxCnxns).',
           capitalised(formatServerList(refusals.servers)),
           Number(refusals.last.fields['limit']),
         ),
-        fix: (site, servers) => [
-          listConnections(site, servers),
-          t('Spread the clients over all servers, or raise maxCnxns in {0}.', configName(site, servers)),
-          restartIfChanged(site),
+        fix: (deployment, servers) => [
+          listConnections(deployment, servers),
+          t(
+            'Spread the clients over all servers, or raise maxCnxns in {0}.',
+            configName(deployment, servers),
+          ),
+          restartIfChanged(deployment),
           verifyLogsAreClean(),
         ],
       },

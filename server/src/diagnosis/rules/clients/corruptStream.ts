@@ -24,11 +24,11 @@ export const corruptStream: Rule = {
       label: t('Corrupt stream'),
       verbPhrase: t('dropped out because the stream between it and the leader was corrupt'),
       detail: t('{0} is not a plausible length of a packet.', packet.bytes),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'Leave jute.maxbuffer as it is. If this happens again, check any proxy in between, and the network card and memory of both hosts.',
         ),
-        capturePackets(site, servers),
+        capturePackets(deployment, servers),
       ],
       evidence: [troubleEvidence(packet.refusal, cluster)],
     };

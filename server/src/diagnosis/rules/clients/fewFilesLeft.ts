@@ -29,7 +29,7 @@ export const fewFilesLeft: Rule = {
           certainty: 'proven',
           servers: [server],
           label: t('Few file descriptors left'),
-          words: t(
+          text: t(
             '{0} used {1} of {2} file descriptors when its metrics were collected.',
             capitalised(name),
             openFiles.value,

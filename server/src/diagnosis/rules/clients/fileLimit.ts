@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { namesOf } from '../../../advice/deployment.ts';
 import { listConnections } from '../../../advice/inspect.ts';
 import { restart } from '../../../advice/restart.ts';
-import { namesOf } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -39,7 +39,7 @@ export const fileLimit: Rule = {
         ...problemOf(errors, t('{0} reached its limit of open files', serverName(errors.first.server))),
         certainty: 'proven',
         label: t('Too many open files'),
-        words: errors.all.some((error) => isRefusedClient(error) || /accept/i.test(error.text))
+        text: errors.all.some((error) => isRefusedClient(error) || /accept/i.test(error.text))
           ? t(
               '{0} reached the limit of open files, and could not accept new connections.',
               capitalised(names),
@@ -73,14 +73,14 @@ async function findOutage(server: Server, span: Interval): Promise<Finding | und
 }
 
 /** The connections are listed first, because the restart closes them. */
-export const fileLimitFix: Advice = (site, servers) => [
-  listConnections(site, servers),
+export const fileLimitFix: Advice = (deployment, servers) => [
+  listConnections(deployment, servers),
   {
-    words: t(
+    text: t(
       'Raise the limit of open files on {0} (ulimit -n, or LimitNOFILE in systemd).',
-      namesOf(site, servers),
+      namesOf(deployment, servers),
     ),
     servers,
   },
-  restart(site, servers),
+  restart(deployment, servers),
 ];

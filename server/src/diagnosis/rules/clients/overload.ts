@@ -41,7 +41,7 @@ export const overload: Rule = {
           server.logs.length === 0 ||
           cluster.servers.some(({ troubles }) => troubles.some(({ is }) => is === 'disk-slow'));
         const values = [capitalised(name), outstanding.value, formatSpan(Math.round(latencyMs))];
-        const words = mayBeDisk
+        const text = mayBeDisk
           ? t(
               '{0} was possibly overloaded, or waited for a slow disk, when its metrics were collected: {1} requests were outstanding, and the average latency was {2}.',
               ...values,
@@ -58,27 +58,27 @@ export const overload: Rule = {
             certainty: mayBeDisk ? 'possible' : 'likely',
             servers: [server],
             label: t('Overload'),
-            words: client
+            text: client
               ? t(
                   '{0} {1}',
-                  words,
+                  text,
                   t(
                     '{0}% of the queued requests came from {1}.',
                     Math.round(100 * client.value),
                     client.host,
                   ),
                 )
-              : words,
-            fix: (site) => [
+              : text,
+            fix: (deployment) => [
               client
                 ? t('Limit the request rate of the client on {0}.', client.host)
                 : inspect(
-                    site,
+                    deployment,
                     [server],
                     'cons',
                     t('Find the client of {0} whose requests are queued, and limit its rate.', name),
                   ),
-              supports(site, 'zk_avg_fsynctime', [server])
+              supports(deployment, 'zk_avg_fsynctime', [server])
                 ? t('If that rate is normal, check zk_avg_fsynctime for a slow disk.')
                 : t(
                     'If that rate is normal, look for "fsync-ing the write ahead log" in the log, which shows a slow disk.',

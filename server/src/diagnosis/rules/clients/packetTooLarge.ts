@@ -19,18 +19,18 @@ export const packetTooLarge: Rule = {
     const { server } = outage;
     const { refusal, bytes = 0 } = refusedPacket(outage, cluster) ?? {};
     if (!isPlausibleLength(bytes)) return undefined;
-    const words = t('a packet of {0} KB exceeded jute.maxbuffer', Math.round(bytes / 1000));
+    const text = t('a packet of {0} KB exceeded jute.maxbuffer', Math.round(bytes / 1000));
     return {
       certainty: 'proven',
       servers: [server],
       label: t('Packet too large'),
-      verbPhrase: t('dropped out: {0}', words),
-      words,
-      fix: (site) => [
-        setting(site, 'all', 'jute.maxbuffer', bufferFor(bytes), {
+      verbPhrase: t('dropped out: {0}', text),
+      text,
+      fix: (deployment) => [
+        setting(deployment, 'all', 'jute.maxbuffer', bufferFor(bytes), {
           note: t('Also find the client that writes so much at once, or holds that many ephemeral znodes.'),
         }),
-        restart(site, 'all'),
+        restart(deployment, 'all'),
       ],
       evidence: [troubleEvidence(refusal, cluster)],
     };

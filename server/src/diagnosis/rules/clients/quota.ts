@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { commonValue } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { hostWord, pathWord, shell } from '../../../advice/shell.ts';
-import { commonValue } from '../../../advice/site.ts';
+import { hostArg, pathArg, shell } from '../../../advice/shell.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
@@ -40,17 +40,17 @@ function describeQuota(refusals: Repeats): ProblemFinding {
     certainty: 'proven',
     subject: path,
     label: t('Quota exceeded'),
-    words: isCount
+    text: isCount
       ? t('Writes under {0} were refused at its hard quota of {1} znodes.', quoteLog(path), limit)
       : t('Writes under {0} were refused at its hard quota of {1} bytes.', quoteLog(path), limit),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       {
-        words: t('Compare the quota of {0} with its usage.', quoteLog(path)),
+        text: t('Compare the quota of {0} with its usage.', quoteLog(path)),
         command: commonValue(
-          site,
+          deployment,
           servers,
           ({ client }) =>
-            shell`zkCli.sh -server ${hostWord(client?.host)}:${client?.port} listquota ${pathWord(path)}`,
+            shell`zkCli.sh -server ${hostArg(client?.host)}:${client?.port} listquota ${pathArg(path)}`,
         ),
       },
       t(

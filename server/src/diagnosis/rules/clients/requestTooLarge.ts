@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
+import { namesOf } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
 import { bufferFor } from '../../../advice/settings.ts';
-import { namesOf } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
@@ -35,7 +35,7 @@ export const requestTooLarge: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Request too large'),
-        words: t(
+        text: t(
           '{0} disconnected {1}, because a request of {2} bytes exceeded jute.maxbuffer.',
           capitalised(formatServerList(refusals.servers)),
           names,
@@ -57,13 +57,13 @@ function isAboutRequest(refusal: Message): boolean {
 /** A server with the old limit cannot read what the others accepted, so all must have the new one before a client uses it. */
 export const sendLess =
   (bytes: number): Advice =>
-  (site) => [
+  (deployment) => [
     t('Make the client send less at once: smaller znodes, smaller multi calls, or fewer watches to restore.'),
     t(
       'If it cannot, add -Djute.maxbuffer={0} to the JVM options of {1} and of clients that read this data. Pause such requests until every server has it.',
       bufferFor(bytes),
-      namesOf(site, 'all'),
+      namesOf(deployment, 'all'),
     ),
-    restartIfChanged(site),
+    restartIfChanged(deployment),
     verifyLogsAreClean(),
   ];

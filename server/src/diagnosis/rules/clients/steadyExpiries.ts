@@ -31,10 +31,10 @@ export const steadyExpiries: Rule = {
         certainty: 'proven',
         servers: [],
         label: t('Sessions expire steadily'),
-        words: t('Sessions kept expiring, typically {0} per minute.', rates[rates.length >> 1] ?? 0),
+        text: t('Sessions kept expiring, typically {0} per minute.', rates[rates.length >> 1] ?? 0),
         fix: () => [
           {
-            words: t('Find the clients of these sessions.'),
+            text: t('Find the clients of these sessions.'),
             command: 'log-lens sessions FOLDER',
             powershell: 'log-lens sessions FOLDER',
           },

@@ -34,9 +34,11 @@ export const transactionTooLarge: Rule = {
       verbPhrase: isFromLeader
         ? t('could not sync with the leader, because a record of {0} bytes exceeds jute.maxbuffer', bytes)
         : t('could not load its data, probably because a record of {0} bytes exceeds jute.maxbuffer', bytes),
-      fix: (site) => [
-        setting(site, 'all', 'jute.maxbuffer', bufferFor(bytes), { note: t('Do not delete the data.') }),
-        restart(site, 'all'),
+      fix: (deployment) => [
+        setting(deployment, 'all', 'jute.maxbuffer', bufferFor(bytes), {
+          note: t('Do not delete the data.'),
+        }),
+        restart(deployment, 'all'),
       ],
       evidence: [
         asEvidence(

@@ -13,7 +13,7 @@ export const writeBurst: Rule = {
       'Nothing else explains the outage, and the transaction log shows one session writing more in the second before it than all sessions did in ten seconds earlier.',
     fix: 'Limit the write rate or the size of the requests of that client.',
   },
-  async shared(outages, cluster) {
+  async sharedCause(outages, cluster) {
     const outage = firstAtFault(outages);
     if (!isUnknownCause(outage.cause)) return undefined;
     const from = instant(Math.min(...outages.map((other) => other.from)));

@@ -33,7 +33,7 @@ export const clockStep: Rule = {
         certainty: isProven ? 'proven' : first.source === 'timestamps' ? 'possible' : 'likely',
         servers: [server],
         label: t('Clock step'),
-        words: [stepSentence(first, name), effectSentence(first)].join(' '),
+        text: [stepSentence(first, name), effectSentence(first)].join(' '),
         fix: () => [
           t(
             'Check NTP on the host of {0}, and let it slew the clock instead of stepping it (chrony: makestep only at boot; ntpd: -x). Remove ntpdate jobs and time sync by the hypervisor.',

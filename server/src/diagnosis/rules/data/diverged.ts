@@ -30,7 +30,7 @@ export const dataDiverged: Rule = {
         certainty: 'proven',
         repair,
         label: t('Data diverged'),
-        words: repair
+        text: repair
           ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
           : isOneLearner
             ? t(
@@ -41,12 +41,12 @@ export const dataDiverged: Rule = {
                 'The data on {0} does not match the digests that were recorded with its transactions.',
                 names,
               ),
-        fix: (site) => [
+        fix: (deployment) => [
           t(
             'Copy version-2 on every server first. Compare their znodes to find out which data is right: it may be the leader that is wrong.',
           ),
           isOneLearner
-            ? resync(site, servers, { isRunning: true })
+            ? resync(deployment, servers, { isRunning: true })
             : t(
                 'Only then, and only while the others have a quorum, stop a server with wrong data, move its version-2 aside and start it. Do one server at a time.',
               ),
@@ -69,7 +69,7 @@ async function resyncAfter({ server, at }: Message): Promise<Repair | undefined>
   if (!sync || !nextServing(server, sync.at)) return undefined;
   return {
     at: sync.at,
-    words: t(
+    text: t(
       'The fault was fixed when {0} got a full snapshot from the leader at {1}.',
       serverName(server),
       momentOn(server, sync.at),

@@ -30,12 +30,12 @@ export const epochAhead = errorRule({
       ),
       verbPhraseForAll: () =>
         t("refused to follow because their acceptedEpoch is higher than the leader's epoch"),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'If the other servers were emptied or restored, {0} may hold the only copy of the newest data. Find that out first, and if so, keep its data and restore the others from it.',
           name,
         ),
-        resync(site, servers),
+        resync(deployment, servers),
       ],
     };
   },

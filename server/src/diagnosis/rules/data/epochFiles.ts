@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { fileIn, resync } from '../../../advice/data.ts';
+import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { shell } from '../../../advice/shell.ts';
-import { commonValue, type Site } from '../../../advice/site.ts';
 import type { AdviceStep } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -21,7 +21,8 @@ export const epochFiles = errorRule({
     label: t('Inconsistent epoch files'),
     verbPhrase: t('could not start because {0}', conflictIn(fault.reason)),
     verbPhraseForAll: () => t('could not start because their epoch files are inconsistent'),
-    fix: (site, servers) => resync(site, servers, { repair: correctEpochs(fault.reason, site, servers) }),
+    fix: (deployment, servers) =>
+      resync(deployment, servers, { repair: correctEpochs(fault.reason, deployment, servers) }),
   }),
 });
 
@@ -31,14 +32,14 @@ const BEHIND_DATA = /current epoch, ([\da-f]{1,8}), is older than the last zxid,
 const epochOf = (zxid: string): number => Number(BigInt(zxid) >> 32n);
 
 /** The servers may be at different epochs, so no step writes a number from the error of one. */
-function correctEpochs(reason: string, site: Site, servers: readonly Server[]): AdviceStep {
+function correctEpochs(reason: string, deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const [current, accepted] = ['currentEpoch', 'acceptedEpoch'].map((name) =>
-    commonValue(site, servers, ({ dataDir }) => fileIn(dataDir, `version-2/${name}`)),
+    commonValue(deployment, servers, ({ dataDir }) => fileIn(dataDir, `version-2/${name}`)),
   );
   const place = { risk: 'data', servers } as const;
   if (BEHIND_DATA.test(reason))
     return {
-      words: t(
+      text: t(
         'Rename version-2/currentEpoch to any other name. The server creates it again from its last zxid. If the next start then fails on the accepted epoch, copy the new currentEpoch over acceptedEpoch.',
       ),
       command: shell`mv ${current} ${current}.old`,
@@ -46,12 +47,12 @@ function correctEpochs(reason: string, site: Site, servers: readonly Server[]): 
     };
   if (reason.includes('The accepted epoch'))
     return {
-      words: t('Write the number in version-2/currentEpoch into acceptedEpoch too.'),
+      text: t('Write the number in version-2/currentEpoch into acceptedEpoch too.'),
       command: shell`cp ${current} ${accepted}`,
       ...place,
     };
   return {
-    words: t('Move only the damaged epoch file aside. The server creates it again from its last zxid.'),
+    text: t('Move only the damaged epoch file aside. The server creates it again from its last zxid.'),
     ...place,
   };
 }

@@ -36,18 +36,18 @@ export const logsIgnored: Rule = {
         ...problemOf(starts, t('{0} found no snapshot', serverName(first.server))),
         certainty: 'likely',
         label: t('Started without data'),
-        words: t(
+        text: t(
           '{0} started without the data in the transaction logs.',
           capitalised(formatServerList(servers)),
         ),
-        fix: (site) => [
+        fix: (deployment) => [
           t(
             'Check whether the znodes from before that start are missing. If they are, go on at once: new writes can overwrite the old transaction log.',
           ),
-          stop(site, servers),
-          backUp(site, servers),
+          stop(deployment, servers),
+          backUp(deployment, servers),
           {
-            words: t(
+            text: t(
               'Install 3.5.7 or later, put back version-2 from a backup made before that start, and start with snapshot.trust.empty=true. Writes since that backup are lost.',
             ),
             risk: 'data',

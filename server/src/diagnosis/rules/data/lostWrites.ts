@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { backUp } from '../../../advice/data.ts';
+import { isStandalone, serversOf } from '../../../advice/deployment.ts';
 import { checkServing } from '../../../advice/restart.ts';
-import { isStandalone, serversOf } from '../../../advice/site.ts';
 import { type Advice, sentences } from '../../../advice/step.ts';
 import { readZxid } from '../../../cluster/ids.ts';
 import type { Server } from '../../../facts/cluster.ts';
@@ -39,7 +39,7 @@ export const lostWrites: Rule = {
         count: Math.max(1, ownRollbacks.length),
         servers,
         label: t('Data lost'),
-        words: sentences(
+        text: sentences(
           t('Committed data was lost.'),
           rollbackText(main),
           main.source === 'own' &&
@@ -99,9 +99,9 @@ function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] 
 /** `spared` are the servers that the logs do not show joining after the loss. */
 const recover =
   (spared: readonly Server[]): Advice =>
-  (site) => {
-    const all = serversOf(site.members);
-    const copy = backUp(site, all);
+  (deployment) => {
+    const all = serversOf(deployment.members);
+    const copy = backUp(deployment, all);
     return [
       spared.map((server) =>
         t(
@@ -111,8 +111,8 @@ const recover =
       ),
       {
         ...copy,
-        words: sentences(
-          copy.words,
+        text: sentences(
+          copy.text,
           t('Older snapshots in it may still have the data, until they are purged.'),
         ),
       },
@@ -120,7 +120,7 @@ const recover =
         'Unless this was an intended reset or restore, find out why the data was missing: a volume that is not persistent or not mounted, a changed dataDir or dataLogDir, or deleted files.',
       ),
       {
-        words: isStandalone(site)
+        text: isStandalone(deployment)
           ? t(
               'To get the data back, stop the server, replace version-2 with the newest copy from before the loss, and start it. Writes since that copy are lost.',
             )
@@ -131,6 +131,6 @@ const recover =
         servers: all,
       },
       t('Restart the clients. One that has seen a newer zxid than the servers have is refused.'),
-      checkServing(site, 'all'),
+      checkServing(deployment, 'all'),
     ];
   };

@@ -32,13 +32,13 @@ export const missingAcl: Rule = {
         ...problemOf(errors, t('an ACL was missing')),
         certainty: 'proven',
         label: t('Missing ACL'),
-        words: t(
+        text: t(
           'On {0}, a znode refers to an ACL that the database lacks. Requests for that znode fail there.',
           name,
         ),
-        fix: (site, servers) => [
+        fix: (deployment, servers) => [
           t('Check that the other servers do not log this too. If they do, a resync does not help.'),
-          resync(site, servers, { isRunning: true }),
+          resync(deployment, servers, { isRunning: true }),
         ],
       },
     ];

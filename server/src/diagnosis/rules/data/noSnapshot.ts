@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { repairInPlace, resync } from '../../../advice/data.ts';
+import { namesOf } from '../../../advice/deployment.ts';
 import { supports } from '../../../advice/names.ts';
 import { setting } from '../../../advice/settings.ts';
-import { namesOf } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -38,14 +38,14 @@ export const noSnapshot = errorRule({
   },
 });
 
-const noSnapshotFix: Advice = (site, servers) => {
+const noSnapshotFix: Advice = (deployment, servers) => {
   const repair = [
     // A start of 3.5 that fails logs no version, so a logged 3.4 may be that of the run before the upgrade.
-    supports(site, 'snapshot.trust.empty', servers) !== true &&
+    supports(deployment, 'snapshot.trust.empty', servers) !== true &&
       t(
         'Upgrade to 3.5.7 or later first, if the server is older. With the next setting, 3.5.6 starts without its data (ZOOKEEPER-3644).',
       ),
-    setting(site, servers, 'snapshot.trust.empty', true, {
+    setting(deployment, servers, 'snapshot.trust.empty', true, {
       isAvailable: true,
       risk: 'data',
       note: t(
@@ -56,8 +56,10 @@ const noSnapshotFix: Advice = (site, servers) => {
   return [
     t(
       'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
-      namesOf(site, servers),
+      namesOf(deployment, servers),
     ),
-    site.hasQuorumWithout(servers) ? resync(site, servers) : repairInPlace(site, servers, repair),
+    deployment.hasQuorumWithout(servers)
+      ? resync(deployment, servers)
+      : repairInPlace(deployment, servers, repair),
   ];
 };

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { fileIn, restore, resync } from '../../../advice/data.ts';
+import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { supports, versionNote } from '../../../advice/names.ts';
 import { shell } from '../../../advice/shell.ts';
-import { commonValue, type Site } from '../../../advice/site.ts';
 import { sentences, type AdviceStep } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -36,20 +36,20 @@ export const damagedTransactionLog = errorRule({
       verbPhrase: isProven
         ? t('could not load the database because {0}', why)
         : t('could not load the database, probably because {0}', why),
-      fix: (site, servers) => [
-        isCut && emptyLogStep(site, servers),
-        resync(site, servers, {
-          repair: reason.includes('CRC') ? restoreOrRecover(site, servers) : undefined,
+      fix: (deployment, servers) => [
+        isCut && emptyLogStep(deployment, servers),
+        resync(deployment, servers, {
+          repair: reason.includes('CRC') ? restoreOrRecover(deployment, servers) : undefined,
         }),
       ],
     };
   },
 });
 
-function emptyLogStep(site: Site, servers: readonly Server[]): AdviceStep {
-  const logs = commonValue(site, servers, ({ dataLogDir }) => fileIn(dataLogDir, 'version-2'));
+function emptyLogStep(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+  const logs = commonValue(deployment, servers, ({ dataLogDir }) => fileIn(dataLogDir, 'version-2'));
   return {
-    words: t(
+    text: t(
       'If the newest log.* file has 0 bytes, as after a full disk, move only that file out of version-2 and restart. The other steps are then not needed.',
     ),
     command: shell`find ${logs} -name 'log.*' -empty`,
@@ -57,11 +57,14 @@ function emptyLogStep(site: Site, servers: readonly Server[]): AdviceStep {
   };
 }
 
-function restoreOrRecover(site: Site, servers: readonly Server[]): AdviceStep {
-  const step = restore(site, servers);
-  if (supports(site, 'zkTxnLogToolkit.sh', servers) === false) return step;
+function restoreOrRecover(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+  const step = restore(deployment, servers);
+  if (supports(deployment, 'zkTxnLogToolkit.sh', servers) === false) return step;
   const recover = t(
     'As a last resort, zkTxnLogToolkit.sh -r writes a .fixed file, which must replace the damaged log. It only corrects the checksum, so the damaged transaction stays as it is.',
   );
-  return { ...step, words: sentences(step.words, recover, versionNote(site, 'zkTxnLogToolkit.sh', servers)) };
+  return {
+    ...step,
+    text: sentences(step.text, recover, versionNote(deployment, 'zkTxnLogToolkit.sh', servers)),
+  };
 }

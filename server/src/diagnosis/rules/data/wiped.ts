@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { confirmQuorum, restore } from '../../../advice/data.ts';
+import { namesOf } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
-import { namesOf } from '../../../advice/site.ts';
 import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -25,22 +25,22 @@ export const dataWiped = errorRule({
       verbPhrase: t('lost its myid file, possibly because its data directory was emptied or is not mounted'),
       verbPhraseForAll: () =>
         t('lost their myid files, possibly because their data directories were emptied or are not mounted'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'Check that dataDir of {0} is unchanged and its volume is mounted. If it was not, only correct that and restart.',
           name,
         ),
-        site.hasQuorumWithout(servers) === false
+        deployment.hasQuorumWithout(servers) === false
           ? [
               t(
                 'Do not start {0} empty: an empty majority overwrites the data of the rest.',
-                namesOf(site, servers),
+                namesOf(deployment, servers),
               ),
-              restore(site, servers),
+              restore(deployment, servers),
             ]
           : confirmQuorum(),
-        writeMyid(site, servers, error.server.myid),
-        restartIfStillOut(site, servers),
+        writeMyid(deployment, servers, error.server.myid),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

@@ -16,10 +16,10 @@ export const directoriesSwapped = errorRule({
     verbPhrase: reason.includes('has log files')
       ? t('found transaction logs in dataDir, although dataLogDir is set')
       : t('found snapshots in dataLogDir'),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       t('If dataDir or dataLogDir of {0} was changed by mistake, only change it back and restart.', name),
-      repairInPlace(site, servers, {
-        words: t(
+      repairInPlace(deployment, servers, {
+        text: t(
           'Move log.* to version-2 in dataLogDir. Move snapshot.* and the epoch files to version-2 in dataDir.',
         ),
         risk: 'data',

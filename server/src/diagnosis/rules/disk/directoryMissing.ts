@@ -16,13 +16,13 @@ export const directoryMissing = errorRule({
   describe: ({ reason, name }) => ({
     label: t('Data directory missing'),
     verbPhrase: t('did not find the data directory'),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       t(
         'Check on {0} that the volume for {1} is mounted, and that nothing deletes it, such as a cleanup of /tmp. Create the directory only on a new server, which then starts empty.',
         name,
-        pathName(reason, site, servers),
+        pathName(reason, deployment, servers),
       ),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ],
   }),
 });

@@ -14,13 +14,13 @@ export const fileLocked = errorRule({
   describe: ({ reason, name }) => ({
     label: t('File in use'),
     verbPhrase: t('could not access a file that was in use'),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       t(
         'Find out what else uses {1} on {0}, such as a second server, a virus scanner or a mount of that file.',
         name,
-        pathName(reason, site, servers),
+        pathName(reason, deployment, servers),
       ),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ],
   }),
 });

@@ -19,9 +19,9 @@ export const diskFull = errorRule({
   describe: () => ({
     label: t('Disk full'),
     verbPhrase: t('ran out of disk space'),
-    fix: (site, servers) => [
-      purge(site, servers),
-      restartIfStillOut(site, servers, (out) => moveEmptyLog(site, out)),
+    fix: (deployment, servers) => [
+      purge(deployment, servers),
+      restartIfStillOut(deployment, servers, (out) => moveEmptyLog(deployment, out)),
     ],
   }),
 });

@@ -26,16 +26,16 @@ export const diskIoError = errorRule({
     return {
       label: t('Disk error'),
       verbPhrase: t('had a disk I/O error'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         kernelLog(
           t(
             'Look for disk errors on {0}, and repair or replace the volume that holds {1}.',
             fault.name,
-            directoryNames(site, servers),
+            directoryNames(deployment, servers),
           ),
           servers,
         ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

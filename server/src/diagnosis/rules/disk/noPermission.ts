@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
-import { pathWord, shell } from '../../../advice/shell.ts';
+import { pathArg, shell } from '../../../advice/shell.ts';
 import { errorRule, pathIn, pathName } from '../../errorRule.ts';
 
 export const noPermission = errorRule({
@@ -29,17 +29,17 @@ export const noPermission = errorRule({
         : t('could not write to the data directory'),
       verbPhraseForAll: () =>
         isStated ? t('were denied permission to access a file') : t('could not write to the data directory'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         {
-          words: t(
+          text: t(
             'Give the user that runs {0} access to {1} (chown -R, or fsGroup in Kubernetes). Check the owner and permissions of each directory above it, and that the volume is not read-only.',
             name,
-            pathName(reason, site, servers),
+            pathName(reason, deployment, servers),
           ),
-          command: shell`namei -l ${pathWord(pathIn(reason))}`,
+          command: shell`namei -l ${pathArg(pathIn(reason))}`,
           servers,
         },
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

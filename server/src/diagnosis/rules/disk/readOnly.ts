@@ -18,7 +18,7 @@ export const diskReadOnly = errorRule({
   describe: ({ reason, name }) => ({
     label: t('Read-only file system'),
     verbPhrase: t('could not write to a read-only file system'),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       kernelLog(
         t(
           'If the volume was writable before, look for disk errors on {0}, and repair the file system first.',
@@ -26,8 +26,8 @@ export const diskReadOnly = errorRule({
         ),
         servers,
       ),
-      t('Mount the volume that holds {0} read-write.', pathName(reason, site, servers)),
-      restartIfStillOut(site, servers),
+      t('Mount the volume that holds {0} read-write.', pathName(reason, deployment, servers)),
+      restartIfStillOut(deployment, servers),
     ],
   }),
 });

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { moveLogs } from '../../../advice/data.ts';
-import { namesOf } from '../../../advice/site.ts';
+import { namesOf } from '../../../advice/deployment.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -36,7 +36,7 @@ export const slowFsync: ExcerptRule = {
       servers: [outage.server],
       label: t('Slow fsync'),
       verbPhrase: t('stalled for {0} in fsync (slow disk)', span),
-      words: t('fsync took {0}', span),
+      text: t('fsync took {0}', span),
       fix: slowDiskFix,
       evidence: [troubleEvidence(fsync, cluster)],
     };
@@ -62,7 +62,7 @@ export const slowFsync: ExcerptRule = {
         count,
         ...(isCut && { atLeast: true }),
         label: t('Slow fsync'),
-        words: isCut
+        text: isCut
           ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
           : t(
               'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
@@ -89,19 +89,19 @@ export const slowFsync: ExcerptRule = {
       to: fsyncs.at(-1)?.at ?? longest.at,
       count: fsyncs.length,
       label: t('Slow fsync'),
-      words: t(
+      text: t(
         '{0} stalled for {1} in fsync, {2} because its disk is slow. It acknowledged no write meanwhile. A pause of the process would look the same.',
         capitalised(name),
         span,
         isRepeated ? t('probably') : t('possibly'),
       ),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         !isRepeated &&
           t(
             'Check the GC log of {0} for a pause at that time. If it has one, the disk is not the cause.',
             name,
           ),
-        slowDiskFix(site, servers),
+        slowDiskFix(deployment, servers),
       ],
       evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, span), fsyncs.length)],
     };
@@ -113,14 +113,14 @@ const MIN_COUNT = 5;
 /** One long fsync may be a freeze of the whole process. */
 const MIN_LONG_COUNT = 3;
 
-const slowDiskFix: Advice = (site, servers) => [
+const slowDiskFix: Advice = (deployment, servers) => [
   {
-    words: t(
+    text: t(
       'Check what else uses the disk of {0}, and whether the volume is throttled.',
-      namesOf(site, servers),
+      namesOf(deployment, servers),
     ),
     command: 'iostat -x 5 3',
     servers,
   },
-  moveLogs(site, servers),
+  moveLogs(deployment, servers),
 ];

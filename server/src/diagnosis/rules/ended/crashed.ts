@@ -53,14 +53,14 @@ async function describe(
     servers: [outage.server],
     label: hasEnded ? t('Crash') : t('Critical thread died'),
     verbPhrase: hasEnded ? t('crashed: {0}', reason) : t('lost a critical thread: {0}', reason),
-    words: reason,
+    text: reason,
     ...(exit && { detail: t('The process exited with code {0}.', exit.code) }),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       t(
         "Read that error and the lines before it in the log of {0}, and search ZooKeeper's issue tracker for it and your version.",
         serverName(outage.server),
       ),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ],
     evidence: [
       asEvidence(error ? undefined : cause, t('the last error before the exit')),

@@ -18,7 +18,7 @@ export const jvmCrash: Rule = {
     return {
       label: t('JVM crash'),
       verbPhrase: t('crashed in the JVM ({0})', signal ?? t('internal error')),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         signal === 'SIGBUS'
           ? t(
               'Check whether /tmp or another disk of {0} is full, and whether a JAR was replaced while it ran.',
@@ -28,7 +28,7 @@ export const jvmCrash: Rule = {
               'Search for the "Problematic frame" in the hs_err file of {0}, and update its JDK or the native library named there.',
               name,
             ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   }),

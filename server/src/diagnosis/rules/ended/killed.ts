@@ -23,8 +23,8 @@ export const killed: Rule = {
       label: t('Killed or crashed'),
       verbPhrase: t('was killed or crashed'),
       verbPhraseForAll: () => t('were killed or crashed'),
-      words: t('killed or crashed: the GC log shows no JVM shutdown'),
-      fix: (site, servers) => [
+      text: t('killed or crashed: the GC log shows no JVM shutdown'),
+      fix: (deployment, servers) => [
         kernelLog(
           t(
             'Collect zookeeper.out, hs_err_pid*.log and dmesg (or kubectl describe pod) from {0}. They show whether it ran out of memory or was killed.',
@@ -32,7 +32,7 @@ export const killed: Rule = {
           ),
           servers,
         ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
       restart: 'no',
       ...(await endEvidence(outage, end, cluster)),
@@ -43,8 +43,8 @@ export const killed: Rule = {
       label: t('Killed'),
       verbPhrase: t('was killed with SIGKILL'),
       verbPhraseForAll: () => t('were killed with SIGKILL'),
-      words: t('killed with SIGKILL'),
-      fix: (site, servers) => [
+      text: t('killed with SIGKILL'),
+      fix: (deployment, servers) => [
         kernelLog(
           t(
             'Find out who killed {0}. Check dmesg for the OOM killer, and zookeeper.out for an OutOfMemoryError.',
@@ -52,7 +52,7 @@ export const killed: Rule = {
           ),
           servers,
         ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

@@ -96,11 +96,11 @@ export const notLaunched: Rule = {
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const line = (await lastOutputOf(outage, cluster)).map(failureIn).find(Boolean);
-    const words = line && describe({ reason: line.text });
-    if (!words) return undefined;
+    const texts = line && describe({ reason: line.text });
+    if (!texts) return undefined;
     const title = t('{0} failed to start', serverName(server));
     return {
-      ...words,
+      ...texts,
       certainty: 'proven',
       servers: [server],
       detail: describeError(line.text),
@@ -122,7 +122,7 @@ function describe({ reason }: { readonly reason: string }): FaultTexts | undefin
     fix && {
       label: t('JVM not started'),
       verbPhrase: t('could not start because {0}', why()),
-      fix: (site, servers) => [fix(), restartIfStillOut(site, servers)],
+      fix: (deployment, servers) => [fix(), restartIfStillOut(deployment, servers)],
     }
   );
 }

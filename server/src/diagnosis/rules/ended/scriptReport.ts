@@ -5,7 +5,7 @@ import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
 import { hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
-type Report = readonly [pattern: RegExp, label: string, words: string, fix: Advice];
+type Report = readonly [pattern: RegExp, label: string, summary: string, fix: Advice];
 
 const addLog = (): string =>
   t(
@@ -74,7 +74,7 @@ export const scriptReport: Rule = {
   async problems(cluster) {
     const outputs = hasServerLogs(cluster) ? [] : await consoleOutputs(cluster);
     return outputs.flatMap(({ lines, modified, isAboutZooKeeper }) =>
-      reports().flatMap(([pattern, label, words, fix]): ProblemFinding[] => {
+      reports().flatMap(([pattern, label, summary, fix]): ProblemFinding[] => {
         const line = isAboutZooKeeper ? lines.find(({ text }) => pattern.test(text)) : undefined;
         if (!line) return [];
         const evidence = [quotedLine(line, label, {})];
@@ -83,7 +83,7 @@ export const scriptReport: Rule = {
             certainty: 'proven',
             servers: [],
             label,
-            words,
+            text: summary,
             fix,
             from: modified,
             to: modified,

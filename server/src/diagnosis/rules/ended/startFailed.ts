@@ -30,12 +30,12 @@ export const startFailed: Rule = {
       label: t('Failed to start'),
       verbPhrase: t('could not start'),
       detail: startText(failures.length, reason),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           "Correct what that error names on {0}. If it is unclear, search ZooKeeper's issue tracker for it.",
           name,
         ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
       evidence: [asEvidence(last, t('{0} failed to start', name), failures.length)],
     };

@@ -23,21 +23,21 @@ export const stopped: Rule = {
       label: outage.isOpen ? t('Stopped') : t('Restart'),
       verbPhrase: t('was stopped'),
       verbPhraseForAll: () => t('were stopped'),
-      words: end.jvmEnd
+      text: end.jvmEnd
         ? t('stopped: the GC log shows a clean JVM shutdown')
         : end.signal
           ? t('stopped with SIGTERM')
           : t('stopped: the server logged its shutdown'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         launcherLog(
-          site,
+          deployment,
           servers,
           t(
             'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
             serverName(outage.server),
           ),
         ),
-        startIfMeant(site, servers),
+        startIfMeant(deployment, servers),
       ],
       restart: 'yes',
       // Only a second process logged anything before, so the log does not show how long this one ran.

@@ -25,19 +25,19 @@ export const endedUnclear: Rule = {
       servers: [outage.server],
       label: t('Stopped or crashed'),
       verbPhrase: t('stopped or crashed'),
-      words: isInferred
+      text: isInferred
         ? t('all its connections closed at once, so the process was stopped, was killed or crashed')
         : t('the process ended; the logs do not show whether it was stopped, was killed or crashed'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         launcherLog(
-          site,
+          deployment,
           servers,
           t(
             'If this was not planned, collect zookeeper.out and journalctl (or kubectl describe pod) from {0}. They show what ended the process.',
             serverName(outage.server),
           ),
         ),
-        startIfMeant(site, servers),
+        startIfMeant(deployment, servers),
       ],
       restart: 'maybe',
       ...(await endEvidence(outage, end, cluster)),

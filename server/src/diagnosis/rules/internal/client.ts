@@ -30,7 +30,7 @@ export const clientError: Rule = {
         servers: [],
         subject: client.name,
         label: t('Client cannot connect'),
-        words: t('The client {0} could not connect.', client.name),
+        text: t('The client {0} could not connect.', client.name),
         fix: () => undefined,
         from: line.at,
         to: line.at,
@@ -40,7 +40,7 @@ export const clientError: Rule = {
     }
     return problems;
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const { client, outcome } = disruption;
     const match = client && outcome !== 'survived' && (await bugIn(client, disruption, cluster));
     if (!match) return undefined;
@@ -48,7 +48,7 @@ export const clientError: Rule = {
       certainty: match.certainty,
       servers: [],
       label: t('Client cannot connect'),
-      words: t('a bug in the client library prevented it from connecting'),
+      text: t('a bug in the client library prevented it from connecting'),
       fix: () => undefined,
       evidence: [clientEvidence(match.signature, disruption, t('the client could not connect'))],
     };

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
+import { namesOf } from '../../../advice/deployment.ts';
 import { restart } from '../../../advice/restart.ts';
-import { namesOf } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { isVoter, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -62,7 +62,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
           ...problemOf(lines, titleOf(server)),
           certainty: 'proven',
           label: label(),
-          words: t(
+          text: t(
             '{0} {1}',
             sentence(serverName(server), verbPhrase()),
             t('Until a restart, it may fail to rejoin after an election.'),
@@ -77,12 +77,12 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
 
 const restartIfNeeded =
   ({ server, at }: Message): Advice =>
-  (site) =>
+  (deployment) =>
     runAt(server, at) === runAt(server, undefined)
-      ? restart(site, [server])
+      ? restart(deployment, [server])
       : t(
           'The logs show a restart of {0} since then, which brought the thread back.',
-          namesOf(site, [server]),
+          namesOf(deployment, [server]),
         );
 
 export const voteReceiverDied = lostThreadRule({

@@ -47,7 +47,7 @@ export const followingError: Rule = {
         ...problemOf(errors, t('an attempt to follow the leader failed')),
         certainty: 'proven',
         label: t('Internal error'),
-        words: t(
+        text: t(
           '{0} {1}',
           t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
           describeError(withReason(errors.first).reason),

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../advice/deployment.ts';
 import { checkPort } from '../../../advice/inspect.ts';
-import type { Site } from '../../../advice/site.ts';
 import type { Advice } from '../../../advice/step.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
@@ -99,10 +99,10 @@ export const openPortsFix =
   ];
 
 /** Names of pods resolve only while the pod is ready, unless the service says otherwise. */
-export const podNameNote = (site: Site, hosts: readonly string[]): string | false =>
+export const podNameNote = (deployment: Deployment, hosts: readonly string[]): string | false =>
   (hosts.length === 0 ||
     hosts.some((host) => /\.svc\b|-\d+\./.test(host)) ||
-    site.members.some(({ launcher }) => launcher?.is === 'pod')) &&
+    deployment.members.some(({ launcher }) => launcher?.is === 'pod')) &&
   t(
     'In Kubernetes, check the cluster domain and set publishNotReadyAddresses: true on the headless service.',
   );

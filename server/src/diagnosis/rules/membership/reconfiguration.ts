@@ -31,7 +31,7 @@ export const reconfiguration: Rule = {
       servers: [server],
       label: t('Reconfiguration'),
       verbPhrase: t('dropped out because the ensemble was reconfigured'),
-      words: t('the ensemble was reconfigured'),
+      text: t('the ensemble was reconfigured'),
       fix: () =>
         t(
           'Check that all voters of the new configuration are running and reachable. Start a new server and let it sync before adding it.',

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { backUp, leaveData, resyncSteps } from '../../../advice/data.ts';
+import type { Deployment } from '../../../advice/deployment.ts';
 import { editServerLines } from '../../../advice/members.ts';
 import { checkServing } from '../../../advice/restart.ts';
-import type { Site } from '../../../advice/site.ts';
 import type { Advice, Steps } from '../../../advice/step.ts';
 import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts';
 import { lineOfRole, asEvidence } from '../../../facts/evidence.ts';
@@ -34,11 +34,11 @@ export const standalone: Rule = {
       const [first, last] = [runs[0], runs.at(-1)];
       if (!first || !last) continue;
       const finding = await findingOf(server, first, cluster);
-      const words = t(
+      const text = t(
         'Split brain: {0} ran in standalone mode although it belongs to an ensemble.',
         serverName(server),
       );
-      problems.push({ ...finding, words, from: first.period.from, to: last.period.to, count: runs.length });
+      problems.push({ ...finding, text, from: first.period.from, to: last.period.to, count: runs.length });
     }
     return problems.length > 0 ? problems : allStandalone(cluster);
   },
@@ -65,7 +65,7 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
       certainty: 'possible',
       servers,
       label: t('All servers standalone'),
-      words: t(
+      text: t(
         'Each of {0} ran standalone with its own data, possibly because zoo.cfg lacks the server.N lines.',
         formatServerList(servers),
       ),
@@ -96,10 +96,10 @@ async function findingOf(
       availableOthers.length > 0
         ? t('Its writes do not reach {0}.', formatServerList(availableOthers))
         : t('It may also have been made standalone on purpose.'),
-    fix: (site) => [
+    fix: (deployment) => [
       availableOthers.length === 0 &&
         t('Check whether the other servers still run and list {0}. If they do not, nothing is wrong.', name),
-      rejoin(site, server),
+      rejoin(deployment, server),
     ],
     evidence: [
       asEvidence(stated ?? (await lineOfRole(period, cluster)), t('{0} started in standalone mode', name)),
@@ -109,21 +109,21 @@ async function findingOf(
 }
 
 /** Its own data may be the only copy, so it is not emptied without a quorum to sync from. */
-function rejoin(site: Site, server: Server): Steps {
+function rejoin(deployment: Deployment, server: Server): Steps {
   const [name, servers] = [serverName(server), [server]];
   const last = server.periods.findLast((period) => period.role === 'standalone' || isServing(period));
-  if (last?.role !== 'standalone') return leaveData(site, servers);
+  if (last?.role !== 'standalone') return leaveData(deployment, servers);
   return [
     t('Writes that {0} took in standalone mode exist only there. Read out what you need first.', name),
-    site.hasQuorumWithout(servers) === false &&
+    deployment.hasQuorumWithout(servers) === false &&
       t(
         'Bring the other servers to a quorum first, and check their data. Do not empty any server before that.',
       ),
     resyncSteps(
-      site,
+      deployment,
       servers,
       editServerLines(
-        site,
+        deployment,
         servers,
         t('Restore the server.N lines of {0}, as the other servers have them.', name),
       ),
@@ -132,12 +132,12 @@ function rejoin(site: Site, server: Server): Steps {
 }
 
 /** Two empty servers would elect a leader, and that one would wipe the data of the third. */
-const formEnsemble: Advice = (site, servers) => [
+const formEnsemble: Advice = (deployment, servers) => [
   t('If they should be one ensemble, choose the server whose data you keep. Their data cannot be merged.'),
-  { words: t('Stop them all. Clients have no service until two run again.'), risk: 'outage', servers },
-  backUp(site, servers),
+  { text: t('Stop them all. Clients have no service until two run again.'), risk: 'outage', servers },
+  backUp(deployment, servers),
   {
-    words: t(
+    text: t(
       'Give all the same server.N lines, and each its myid file. On all but the chosen server, move version-2 aside.',
     ),
     risk: 'data',
@@ -146,5 +146,5 @@ const formEnsemble: Advice = (site, servers) => [
   t(
     'Start the server with the data first, and then only as many empty ones as a majority needs. Check the data before you start the rest.',
   ),
-  checkServing(site, servers),
+  checkServing(deployment, servers),
 ];

@@ -30,9 +30,9 @@ export const heapFull: Rule = {
       servers: [server],
       label: t('Heap full'),
       verbPhrase: t('ran out of memory'),
-      detail: gcWords(heap),
+      detail: heapDetail(heap),
       ...(await heapRaisedAfter(heap.to, server)),
-      fix: (site) => growHeap(site, [server], heap.capacityMb),
+      fix: (deployment) => growHeap(deployment, [server], heap.capacityMb),
       evidence: [heapEvidence(heap, name)],
     };
   },
@@ -55,8 +55,8 @@ export const heapFull: Rule = {
         ...(heap.isCut && { atLeast: true }),
         ...(await heapRaisedAfter(heap.to, server)),
         label: t('Heap full'),
-        words: t('{0} {1}', sentence(name, t('had almost no free heap')), gcWords(heap)),
-        fix: (site) => growHeap(site, [server], heap.capacityMb),
+        text: t('{0} {1}', sentence(name, t('had almost no free heap')), heapDetail(heap)),
+        fix: (deployment) => growHeap(deployment, [server], heap.capacityMb),
         evidence: [heapEvidence(heap, name)],
       });
     }
@@ -64,7 +64,7 @@ export const heapFull: Rule = {
   },
 };
 
-const gcWords = ({ count, isCut, usedMb, capacityMb }: FullHeap): string =>
+const heapDetail = ({ count, isCut, usedMb, capacityMb }: FullHeap): string =>
   isCut
     ? t('After at least {0} full GCs in a row, {1} of {2} MB were still in use.', count, usedMb, capacityMb)
     : t('After {0} full GCs in a row, {1} of {2} MB were still in use.', count, usedMb, capacityMb);

@@ -32,7 +32,7 @@ export async function heapRaisedAfter(
   return {
     repair: {
       at: from,
-      words: t(
+      text: t(
         'The heap of {0} was raised from {1} to {2} MB at {3}.',
         serverName(server),
         before,
@@ -40,6 +40,6 @@ export async function heapRaisedAfter(
         momentOn(server, from),
       ),
     },
-    prevention: (site, servers) => heapContents(site, servers, before),
+    prevention: (deployment, servers) => heapContents(deployment, servers, before),
   };
 }

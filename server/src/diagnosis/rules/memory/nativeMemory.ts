@@ -21,12 +21,12 @@ export const nativeMemory: Rule = {
       : {
           label: t('Out of native memory'),
           verbPhrase: t('ran out of memory because the operating system refused to allocate more'),
-          fix: (site, servers) => [
+          fix: (deployment, servers) => [
             t(
               'Free memory on the host of {0}, or lower its -Xms and -Xmx if the data still fits. Also check ulimit -v.',
               name,
             ),
-            restartIfStillOut(site, servers),
+            restartIfStillOut(deployment, servers),
           ],
         },
   ),

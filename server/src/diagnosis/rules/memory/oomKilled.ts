@@ -27,7 +27,7 @@ export const oomKilled: Rule = {
       ...(!report.isAboutZooKeeper && {
         detail: t('The kernel names only a Java process, and not which one.'),
       }),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           '{0} Keep -Xmx at about 70 % of the limit or less, because the JVM also needs memory outside the heap.',
           limit === undefined
@@ -39,7 +39,7 @@ export const oomKilled: Rule = {
                 heapMb === undefined ? '-Xmx' : t('-Xmx (its heap may grow to {0} MB)', heapMb),
               ),
         ),
-        restart(site, servers),
+        restart(deployment, servers),
       ],
     };
   }),

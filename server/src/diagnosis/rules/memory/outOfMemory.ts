@@ -64,7 +64,7 @@ export const outOfMemory: Rule = {
       );
       if (!serverRepeats) continue;
       const name = serverName(server);
-      const { verbPhrase, detail, ...words } = await describe(
+      const { verbPhrase, detail, ...texts } = await describe(
         errorOf(serverRepeats.first) ?? '',
         name,
         server,
@@ -74,8 +74,8 @@ export const outOfMemory: Rule = {
       problems.push({
         ...problemOf(serverRepeats, title),
         certainty: 'proven',
-        ...words,
-        words: t('{0} {1}', sentence(name, verbPhrase), detail ?? ''),
+        ...texts,
+        text: t('{0} {1}', sentence(name, verbPhrase), detail ?? ''),
       });
     }
     return problems;
@@ -94,10 +94,10 @@ async function loggedIn(span: Interval, { server }: ServerOutage): Promise<Findi
   const [first] = errors;
   if (!first) return undefined;
   const name = serverName(server);
-  const words = await describe(errorOf(first) ?? '', name, server, first.at);
-  const title = t('{server} {did}', { server: name, did: words.verbPhrase });
+  const texts = await describe(errorOf(first) ?? '', name, server, first.at);
+  const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
   return {
-    ...words,
+    ...texts,
     certainty: 'proven',
     servers: [server],
     evidence: [asEvidence(first, title, errors.length)],
@@ -164,9 +164,12 @@ async function describe(
     verbPhrase: t('ran out of memory'),
     detail,
     ...(option === undefined && server && at !== undefined && (await heapRaisedAfter(at, server))),
-    fix: (site, servers) =>
+    fix: (deployment, servers) =>
       option === undefined
-        ? growHeap(site, servers, heapMb)
-        : [t('Raise {1} on {0}. This memory is outside the heap.', name, option), restart(site, servers)],
+        ? growHeap(deployment, servers, heapMb)
+        : [
+            t('Raise {1} on {0}. This memory is outside the heap.', name, option),
+            restart(deployment, servers),
+          ],
   };
 }

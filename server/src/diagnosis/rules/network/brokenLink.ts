@@ -31,7 +31,7 @@ export interface CapturedCut extends Pick<Finding, 'evidence'> {
   readonly peer: Server;
   /** False if the server's host may have been down instead. */
   readonly isLinkCut: boolean;
-  readonly words: string;
+  readonly text: string;
 }
 
 /** Packets that are quoted as evidence. */
@@ -54,7 +54,7 @@ export async function capturedCut(outage: ServerOutage, cluster: Cluster): Promi
     return {
       peer,
       isLinkCut,
-      words: cluster.ensemble.addresses.named(silence.words),
+      text: cluster.ensemble.addresses.named(silence.words),
       evidence: [troubleEvidence(timeout, cluster), ...namedLines(silence, cluster).slice(0, MAX_PACKETS)],
     };
   }

@@ -22,7 +22,7 @@ export const hostUnreachable: Rule = {
       label: t('Unreachable'),
       verbPhrase: t('became unreachable from {0} (its network link or host was down)', serverName(cut.peer)),
       verbPhraseForAll: cutOffFromLeader,
-      words: cut.words,
+      text: cut.text,
       fix: () =>
         kernelLog(
           t(

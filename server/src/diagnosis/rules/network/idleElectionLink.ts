@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { unavailableAmong } from '../../../advice/deployment.ts';
 import { restart } from '../../../advice/restart.ts';
 import { setting } from '../../../advice/settings.ts';
-import { unavailableAmong } from '../../../advice/site.ts';
 import { periodAt, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
@@ -51,13 +51,13 @@ export const idleElectionLink: Rule = {
       ),
       verbPhraseForAll: () =>
         t('could not exchange votes, probably because a firewall had dropped their idle election connection'),
-      fix: (site, servers) => [
-        setting(site, 'all', 'tcpKeepAlive', true, {
+      fix: (deployment, servers) => [
+        setting(deployment, 'all', 'tcpKeepAlive', true, {
           note: t('On their hosts, set net.ipv4.tcp_keepalive_time below the idle timeout of the firewall.'),
         }),
-        unavailableAmong(site, servers).length > 0 &&
+        unavailableAmong(deployment, servers).length > 0 &&
           t('A restart opens new connections, so that the election can end.'),
-        restart(site, 'all'),
+        restart(deployment, 'all'),
       ],
       evidence: [first.ownVote, first.vote].map((vote) =>
         asEvidence(vote, t('{0} heard only its own votes', serverName(vote.server))),

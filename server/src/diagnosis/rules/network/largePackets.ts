@@ -32,7 +32,7 @@ export const largePackets: Rule = {
       verbPhraseForAll: () =>
         t('could not sync with the leader, probably because large packets are lost (MTU)'),
       detail: t('Votes and the handshake got through {0} times, but the data never did.', stalled.length),
-      fix: (site) => [pingLargePackets(leader, server, cluster), checkServing(site, [server])],
+      fix: (deployment) => [pingLargePackets(leader, server, cluster), checkServing(deployment, [server])],
       evidence: [
         asEvidence(last.timedOut, t('{0} timed out waiting for the data', name), stalled.length),
         asEvidence(last.sent, t('{0} sent the data', leaderName)),

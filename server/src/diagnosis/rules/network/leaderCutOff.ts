@@ -34,17 +34,17 @@ export const leaderCutOff: Rule = {
       servers: [server],
       label: t('Network timeout or freeze'),
       verbPhrase: t('was cut off from its followers, or all servers froze (both sides timed out)'),
-      fix: (site) => [
+      fix: (deployment) => [
         t('Check the network link and the firewall of the host of {0}.', serverName(server)),
         t(
           'If they were fine, check what the servers share, such as a hypervisor or storage, for a freeze at that time.',
         ),
-        capturePackets(site, [server]),
+        capturePackets(deployment, [server]),
       ],
       evidence: [],
     };
   },
-  async shared(outages, cluster) {
+  async sharedCause(outages, cluster) {
     const leader = outages.find(
       ({ was, isOwnFault, cause }) => was.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
     );
@@ -72,14 +72,14 @@ export const leaderCutOff: Rule = {
         ? t('was cut off from its followers, or all servers froze (none logged anything)')
         : t('was cut off from its followers (both sides timed out)'),
       verbPhraseForAll: cutOffFromLeader,
-      words: isUnsure
+      text: isUnsure
         ? t(
             'the leader and its followers timed out waiting for each other; no server logged anything, so all may have frozen',
           )
         : t('the leader and its followers timed out waiting for each other'),
-      fix: (site) => [
+      fix: (deployment) => [
         t('Check the network link and the firewall of the host of {0}.', serverName(leader.server)),
-        !measured && capturePackets(site, [leader.server]),
+        !measured && capturePackets(deployment, [leader.server]),
       ],
       evidence: [leader.cause.evidence[0], ...(measured?.evidence.slice(1) ?? [])],
       since,

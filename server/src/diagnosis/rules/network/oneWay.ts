@@ -38,15 +38,15 @@ export const oneWay: Rule = {
       label: t('One-way partition'),
       verbPhrase: t('was cut off from {0} in one direction', leader),
       verbPhraseForAll: cutOffFromLeader,
-      words: t('packets from {0} did not reach {1}', leader, name),
+      text: t('packets from {0} did not reach {1}', leader, name),
       detail: t('Its vote reached {0}, but no reply came back.', leader),
-      fix: (site) => [
+      fix: (deployment) => [
         t(
           'Find what drops packets from {0} to {1}: the inbound firewall rules of {1}, the outbound rules of {0}, or the route between them.',
           leader,
           name,
         ),
-        checkServing(site, [server]),
+        checkServing(deployment, [server]),
       ],
       evidence: [
         troubleEvidence(link.lost, cluster),

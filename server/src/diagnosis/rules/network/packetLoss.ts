@@ -19,14 +19,14 @@ export const packetLoss: Rule = {
   async whyDown(outage, cluster) {
     const { server } = outage;
     const cut = await capturedCut(outage, cluster);
-    if (cut) return cut.isLinkCut ? describeLoss(server, cut.peer, cut.words, cut.evidence) : undefined;
+    if (cut) return cut.isLinkCut ? describeLoss(server, cut.peer, cut.text, cut.evidence) : undefined;
     const link = await timedOutLink(outage, cluster);
     if (!link) return undefined;
     const { first, last = first } = await retransmissionsBefore(link.lost, server, cluster);
     if (!first || !last) return undefined;
     const [name, leader] = [serverName(server), serverName(link.leader)];
-    const words = [t('packet loss between {0} and {1}', name, leader), beganText(first, link.lost.at)];
-    return describeLoss(server, link.leader, words.join(t('; ')), [
+    const text = [t('packet loss between {0} and {1}', name, leader), beganText(first, link.lost.at)];
+    return describeLoss(server, link.leader, text.join(t('; ')), [
       troubleEvidence(link.lost, cluster),
       asEvidence(first.at, t('first TCP retransmission between {0} and {1}', name, leader)),
       asEvidence(last.at, t('last TCP retransmission between {0} and {1}', name, leader)),
@@ -37,7 +37,7 @@ export const packetLoss: Rule = {
 const describeLoss = (
   server: Server,
   peer: Server,
-  words: string,
+  text: string,
   evidence: Finding['evidence'],
 ): Finding => ({
   certainty: 'proven',
@@ -45,10 +45,10 @@ const describeLoss = (
   label: t('Packet loss'),
   verbPhrase: t('was cut off from {0} by packet loss', serverName(peer)),
   verbPhraseForAll: cutOffFromLeader,
-  words,
+  text,
   fix: () => [
     {
-      words: t(
+      text: t(
         'Check the network between {0} and {1} for drops and errors, on both hosts and on their switch ports.',
         serverName(server),
         serverName(peer),

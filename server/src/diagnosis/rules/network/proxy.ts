@@ -50,12 +50,12 @@ export const proxy: Rule = {
           'Its election connection was accepted and then closed {0} times, and no vote arrived.',
           peerMessages.length,
         ),
-        fix: (site, servers) => [
+        fix: (deployment, servers) => [
           t(
             'Exclude the quorum and election ports from the service mesh or proxy, or set quorumListenOnAllIPs=true on all servers. If there is no proxy, the log of {0} shows why it closes the connections.',
             other,
           ),
-          restartChangedServers(site, servers),
+          restartChangedServers(deployment, servers),
         ],
         evidence: [
           asEvidence(

@@ -103,7 +103,7 @@ export const connectionReset: Rule = {
       verbPhraseForAll: () =>
         t('lost their connections to the leader, probably because a firewall, NAT or proxy reset them'),
       detail: t('Both kept running, and neither closed the connection.'),
-      fix: (site) => [
+      fix: (deployment) => [
         aborting !== undefined
           ? t(
               'The connection was aborted on the host of {0}. Look there for a firewall, network plugin or security agent that closes sockets.',
@@ -114,7 +114,7 @@ export const connectionReset: Rule = {
               name,
               leaderName,
             ),
-        capturePackets(site, [server, leader]),
+        capturePackets(deployment, [server, leader]),
       ],
       evidence: [
         asEvidence(reset, t('the connection was reset on {0}', name)),

@@ -39,7 +39,10 @@ export const stalledDirection: Rule = {
       ),
       verbPhraseForAll: cutOffFromLeader,
       detail: t('Both were running: {0} timed out, and {1} noticed that at once.', to, from),
-      fix: (site) => [pingLargePackets(sender, receiver, cluster), capturePackets(site, [sender, receiver])],
+      fix: (deployment) => [
+        pingLargePackets(sender, receiver, cluster),
+        capturePackets(deployment, [sender, receiver]),
+      ],
       evidence: [troubleEvidence(timeout, cluster), troubleEvidence(closed, cluster)],
     };
   },

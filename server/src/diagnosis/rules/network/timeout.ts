@@ -35,11 +35,11 @@ export const networkTimeout: Rule = {
         label: t('Network timeout or freeze'),
         verbPhrase: t('was cut off from {0}, or frozen (only the leader timed out)', leader),
         verbPhraseForAll: cutOffFromLeader,
-        words: t('{0} timed out waiting for {1}', leader, name),
-        fix: (site) => [
+        text: t('{0} timed out waiting for {1}', leader, name),
+        fix: (deployment) => [
           t('Check the network between {0} and {1}, and the host of {0} for a freeze.', name, leader),
-          pauseMonitor(site, [outage.server]),
-          capturePackets(site, [outage.server, link.leader]),
+          pauseMonitor(deployment, [outage.server]),
+          capturePackets(deployment, [outage.server, link.leader]),
         ],
         evidence: [troubleEvidence(link.lost, cluster)],
       };
@@ -71,10 +71,10 @@ function bothTimedOut(server: Server, leader: Server): Finding {
     label: t('Network timeout'),
     verbPhrase: t('was cut off from {0} (both sides timed out)', leaderName),
     verbPhraseForAll: cutOffFromLeader,
-    words: t('{0} and {1} timed out waiting for each other', name, leaderName),
-    fix: (site) => [
+    text: t('{0} and {1} timed out waiting for each other', name, leaderName),
+    fix: (deployment) => [
       t('Check firewalls and the network between {0} and {1}.', name, leaderName),
-      capturePackets(site, [server, leader]),
+      capturePackets(deployment, [server, leader]),
     ],
     evidence: [],
   };

@@ -51,7 +51,7 @@ function findPauses({ name, events }: ClientLog): ProblemFinding[] {
       servers: [],
       subject: name,
       label: t('Application pause'),
-      words: longest.isGc
+      text: longest.isGc
         ? t('The JVM of {0} paused for {1} (GC).', name, span)
         : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', name, span),
       fix: () => t("Check the application's GC log, and whether its host swaps or is short of CPU."),

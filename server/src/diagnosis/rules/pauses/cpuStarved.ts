@@ -39,13 +39,13 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
       certainty: 'likely',
       servers: [server],
       label: t('CPU starvation'),
-      words: t(
+      text: t(
         'The process of {0} probably got too little CPU. It froze {1} times without a GC, for {2} in total.',
         ...[name, pauses.length, formatDuration(totalMs(pauses))],
       ),
       fix: () => [
         {
-          words: t(
+          text: t(
             'Raise the CPU limit of {0}, or move other load off its host. Check nr_throttled in cpu.stat, and steal time and swapping in vmstat.',
             name,
           ),

@@ -58,7 +58,7 @@ export const frozen: ExcerptRule = {
       }),
     };
   },
-  async sessionsExpired(burst, cluster) {
+  async whySessionsExpired(burst, cluster) {
     const pause = await pauseBeforeBurst(burst, cluster);
     return pause && pause.cause !== 'gc' ? describeFreeze(pause, burst.server) : undefined;
   },
@@ -66,7 +66,7 @@ export const frozen: ExcerptRule = {
     const pause = await longestReportedPause(server);
     if (!pause || pause.isGc) return undefined;
     const name = serverName(server);
-    const words = t('{0} {1}.', capitalised(name), t('paused or froze for {0}', formatDuration(pause.ms)));
+    const text = t('{0} {1}.', capitalised(name), t('paused or froze for {0}', formatDuration(pause.ms)));
     return {
       certainty: 'likely',
       servers: [server],
@@ -74,13 +74,13 @@ export const frozen: ExcerptRule = {
       to: pause.at,
       count: 1,
       label: t('Freeze'),
-      words,
+      text,
       fix: () =>
         t(
           'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
           name,
         ),
-      evidence: [asEvidence(pause, words)],
+      evidence: [asEvidence(pause, text)],
     };
   },
 };
@@ -98,8 +98,8 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
       hasGcLog
         ? t('froze for up to {0}', upperBoundOfPauses(findings))
         : t('paused or froze for up to {0}', upperBoundOfPauses(findings)),
-    words: t('the process paused or froze for {0}: {1}', formatSpan(pause.to - pause.from), pause.how),
-    fix: (site, servers) =>
+    text: t('the process paused or froze for {0}: {1}', formatSpan(pause.to - pause.from), pause.how),
+    fix: (deployment, servers) =>
       servers.length > 1
         ? sharedFreezeFix(servers)
         : [
@@ -112,7 +112,7 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
                   'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
                   name,
                 ),
-            !hasGcLog && gcLogging(site, [server]),
+            !hasGcLog && gcLogging(deployment, [server]),
           ],
     evidence: [
       asEvidence(

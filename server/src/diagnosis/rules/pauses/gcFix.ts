@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { gcLogging } from '../../../advice/collect.ts';
+import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { growHeap } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
-import { commonValue, type Site } from '../../../advice/site.ts';
 import type { Advice, AdviceStep, Steps } from '../../../advice/step.ts';
 import type { Server, ServerPause } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -27,14 +27,14 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
   const profile = await gcProfileOf(pause);
   const { server, title = '' } = pause;
   const [name, servers] = [serverName(server), [server]];
-  return (site) => {
+  return (deployment) => {
     if (stalledThread(pause) !== undefined)
       return [
         t(
           'Give {0} a larger heap (-Xmx) or more GC threads (-XX:ConcGCThreads), so that ZGC keeps up.',
           name,
         ),
-        restart(site, servers),
+        restart(deployment, servers),
       ];
     if (!profile)
       return [
@@ -42,20 +42,20 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
           name,
         ),
-        gcLogging(site, servers),
+        gcLogging(deployment, servers),
       ];
     const starved = starvedStep(profile, server);
     const { heap, isFull } = profile;
     // The log has the committed size, which a JVM may still grow.
     const maxMb = Math.max(
       heap?.capacityMb ?? 0,
-      commonValue(site, servers, ({ maxHeapMb }) => maxHeapMb) ?? 0,
+      commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb) ?? 0,
     );
     if (isFull && heap && heap.usedMb >= FULL_SHARE * maxMb)
       return [
         starved,
         growHeap(
-          site,
+          deployment,
           servers,
           maxMb,
           t('The heap is full: {0} of {1} MB were still in use after the GC.', heap.usedMb, maxMb),
@@ -71,7 +71,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
         ),
         checkPauses(),
       ];
-    return changeCollector(site, server, title);
+    return changeCollector(deployment, server, title);
   };
 }
 
@@ -95,7 +95,7 @@ const isTooLongForHeap = ({ cpu, heap }: GcProfile, { from, to }: ServerPause): 
   !cpu && heap !== undefined && heap.capacityMb < (MIN_MB_PER_S * (to - from)) / 1000;
 
 const smallHeapStep = (server: Server): AdviceStep => ({
-  words: t(
+  text: t(
     'The heap is too small to explain so long a GC. Check the host of {0} for CPU throttling and swapping before you change the collector.',
     serverName(server),
   ),
@@ -112,7 +112,7 @@ function starvedStep(profile: GcProfile, server: Server): AdviceStep | undefined
   if (gotNoCpu(profile))
     return {
       ...host,
-      words: t(
+      text: t(
         'The GC got only {0} of CPU time in {1}, so another collector would not help. Check the host of {2} for CPU throttling, swapping and a slow disk under the GC log.',
         formatDuration(1000 * (user + system)),
         formatDuration(1000 * real),
@@ -122,7 +122,7 @@ function starvedStep(profile: GcProfile, server: Server): AdviceStep | undefined
   return system > user
     ? {
         ...host,
-        words: t(
+        text: t(
           'The GC spent most of its time in the kernel. Check the host of {0} for swapping and transparent huge pages.',
           serverName(server),
         ),
@@ -130,9 +130,9 @@ function starvedStep(profile: GcProfile, server: Server): AdviceStep | undefined
     : undefined;
 }
 
-function changeCollector(site: Site, server: Server, title: string): Steps {
+function changeCollector(deployment: Deployment, server: Server, title: string): Steps {
   const [name, servers] = [serverName(server), [server]];
-  const jdk = commonValue(site, servers, (member) => member.jdk) ?? 0;
+  const jdk = commonValue(deployment, servers, (member) => member.jdk) ?? 0;
   // A JVM refuses to start with two collectors.
   const change =
     jdk >= ZGC_JDK
@@ -148,5 +148,5 @@ function changeCollector(site: Site, server: Server, title: string): Steps {
             name,
             '-XX:+UseG1GC',
           );
-  return [change, restart(site, servers, checkPauses())];
+  return [change, restart(deployment, servers, checkPauses())];
 }

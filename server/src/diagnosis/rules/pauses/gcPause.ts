@@ -23,7 +23,7 @@ export const gcPause: Rule = {
     const pause = await findCausingPause(outage, cluster);
     return pause?.cause === 'gc' ? describeGcPause(pause, outage.server) : undefined;
   },
-  async sessionsExpired(burst, cluster) {
+  async whySessionsExpired(burst, cluster) {
     const pause = await pauseBeforeBurst(burst, cluster);
     return pause?.cause === 'gc' ? describeGcPause(pause, burst.server) : undefined;
   },
@@ -47,7 +47,7 @@ async function describeGcPause(pause: ServerPause, server: Server): Promise<Find
     label: /^\w+ GC$/.test(name) ? name : t('JVM pause'),
     verbPhrase,
     verbPhraseForAll: (findings) => t('paused for up to {0} (GC)', upperBoundOfPauses(findings)),
-    words: t('{pause} lasting {span}', {
+    text: t('{pause} lasting {span}', {
       pause: thread === undefined ? (pause.title ?? t('GC pause')) : name,
       span: formatSpan(pause.to - pause.from),
     }),

@@ -41,13 +41,13 @@ export const gcPausesWithoutOutage: ExcerptRule = {
       to: pause.at,
       count: 1,
       label: t('GC pauses'),
-      words: t('A GC paused {0} for {1}.', name, span),
-      fix: (site) => [
+      text: t('A GC paused {0} for {1}.', name, span),
+      fix: (deployment) => [
         t(
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
           name,
         ),
-        gcLogging(site, [server]),
+        gcLogging(deployment, [server]),
       ],
       evidence: [asEvidence(pause, t('A GC paused {0} for {1}.', name, span))],
     };
@@ -69,7 +69,7 @@ async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
       certainty: 'proven',
       servers: [server],
       label: t('GC pauses'),
-      words:
+      text:
         pauses.length === 1
           ? t('A GC paused {0} for {1}. It kept its role.', name, span)
           : t(

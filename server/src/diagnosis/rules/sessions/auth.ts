@@ -23,7 +23,7 @@ export const sessionAuth: Rule = {
       "`SASL authentication failed` or `AUTH_FAILED` in the client's log. The session exists already, and expires one timeout later.",
     fix: "Compare the client's scheme and credentials with what the servers accept. The server's log has the reason.",
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
     const rejection = failure
       ? (await messagesAboutClient(disruption, cluster, KINDS)).messages[0]
@@ -33,7 +33,7 @@ export const sessionAuth: Rule = {
       certainty: failure ? 'proven' : 'possible',
       servers: [],
       label: t('Client authentication failed'),
-      words: t('the client failed to authenticate'),
+      text: t('the client failed to authenticate'),
       fix: () =>
         t(
           "Compare the client's authentication scheme and credentials with what the servers accept. The server's log has the reason.",

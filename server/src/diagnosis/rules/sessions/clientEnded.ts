@@ -15,7 +15,7 @@ export const clientEnded: Rule = {
       'A proxy or firewall that closed the connection. A client that lives on tries the other servers, so this needs all their logs, or the end of its own.',
     fix: 'Find out why the process ended: the OOM killer, `kill -9`, a crash. Close the ZooKeeper client at shutdown, so that its ephemeral znodes go at once.',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const { events, life, client, from } = disruption;
     const expiry = expiryOf(disruption);
     if (!expiry || events.length > 0 || refusalOf(disruption)) return undefined;
@@ -34,7 +34,7 @@ export const clientEnded: Rule = {
       certainty: hangUp && isGone ? 'likely' : 'possible',
       servers: [],
       label: t('Client ended'),
-      words: t('the client ended without closing its session'),
+      text: t('the client ended without closing its session'),
       ...(hasLogEnded && { detail: t('Its log ends before the expiry.') }),
       ...(!isGone && { detail: t('A proxy or firewall may also have closed its connection.') }),
       fix: () => [

@@ -32,7 +32,7 @@ export const clientFrozen: Rule = {
       'A cut link. A running client notices the silence on time, after two thirds of the session timeout.',
     fix: "Check the client's host for swapping, CPU throttling, a suspended VM or a stopped process. For a JVM without a GC log, turn on GC logging first.",
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const { client, from } = disruption;
     const freeze = freezeIn(disruption, cluster);
     if (!client || !freeze) return undefined;
@@ -50,7 +50,7 @@ export const clientFrozen: Rule = {
       servers: [],
       ...(since !== undefined && { since }),
       label: mayBeGc ? t('Client paused or frozen') : t('Client frozen'),
-      words: length === undefined ? what : t('{0} for {1}', what, length),
+      text: length === undefined ? what : t('{0} for {1}', what, length),
       ...(isJava && !mayBeGc && { detail: t('Its GC log has no pause that explains this.') }),
       fix: () =>
         mayBeGc

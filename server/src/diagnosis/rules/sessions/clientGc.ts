@@ -16,7 +16,7 @@ export const clientGc: Rule = {
     lookalike: "A freeze of the client's host. Its GC log then has no pause at that time.",
     fix: "Shorten the client's GC pauses: look for a memory leak, resize the heap, or use a low-pause collector. A longer session timeout only hides them.",
   },
-  async disrupted(disruption) {
+  async whyDisrupted(disruption) {
     const { client, timeoutMs, outcome, end, events } = disruption;
     const pauses =
       events[0]?.kind === 'closed' || (end && outcome === 'closed')
@@ -32,7 +32,7 @@ export const clientGc: Rule = {
       servers: [],
       since: pauses[0].from,
       label: t('Client GC {0}', formatDuration(ms)),
-      words:
+      text:
         pauses.length === 1
           ? t('the client paused {0} for GC', formatDuration(ms))
           : t('the client paused {0} for GC, in {1} consecutive pauses', formatDuration(ms), pauses.length),

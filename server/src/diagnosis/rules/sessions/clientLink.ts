@@ -14,7 +14,7 @@ export const clientLink: Rule = {
       "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
   },
-  disrupted(disruption, cluster) {
+  whyDisrupted(disruption, cluster) {
     const [loss, ...later] = disruption.events;
     const timeouts = later.filter(({ kind }) => kind === 'connect-timeout');
     if (loss?.kind !== 'read-timeout' || findCausingOutages(disruption, cluster).length > 0) return undefined;
@@ -31,7 +31,7 @@ export const clientLink: Rule = {
       certainty: other && hasServerLogs ? 'likely' : 'possible',
       servers: [],
       label: t('Client cut off'),
-      words: t('the client was cut off from the servers'),
+      text: t('the client was cut off from the servers'),
       detail: t('The client kept running, but its attempts to connect timed out.'),
       fix: () => [!hasServerLogs && t("Add the servers' logs to rule out a paused leader."), fix],
       evidence: [

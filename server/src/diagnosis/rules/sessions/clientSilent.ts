@@ -14,7 +14,7 @@ export const clientSilent: Rule = {
       "A client that ended, whose socket closes before the expiry. A pause and a cut link are both named, and the client's log decides.",
     fix: "Add the client's log and its GC log.",
   },
-  disrupted(disruption) {
+  whyDisrupted(disruption) {
     if (!expiryOf(disruption) || disruption.events.length > 0) return undefined;
     const refusal = refusalOf(disruption);
     return {
@@ -22,7 +22,7 @@ export const clientSilent: Rule = {
       isSymptom: true,
       servers: [],
       label: t('Client silent'),
-      words: refusal
+      text: refusal
         ? t('the client was paused or cut off')
         : t('the client ended, was paused or was cut off'),
       fix: () =>

@@ -14,20 +14,20 @@ export const closedCleanly: Rule = {
       'An expiry, after which the leader logs the same end of the session. `Expiring session` then precedes it.',
     fix: 'Nothing is wrong.',
   },
-  disrupted(disruption) {
+  whyDisrupted(disruption) {
     const { outcome, end, events } = disruption;
     const [first] = events;
     if (outcome !== 'closed' || (first && first.kind !== 'closed')) return undefined;
-    const words = t('the client closed its session');
+    const text = t('the client closed its session');
     return {
       // Older servers log the same line after an expiry.
       certainty: !first && end?.kind === 'ended' ? 'likely' : 'proven',
       servers: [],
       label: t('Closed by the client'),
-      words,
+      text,
       fix: () => [],
       evidence: [
-        clientEvidence(first, disruption, words),
+        clientEvidence(first, disruption, text),
         asEvidence(end, t('the servers ended the session')),
       ],
     };

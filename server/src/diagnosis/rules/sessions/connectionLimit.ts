@@ -14,7 +14,7 @@ export const connectionLimit: Rule = {
     lookalike: "The refusal of another host at the same time. The client's address in its own log decides.",
     fix: 'Find the application on that host that leaks connections. Raise `maxClientCnxns` only if many clients really share the address.',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const { events, client } = disruption;
     if (!events.some(({ kind, wasConnected }) => kind === 'connection-closed' && !wasConnected))
       return undefined;
@@ -26,7 +26,7 @@ export const connectionLimit: Rule = {
       certainty: isByTime ? 'possible' : 'proven',
       servers: [],
       label: t('Too many connections'),
-      words: t("the client's host had reached maxClientCnxns ({0})", Number(first.fields['limit'])),
+      text: t("the client's host had reached maxClientCnxns ({0})", Number(first.fields['limit'])),
       ...(isByTime && {
         detail: t('The refusal matches only by its time, and may be that of another client.'),
       }),

@@ -14,7 +14,7 @@ export const newerZxid: Rule = {
     lookalike: "The refusal of another client at the same time. The client's address in its own log decides.",
     fix: 'If the servers lost their data by accident, restore it first. Then restart the client.',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
     if (!first) return undefined;
@@ -23,7 +23,7 @@ export const newerZxid: Rule = {
       certainty: isExact ? 'proven' : isByTime ? 'possible' : 'likely',
       servers: [...new Set(messages.map(({ server }) => server))],
       label: t('Client ahead of the server'),
-      words: t('the client has seen a newer zxid than the servers have'),
+      text: t('the client has seen a newer zxid than the servers have'),
       detail: isByTime
         ? t('The refusal matches only by its time, and may be that of another client.')
         : t('The servers probably lost their data.'),

@@ -23,7 +23,7 @@ export const quorumLost: Rule = {
       "A proxy or firewall that closes the client's connections. The servers' logs then show no outage at that time.",
     fix: 'Fix the cause of that incident. Without a quorum the servers expire no session, but Curator and Java clients from 3.9.3 give theirs up.',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
     const outages = findCausingOutages(disruption, cluster);
     const outage = outages.find(({ noWritesMs }) => noWritesMs > 0) ?? outages[0];
@@ -41,7 +41,7 @@ export const quorumLost: Rule = {
       isEffect: true,
       servers: [origin.server],
       label: noWritesMs > 0 ? t('No quorum') : t('Server out of the quorum'),
-      words:
+      text:
         noWritesMs > 0
           ? t('the ensemble had no quorum for {0}', formatDuration(noWritesMs))
           : t('{0} was down or out of the quorum', serverName(server)),
@@ -72,7 +72,7 @@ function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionF
     certainty: 'possible',
     servers: [],
     label: t('No quorum'),
-    words: t('the ensemble was down or had no quorum'),
+    text: t('the ensemble was down or had no quorum'),
     detail: t('Several servers refused or closed the connections of the client.'),
     fix: () => t("Add the servers' logs. They show why the servers did not accept the client."),
     evidence: [

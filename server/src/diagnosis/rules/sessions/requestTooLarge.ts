@@ -18,7 +18,7 @@ export const sessionRequestTooLarge: Rule = {
       "`Len error` as a server closes the session's connection. In the client's log alone: each server accepts the session and closes the connection at once.",
     fix: 'The same as for [a request that is too large](#packet-too-largerequest).',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const errors = (await connectionErrors(disruption, cluster)).filter(
       (error) =>
         fullText(error).includes('Len error') &&
@@ -31,7 +31,7 @@ export const sessionRequestTooLarge: Rule = {
       return {
         ...common,
         certainty: 'proven',
-        words: t('a request of {0} bytes exceeded jute.maxbuffer', frameLength(first)),
+        text: t('a request of {0} bytes exceeded jute.maxbuffer', frameLength(first)),
         fix: sendLess(frameLength(first)),
         evidence: [
           asEvidence(first, t('a request was too large'), errors.length),
@@ -46,7 +46,7 @@ export const sessionRequestTooLarge: Rule = {
     return {
       ...common,
       certainty: 'possible',
-      words: t('a request exceeded jute.maxbuffer'),
+      text: t('a request exceeded jute.maxbuffer'),
       detail: t(
         'The servers accepted the session and closed the connection {0} times in a row.',
         closes.length,

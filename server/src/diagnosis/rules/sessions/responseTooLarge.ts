@@ -14,7 +14,7 @@ export const sessionResponseTooLarge: Rule = {
       "`Packet len N is out of range!` in the client's log, or `exceeds max buffer size` in Go. An absurd length comes from another protocol, and is ignored.",
     fix: 'Read less at once, usually by keeping fewer children under one znode. Otherwise raise `-Djute.maxbuffer` on the client.',
   },
-  disrupted(disruption) {
+  whyDisrupted(disruption) {
     const event = disruption.events.find(
       ({ kind, bytes = 0 }) => kind === 'packet-too-large' && bytes > 0 && bytes < MAX_PLAUSIBLE_BYTES,
     );
@@ -24,7 +24,7 @@ export const sessionResponseTooLarge: Rule = {
       certainty: 'proven',
       servers: [],
       label: t('Response too large'),
-      words: maxBytes
+      text: maxBytes
         ? t("a response of {0} bytes exceeded the client's buffer of {1} bytes", bytes, maxBytes)
         : t("a response of {0} bytes exceeded the client's jute.maxbuffer", bytes),
       fix: () => [

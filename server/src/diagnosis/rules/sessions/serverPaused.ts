@@ -23,14 +23,14 @@ export const serverPaused: Rule = {
       "A broken link to that one server. The client's log cannot rule it out, so the pause must show in the servers' logs.",
     fix: 'Fix the pause of that server. List all servers in the connect string, so that the client can move.',
   },
-  async disrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed') return undefined;
     const pause = await findCausingServerPause(disruption, cluster);
     if (!pause)
       return findCausingOutages(disruption, cluster).length > 0 ? undefined : findSilentServer(disruption);
     const { server, cause, from, to, at } = pause;
     const [name, length] = [serverName(server), formatDuration(to - from)];
-    const words =
+    const text =
       cause === 'gc'
         ? t('{0} paused for {1} ({2})', name, length, pauseName(pause))
         : at
@@ -42,13 +42,13 @@ export const serverPaused: Rule = {
       isEffect: true,
       servers: [server],
       label: cause === 'gc' ? t('Server GC {0}', length) : t('Server paused or frozen'),
-      words,
+      text,
       fix: () =>
         t(
           'Fix the pause of {0}: check its GC log and its host. List all servers in the connect string, so that the client can move.',
           name,
         ),
-      evidence: [asEvidence(at, words), lossEvidence(disruption), expiryEvidence(disruption)],
+      evidence: [asEvidence(at, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
 };
@@ -65,7 +65,7 @@ function findSilentServer(disruption: Disruption): SessionFinding | undefined {
     certainty: 'possible',
     servers: server ? [server] : [],
     label: t('Server paused or frozen'),
-    words: t('{0} paused or froze', name),
+    text: t('{0} paused or froze', name),
     detail: t('It did not answer, but the next server did. A broken link to that one server looks the same.'),
     fix: () => t('Check the log and the GC log of {0}, and the network between it and the client.', name),
     evidence: [

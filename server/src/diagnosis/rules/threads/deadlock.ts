@@ -31,7 +31,7 @@ export const deadlock: Rule = {
         from: at,
         to: at,
         count: 1,
-        words: t('{0} {1}.', capitalised(serverName(dump.server)), verbPhrase),
+        text: t('{0} {1}.', capitalised(serverName(dump.server)), verbPhrase),
       };
     });
   },
@@ -47,11 +47,11 @@ const describe = ({ server, at, deadlock: found }: ThreadDump): Finding => ({
   servers: [server],
   label: t('Deadlock'),
   verbPhrase: t('had a deadlock between the threads {0}', quoteLog(found?.threads.join(', ') ?? '')),
-  fix: (site, servers) => [
+  fix: (deployment, servers) => [
     t(
       "Keep the thread dump, and search ZooKeeper's issue tracker for its methods. Most known deadlocks are fixed in later releases.",
     ),
-    restart(site, servers),
+    restart(deployment, servers),
   ],
   evidence: [quotedLine(found?.line, t('the thread dump reports a deadlock'), { server, at })],
 });

@@ -40,7 +40,7 @@ async function find(outage: ServerOutage, cluster: Cluster): Promise<Finding | u
     servers: [outage.server],
     label: t('Disk hung'),
     verbPhrase: t('was blocked by a disk that did not complete a write'),
-    fix: (site, servers) => [
+    fix: (deployment, servers) => [
       kernelLog(
         t(
           'Look for hung tasks and I/O errors on {0}, and make the volume that holds dataLogDir work again.',
@@ -48,7 +48,7 @@ async function find(outage: ServerOutage, cluster: Cluster): Promise<Finding | u
         ),
         servers,
       ),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ],
     evidence: [quotedLine(diskCallIn(first), t('the SyncThread of {0} waits for the disk', name), first)],
   };

@@ -54,10 +54,10 @@ export const pingTooRare: Rule = {
         formatDuration(leaders.tickMs / 2),
         leaders.tickMs,
       ),
-      fix: (site) =>
+      fix: (deployment) =>
         lower.length === 0
           ? t('The tickTime has been changed since. Keep it the same on all servers.')
-          : [setting(site, lower, 'tickTime', leaders.tickMs), restart(site, lower)],
+          : [setting(deployment, lower, 'tickTime', leaders.tickMs), restart(deployment, lower)],
       evidence: [
         troubleEvidence(lost, cluster),
         asEvidence(

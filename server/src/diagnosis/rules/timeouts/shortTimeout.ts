@@ -24,7 +24,7 @@ export const shortTimeout: Rule = {
       'A server times out waiting for another, `tickTime` × `syncLimit` is below 2 s, and all are back within 5 s. With the usual 10 s, the delay would have passed unnoticed.',
     fix: 'Raise `syncLimit` on all servers to allow 10 s, and [restart](#restart) them. Leave `tickTime` alone: servers with different values drop out during the restart.',
   },
-  async shared(outages, cluster) {
+  async sharedCause(outages, cluster) {
     const outage = firstAtFault(outages);
     const { cause } = outage;
     const isDelay = cause.pause !== undefined || cause.id.startsWith('network/') || isUnknownCause(cause);
@@ -51,11 +51,11 @@ export const shortTimeout: Rule = {
         formatDuration(USUAL_TIMING.timeoutMs),
       ),
       ...(cause.pause && { pause: cause.pause }),
-      fix: (site) => [
-        setting(site, 'all', 'syncLimit', Math.ceil(USUAL_TIMING.timeoutMs / limit.tickMs), {
+      fix: (deployment) => [
+        setting(deployment, 'all', 'syncLimit', Math.ceil(USUAL_TIMING.timeoutMs / limit.tickMs), {
           note: t('The larger syncLimit outlasts such delays, but a dead leader is noticed later.'),
         }),
-        restart(site, 'all'),
+        restart(deployment, 'all'),
       ],
       evidence: [
         troubleEvidence(timeout.trouble, cluster),

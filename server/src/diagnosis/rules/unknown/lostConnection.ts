@@ -40,14 +40,14 @@ export const lostConnection: Rule = {
       servers: [],
       label: isLeader ? t('Leader lost') : t('Dropped out'),
       verbPhrase,
-      fix: (site) => [
+      fix: (deployment) => [
         askForFiles(ends, 'gc', {
           outage,
           cluster,
           hasUnknownPeers: ends.length === 1 && cluster.servers.length < 2,
         }),
-        pauseMonitor(site, ends),
-        recordNextTime(site, ends),
+        pauseMonitor(deployment, ends),
+        recordNextTime(deployment, ends),
       ],
       evidence: [
         troubleEvidence(lost, cluster) ??

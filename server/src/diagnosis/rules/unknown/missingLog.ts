@@ -33,13 +33,13 @@ export const missingLog: Rule = {
       servers: [server],
       label: was.role === 'leading' ? t('Leader lost') : t('Dropped out'),
       verbPhrase,
-      ...(isEffect ? { isEffect } : { words: withLogState(verbPhrase, server) }),
-      fix: (site) => [
+      ...(isEffect ? { isEffect } : { text: withLogState(verbPhrase, server) }),
+      fix: (deployment) => [
         askForFiles([server], 'gc', { outage, cluster }),
         kernelLog(t('Check zookeeper.out and dmesg on {0} for a crash, a kill or a hung disk.', name), [
           server,
         ]),
-        recordNextTime(site, [server, noticed.by]),
+        recordNextTime(deployment, [server, noticed.by]),
       ],
       evidence: [
         troubleEvidence(trouble, cluster) ??

@@ -25,10 +25,10 @@ export const noAck: Rule = {
       servers: [outage.server],
       label: t('Dropped out'),
       verbPhrase: t('kept running but stopped acknowledging writes'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         kernelLog(t('Check dmesg on {0} for a hung disk.', serverName(outage.server)), servers),
         threadDump(t('If it happens again, a thread dump shows what its SyncThread waits for.'), servers),
-        recordNextTime(site, servers),
+        recordNextTime(deployment, servers),
       ],
       evidence: [troubleEvidence(leaderTimeout, cluster)],
     };

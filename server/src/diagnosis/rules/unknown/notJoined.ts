@@ -75,16 +75,16 @@ export const notJoined: ExcerptRule = {
       ...problemOf(found, t('{0} turned a client away', name)),
       certainty: 'proven',
       label: t('Not serving'),
-      words: t(
+      text: t(
         '{0} was running, but not serving clients: it had no leader, or was still starting. These lines do not show why.',
         capitalised(name),
       ),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'Check that more than half of the servers are running, and that they can reach the quorum and election ports in their server.N lines.',
         ),
         t('Add the log of {0} from its last start, and the logs of the other servers.', name),
-        checkServing(site, servers),
+        checkServing(deployment, servers),
       ],
     };
   },

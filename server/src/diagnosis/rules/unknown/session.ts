@@ -10,12 +10,12 @@ export const unknownDisruption: Rule = {
     evidence: 'The client lost its connection or its session, and no other rule applies.',
     fix: "Add the logs of all servers, and the client's GC log. Check proxies and load balancers in between.",
   },
-  disrupted: (disruption, { servers }) => ({
+  whyDisrupted: (disruption, { servers }) => ({
     certainty: 'possible',
     isSymptom: true,
     servers: [],
     label: t('Cause unknown'),
-    words: t('the cause is unknown'),
+    text: t('the cause is unknown'),
     fix: () =>
       servers.length === 0
         ? t("Add the servers' logs and the client's GC log.")

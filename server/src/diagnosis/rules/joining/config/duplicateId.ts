@@ -42,16 +42,16 @@ export const duplicateId: Rule = {
       ...(twins.length > 0
         ? { detail: t('These logs show myid {0}: {1}.', id, nodes) }
         : !hasChanged && { detail: t("Its own address may also be in another server's server.N line.") }),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         mayDialItself &&
           t(
             'Compare the myid files of all servers. If no two are equal, leave them, and correct the server.N line of a peer that leads back to this server.',
           ),
-        writeMyid(site, servers),
+        writeMyid(deployment, servers),
         t(
           'In Docker, change ZOO_MY_ID too. It only creates a missing file, so it does not correct this one.',
         ),
-        restart(site, servers),
+        restart(deployment, servers),
       ],
       evidence: [
         lastOf(warnings, (name) => t('{0} got a connection with its own id', name)),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restartIfStillOut, checkServing } from '../../../../advice/restart.ts';
-import type { Site } from '../../../../advice/site.ts';
 import type { Steps } from '../../../../advice/step.ts';
 import type { Server } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
@@ -12,10 +12,10 @@ import type { Rule } from '../../../rule.ts';
 import { errorSentence, failedStart } from '../findings.ts';
 
 /** What to do about the errors whose own text misleads or says too little. */
-function fixFor(text: string, site: Site, servers: readonly Server[]): Steps {
+function fixFor(text: string, deployment: Deployment, servers: readonly Server[]): Steps {
   if (/participants/.test(text))
     return editServerLines(
-      site,
+      deployment,
       servers,
       t('The configuration lists no voting server. Restore the server.N lines from another server.'),
     );
@@ -71,13 +71,13 @@ export const invalidConfig: Rule = {
           'could not start, because it was given an extra argument, and read the path of its configuration as a port',
         ),
         detail: errorSentence(last),
-        fix: (site, servers) => [
+        fix: (deployment, servers) => [
           /zoo\.cfg/.test(text) && text.includes('\\')
             ? t('Run zkServer.cmd without any argument. Unlike zkServer.sh, it does not take the word start.')
             : t(
                 'Start ZooKeeper with the path of its configuration as the only argument. Quote a path that has blanks.',
               ),
-          checkServing(site, servers),
+          checkServing(deployment, servers),
         ],
       };
     const settings = settingsOf(server, cluster);
@@ -95,11 +95,11 @@ export const invalidConfig: Rule = {
       label: t('Invalid zoo.cfg'),
       verbPhrase: t('could not start, because the configuration was invalid'),
       ...(last.exceptions.length > 0 && { detail: errorSentence(last) }),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         last.exceptions.length > 0
-          ? fixFor(text, site, servers)
+          ? fixFor(text, deployment, servers)
           : t('Read the last "Caused by" of the error with which {0} exits.', serverName(server)),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

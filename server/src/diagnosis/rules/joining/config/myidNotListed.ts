@@ -34,9 +34,9 @@ export const myidNotListed: Rule = {
       label: t('myid not listed'),
       verbPhrase: t('could not start, because its configuration has no server.{0} line for its myid', id),
       verbPhraseForAll: () => t('could not start, because their myids are not in the server list'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t('If {0} is the wrong id for this host, correct the myid file in dataDir.', id),
-        addMember(site, servers, id),
+        addMember(deployment, servers, id),
       ],
     };
   },

@@ -46,15 +46,15 @@ export const portsMixedUp: Rule = {
       certainty: isStated ? 'proven' : 'likely',
       label: t('Ports mixed up'),
       verbPhrase: t('could not join, because zoo.cfg uses one port for two purposes'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         editServerLines(
-          site,
+          deployment,
           servers,
           t(
             'Use three different ports on all servers, such as clientPort=2181 and server.N=host:2888:3888. Keep the rest of each line, such as :observer.',
           ),
         ),
-        restart(site, 'all'),
+        restart(deployment, 'all'),
       ],
     };
   },

@@ -22,9 +22,9 @@ import type { Rule } from '../../../rule.ts';
 import { lastOf } from '../findings.ts';
 
 /** Either list may be the intended one, so the operator chooses. */
-const fix: Advice = (site, servers) => [
-  editServerLines(site, servers, t('Give all servers the same server.N lines.')),
-  restartChangedServers(site, servers),
+const fix: Advice = (deployment, servers) => [
+  editServerLines(deployment, servers, t('Give all servers the same server.N lines.')),
+  restartChangedServers(deployment, servers),
 ];
 
 const listsSentence = (a: VoterList, b: VoterList): string =>
@@ -127,7 +127,7 @@ export const serverLists: Rule = {
         count: 1,
         servers: odd.map(({ server }) => server),
         label: t('Server lists differ'),
-        words: listsSentence(first, usual),
+        text: listsSentence(first, usual),
         fix,
         evidence: listsEvidence(first, usual),
       },

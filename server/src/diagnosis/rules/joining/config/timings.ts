@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../../advice/deployment.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { setting } from '../../../../advice/settings.ts';
-import type { Site } from '../../../../advice/site.ts';
 import type { Server } from '../../../../facts/cluster.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { findOutliers } from '../../../../facts/peers/serverLists.ts';
@@ -34,18 +34,18 @@ export const timingsDiffer: Rule = {
         count: 1,
         servers: odd.map(({ server }) => server),
         label: t('{0} differs', key),
-        words: t(
+        text: t(
           'The zoo.cfg of {0} sets {1}, but that of {2} sets {3}.',
           serverName(first.server),
           `${key}=${first.value}`,
           serverName(usual.server),
           `${key}=${usual.value}`,
         ),
-        fix: (site: Site, servers: readonly Server[]) => [
-          setting(site, servers, key, usual.value, {
+        fix: (deployment: Deployment, servers: readonly Server[]) => [
+          setting(deployment, servers, key, usual.value, {
             note: t('Otherwise the timeouts depend on which server is the leader.'),
           }),
-          restart(site, servers),
+          restart(deployment, servers),
         ],
         evidence: [first, usual].map(({ server }) => configEvidence(server, key, cluster)),
       };

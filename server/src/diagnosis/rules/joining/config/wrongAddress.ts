@@ -69,10 +69,10 @@ export const wrongAddress: Rule = {
           ),
           mayBeNat && natSentence(),
         ),
-        fix: (site) => [
+        fix: (deployment) => [
           mayBeNat && natCheck(address, peer),
           editServerLines(
-            site,
+            deployment,
             [server],
             t(
               'Correct the server.{0} line on {1}, as the other servers have it. Keep the rest of the line.',
@@ -80,7 +80,7 @@ export const wrongAddress: Rule = {
               serverName(server),
             ),
           ),
-          restart(site, [server], checkServing(site, [outage.server])),
+          restart(deployment, [server], checkServing(deployment, [outage.server])),
         ],
         evidence: [
           dialEvidence(failed),
@@ -117,9 +117,9 @@ async function findSwapped(outage: ServerOutage, cluster: Cluster): Promise<Find
     label: t('Wrong peer address'),
     verbPhrase: t('could not join because of a wrong address in zoo.cfg'),
     detail: t('Server {0} answered at the address in its server.{1} line.', answered, dialed),
-    fix: (site) => [
+    fix: (deployment) => [
       editServerLines(
-        site,
+        deployment,
         [server],
         t(
           'Compare the server.{0} and server.{1} lines on {2} with those of the other servers, and correct them. If they are the same, check what their host names resolve to.',
@@ -128,7 +128,7 @@ async function findSwapped(outage: ServerOutage, cluster: Cluster): Promise<Find
           serverName(server),
         ),
       ),
-      restart(site, [server]),
+      restart(deployment, [server]),
     ],
     evidence: [
       lastOf(crossed, (name) =>

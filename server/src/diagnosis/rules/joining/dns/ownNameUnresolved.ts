@@ -16,7 +16,7 @@ import { configEvidence, dialEvidence, failedStart, podNameNote } from '../findi
 /** The listener gives up after a few tries while the process runs on, so correct DNS alone changes nothing. */
 const fixFor =
   (name: string | undefined): Advice =>
-  (site, servers) => {
+  (deployment, servers) => {
     const hosts = name === undefined ? [] : [name];
     const resolve =
       name === undefined || servers.length > 1
@@ -28,12 +28,12 @@ const fixFor =
             name,
           );
     return [
-      lookUp(sentences(resolve, podNameNote(site, hosts)), hosts, servers),
-      supports(site, 'electionPortBindRetry', servers) === true &&
-        setting(site, servers, 'electionPortBindRetry', 0, {
+      lookUp(sentences(resolve, podNameNote(deployment, hosts)), hosts, servers),
+      supports(deployment, 'electionPortBindRetry', servers) === true &&
+        setting(deployment, servers, 'electionPortBindRetry', 0, {
           note: t('It then keeps trying while its name does not resolve.'),
         }),
-      restartIfStillOut(site, servers),
+      restartIfStillOut(deployment, servers),
     ];
   };
 
@@ -51,9 +51,9 @@ export const ownNameUnresolved: ExcerptRule = {
     const found = repeatsOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
     if (!found) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
-    const words = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
+    const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
     const fix = fixFor(lastAddressIn(found.last.text)?.name);
-    return { ...problemOf(found, words), certainty: 'proven', label: t('DNS failure'), words, fix };
+    return { ...problemOf(found, text), certainty: 'proven', label: t('DNS failure'), text, fix };
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { namesOf } from '../../../../advice/deployment.ts';
 import { verifyLogsAreClean, lookUp } from '../../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
-import { namesOf } from '../../../../advice/site.ts';
 import { type Advice, sentences } from '../../../../advice/step.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
@@ -65,7 +65,7 @@ export const peerUnresolved: Rule = {
         ...problemOf(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('DNS failure'),
-        words: t(
+        text: t(
           '{0} could not resolve {1}, possibly because of a DNS fault. That peer may also have been down: a stopped pod has no DNS record.',
           capitalised(serverName(server)),
           host,
@@ -79,19 +79,19 @@ export const peerUnresolved: Rule = {
 /** A server may need every one of these names for a quorum, or to reach the leader. */
 const fixFor =
   (hosts: readonly string[], werePeersUp: boolean): Advice =>
-  (site, servers) => [
+  (deployment, servers) => [
     !werePeersUp && t('Check whether those peers were running. If they were not, start them first.'),
     lookUp(
       sentences(
         t(
           'Check the server.N lines, and make these names resolve on {0} (DNS or /etc/hosts): {1}.',
-          namesOf(site, servers),
+          namesOf(deployment, servers),
           hosts.join(t(', ')),
         ),
-        podNameNote(site, hosts),
+        podNameNote(deployment, hosts),
       ),
       hosts,
       servers,
     ),
-    restartIfStillOut(site, servers) ?? verifyLogsAreClean(),
+    restartIfStillOut(deployment, servers) ?? verifyLogsAreClean(),
   ];

@@ -65,7 +65,7 @@ export const staleAddress: Rule = {
           ),
           mayBeNat && natSentence(),
         ),
-        fix: (site) => [
+        fix: (deployment) => [
           mayBeNat && natCheck(address, peer),
           lookUp(
             t(
@@ -77,7 +77,7 @@ export const staleAddress: Rule = {
             [name],
             [server],
           ),
-          restart(site, [server], checkServing(site, [outage.server])),
+          restart(deployment, [server], checkServing(deployment, [outage.server])),
         ],
         evidence: [
           dialEvidence(stale),

@@ -65,7 +65,7 @@ export const electionBlocked: Rule = {
         ...problemOf(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('Port {0} blocked', address.port),
-        words: t(
+        text: t(
           '{0} could not reach a peer at {1}, possibly because of a firewall. That host may also have been down, or have a new address.',
           capitalised(serverName(server)),
           showAddress(address),

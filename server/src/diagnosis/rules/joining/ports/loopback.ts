@@ -60,7 +60,7 @@ export const loopback: ExcerptRule = {
             ? t('listened on loopback only, where they cannot reach each other')
             : t('could not join, because {0} listened on loopback only', formatServerList(listeners));
         },
-        fix: (site, servers) => [
+        fix: (deployment, servers) => [
           hasRealName
             ? lookUp(
                 t(
@@ -73,14 +73,14 @@ export const loopback: ExcerptRule = {
                 [candidate],
               )
             : editServerLines(
-                site,
+                deployment,
                 servers,
                 t(
                   'On {0}, make its own server.N line resolve to an address that its peers can reach (check /etc/hosts).',
                   name,
                 ),
               ),
-          restart(site, servers),
+          restart(deployment, servers),
         ],
         evidence: [
           listenerEvidence(listener),
@@ -106,21 +106,21 @@ export const loopback: ExcerptRule = {
       certainty:
         peers.length > 0 || (address.name !== undefined && !isLoopback(address.name)) ? 'likely' : 'possible',
       label: t('Listening on loopback'),
-      words: t(
+      text: t(
         '{0} cannot be reached by its peers. Its election port is bound to a loopback address ({1}), which works only if all servers are on one host.',
         capitalised(name),
         showAddress(address),
       ),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         editServerLines(
-          site,
+          deployment,
           servers,
           t(
             'On {0}, make its own server.N line resolve to an address that its peers can reach (check /etc/hosts).',
             name,
           ),
         ),
-        restart(site, servers),
+        restart(deployment, servers),
       ],
     };
   },

@@ -52,12 +52,12 @@ export const noCallback: Rule = {
       ),
       verbPhraseForAll: () =>
         t('got no connection back from their peers, possibly because their election ports are unreachable'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'Check that the other servers can reach the election port of {0}, and that its myid, address and TLS settings match their zoo.cfg. Their logs show why they do not connect.',
           serverName(server),
         ),
-        checkServing(site, servers),
+        checkServing(deployment, servers),
       ],
       evidence: [
         lastOf(calls, (name) => t('{0} waits for its peers to connect', name)),

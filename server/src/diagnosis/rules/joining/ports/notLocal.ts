@@ -36,20 +36,20 @@ export const notLocal: Rule = {
         address ? showAddress(address) : t('its configured address'),
       ),
       verbPhraseForAll: () => t('could not listen on their configured addresses, which are not local'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         isClientPort
           ? t('Correct the address in clientPortAddress, or whichever setting has it, to one of this host.')
           : [
               t('Check that myid selects the server.N line of this host.'),
-              setting(site, servers, 'quorumListenOnAllIPs', true, {
-                isAvailable: supports(site, 'quorumListenOnAllIPs') !== false,
+              setting(deployment, servers, 'quorumListenOnAllIPs', true, {
+                isAvailable: supports(deployment, 'quorumListenOnAllIPs') !== false,
                 risk: 'security',
                 note: t(
                   'Do so only if that line is a public, NAT or Service address. It opens the quorum ports on every interface, so limit them with a firewall.',
                 ),
               }),
             ],
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

@@ -60,7 +60,7 @@ export const peersRefuse: ExcerptRule = {
         t(
           'could not reach their peers (connection refused), possibly because nothing listened on those addresses',
         ),
-      fix: (site) => [
+      fix: (deployment) => [
         findListener(
           t(
             'Check that ZooKeeper runs on {0}, and that it listens on port {1} and not only on loopback.',
@@ -70,7 +70,7 @@ export const peersRefuse: ExcerptRule = {
           last.address.port,
           peers,
         ),
-        checkServing(site, [outage.server]),
+        checkServing(deployment, [outage.server]),
       ],
       evidence: [dialEvidence(dials)],
     };
@@ -92,7 +92,7 @@ export const peersRefuse: ExcerptRule = {
       certainty: 'possible',
       servers: [],
       label: t('Peers not listening'),
-      words: t(
+      text: t(
         '{0} could not reach the election port of {1} (connection refused), possibly because ZooKeeper was not running there, or listened on another address. While servers start one after the other, this is normal.',
         capitalised(name),
         peers,

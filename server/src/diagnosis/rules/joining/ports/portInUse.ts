@@ -48,11 +48,11 @@ export const portInUse: Rule = {
             ? t('could not start its AdminServer, because {0} was in use', which)
             : t('could not listen on {0}, which was in use', which),
       verbPhraseForAll: () => t('could not listen on a port that was in use'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         isAdmin
           ? t(
               'Set admin.serverPort to a free port in {0}, or set admin.enableServer=false.',
-              configName(site, servers),
+              configName(deployment, servers),
             )
           : findListener(
               t(
@@ -62,7 +62,7 @@ export const portInUse: Rule = {
               port,
               servers,
             ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
     };
   },

@@ -79,14 +79,14 @@ export const quorumBlocked: Rule = {
             ),
       verbPhraseForAll: () => t('could not reach the quorum port {0} of the leader', address.port),
       detail: t('Votes still passed on the election port.'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         !isRightHost &&
           t(
             'Check that {0} is the current address of {1}. If it is not, correct DNS or the server.N line instead of the firewall.',
             showAddress(address),
             leader,
           ),
-        openPortsFix(server, address)(site, servers),
+        openPortsFix(server, address)(deployment, servers),
       ],
       evidence: [
         dialEvidence(dials),

@@ -36,15 +36,15 @@ export const secondStart: Rule = {
         ...problemOf(found, t('a second process failed to start')),
         certainty: 'likely',
         label: t('Second start'),
-        words: t(
+        text: t(
           'A second process failed to start, probably because {0} was already running. That does not interrupt the first process.',
           formatServerList(found.servers),
         ),
-        fix: (site, servers) => [
+        fix: (deployment, servers) => [
           t(
             'Leave the running server alone. To restart it, stop it first, and wait until its process has ended.',
           ),
-          checkServing(site, servers),
+          checkServing(deployment, servers),
         ],
       },
     ];

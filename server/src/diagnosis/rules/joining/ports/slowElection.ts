@@ -51,15 +51,15 @@ export const slowElection: Rule = {
         'was slow to find a leader because its connections to {0} timed out',
         formatServerList(unreachable),
       ),
-      fix: (site) => [
+      fix: (deployment) => [
         t(
           'Find out why connections to {0} time out instead of being refused.',
           formatServerList(unreachable),
         ),
-        setting(site, 'all', 'cnxTimeout', 1000, {
+        setting(deployment, 'all', 'cnxTimeout', 1000, {
           note: t('Each unreachable peer then delays the others for 1 s instead of 5 s.'),
         }),
-        restart(site, 'all'),
+        restart(deployment, 'all'),
       ],
       evidence: [dialEvidence(timeouts)],
     };

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
+import { namesOf } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { setting } from '../../../../advice/settings.ts';
-import { namesOf } from '../../../../advice/site.ts';
 import { WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { unansweredCalls } from '../../../../facts/peers/dials.ts';
 import { joinLogOf } from '../../../../facts/peers/joinLog.ts';
@@ -40,17 +40,20 @@ export const wildcard: Rule = {
       label: t('Wildcard address'),
       verbPhrase: t('got no votes because its own server.N line says 0.0.0.0'),
       verbPhraseForAll: () => t('got no votes because their own server.N lines say 0.0.0.0'),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         editServerLines(
-          site,
+          deployment,
           servers,
-          t('Replace 0.0.0.0 with the real address in the own server.N line of {0}.', namesOf(site, servers)),
+          t(
+            'Replace 0.0.0.0 with the real address in the own server.N line of {0}.',
+            namesOf(deployment, servers),
+          ),
         ),
-        setting(site, servers, 'quorumListenOnAllIPs', true, {
+        setting(deployment, servers, 'quorumListenOnAllIPs', true, {
           isAvailable: true,
           note: t('It then still listens on every interface.'),
         }),
-        restart(site, servers),
+        restart(deployment, servers),
       ],
       evidence: [
         configEvidence(server, server, cluster),

@@ -33,9 +33,9 @@ export const certificateExpired: Rule = {
         ? failedHandshake(outage, t('a TLS certificate was not yet valid'))
         : failedHandshake(outage, t('a TLS certificate had expired')),
       detail: errorSentence(last),
-      fix: (site) => [
+      fix: (deployment) => [
         listCertificates(
-          site,
+          deployment,
           owners,
           'ssl.quorum.keyStore.location',
           t(
@@ -44,7 +44,7 @@ export const certificateExpired: Rule = {
           ),
         ),
         t('Renew the certificate, from a CA that all servers trust.'),
-        owners.length > 0 ? restart(site, owners) : restartChangedServers(site, [outage.server]),
+        owners.length > 0 ? restart(deployment, owners) : restartChangedServers(deployment, [outage.server]),
       ],
       evidence: [handshakeEvidence(lines)],
     };

@@ -16,7 +16,7 @@ const reason = (): string => t('FIPS mode forbids SASL with a password (DIGEST-M
 
 const clientFix: Advice = () => [
   {
-    words: t(
+    text: t(
       'Restart the client with -Dzookeeper.fips-mode=false, or use Kerberos if it must comply with FIPS. The password is not the cause.',
     ),
     risk: 'security',
@@ -45,20 +45,20 @@ export const fipsMode: Rule = {
       servers: [server],
       label: t('FIPS mode forbids DIGEST-MD5'),
       verbPhrase: failedHandshake(outage, reason()),
-      fix: (site, servers) => [
-        setting(site, servers, 'zookeeper.fips-mode', false, {
+      fix: (deployment, servers) => [
+        setting(deployment, servers, 'zookeeper.fips-mode', false, {
           isAvailable: true,
           risk: 'security',
           note: t(
             'That allows the weak DIGEST-MD5 again, so use Kerberos instead if you must comply with FIPS. The password is not the cause.',
           ),
         }),
-        restart(site, servers),
+        restart(deployment, servers),
       ],
       evidence: [lastOf(refusals, () => t('FIPS mode forbids DIGEST-MD5'))],
     };
   },
-  disrupted(disruption) {
+  whyDisrupted(disruption) {
     const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
     // A version is logged once by each process, so an earlier warning may be that of another process.
     const notice = failure && disruption.client?.notices.findLast(({ at }) => at <= failure.at);
@@ -69,7 +69,7 @@ export const fipsMode: Rule = {
       certainty: 'proven',
       servers: [],
       label: t('FIPS mode forbids DIGEST-MD5'),
-      words: t('the client did not authenticate, because {0}', reason()),
+      text: t('the client did not authenticate, because {0}', reason()),
       fix: clientFix,
       evidence: [
         clientEvidence(notice, disruption, t('FIPS mode forbids DIGEST-MD5')),
@@ -89,7 +89,7 @@ export const fipsMode: Rule = {
           servers: [],
           subject: client.name,
           label: t('FIPS mode forbids DIGEST-MD5'),
-          words: t('The client {0} did not authenticate, because {1}.', client.name, reason()),
+          text: t('The client {0} did not authenticate, because {1}.', client.name, reason()),
           fix: clientFix,
           from: first.at,
           to: last.at,

@@ -44,7 +44,7 @@ export const handshakeFailed: Rule = {
               'failed their TLS handshakes, possibly because their TLS settings differ or a proxy closes the connections',
             ),
       detail: errorSentence(last),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         !isMismatch &&
           t(
             'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
@@ -52,7 +52,7 @@ export const handshakeFailed: Rule = {
         t(
           'Compare sslQuorum and the ssl.quorum protocols, cipher suites and stores of all servers. Change those that are out to match the quorum. The logs of the peers may show the reason.',
         ),
-        restartChangedServers(site, servers),
+        restartChangedServers(deployment, servers),
       ],
       evidence: [handshakeEvidence(lines)],
     };

@@ -30,12 +30,12 @@ export const hostNameMismatch: Rule = {
       label: t('TLS host name mismatch'),
       verbPhrase: failedHandshake(outage, t('TLS host name verification failed')),
       detail: errorSentence(last),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           "Add {0} to the subject alternative names of that server's certificate, or make reverse DNS return a name that the certificate lists.",
           typeof host === 'string' ? quoteLog(host) : t('its host name'),
         ),
-        restartChangedServers(site, servers),
+        restartChangedServers(deployment, servers),
       ],
       evidence: [handshakeEvidence(named.length > 0 ? named : lines)],
     };

@@ -47,9 +47,9 @@ export const keystore: Rule = {
         last,
         /[Kk]eystore (?:password was incorrect|was tampered with.*)/.exec(fullText(last))?.[0],
       ),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         listCertificates(
-          site,
+          deployment,
           servers,
           `${prefix}.location`,
           t(
@@ -58,7 +58,7 @@ export const keystore: Rule = {
             `${prefix}.location`,
           ),
         ),
-        restartIfStillOut(site, servers),
+        restartIfStillOut(deployment, servers),
       ],
       evidence: [
         lastOf(errors, (name) => t('TLS setup failed on {0}', name)),

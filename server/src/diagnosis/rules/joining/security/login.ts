@@ -39,7 +39,7 @@ export const loginFailed: Rule = {
       label: t('SASL login failed'),
       verbPhrase: t('could not start, because the SASL login (JAAS or Kerberos) failed'),
       detail: errorSentence(last, reason),
-      fix: (site, servers) => [fixFor(fullText(last)), restartIfStillOut(site, servers)],
+      fix: (deployment, servers) => [fixFor(fullText(last)), restartIfStillOut(deployment, servers)],
     };
   },
 };

@@ -15,9 +15,9 @@ export const tlsNeedsNetty = errorRule({
   describe: () => ({
     label: t('TLS needs Netty'),
     verbPhrase: t('could not start, because secureClientPort needs Netty'),
-    fix: (site, servers) => [
-      clientTlsSettings(site, servers, t('If no client uses TLS, remove secureClientPort instead.')),
-      restartIfStillOut(site, servers),
+    fix: (deployment, servers) => [
+      clientTlsSettings(deployment, servers, t('If no client uses TLS, remove secureClientPort instead.')),
+      restartIfStillOut(deployment, servers),
     ],
   }),
 });

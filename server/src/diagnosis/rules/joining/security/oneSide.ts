@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { unavailableAmong, serversOf, type Deployment } from '../../../../advice/deployment.ts';
 import { restart, restartChangedServers } from '../../../../advice/restart.ts';
 import { setting } from '../../../../advice/settings.ts';
-import { unavailableAmong, serversOf, type Site } from '../../../../advice/site.ts';
 import type { Steps } from '../../../../advice/step.ts';
 import type { Cluster, Server } from '../../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../../facts/evidence.ts';
@@ -84,11 +84,12 @@ export const tlsOneSide: Rule = {
       servers: suspectsAtEitherEnd(outage, peers, cluster),
       label: t('TLS on one side only'),
       verbPhrase: failedHandshake(outage, t('TLS is on at {0} and off at {1}', on, off)),
-      fix: (site, servers) => {
+      fix: (deployment, servers) => {
         const isOnlyOneDown =
-          unavailableAmong(site, servers).length === 1 && site.hasQuorumWithout([server]) === true;
+          unavailableAmong(deployment, servers).length === 1 &&
+          deployment.hasQuorumWithout([server]) === true;
         return matchPeers(
-          site,
+          deployment,
           servers.length === 1 ? servers : isOnlyOneDown ? [server] : undefined,
           isOn === true,
         );
@@ -104,13 +105,13 @@ export const tlsOneSide: Rule = {
 };
 
 /** Advises changing only the outliers, because restarting the servers in the quorum would lose it. */
-function matchPeers(site: Site, outliers: readonly Server[] | undefined, isOn: boolean): Steps {
+function matchPeers(deployment: Deployment, outliers: readonly Server[] | undefined, isOn: boolean): Steps {
   if (!outliers)
     return [
       t(
         'Set sslQuorum to the same value on all servers. If some have a quorum, change only the others. TLS needs the ssl.quorum key store and trust store.',
       ),
-      restartChangedServers(site, serversOf(site.members)),
+      restartChangedServers(deployment, serversOf(deployment.members)),
     ];
   const note = isOn
     ? t(
@@ -120,11 +121,11 @@ function matchPeers(site: Site, outliers: readonly Server[] | undefined, isOn: b
         'Give it ssl.quorum.keyStore.location and ssl.quorum.trustStore.location with their passwords, as its peers have them.',
       );
   return [
-    setting(site, outliers, 'sslQuorum', !isOn, {
+    setting(deployment, outliers, 'sslQuorum', !isOn, {
       isAvailable: true,
       note,
       risk: isOn ? 'security' : undefined,
     }),
-    restart(site, outliers),
+    restart(deployment, outliers),
   ];
 }

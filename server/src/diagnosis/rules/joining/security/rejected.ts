@@ -40,13 +40,13 @@ export const certificateRejected: Rule = {
       verbPhraseForAll: () => t("rejected each other's TLS certificates"),
       ...(alerts.length > 0 && { detail: errorSentence(last) }),
       ...(isUnsure && { detail: t('A proxy that closes the connections looks the same.') }),
-      fix: (site) => [
+      fix: (deployment) => [
         isUnsure &&
           t(
             'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
           ),
         listCertificates(
-          site,
+          deployment,
           [owner],
           'ssl.quorum.keyStore.location',
           t('List the certificate in ssl.quorum.keyStore.location of {0}.', serverName(owner)),
@@ -54,7 +54,7 @@ export const certificateRejected: Rule = {
         t(
           'Replace it if it has expired, if its CA is not in the truststores of the peers, or if it does not name its host.',
         ),
-        restart(site, [owner]),
+        restart(deployment, [owner]),
       ],
       evidence: [
         handshakeEvidence(alerts.length > 0 ? alerts : broken),

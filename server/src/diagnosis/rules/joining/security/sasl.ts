@@ -53,7 +53,10 @@ export const quorumSasl: Rule = {
       label: t('SASL authentication failed'),
       verbPhrase: failedHandshake(outage, t('SASL authentication between the servers failed')),
       ...(reason && { detail: errorSentence(reason) }),
-      fix: (site, servers) => [fixFor(reasons.map(fullText).join()), restartChangedServers(site, servers)],
+      fix: (deployment, servers) => [
+        fixFor(reasons.map(fullText).join()),
+        restartChangedServers(deployment, servers),
+      ],
       evidence: [handshakeEvidence(reasons), handshakeEvidence(dialed.length > 0 ? dialed : lines)],
     };
   },

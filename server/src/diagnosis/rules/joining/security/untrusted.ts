@@ -38,13 +38,13 @@ export const certificateUntrusted: Rule = {
       label: t('Certificate not trusted'),
       verbPhrase: failedHandshake(outage, t('a TLS certificate was not trusted')),
       detail: errorSentence(last),
-      fix: (site, servers) => [
+      fix: (deployment, servers) => [
         t(
           'Add the CA that signed the certificate of {0} to ssl.quorum.trustStore.location on {1}, or issue a certificate from the common CA.',
           ownerName,
           checkerName,
         ),
-        restartChangedServers(site, servers),
+        restartChangedServers(deployment, servers),
       ],
       evidence: [
         handshakeEvidence(lines),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { unavailableAmong } from '../../../../advice/deployment.ts';
 import { restart, restartIfChanged } from '../../../../advice/restart.ts';
 import { configName, setting } from '../../../../advice/settings.ts';
-import { unavailableAmong } from '../../../../advice/site.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
@@ -80,17 +80,17 @@ export const initLimitExceeded: ExcerptRule = {
         detail: t('That limit is {0} ({1} × {2} ms).', formatDuration(limit.ms), limit.ticks, limit.tickMs),
       }),
       repair: limit && (await raisedAfter(end, limit.ms, cluster)),
-      fix: (site) =>
-        isRaised && unavailableAmong(site, [learner]).length === 0
+      fix: (deployment) =>
+        isRaised && unavailableAmong(deployment, [learner]).length === 0
           ? t('initLimit has been raised to {0} since, and {1} has joined.', configured, serverName(learner))
           : [
-              setting(site, 'all', 'initLimit', Math.max(30, configured, 3 * (limit?.ticks ?? 10)), {
+              setting(deployment, 'all', 'initLimit', Math.max(30, configured, 3 * (limit?.ticks ?? 10)), {
                 note: t(
                   'Also check the size of the snapshot, and the link, disk and heap of {0}.',
                   serverName(learner),
                 ),
               }),
-              restart(site, 'all'),
+              restart(deployment, 'all'),
             ],
       evidence: [
         lastOf(
@@ -113,19 +113,19 @@ export const initLimitExceeded: ExcerptRule = {
       ...problemOf(found, t('The sync ended on {0}', name)),
       certainty: 'possible',
       label: t('Sync exceeded initLimit'),
-      words: t(
+      text: t(
         '{0} timed out while the leader and its followers were joining, possibly because tickTime × initLimit is too short for them to load and sync their data.',
         capitalised(name),
       ),
-      fix: (site) => [
+      fix: (deployment) => [
         t(
           'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',
         ),
         t(
           'If loading or syncing the data took that long, raise initLimit in {0} on all servers.',
-          configName(site, 'all'),
+          configName(deployment, 'all'),
         ),
-        restartIfChanged(site),
+        restartIfChanged(deployment),
       ],
     };
   },
@@ -154,7 +154,7 @@ async function raisedAfter(end: Message, limitMs: number, cluster: Cluster): Pro
   if (!serverLimit || !limits.every((limit) => limit && limit.ms > limitMs)) return undefined;
   return {
     at: start.from,
-    words: t(
+    text: t(
       'initLimit was raised to {0} ({1}) at {2}.',
       serverLimit.ticks,
       formatDuration(serverLimit.ms),

@@ -12,15 +12,15 @@ import { cached } from '../log/cached.ts';
 export type ServerState = 'leader' | 'up' | 'out' | 'unknown';
 
 /** One server when the logs end. */
-export interface SiteServer extends Installation {
+export interface DeployedServer extends Installation {
   readonly server: Server;
   readonly state: ServerState;
   readonly metrics?: ServerMetrics | undefined;
 }
 
 /** What the logs show about an ensemble when they end, which is when advice is followed. Any part may be unknown. */
-export interface Site {
-  readonly members: readonly SiteServer[];
+export interface Deployment {
+  readonly members: readonly DeployedServer[];
   /** Whether the other servers that are up are a quorum; undefined if the logs do not show it. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;
 }
@@ -31,9 +31,9 @@ export interface Site {
  */
 export type Targets = readonly Server[] | 'all';
 
-const membersOf = cached(async (cluster: Cluster): Promise<SiteServer[]> => {
+const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => {
   const metrics = await serverMetrics(cluster);
-  const members: SiteServer[] = [];
+  const members: DeployedServer[] = [];
   for (const server of [...allServers(cluster), ...cluster.excerptServers]) {
     if (members.some((member) => isSame(member.server, server))) continue;
     members.push({
@@ -57,15 +57,16 @@ function stateOf(server: Server, cluster: Cluster): ServerState {
 }
 
 /** Describes an ensemble. `stillOut` are servers that the caller knows to be out. */
-export async function siteOf(cluster: Cluster, stillOut: readonly Server[] = []): Promise<Site> {
-  const members = (await membersOf(cluster)).map((member): SiteServer =>
+export async function deploymentOf(cluster: Cluster, stillOut: readonly Server[] = []): Promise<Deployment> {
+  const members = (await membersOf(cluster)).map((member): DeployedServer =>
     stillOut.some((out) => isSame(out, member.server)) ? { ...member, state: 'out' } : member,
   );
   const at = cluster.span?.to ?? 0;
   return {
     members,
     hasQuorumWithout(servers) {
-      const isLeftOut = ({ server }: SiteServer): boolean => servers.some((other) => isSame(other, server));
+      const isLeftOut = ({ server }: DeployedServer): boolean =>
+        servers.some((other) => isSame(other, server));
       if (members.some((member) => isLeftOut(member) && member.isStandalone) && cluster.size < 2)
         return false;
       const up = members.filter((member) => isUp(member) && !isLeftOut(member) && !member.isStandalone);
@@ -78,11 +79,13 @@ export async function siteOf(cluster: Cluster, stillOut: readonly Server[] = [])
   };
 }
 
-export const isUp = ({ state }: Pick<SiteServer, 'state'>): boolean => state === 'up' || state === 'leader';
+export const isUp = ({ state }: Pick<DeployedServer, 'state'>): boolean =>
+  state === 'up' || state === 'leader';
 
-export const serversOf = (members: readonly SiteServer[]): Server[] => members.map(({ server }) => server);
+export const serversOf = (members: readonly DeployedServer[]): Server[] =>
+  members.map(({ server }) => server);
 
-export const membersIn = ({ members }: Site, targets: Targets): readonly SiteServer[] =>
+export const membersIn = ({ members }: Deployment, targets: Targets): readonly DeployedServer[] =>
   targets === 'all'
     ? members
     : targets.map(
@@ -91,24 +94,24 @@ export const membersIn = ({ members }: Site, targets: Targets): readonly SiteSer
 
 /** A value that is known and the same for all targets, so that one command fits them all. */
 export function commonValue<Value>(
-  site: Site,
+  deployment: Deployment,
   targets: Targets,
-  valueOf: (member: SiteServer) => Value | undefined,
+  valueOf: (member: DeployedServer) => Value | undefined,
 ): Value | undefined {
-  const [first, ...others] = membersIn(site, targets).map(valueOf);
+  const [first, ...others] = membersIn(deployment, targets).map(valueOf);
   return others.every((other) => other === first) ? first : undefined;
 }
 
 /** Whether the only server runs without an ensemble. */
-export const isStandalone = ({ members }: Site): boolean =>
+export const isStandalone = ({ members }: Deployment): boolean =>
   members.length === 1 && members[0]?.isStandalone === true;
 
 /** `server 1`, `servers 1 and 2`, `all servers`. */
-export function namesOf(site: Site, targets: Targets): string {
-  if (targets === 'all') return isStandalone(site) ? t('the server') : t('all servers');
+export function namesOf(deployment: Deployment, targets: Targets): string {
+  if (targets === 'all') return isStandalone(deployment) ? t('the server') : t('all servers');
   return targets.length === 0 ? t('the server') : formatServerList(targets);
 }
 
 /** Keeps the servers that are not shown to be available when the logs end. */
-export const unavailableAmong = (site: Site, servers: readonly Server[]): Server[] =>
-  serversOf(membersIn(site, servers).filter((member) => !isUp(member)));
+export const unavailableAmong = (deployment: Deployment, servers: readonly Server[]): Server[] =>
+  serversOf(membersIn(deployment, servers).filter((member) => !isUp(member)));
