@@ -20,7 +20,7 @@ async function log(path: string): Promise<LogFile> {
 
 const textOf = async (path: string): Promise<Buffer> => (await log(path)).read((source) => allOf(source));
 const notesOf = async (path: string): Promise<readonly string[] | undefined> =>
-  (await log(path)).printed?.notes();
+  (await log(path)).decoded?.notes();
 const exported = (host: string): Buffer => readFileSync(new URL(`exports/${host}.txt`, CORPUS));
 
 describe('raw samples', () => {

@@ -37,7 +37,7 @@ async function recordsOf(run: string, name: string): Promise<LogRecord[]> {
   const uri = packed === '' ? file : bundleUri({ file, inside: [inside ?? packed] });
   const log = await catalogue.find(uri);
   assert.ok(isLog(log), `${uri}: ${isLog(log) ? '' : log.reason}`);
-  assert.deepEqual(await log.printed?.notes(), []);
+  assert.deepEqual(await log.decoded?.notes(), []);
   return log.read(async (source) => {
     const bytes = new Uint8Array(source.size);
     await source.read(bytes, 0);

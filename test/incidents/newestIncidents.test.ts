@@ -75,7 +75,7 @@ describe('the newest incidents', () => {
       'zk-2/zookeeper.log.2.gz': gzipSync(minutes(0, 2_000)),
     });
     assert.deepEqual(await newestMinutes(snapshot, 0), [2_800]);
-    assert.equal(snapshot.logs.find(({ packed }) => packed)?.packed?.isUnpacked(), false);
+    assert.equal(snapshot.logs.find(({ compressed }) => compressed)?.compressed?.isUnpacked(), false);
   });
 
   it('are not guessed if the newest log of a server is compressed', async () => {

@@ -45,7 +45,7 @@ async function refusal(name: string, bytes: Uint8Array): Promise<string> {
 
 const read = async (file: LogFile): Promise<[string, readonly string[]]> => [
   (await file.read((source) => allOf(source))).toString(),
-  (await file.printed?.notes()) ?? ['no notes'],
+  (await file.decoded?.notes()) ?? ['no notes'],
 ];
 
 async function check(
@@ -251,7 +251,7 @@ describe('a backup as a log', () => {
     const name = 'x\u001b[2J\n/tcpmon-dataf-9';
     const tar = await tarball({ 'db/LOCK': Buffer.from('1'), [name]: data.subarray(0, -4) });
     const found = await log('tcpmon-datastore-e.tar', tar);
-    const [note = '', ...others] = (await found.printed?.notes()) ?? [];
+    const [note = '', ...others] = (await found.decoded?.notes()) ?? [];
     assert.match(note, /^x \[2J \/tcpmon-dataf-9: the last record is truncated/);
     assert.deepEqual(others, []);
     assert.equal(found.recognition.reason.includes('\u001b'), false);
@@ -265,7 +265,7 @@ describe('a backup as a log', () => {
         Buffer.concat([data, Buffer.from('x')]),
       ]),
     );
-    const notes = (await (await log('tcpmon-datastore-f.tar', await tarball(files))).printed?.notes()) ?? [];
+    const notes = (await (await log('tcpmon-datastore-f.tar', await tarball(files))).decoded?.notes()) ?? [];
     assert.equal(notes.length, 21);
     assert.equal(notes[20], '10 more problems in this file');
   });

@@ -35,8 +35,8 @@ function writeRotationSet(folder: PackedFolder, count: number, order = (index: n
 
 async function unpackedNames(workspace: Workspace): Promise<string[]> {
   const { logs } = await workspace.snapshot();
-  return logs.flatMap(({ packed, path }) =>
-    packed?.isUnpacked() ? [path?.slice(path.lastIndexOf('/') + 1) ?? ''] : [],
+  return logs.flatMap(({ compressed, path }) =>
+    compressed?.isUnpacked() ? [path?.slice(path.lastIndexOf('/') + 1) ?? ''] : [],
   );
 }
 

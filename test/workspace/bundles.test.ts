@@ -150,7 +150,7 @@ describe('an archive', () => {
     const log = await new LogCatalogue().find(folder.inside('log.gz', 'log'));
     assert.ok(isLog(log));
     assert.ok((await log.timeIndex()).count > 0);
-    assert.equal(log.packed?.problem(), 'the gzip data is truncated');
+    assert.equal(log.compressed?.problem(), 'the gzip data is truncated');
   });
 });
 
@@ -213,7 +213,7 @@ describe('malicious archives', () => {
     );
     assert.ok(isLog(log));
     await log.timeIndex();
-    assert.equal(log.packed?.problem(), `the uncompressed size exceeds 1 MiB${EXTRACT_HINT}`);
+    assert.equal(log.compressed?.problem(), `the uncompressed size exceeds 1 MiB${EXTRACT_HINT}`);
   });
 
   it('stops a zip entry at its declared size', async () => {

@@ -71,7 +71,7 @@ describe('packet captures among logs', () => {
     const uri = folder.inside('trace.pcap0.gz', 'trace.pcap0');
     const log = await new Bundles(store).openLog(uri, bundleOf(uri)!, undefined);
     assert.ok(isLog(log));
-    assert.equal(log.packed?.firstStamp, Date.UTC(2026, 11, 18, 0, 50, 9) + 109.123);
+    assert.equal(log.compressed?.firstStamp, Date.UTC(2026, 11, 18, 0, 50, 9) + 109.123);
     assert.deepEqual(store.usage, { memory: 0, disk: 0 });
   });
 
@@ -107,7 +107,7 @@ describe('packet captures among logs', () => {
     };
     assert.deepEqual(await linesWith(), [698, 1398]);
     assert.deepEqual(await linesWith(0x2ban), [698, 1398]);
-    assert.deepEqual(await log.printed?.blocksWith?.(0x2ban), [1, 2]);
+    assert.deepEqual(await log.decoded?.blocksWith?.(0x2ban), [1, 2]);
   });
 
   it('are searched for an endpoint only in the blocks that have its packets', async () => {
@@ -121,7 +121,7 @@ describe('packet captures among logs', () => {
     });
     const log = await openLogFile(folder.put('trace.pcap', captureOf(packets.join('\n'))));
     assert.ok(isLog(log));
-    const blocksWith = (host: string, port: number): unknown => log.printed?.blocksWith?.({ host, port });
+    const blocksWith = (host: string, port: number): unknown => log.decoded?.blocksWith?.({ host, port });
     assert.deepEqual(await blocksWith('10.0.0.3', 43_003), [1]);
     assert.deepEqual(await blocksWith('10.0.0.5', 2888), [0, 1, 2, 3]);
     assert.deepEqual(await blocksWith('10.0.0.5', 43_002), []);

@@ -5,7 +5,7 @@ import { LogReader } from '../../server/src/files/logReader.ts';
 import { groupByServer, type Ungrouped } from '../../server/src/grouping/groupByServer.ts';
 import { groupLogs, type LogWithFacts } from '../../server/src/grouping/groups.ts';
 import { joinGroups } from '../../server/src/grouping/joinGroups.ts';
-import type { PlacedFact, Trait } from '../../server/src/log/server.ts';
+import type { LocatedFact, Trait } from '../../server/src/log/server.ts';
 import { clusterFile } from '../../server/src/workspace/nodes/clusterFiles.ts';
 import { nodeOf, type RosterNode, FactIndex } from '../../server/src/workspace/nodes/rosterNode.ts';
 import { bundle } from '../support/bundles.ts';
@@ -26,7 +26,7 @@ function readings(count: number, { inFolders, traits }: Layout): LogWithFacts[] 
     const server = index % SERVERS;
     const path = inFolders ? `/logs/zk-${server}/zookeeper.log.${index}` : `/logs/${index}.log`;
     const uri = `file://${path}`;
-    const facts = traits.map((trait): PlacedFact => {
+    const facts = traits.map((trait): LocatedFact => {
       const value = trait === 'myid' ? `${server}` : trait === 'host' ? `zk-${server}` : `10.0.0.${server}`;
       return { trait, value, count: 1, at: { uri, line: 0, byteOffset: 0 } };
     });

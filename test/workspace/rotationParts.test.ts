@@ -128,7 +128,7 @@ describe('the parts of a rotated log', () => {
     assert.deepEqual(found, [complete('zookeeper.log', 'zookeeper.log.1', 'zookeeper.log')]);
     const { logs } = await catalogue.findAll(uris);
     assert.deepEqual(
-      logs.flatMap(({ packed }) => (packed ? [packed.isUnpacked()] : [])),
+      logs.flatMap(({ compressed }) => (compressed ? [compressed.isUnpacked()] : [])),
       [false],
     );
   });

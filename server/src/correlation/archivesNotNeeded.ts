@@ -24,16 +24,16 @@ export async function archivesNotNeeded(
   question: Question,
 ): Promise<ArchivesNotNeeded> {
   const skipped = new Map<string, Pick<LogHits, 'landing' | 'explanation'>>();
-  if (!datedLogs.some(({ log }) => log.packed && !log.packed.isUnpacked())) return skipped;
+  if (!datedLogs.some(({ log }) => log.compressed && !log.compressed.isUnpacked())) return skipped;
   const dated = datedLogs.filter(
     ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
   );
   for (const set of rotationSets(dated, ({ log }) => log)) {
-    if (!set.some(({ log }) => log.packed && !log.packed.isUnpacked())) continue;
+    if (!set.some(({ log }) => log.compressed && !log.compressed.isUnpacked())) continue;
     const started = await inOrder(set);
     for (const [index, { datedLog, begins }] of started?.entries() ?? []) {
       const { log } = datedLog;
-      if (!log.packed || log.packed.isUnpacked()) continue;
+      if (!log.compressed || log.compressed.isUnpacked()) continue;
       const next = started?.[index + 1];
       if (next && shift(next.begins, GUARD_MS) < question.window.from)
         skipped.set(log.uri, endsBefore(next, question));

@@ -52,7 +52,7 @@ async function neighbours(datedLog: DatedLog, question: Question, control: TaskC
   const around = stampWindowOf(clock, question);
   const probed = question.provisional && isUnread(log) ? await lookInUnread(log, around, control) : undefined;
   const found = probed ?? (await lookInRead(log, around, control));
-  const damage = damageText(log, probed ? (probed.notes ?? []) : await log.printed?.notes(control));
+  const damage = damageText(log, probed ? (probed.notes ?? []) : await log.decoded?.notes(control));
   if (!found) return emptyAnswer('no-time', [t('no line has a date'), ...damage].join(t('; ')));
   if (found.before === undefined && found.after === undefined) {
     // The index of a capture also counts non-TCP packets, which do not become records.
@@ -85,7 +85,7 @@ const LARGE_BYTES = 8 << 20;
  * since it must be decompressed anyway.
  */
 export const isUnread = (log: LogFile): boolean =>
-  log.timeIndexIfBuilt !== undefined && !log.timeIndexIfBuilt() && !log.packed && log.size >= LARGE_BYTES;
+  log.timeIndexIfBuilt !== undefined && !log.timeIndexIfBuilt() && !log.compressed && log.size >= LARGE_BYTES;
 
 /** The records that a probe found, with notes on any corruption there. */
 interface ProbeResult extends Neighbourhood {
@@ -97,7 +97,7 @@ function lookInUnread(
   around: StampWindow,
   control: TaskControl,
 ): Promise<ProbeResult | undefined> {
-  return log.printed
+  return log.decoded
     ? lookInPart(log, around, control)
     : log.read((source) =>
         lookAroundUnindexed(source, log.dialect, around, probedHeadsOf(log), control.signal),
@@ -113,7 +113,7 @@ async function lookInPart(
   around: StampWindow,
   control: TaskControl,
 ): Promise<ProbeResult | undefined> {
-  const part = await log.printed?.partAround?.(around, control);
+  const part = await log.decoded?.partAround?.(around, control);
   if (!part?.timeIndex.range) return undefined;
   const found = await part.read((source) =>
     lookAround(source, log.dialect, part.timeIndex, around, control.signal),
@@ -145,7 +145,7 @@ const probedHeadsOf = cached(() => new ProbedHeads());
 
 /** Describes the damage to a file. Empty if the file is intact. */
 function damageText(log: LogFile, notes: readonly string[] = []): string[] {
-  const problem = log.packed?.problem();
+  const problem = log.compressed?.problem();
   if (problem !== undefined) return [t('only partly read: {0}', problem)];
   const [first, ...more] = notes;
   if (first === undefined) return [];

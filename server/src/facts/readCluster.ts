@@ -168,4 +168,4 @@ function spanOf(
 const isServer = ({ node }: Member): boolean =>
   node.myid !== undefined ||
   node.logs.length === 0 ||
-  node.logs.some(({ printed, dialect }) => !printed && !dialect.hasPauses);
+  node.logs.some(({ decoded, dialect }) => !decoded && !dialect.hasPauses);

@@ -72,7 +72,7 @@ export class LogCatalogue {
     }
     if (known?.fingerprint && (await unchanged(known))) return known;
     const found = await openLogFile(uri, this.reader, this.bundles.store);
-    if (isLog(found) && !found.printed && !found.packed) await this.reader.readGrowth(found);
+    if (isLog(found) && !found.decoded && !found.compressed) await this.reader.readGrowth(found);
     return this.#remember(found);
   }
 

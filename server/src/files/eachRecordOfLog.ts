@@ -8,12 +8,12 @@ import type { LogFile } from './logFile.ts';
  */
 export async function* eachRecordOfLog(
   chunks: AsyncIterable<Uint8Array>,
-  log: Pick<LogFile, 'dialect' | 'printed'>,
+  log: Pick<LogFile, 'dialect' | 'decoded'>,
   signal?: AbortSignal,
   firstLine = 0,
 ): AsyncGenerator<LogRecord[]> {
   const batches = eachRecord(chunks, log.dialect, signal, firstLine);
-  const joiner = log.printed?.recordJoiner?.();
+  const joiner = log.decoded?.recordJoiner?.();
   if (!joiner) {
     yield* batches;
     return;

@@ -4,7 +4,7 @@ import { datedLog, HEAD_BYTES, partsIn, type Recognised } from '../formats/detec
 import type { ZoneSource } from '../log/clock.ts';
 import type { Dialect, LogPart } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
-import type { PlacedFact } from '../log/server.ts';
+import type { LocatedFact } from '../log/server.ts';
 import { recogniseFile } from '../passes/recogniseFile.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
 import { isRewritten, unlessRewritten } from '../passes/rewritten.ts';
@@ -65,11 +65,11 @@ export interface LogFile {
     control?: TaskControl,
   ) => Promise<PassResult<Name> | undefined>;
   /** Present if the text is decoded from a binary file. */
-  readonly printed?: Decoded;
+  readonly decoded?: Decoded;
   /** True if it begins with NULs, which makes editors treat it as binary. */
   readonly beginsWithNuls?: boolean;
   /** Present if the log has to be decompressed or decoded before it can be read. */
-  readonly packed?: PackedLog;
+  readonly compressed?: CompressedLog;
   /**
    * The logs in this file, if it holds several. Each has a URI with a fragment, and they are analysed instead
    * of the file.
@@ -85,7 +85,7 @@ export interface LogFile {
   /** For a CSV export or a newest-first log: the URI of the converted log, which is analysed instead. */
   readonly readAs?: string;
   /** What the neighbouring files show, if the log is analysed without them. */
-  readonly fromNeighbours?: { readonly zone: ZoneSource | undefined; readonly myid: PlacedFact | undefined };
+  readonly fromNeighbours?: { readonly zone: ZoneSource | undefined; readonly myid: LocatedFact | undefined };
 }
 
 /** Searches all of a large log in threads. */
@@ -107,7 +107,7 @@ export interface LargeSearch {
 }
 
 /** The state of a log in an archive or compressed file. */
-export interface PackedLog {
+export interface CompressedLog {
   /** Whether it has been decompressed. */
   isUnpacked(): boolean;
   /** The timestamp of its first dated record, or undefined if its head has none. */

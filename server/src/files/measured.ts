@@ -56,7 +56,7 @@ async function read(
   const before = new Map<string, number>();
   let shares = new Map<string, number>();
   const isRead = await log.read(async (source) => {
-    if (log.printed && source.size > MAX_PRINTED) return false;
+    if (log.decoded && source.size > MAX_PRINTED) return false;
     await searchRecords(
       yieldingSource(source),
       log.dialect,

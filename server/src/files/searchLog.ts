@@ -22,7 +22,7 @@ export async function searchLog(
   wanted?: bigint | Endpoint,
 ): Promise<void> {
   const index = typeof wanted === 'bigint' ? await log.search?.knownIds(control.signal) : undefined;
-  const blocks = wanted === undefined ? undefined : await log.printed?.blocksWith?.(wanted, control);
+  const blocks = wanted === undefined ? undefined : await log.decoded?.blocksWith?.(wanted, control);
   if (blocks) {
     const timeIndex = await log.timeIndex(control);
     await log.read((source) =>

@@ -1,4 +1,4 @@
-import type { PlacedFact, RoleChange, Trait } from '../log/server.ts';
+import type { LocatedFact, RoleChange, Trait } from '../log/server.ts';
 
 /** When and where the server of one log ran, in the log's own timestamps. */
 export interface Activity {
@@ -18,7 +18,7 @@ interface ReadLog {
   readonly first: number | undefined;
   readonly last: number | undefined;
   readonly unread: object | undefined;
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
   readonly roleChanges: readonly { readonly change: RoleChange; readonly stamp: number }[];
 }
 
@@ -34,7 +34,7 @@ export function activityOf({ first, last, unread, facts, roleChanges }: ReadLog)
   if (first === undefined || last === undefined) return undefined;
   const changes = roleChanges.filter(({ change }) => change.is !== 'shows');
   // Some lines give an address without its host.
-  const isPlace = ({ of, trait, value }: PlacedFact): boolean =>
+  const isPlace = ({ of, trait, value }: LocatedFact): boolean =>
     of === undefined && (trait === 'host' || value.includes(':'));
   const ownFacts = facts.filter(isPlace);
   return {

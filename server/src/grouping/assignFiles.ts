@@ -1,5 +1,5 @@
 import { addTo, listsBy, only } from '../log/listsBy.ts';
-import type { PlacedFact } from '../log/server.ts';
+import type { LocatedFact } from '../log/server.ts';
 import { addGroup, type Group, idOf, valuesOf } from './groups.ts';
 
 /** A non-log file that may belong to one server, such as `myid` or `zoo.cfg`. */
@@ -7,7 +7,7 @@ export interface ServerFile {
   readonly name: string;
   /** The server name from its folders. */
   readonly folder: string;
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
 }
 
 /**

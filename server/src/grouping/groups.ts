@@ -1,6 +1,6 @@
 import { isWildcard } from '../cluster/zooCfg.ts';
 import { listsBy } from '../log/listsBy.ts';
-import type { PlacedFact, Trait } from '../log/server.ts';
+import type { LocatedFact, Trait } from '../log/server.ts';
 import type { Activity } from './activity.ts';
 
 /** The location of a log. */
@@ -17,7 +17,7 @@ export interface Group {
   names: string[];
   readonly logs: LogLocation[];
   /** What these logs and the files next to them state about their own server. */
-  readonly own: PlacedFact[];
+  readonly own: LocatedFact[];
   /** An id that was inferred from something other than its own logs and files. */
   inferred?: { readonly id: number; readonly why: string };
   /** Set if the id that it states most often belongs to another server. */
@@ -29,14 +29,14 @@ export interface Group {
 /** A log with its facts, and the server name from its folders. */
 export interface LogWithFacts {
   readonly log: LogLocation;
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
   readonly name: string | undefined;
 }
 
 const newGroup = (names: string[] = []): Group => ({ names, logs: [], own: [] });
 
 /** Lists the values of a trait, the most frequent first. */
-export function valuesOf(facts: readonly PlacedFact[], trait: Trait): string[] {
+export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] {
   const counts = new Map<string, number>();
   for (const fact of facts)
     if (fact.trait === trait && fact.of === undefined)
@@ -132,7 +132,7 @@ function withLogs(group: Group, logs: readonly LogWithFacts[]): Group {
 }
 
 /** Finds the hosts of each configured server, by id, in all files and logs. */
-export function configuredHosts(facts: readonly PlacedFact[]): Map<number, Set<string>> {
+export function configuredHosts(facts: readonly LocatedFact[]): Map<number, Set<string>> {
   const hosts = new Map<number, Set<string>>();
   for (const { of, trait, value } of facts) {
     if (of === undefined || trait === 'seen' || trait === 'mode') continue;

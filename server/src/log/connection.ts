@@ -31,7 +31,7 @@ export interface SocketSample {
 }
 
 /** One TCP segment in a capture. */
-export interface SegmentSeen {
+export interface TcpSegment {
   /** Both ends, as written. */
   readonly from: string;
   readonly to: string;
@@ -53,7 +53,7 @@ export interface ConnectionReader {
    */
   readonly reader?: () => (line: string) => SocketSample | undefined;
   /** Parses the segment on a line. Absent if the log has no packets. */
-  readonly segment?: (line: string) => SegmentSeen | undefined;
+  readonly segment?: (line: string) => TcpSegment | undefined;
   /** A sentence that explains why an existing connection may be missing from the log. */
   readonly whyMissing?: string;
   /** Whether the record is the start or the end of the connection that it names. */

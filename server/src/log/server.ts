@@ -133,7 +133,7 @@ export interface ServerReader {
 }
 
 /** A position in a file. */
-export interface Place {
+export interface FileLocation {
   readonly uri: string;
   /** 0-based. Undefined if the preceding lines were not counted. */
   readonly line: number | undefined;
@@ -141,7 +141,7 @@ export interface Place {
 }
 
 /** A fact with its first occurrence, and how often it appears in what was read. */
-export interface PlacedFact extends ServerFact {
-  readonly at: Place;
+export interface LocatedFact extends ServerFact {
+  readonly at: FileLocation;
   readonly count: number;
 }

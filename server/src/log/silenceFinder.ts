@@ -1,8 +1,8 @@
-import type { SegmentSeen } from './connection.ts';
+import type { TcpSegment } from './connection.ts';
 import { isQuorumPort, portOf } from './ports.ts';
 
 /** A segment with its time, in ms since 1970. */
-export interface TimedSegment extends SegmentSeen {
+export interface TimedSegment extends TcpSegment {
   readonly at: number;
 }
 

@@ -119,7 +119,7 @@ export async function otherLogsAt(
   const snapshot = await context.editor.workspace.snapshot(uri, signal);
   const isText = (logUri: string): boolean => {
     const log = snapshot.findAny(logUri);
-    return log !== undefined && isLog(log) && !log.printed;
+    return log !== undefined && isLog(log) && !log.decoded;
   };
   return placesInOtherLogs(answer, isText);
 }

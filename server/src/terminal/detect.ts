@@ -121,8 +121,8 @@ async function detectData(file: string): Promise<Detection | undefined> {
     const why = t('its fenced blocks quote log lines or ids');
     return { file, format: format.id, confidence, dialect: dialect.name, reason: why, refusals: [], logs };
   }
-  if (!log.printed) return undefined;
-  const notes = await log.printed.notes();
+  if (!log.decoded) return undefined;
+  const notes = await log.decoded.notes();
   return { file, format: format.id, confidence, dialect: dialect.name, reason, refusals: [], notes };
 }
 

@@ -57,12 +57,12 @@ async function detectionOf(log: LogFile, clocks: Awaited<ReturnType<typeof clock
     refusals: [],
     ...(zone && isDated && { zone: { name: zone.name, reason: zone.reason, assumed: zone.assumed } }),
   };
-  if (log.printed) return { ...detection, notes: await log.printed.notes() };
+  if (log.decoded) return { ...detection, notes: await log.decoded.notes() };
   const head = await log.read(async (source) => {
     const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
     return headOf('', bytes.subarray(0, await source.read(bytes, 0)), source.size <= HEAD_BYTES);
   });
-  const problem = log.packed?.problem();
+  const problem = log.compressed?.problem();
   return {
     ...detection,
     clues: (dialect.clues?.(head.lines) ?? []).map((clue) => ({ ...clue, line: clue.line + 1 })),

@@ -62,8 +62,8 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', file, clock.zone.reason));
     try {
       const timeIndex = await log.timeIndex();
-      for (const note of (await log.printed?.notes()) ?? []) warn(t('{0}: {1}', file, note));
-      const createJoiner = log.printed?.recordJoiner && (() => log.printed?.recordJoiner?.());
+      for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', file, note));
+      const createJoiner = log.decoded?.recordJoiner && (() => log.decoded?.recordJoiner?.());
       const batches = recordsBetween(
         {
           dialect: log.dialect,
@@ -76,7 +76,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
       const stream = new Stream({ file, log, clock, node }, batches);
       await stream.advance();
       streams.push(stream);
-      const problem = log.packed?.problem();
+      const problem = log.compressed?.problem();
       if (problem !== undefined) warn(t('{0}: only partly read: {1}', file, problem));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;

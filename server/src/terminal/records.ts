@@ -52,7 +52,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', shownPath(log.uri), clock.zone.reason));
     if (clock.undated !== undefined)
       warn(t('{0}: the log has only JVM uptimes, and {1}', shownPath(log.uri), clock.undated));
-    for (const note of (await log.printed?.notes()) ?? []) warn(t('{0}: {1}', shownPath(log.uri), note));
+    for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', shownPath(log.uri), note));
     // Logs that share a file are printed together, when the first of them is reached.
     const inFile = byFile.get(fileOf(log.uri)) ?? [];
     if (inFile[0]?.log !== log) continue;
@@ -69,7 +69,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
         })),
       );
     count += await log.read(async (bytes) => printAll(await inputsIn(bytes), print));
-    const problem = log.packed?.problem();
+    const problem = log.compressed?.problem();
     if (problem !== undefined) warn(t('{0}: only partly read: {1}', shownPath(log.uri), problem));
   }
   if (unusable.length > 0) return 2;

@@ -34,7 +34,7 @@ async function newestPart(set: readonly LogFile[], bytes: number): Promise<Newes
   const logs: LogFile[] = [];
   let remaining = bytes;
   for (const { log } of dated.sort((a, b) => b.first - a.first)) {
-    if (remaining <= 0 || log.packed?.isUnpacked() === false) return { logs, isCut: true };
+    if (remaining <= 0 || log.compressed?.isUnpacked() === false) return { logs, isCut: true };
     if (log.size > remaining) return { logs: [...logs, await endOf(log, remaining)], isCut: true };
     logs.push(log);
     remaining -= log.size;

@@ -268,8 +268,9 @@ export class Snapshot {
 
   /** Counts the logs that are not yet indexed or decompressed. Their clocks may change once they are. */
   #unread(): number {
-    const isUnread = ({ timeIndexIfBuilt, packed }: LogFile): boolean =>
-      packed?.isUnpacked() === false || (timeIndexIfBuilt !== undefined && timeIndexIfBuilt() === undefined);
+    const isUnread = ({ timeIndexIfBuilt, compressed }: LogFile): boolean =>
+      compressed?.isUnpacked() === false ||
+      (timeIndexIfBuilt !== undefined && timeIndexIfBuilt() === undefined);
     return this.logs.filter(isUnread).length;
   }
 

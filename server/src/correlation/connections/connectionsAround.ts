@@ -81,7 +81,7 @@ export async function connectionsAround(
   const ask = async (log: LogFile, query: SocketQuestion): Promise<MeasuredSockets | undefined> => {
     const clock = clocks.get(log.uri);
     if (!clock) return undefined;
-    if (log.packed?.isUnpacked() === false) {
+    if (log.compressed?.isUnpacked() === false) {
       skipped.push({ log, reason: t('not decompressed yet') });
       return undefined;
     }

@@ -1,6 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cachedByKey } from '../../log/cached.ts';
-import type { SegmentSeen } from '../../log/connection.ts';
+import type { TcpSegment } from '../../log/connection.ts';
 import { type Endpoint, showEndpoint } from '../../log/endpoint.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -84,7 +84,7 @@ const cache = cachedByKey<DatedSegment[]>();
 
 function segmentsOnce(capture: DatedLog, { end, peer, at }: StoryQuestion): Promise<DatedSegment[]> {
   const [endText, other] = [showEndpoint(end), peer && showEndpoint(peer)];
-  const isWanted = ({ from, to }: SegmentSeen): boolean =>
+  const isWanted = ({ from, to }: TcpSegment): boolean =>
     (from === endText && (other ?? to) === to) || (to === endText && (other ?? from) === from);
   const window = { from: shift(at, -BEFORE_MS), to: shift(at, AFTER_MS) };
   const key = [endText, other, at, capture.clock.offsetMs].join(' ');

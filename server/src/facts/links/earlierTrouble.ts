@@ -167,7 +167,7 @@ async function troubleIn(
   range: Interval,
   control: TaskControl,
 ): Promise<SpanTrouble> {
-  if (log.packed && !log.packed.isUnpacked()) return [];
+  if (log.compressed && !log.compressed.isUnpacked()) return [];
   control.signal?.throwIfAborted();
   try {
     const timeIndex = await log.timeIndex(control);

@@ -1,11 +1,11 @@
-import type { SegmentSeen } from '../../log/connection.ts';
+import type { TcpSegment } from '../../log/connection.ts';
 import { type Instant, type Interval, stamp } from '../../log/instant.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { yieldToOthers } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
 /** A segment of a capture, with its time and its 0-based line. */
-export interface DatedSegment extends SegmentSeen {
+export interface DatedSegment extends TcpSegment {
   readonly at: Instant;
   readonly line: number;
   /** The line itself. */
@@ -32,7 +32,7 @@ export async function isTooDense({ log, clock }: DatedLog, { from, to }: Interva
 export async function readSegments(
   { log, clock }: DatedLog,
   { from, to }: Interval,
-  isWanted: (segment: SegmentSeen) => boolean,
+  isWanted: (segment: TcpSegment) => boolean,
 ): Promise<DatedSegment[]> {
   const { dialect } = log;
   const read = dialect.connections?.segment;

@@ -24,7 +24,7 @@ export async function scannedRows(
 
 /** The time from the start of a log to where its table becomes complete. */
 export function spanBefore({ stamp }: Truncation, { log, clock }: DatedLog): Interval {
-  const first = log.timeIndexIfBuilt?.()?.range?.min ?? log.packed?.firstStamp;
+  const first = log.timeIndexIfBuilt?.()?.range?.min ?? log.compressed?.firstStamp;
   const to = clock.toInstant(stamp);
   return { from: instant(Math.min(to, first === undefined ? -Infinity : clock.toInstant(first))), to };
 }

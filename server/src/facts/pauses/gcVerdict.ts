@@ -188,7 +188,7 @@ async function pausesOf(
       problem: t('{0} has only uptimes, no dates ({1})', name, clock.undated ?? t('JVM start time unknown')),
     };
   if (timeBase === 'none') return { ...UNREAD, problem: t('{0} has no timestamps', name) };
-  if (log.packed && !log.packed.isUnpacked())
+  if (log.compressed && !log.compressed.isUnpacked())
     return { ...UNREAD, problem: t('{0} was not decompressed', name) };
   const isUnread =
     log.dating === undefined && log.timeIndexIfBuilt !== undefined && log.timeIndexIfBuilt() === undefined;

@@ -74,7 +74,7 @@ async function logsAround(
   for (const dated of logs) {
     const { log, clock } = dated;
     const isTooLarge = provisional && log.size > MAX_PROVISIONAL_BYTES && !alreadyRead(log, 'scanLog');
-    if (isTooLarge || log.packed?.isUnpacked() === false) continue;
+    if (isTooLarge || log.compressed?.isUnpacked() === false) continue;
     // A log that cannot be read is named among the others.
     const { range } = (await log.timeIndex(control).catch(() => undefined)) ?? {};
     control.signal?.throwIfAborted();

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
-import type { PlacedFact, Role } from '../../log/server.ts';
+import type { LocatedFact, Role } from '../../log/server.ts';
 import type { QuorumTimeout } from '../../log/timeout.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
@@ -28,7 +28,7 @@ export function timingsOf(member: Member | undefined, ensemble: Ensemble | undef
 }
 
 /** Takes the greatest of a server's values: any of them may have been in force, and the longest window misses no cause. */
-function ownTiming({ node }: Member, name: PlacedFact['trait']): Timing | undefined {
+function ownTiming({ node }: Member, name: LocatedFact['trait']): Timing | undefined {
   const values = valuesOf(node.facts, name);
   const value = Math.max(...values);
   if (values.length === 0) return undefined;
@@ -61,7 +61,7 @@ const othersTimings = cached((ensemble: Ensemble): Timings => {
   };
 });
 
-function othersTiming(members: readonly Member[], name: PlacedFact['trait']): Timing | undefined {
+function othersTiming(members: readonly Member[], name: LocatedFact['trait']): Timing | undefined {
   const knowing = members.filter(({ node }) => node.facts.some((fact) => isOwnTiming(fact, name)));
   const values = new Set(knowing.flatMap(({ node }) => valuesOf(node.facts, name)));
   const [value] = values;
@@ -70,10 +70,10 @@ function othersTiming(members: readonly Member[], name: PlacedFact['trait']): Ti
   return { value, notes: [t('assuming the same {0} as on {1}', name, names)] };
 }
 
-const isOwnTiming = ({ trait, of, value }: PlacedFact, name: PlacedFact['trait']): boolean =>
+const isOwnTiming = ({ trait, of, value }: LocatedFact, name: LocatedFact['trait']): boolean =>
   trait === name && of === undefined && Number.isFinite(Number(value)) && Number(value) > 0;
 
-const valuesOf = (facts: readonly PlacedFact[], name: PlacedFact['trait']): number[] => [
+const valuesOf = (facts: readonly LocatedFact[], name: LocatedFact['trait']): number[] => [
   ...new Set(facts.filter((fact) => isOwnTiming(fact, name)).map(({ value }) => Number(value))),
 ];
 

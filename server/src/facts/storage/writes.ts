@@ -46,7 +46,7 @@ export async function writersIn(span: Interval, logs: readonly DatedLog[]): Prom
 /** The transaction logs of one server that cover a span. All servers store the same; the one with the newest file was up longest. */
 function filesOver({ from, to }: Interval, logs: readonly DatedLog[]): DatedLog[] {
   const beginOf = ({ log, clock }: DatedLog): number => {
-    const first = log.dialect.sessions?.isTransactionLog ? log.packed?.firstStamp : undefined;
+    const first = log.dialect.sessions?.isTransactionLog ? log.compressed?.firstStamp : undefined;
     return first === undefined ? Infinity : clock.toInstant(first);
   };
   const folderOf = (dated?: DatedLog): string | undefined =>

@@ -30,11 +30,11 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   const { needles, target } = parseQuery(text);
   const all = namedFile ? [namedFile] : filesIn(context);
   // Decoding a binary file is slow, so it is searched only for ids and endpoints, which it stores as numbers.
-  const isWorthDecoding = ({ printed, dialect }: LogFile): boolean =>
+  const isWorthDecoding = ({ decoded, dialect }: LogFile): boolean =>
     typeof target === 'bigint'
       ? dialect.ids !== undefined
-      : target !== undefined && printed?.blocksWith !== undefined;
-  const files = all.filter((file) => file === namedFile || !file.printed || isWorthDecoding(file));
+      : target !== undefined && decoded?.blocksWith !== undefined;
+  const files = all.filter((file) => file === namedFile || !file.decoded || isWorthDecoding(file));
   const skippedCount = all.length - files.length;
   const span = await spanOf(input, snapshot);
   const hasSpan = span.from !== undefined || span.to !== undefined;

@@ -45,7 +45,7 @@ export async function linesWith(
   texts: readonly string[],
   target?: bigint | Endpoint,
 ): Promise<FileMatches> {
-  const limit = file.printed ? MAX_DECODED : Infinity;
+  const limit = file.decoded ? MAX_DECODED : Infinity;
   const lines: number[] = [];
   let count = 0;
   let last = -1;
@@ -64,7 +64,7 @@ export async function linesWith(
       return count < limit;
     },
     context.control,
-    file.printed && target,
+    file.decoded && target,
   );
   const records: ProtocolRecord[] = [];
   for (const line of lines) {

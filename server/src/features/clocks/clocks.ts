@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type ServerStep, serverSteps } from '../../facts/clocks/serverSteps.ts';
-import type { Place } from '../../log/server.ts';
+import type { FileLocation } from '../../log/server.ts';
 import type { ClocksAnswer, ClockStep, NodeClock, Skew, SkewEvidence } from '../../protocol/clocks.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -232,7 +232,7 @@ function evidenceOf(
   members: readonly Member[],
 ): SkewEvidence[] {
   if (era === referenceEra) return [];
-  const place = (at: Place, node: number): SkewEvidence['sent'] => ({
+  const place = (at: FileLocation, node: number): SkewEvidence['sent'] => ({
     uri: at.uri,
     ...(at.line === undefined ? {} : { line: at.line }),
     byteOffset: at.byteOffset,

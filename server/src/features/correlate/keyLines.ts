@@ -231,7 +231,7 @@ async function withRecord(
   control: TaskControl,
 ): Promise<KeyLine> {
   const dated = logs.find(({ log }) => log.uri === line.uri);
-  if (!dated || dated.log.printed) return line;
+  if (!dated || dated.log.decoded) return line;
   const { log, clock } = dated;
   try {
     const timeIndex = await log.timeIndex(control);

@@ -32,7 +32,7 @@ export async function lineOnDisk<Params>(
   const [shown] = source?.lines(place, place + 1) ?? [];
   if (!source || shown === undefined) return params;
   const log = snapshot.findAny(uri);
-  if (!log || !isLog(log) || log.printed || log.quoted) return params;
+  if (!log || !isLog(log) || log.decoded || log.quoted) return params;
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, place));
   // Editors show an empty line after the final line break.

@@ -169,11 +169,11 @@ async function recordsIn(
   control: TaskControl,
 ): Promise<{ records: MergedRecord[]; cutAt: number }> {
   const records: MergedRecord[] = [];
-  const { dialect, printed } = log;
+  const { dialect, decoded } = log;
   if (clock.undated !== undefined || dialect.timeBase === 'uptime' || dialect.timeBase === 'none')
     return { records, cutAt: Infinity };
   const gather = (batch: LogRecord[]): LogRecord[] => {
-    const joiner = printed?.recordJoiner?.();
+    const joiner = decoded?.recordJoiner?.();
     return joiner ? [...joiner.add(batch), ...joiner.end()] : batch;
   };
   const batches = recordsBetween(
@@ -181,7 +181,7 @@ async function recordsIn(
       dialect,
       timeIndex: await log.timeIndex(control),
       read: (use) => log.read(use),
-      ...(printed?.recordJoiner ? { gather } : {}),
+      ...(decoded?.recordJoiner ? { gather } : {}),
     },
     { from: clock.toStamp(instant(window.from)), to: clock.toStamp(instant(window.to)) },
     control.signal,

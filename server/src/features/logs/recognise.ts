@@ -12,7 +12,7 @@ export async function recogniseDocument(
   const answer = recognise(params);
   if (answer.languageId !== undefined || params.uri === undefined) return answer;
   const file = await catalogue.find(params.uri);
-  if (!isLog(file) || file.printed) return answer;
+  if (!isLog(file) || file.decoded) return answer;
   return { languageId: file.recognition.format.languageId, reason: file.recognition.reason };
 }
 

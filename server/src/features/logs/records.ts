@@ -14,7 +14,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 export interface RecordSource {
   /** The file's path or uri, as it should be shown. */
   readonly file: string;
-  readonly log: Pick<LogFile, 'dialect' | 'recognition' | 'printed'>;
+  readonly log: Pick<LogFile, 'dialect' | 'recognition' | 'decoded'>;
   readonly clock: Clock;
   readonly node?: string | undefined;
 }

@@ -21,7 +21,7 @@ const WORK_MS = 8;
  * connection many times a second and could use up the result limit.
  */
 export function logsToSearch(logs: readonly LogFile[]): LogFile[] {
-  const texts = logs.filter(({ printed }) => !printed);
+  const texts = logs.filter(({ decoded }) => !decoded);
   const hasSocketSamples = ({ dialect }: LogFile): boolean => dialect.connections?.reader !== undefined;
   return [...texts.filter((log) => !hasSocketSamples(log)), ...texts.filter(hasSocketSamples)];
 }
@@ -31,7 +31,7 @@ export function logsToSearch(logs: readonly LogFile[]): LogFile[] {
  * slices.
  */
 export const decodedLogsToSearch = (logs: readonly LogFile[]): LogFile[] =>
-  logs.filter((log) => log.printed && log.dialect.ids !== undefined);
+  logs.filter((log) => log.decoded && log.dialect.ids !== undefined);
 
 /**
  * Finds every mention of a search target in the logs, in any spelling.

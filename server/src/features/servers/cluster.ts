@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Place } from '../../log/server.ts';
+import type { FileLocation } from '../../log/server.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
@@ -35,7 +35,7 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
   };
 }
 
-export const toProtocolPlace = ({ uri, line, byteOffset }: Place): RecordLocation => ({
+export const toProtocolPlace = ({ uri, line, byteOffset }: FileLocation): RecordLocation => ({
   uri,
   ...(line === undefined ? {} : { line }),
   byteOffset,

@@ -3,7 +3,7 @@ import { findAbsences, withInferredRoles } from '../../facts/outages/absences.ts
 import type { LogFile } from '../../files/logFile.ts';
 import { valuesOf } from '../../grouping/groups.ts';
 import type { Clock } from '../../log/clock.ts';
-import type { PlacedFact } from '../../log/server.ts';
+import type { LocatedFact } from '../../log/server.ts';
 import { formatMoment, offsetMinutes } from '../../log/zone.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import type { EnsembleNodes, Node, NodesAnswer } from '../../protocol/nodes.ts';
@@ -61,7 +61,7 @@ async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefin
 
 function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, Clock>): Node {
   const ownFacts = node.facts.filter(({ of }) => of === undefined);
-  const first = (trait: PlacedFact['trait']): string | undefined =>
+  const first = (trait: LocatedFact['trait']): string | undefined =>
     valuesOf(ownFacts, trait)[0] ?? node.facts.find((fact) => fact.trait === trait)?.value;
   const serverLog = node.logs.find(({ dialect }) => dialect.catalogue) ?? node.logs[0];
   const zone = serverLog && clocks.get(serverLog.uri)?.zone;
@@ -133,11 +133,11 @@ function lastOnWire(periods: readonly RolePeriod[], zone: string): Pick<Node, 'l
 }
 
 /** Returns the latest value, because settings can change with a restart. */
-const lastOf = (facts: readonly PlacedFact[], trait: PlacedFact['trait']): string | undefined =>
+const lastOf = (facts: readonly LocatedFact[], trait: LocatedFact['trait']): string | undefined =>
   facts.findLast((fact) => fact.trait === trait)?.value;
 
 /** Lists versions in order of appearance. `17.0.15` is left out if a GC log has `17.0.15+6`. */
-function versionsOf(facts: readonly PlacedFact[], trait: PlacedFact['trait']): string[] {
+function versionsOf(facts: readonly LocatedFact[], trait: LocatedFact['trait']): string[] {
   const all = [...new Set(facts.filter((fact) => fact.trait === trait).map(({ value }) => value))];
   return all.filter(
     (version) =>

@@ -182,7 +182,7 @@ async function answerOf(
   const isStart = fromByte === 0;
   const timeIndex = await log.timeIndex(control);
   const isEnd = toByte >= sizeOf(timeIndex);
-  const decoded = log.printed !== undefined;
+  const decoded = log.decoded !== undefined;
   const server = decoded ? await serverOf(workspace, log) : undefined;
   return {
     uri: sliceUri(cut, titleOf(cut, { whole: isStart && isEnd, decoded, server })),
@@ -192,11 +192,11 @@ async function answerOf(
     line,
     ...(words === undefined ? {} : { words }),
     ...(isFar ? { isFar } : {}),
-    isText: log.printed === undefined,
+    isText: log.decoded === undefined,
     isStart,
     isEnd,
     notes: [
-      ...damageNotes(workspace.shownPath(source), (await log.printed?.notes(control)) ?? []),
+      ...damageNotes(workspace.shownPath(source), (await log.decoded?.notes(control)) ?? []),
       ...splitRecordNotes(cut, timeIndex, text, isEnd),
       ...(returns > 0
         ? [t('Carriage returns inside lines are shown as ␍ ({0} in this slice).', formatCount(returns))]

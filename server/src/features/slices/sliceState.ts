@@ -50,7 +50,7 @@ export async function showing(
   const { timeBase, writtenOffset } = log.dialect;
   const answer: Showing = {
     bytes: log.size,
-    isText: log.printed === undefined,
+    isText: log.decoded === undefined,
     ...(timeBase === 'utc' && writtenOffset !== undefined ? { writtenOffset } : {}),
   };
   if (byte === undefined) return answer;

@@ -21,13 +21,13 @@ export async function silenceChart(cluster: Cluster, control: TaskControl = {}):
   const byNode = new Map<string, Interval[]>();
   let remainingBytes = MAX_BYTES;
   for (const { log, clock, node: host = log.uri } of logs) {
-    if (!log.printed?.silences) continue;
+    if (!log.decoded?.silences) continue;
     remainingBytes -= log.size;
     if (remainingBytes < 0) {
       if (!chart.leftOut.includes(host)) chart.leftOut.push(host);
       continue;
     }
-    const silences = await log.printed.silences(quorumPortsOf(ensemble), control).catch(() => []);
+    const silences = await log.decoded.silences(quorumPortsOf(ensemble), control).catch(() => []);
     control.signal?.throwIfAborted();
     for (const { silent, from, to } of silences) {
       const server = ensemble.addresses.serverAt(silent);

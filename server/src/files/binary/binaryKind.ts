@@ -105,7 +105,7 @@ export interface DecodedFile extends Decoded {
   /** Returns the time index if it is already built. Present if {@link partAround} can answer before that. */
   readonly timeIndexIfBuilt?: () => TimeIndex | undefined;
   /** Present if the whole file is decoded at once, so that requests about other times can skip it. */
-  readonly packed?: {
+  readonly compressed?: {
     isUnpacked(): boolean;
     readonly firstStamp: Stamp | undefined;
     problem(): string | undefined;

@@ -23,10 +23,14 @@ export async function binaryLog(
     if (decoded === undefined) continue;
     if ('refusal' in decoded)
       return { uri, problem: 'foreign', reason: decoded.refusal, fingerprint, isKnown: true };
-    const { recognition, read, timeIndex, timeIndexIfBuilt, packed, ...printed } = decoded;
+    const { recognition, read, timeIndex, timeIndexIfBuilt, compressed, ...printed } = decoded;
     const { dialect } = recognition;
     const log = { uri, path, recognition, dialect, size: source.size, fingerprint, read, timeIndex, printed };
-    return { ...log, ...(timeIndexIfBuilt && { timeIndexIfBuilt }), ...(packed && { packed }) };
+    return {
+      ...log,
+      ...(timeIndexIfBuilt && { timeIndexIfBuilt }),
+      ...(compressed && { compressed }),
+    };
   }
   return undefined;
 }

@@ -27,7 +27,7 @@ export function textInMemory(file: BinaryFile, recognition: Recognised, decode: 
     recognition,
     read: async (use) => use((await text()).source),
     timeIndex,
-    packed: {
+    compressed: {
       isUnpacked: () => timeIndex.done() !== undefined,
       firstStamp: undefined,
       problem: () => undefined,

@@ -50,7 +50,7 @@ function transactionLog({ head, read }: BinaryFile, recognition: Recognised): De
       const { index } = await indexed(control);
       return typeof wanted === 'bigint' ? read((source) => blocksWithId(source, index, wanted, control)) : [];
     },
-    packed: {
+    compressed: {
       isUnpacked: () => timeIndex.done() !== undefined,
       firstStamp: firstStampIn(head),
       problem: () => undefined,

@@ -18,11 +18,11 @@ export async function findOriginal(
     (log) =>
       !log.quoted &&
       log.recognition.format === excerpt.recognition.format &&
-      (log.packed?.firstStamp ?? -Infinity) <= quoted.stamp,
+      (log.compressed?.firstStamp ?? -Infinity) <= quoted.stamp,
   );
   // Archives come last, because they have to be extracted.
   for (const log of candidates.sort(
-    (a, b) => Number(a.packed !== undefined) - Number(b.packed !== undefined),
+    (a, b) => Number(a.compressed !== undefined) - Number(b.compressed !== undefined),
   )) {
     // The correlation itself reports unreadable logs.
     const found = await sameRecordIn(log, quoted, control).catch(() => undefined);

@@ -75,7 +75,7 @@ export async function openPackedLog(
       );
     }),
     inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)),
-    packed: {
+    compressed: {
       isUnpacked: () => content.isUnpacked(),
       firstStamp: firstStamp(bytes, dialect.headerFinder()),
       problem: () => problem,
@@ -116,11 +116,11 @@ async function openPackedBinary(
         : withSource((unpacked) => unpacked.read(into, position)),
   };
   const binary = await binaryLog(uri, path, source, packed.key, withSource);
-  if (!binary || !isLog(binary) || binary.printed?.firstStamp === undefined) return binary;
-  const { firstStamp } = binary.printed;
+  if (!binary || !isLog(binary) || binary.decoded?.firstStamp === undefined) return binary;
+  const { firstStamp } = binary.decoded;
   return {
     ...binary,
-    packed: { isUnpacked: () => packed.isUnpacked(), firstStamp, problem: () => problem },
+    compressed: { isUnpacked: () => packed.isUnpacked(), firstStamp, problem: () => problem },
   };
 }
 
@@ -129,7 +129,7 @@ const MAX_UNPACKED_FOR_OTHERS = 256 * 2 ** 20;
 
 /** Explains why these logs are too large to decompress for dating another log. Undefined if they are not. */
 export function whyTooLargeToExtract(logs: readonly LogFile[]): string | undefined {
-  const packed = logs.filter((log) => log.packed && !log.packed.isUnpacked());
+  const packed = logs.filter((log) => log.compressed && !log.compressed.isUnpacked());
   const bytes = packed.reduce((sum, { size }) => sum + size, 0);
   if (bytes <= MAX_UNPACKED_FOR_OTHERS) return undefined;
   return t(
@@ -143,8 +143,8 @@ export function whyTooLargeToExtract(logs: readonly LogFile[]): string | undefin
  * I/O error.
  */
 export async function firstStampOf(log: LogFile): Promise<Stamp | undefined> {
-  if (log.packed) return log.packed.firstStamp;
-  if (log.printed?.firstStamp !== undefined) return log.printed.firstStamp;
+  if (log.compressed) return log.compressed.firstStamp;
+  if (log.decoded?.firstStamp !== undefined) return log.decoded.firstStamp;
   return cachedFirstStamp(log);
 }
 

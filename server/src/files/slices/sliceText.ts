@@ -93,7 +93,7 @@ export async function lineOfHit(
   control: TaskControl = {},
 ): Promise<number | undefined> {
   const timeIndex = await log.timeIndex(control);
-  const byte = (await log.printed?.byteAt?.(byteOffset, control)) ?? byteOffset;
+  const byte = (await log.decoded?.byteAt?.(byteOffset, control)) ?? byteOffset;
   return byte < sizeOf(timeIndex) ? lineAt(log, timeIndex, byte, control.signal) : undefined;
 }
 

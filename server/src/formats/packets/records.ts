@@ -1,4 +1,4 @@
-import type { SegmentSeen } from '../../log/connection.ts';
+import type { TcpSegment } from '../../log/connection.ts';
 import type { Purpose, Section } from '../../log/format.ts';
 import type { Fields, FieldValue, Level, LogRecord } from '../../log/record.ts';
 import { stampOf } from './head.ts';
@@ -100,7 +100,7 @@ const SEGMENT = /^\S+ (\S+) +> (\S+) +\[([^\]]+)\] +length (\d+) +win (\d+)( +re
  * Reads the segment on a line, for queries about its connection. A packet that was captured twice counts
  * once.
  */
-export function segmentOn(text: string): SegmentSeen | undefined {
+export function segmentOn(text: string): TcpSegment | undefined {
   const match = SEGMENT.exec(text);
   if (!match || text.includes(' duplicate', match[0].length)) return undefined;
   const [, from = '', to = '', flags = '', length, window, again] = match;

@@ -96,7 +96,7 @@ async function readClientLogs(logs: readonly LogFile[], whole: boolean): Promise
   let bytes = 0;
   const isAffordable = (log: LogFile): boolean =>
     alreadyRead(log, 'clientLines') !== undefined ||
-    ((log.size <= MAX_COMPRESSED_BYTES || log.packed?.isUnpacked() !== false) &&
+    ((log.size <= MAX_COMPRESSED_BYTES || log.compressed?.isUnpacked() !== false) &&
       (bytes += log.size) <= MAX_TOTAL_BYTES);
   const candidates = logs
     .filter(({ dialect }) => dialect.clients)

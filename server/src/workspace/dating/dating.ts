@@ -39,7 +39,7 @@ export async function dateLogs(
   const undated = logs.filter((log) => log.dialect.timeBase === 'uptime');
   if (undated.length === 0) return [...logs];
   // A log that is too large to decompress for dating becomes usable once something else has decompressed it.
-  const state = [[...logs], settings, logs.map(({ packed: sizeRefusal }) => sizeRefusal?.isUnpacked())];
+  const state = [[...logs], settings, logs.map(({ compressed: sizeRefusal }) => sizeRefusal?.isUnpacked())];
   const known = recentResults.find((entry) => areSame(entry.state, state));
   if (known) return [...known.dated];
   const dated = await dateAll(logs, undated, settings, signal);

@@ -4,7 +4,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import type { Activity } from '../../grouping/activity.ts';
 import { hostOf, valuesOf } from '../../grouping/groups.ts';
 import { addTo, listsBy, only } from '../../log/listsBy.ts';
-import type { PlacedFact } from '../../log/server.ts';
+import type { LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from '../nodes/clusterFiles.ts';
 import { activityIn, type LogFacts } from '../nodes/logFacts.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
@@ -23,7 +23,7 @@ export interface ServerLog {
   readonly activity: Activity;
   readonly facts: LogFacts;
   /** The server list of the `zoo.cfg` in its folder. */
-  readonly listed: readonly PlacedFact[];
+  readonly listed: readonly LocatedFact[];
 }
 
 /** Server logs that belong to one ensemble, with the addresses that they and their configurations give. */
@@ -51,7 +51,7 @@ export class Candidate {
     }
   }
 
-  #addAddress({ of, trait, value }: PlacedFact, writer: number): void {
+  #addAddress({ of, trait, value }: LocatedFact, writer: number): void {
     const known = this.addresses.get(of ?? writer) ?? new Set();
     this.addresses.set(of ?? writer, known);
     if (trait !== 'election' || !value.includes(':') || hostOf(value) === undefined) return;
@@ -95,7 +95,7 @@ export function firstCandidates(logs: readonly LogFile[], { factsByLog, files }:
  * Returns the server list in a folder. Among several configurations, only those named `zoo.cfg*` are certain
  * to be this server's.
  */
-function serverListIn(files: readonly ClusterFile[]): PlacedFact[] {
+function serverListIn(files: readonly ClusterFile[]): LocatedFact[] {
   const configs = files.filter(({ kind }) => kind === 'zoo.cfg');
   const mainConfigs =
     configs.length === 1 ? configs : configs.filter(({ path }) => /[\\/]zoo\.cfg[^\\/]*$/.test(path));

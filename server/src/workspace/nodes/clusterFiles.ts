@@ -9,7 +9,7 @@ import type { Bundles } from '../../files/packed/bundles.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { cached } from '../../log/cached.ts';
 import { plainText } from '../../log/copiedText.ts';
-import type { PlacedFact, ServerFact, Trait } from '../../log/server.ts';
+import type { LocatedFact, ServerFact, Trait } from '../../log/server.ts';
 import { bundleOf } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { decodeText, readText } from '../../reading/text/decodeText.ts';
@@ -20,7 +20,7 @@ export interface ClusterFile {
   /** Absolute. It may lead through archives. */
   readonly path: string;
   readonly kind: 'zoo.cfg' | 'myid' | 'srvr' | 'mntr' | 'list';
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
   readonly listed: readonly ListedServer[];
   /** Present for a configuration. */
   readonly config?: ZooCfg & { readonly text: string };
@@ -104,8 +104,8 @@ async function textOf(uri: string, bundles: Bundles): Promise<{ path: string; te
 
 /** Parses the facts in a file's text. Undefined if the file is of no known kind. */
 export function clusterFile(uri: string, path: string, text: string): ClusterFile | undefined {
-  const at = (line: number): PlacedFact['at'] => ({ uri, line, byteOffset: 0 });
-  const place = (fact: ServerFact, line: number): PlacedFact => ({ ...fact, at: at(line), count: 1 });
+  const at = (line: number): LocatedFact['at'] => ({ uri, line, byteOffset: 0 });
+  const place = (fact: ServerFact, line: number): LocatedFact => ({ ...fact, at: at(line), count: 1 });
   const base = { uri, path, listed: [] };
   if (/^myid$/i.test(basename(path))) {
     // ZooKeeper takes the first line only, and does not trim it (QuorumPeerConfig.setupMyId).
@@ -116,7 +116,7 @@ export function clusterFile(uri: string, path: string, text: string): ClusterFil
   }
   const answer = parseServerAnswer(text);
   if (answer) {
-    const facts: PlacedFact[] = [];
+    const facts: LocatedFact[] = [];
     if (answer.version)
       facts.push(place({ trait: 'ZooKeeper', value: answer.version.value }, answer.version.line));
     if (answer.mode) facts.push(place({ trait: 'mode', value: answer.mode.value }, answer.mode.line));
@@ -142,9 +142,9 @@ function isZooCfg(name: string, { servers, values }: ZooCfg): boolean {
 
 function factsInCfg(
   { servers, values }: ZooCfg,
-  place: (fact: ServerFact, line: number) => PlacedFact,
-): PlacedFact[] {
-  const facts: PlacedFact[] = [];
+  place: (fact: ServerFact, line: number) => LocatedFact,
+): LocatedFact[] {
+  const facts: LocatedFact[] = [];
   const id = values.get('serverId');
   if (id && /^\d{1,19}$/.test(id.value)) facts.push(place({ trait: 'myid', value: id.value }, id.line));
   for (const trait of TIMINGS) {

@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import type { ClusterState, ClusterPeriod, LeadershipEnd } from './clusterStretch.ts';
 import type { Member } from './ensemble.ts';
-import type { Place } from '../../log/server.ts';
+import type { FileLocation } from '../../log/server.ts';
 
 /** The state of the cluster between two consecutive changes in any server. */
 export interface Piece {
@@ -22,7 +22,7 @@ export interface Piece {
   /** Set if a reconfiguration ends it. */
   isReconfigured?: true;
   readonly out: readonly Member[];
-  readonly at: Place | undefined;
+  readonly at: FileLocation | undefined;
 }
 
 /** Shorter pieces are noise, because servers notice a loss one after another. */
@@ -68,7 +68,7 @@ class PieceGroup {
   readonly #first: Piece;
   readonly #out = new Set<Member>();
   #last: Piece;
-  #at: Place | undefined;
+  #at: FileLocation | undefined;
   #state: ClusterState;
   /** How many voters were or may have been serving, and how long that count has lasted. */
   #possible = { count: 0, ms: 0 };

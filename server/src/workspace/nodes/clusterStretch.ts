@@ -1,6 +1,6 @@
 import type { Instant } from '../../log/instant.ts';
 import type { Member } from './ensemble.ts';
-import type { Place } from '../../log/server.ts';
+import type { FileLocation } from '../../log/server.ts';
 
 /**
  * The state of the cluster as a whole:
@@ -43,5 +43,5 @@ export interface ClusterPeriod {
   /** For `no-leader` and `no-quorum`: the voters that at some point could not take part in an election. */
   readonly out: readonly Member[];
   /** The record that shows best how it began. */
-  readonly at?: Place;
+  readonly at?: FileLocation;
 }

@@ -127,7 +127,7 @@ export async function ensembleOf(
 
 /** Drops the logs that are still compressed, if their total size exceeds the limit. */
 export function withoutPacked(logs: readonly LogFile[], maxUnpacked = Infinity): readonly LogFile[] {
-  const isPacked = ({ packed }: LogFile): boolean => packed?.isUnpacked() === false;
+  const isPacked = ({ compressed }: LogFile): boolean => compressed?.isUnpacked() === false;
   const bytes = logs.filter(isPacked).reduce((sum, { size }) => sum + size, 0);
   return bytes <= maxUnpacked ? logs : logs.filter((log) => !isPacked(log));
 }

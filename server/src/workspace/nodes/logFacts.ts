@@ -1,13 +1,13 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/perLog.ts';
 import { type Activity, activityOf } from '../../grouping/activity.ts';
-import type { Place, PlacedFact, ServerFact } from '../../log/server.ts';
+import type { FileLocation, LocatedFact, ServerFact } from '../../log/server.ts';
 import type { FoundRoleChange, LostPeers, IncomingPeer } from '../../passes/roleChangeCollector.ts';
 import { factKey, type FoundFact, MAX_FACTS, type ServerFacts } from '../../passes/serverFacts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
 export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
-  readonly at: Place;
+  readonly at: FileLocation;
 }
 
 /** What one log states about servers. */
@@ -15,7 +15,7 @@ export interface LogFacts extends Pick<
   ServerFacts,
   'first' | 'last' | 'unread' | 'hasOnlyWarnings' | 'hasMissingLines' | 'hasOnlyRoleLines' | 'isInterleaved'
 > {
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
   /** In file order, without lost peers and redundant changes. */
   readonly roleChanges: readonly PlacedRoleChange[];
   readonly lost: Pick<LostPeers, 'of' | 'stamps'>;
@@ -113,7 +113,7 @@ function withAddressOwners(facts: readonly FoundFact[]): readonly FoundFact[] {
   });
 }
 
-const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): PlacedFact => ({
+const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): LocatedFact => ({
   at: placeIn(log, line, offset),
   ...fact,
 });
@@ -123,15 +123,15 @@ const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange
   ...change,
 });
 
-const placeIn = ({ uri }: LogFile, line: number, byteOffset: number): Place => ({
+const placeIn = ({ uri }: LogFile, line: number, byteOffset: number): FileLocation => ({
   uri,
   line: Number.isNaN(line) ? undefined : line,
   byteOffset,
 });
 
 /** Merges two lists. A fact that is in both keeps its place from the first, and the counts are added. */
-function joinFacts(first: readonly PlacedFact[], second: readonly PlacedFact[]): PlacedFact[] {
-  const all = new Map<string, PlacedFact>();
+function joinFacts(first: readonly LocatedFact[], second: readonly LocatedFact[]): LocatedFact[] {
+  const all = new Map<string, LocatedFact>();
   for (const fact of [...first, ...second]) {
     const key = factKey(fact);
     const before = all.get(key);

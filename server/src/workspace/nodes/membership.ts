@@ -1,14 +1,14 @@
 import { type QuorumConfig, quorumConfigOf } from '../../cluster/quorumConfig.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
-import type { Place } from '../../log/server.ts';
+import type { FileLocation } from '../../log/server.ts';
 import { type ConfigFile, configFilesOf } from './configFiles.ts';
 import { type Ensemble, type Member, roleAt } from './ensemble.ts';
 
 /** A committed `reconfig`. */
 export interface Reconfiguration {
   readonly at: Instant;
-  readonly place: Place;
+  readonly place: FileLocation;
   /** Undefined if its zoo.cfg.dynamic.* is missing. */
   readonly before: QuorumConfig | undefined;
   readonly after: QuorumConfig | undefined;
@@ -77,7 +77,7 @@ const APPLYING_MS = 3_000;
  */
 function loggedReconfigurations({ members, roster, clocks }: Ensemble): {
   at: Instant;
-  place: Place;
+  place: FileLocation;
   epoch: number | undefined;
 }[] {
   const lines = members.flatMap((member) =>

@@ -5,7 +5,7 @@ import { cachedByText, cachedByArguments } from '../../log/cached.ts';
 
 export { isGeneric };
 
-type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'printed'>;
+type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'>;
 
 /**
  * Names the server of each log after its folders, by path: `node2` for `node2/log/zookeeper.log`. A folder
@@ -19,7 +19,7 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
   const hosts = hostsByFolder(logs);
   const names = new Map<string, string>();
   const suffixes = serverSuffixes(logs);
-  for (const { path, printed } of logs) {
+  for (const { path, decoded } of logs) {
     if (path === undefined) continue;
     const suffix = suffixOf(path);
     if (suffix !== undefined && suffixes.get(dirname(path))?.has(suffix)) {
@@ -27,8 +27,8 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
       continue;
     }
     const isShared = shared.has(dirname(path));
-    if (printed?.namedHost !== undefined && (isShared || (hosts.get(dirname(path))?.size ?? 0) > 1)) {
-      names.set(path, printed.namedHost);
+    if (decoded?.namedHost !== undefined && (isShared || (hosts.get(dirname(path))?.size ?? 0) > 1)) {
+      names.set(path, decoded.namedHost);
       continue;
     }
     if (isShared) continue;
@@ -71,9 +71,9 @@ function serverSuffixes(logs: readonly LocatedLog[]): Map<string, ReadonlySet<st
 /** Collects the hosts in file names, by folder. */
 function hostsByFolder(logs: readonly LocatedLog[]): Map<string, ReadonlySet<string>> {
   const hosts = new Map<string, Set<string>>();
-  for (const { path, printed } of logs) {
-    if (path === undefined || printed?.namedHost === undefined) continue;
-    hosts.set(dirname(path), (hosts.get(dirname(path)) ?? new Set()).add(printed.namedHost));
+  for (const { path, decoded } of logs) {
+    if (path === undefined || decoded?.namedHost === undefined) continue;
+    hosts.set(dirname(path), (hosts.get(dirname(path)) ?? new Set()).add(decoded.namedHost));
   }
   return hosts;
 }

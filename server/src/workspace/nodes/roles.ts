@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
-import type { Place, Role, RoleChange } from '../../log/server.ts';
+import type { FileLocation, Role, RoleChange } from '../../log/server.ts';
 
 /**
  * A period in which a server had one role. The role is `unknown` if the logs that were read do not show it.
@@ -16,7 +16,7 @@ export interface RolePeriod {
    * The record that began the role. For `down`, the start that ended it. For a role that began before the
    * log, a record that shows it.
    */
-  readonly at?: Place;
+  readonly at?: FileLocation;
   /** Set if the role began before the log. `from` is then the start of the log. */
   readonly beganBefore?: true;
   /** An explanation for the user. */
@@ -43,7 +43,7 @@ export interface DatedRoleChange {
   readonly at: Instant;
   /** The time of the previous record, if there is one. */
   readonly after: Instant | undefined;
-  readonly place: Place;
+  readonly place: FileLocation;
 }
 
 /** The role changes in one log, and the time it covers. */
@@ -149,7 +149,7 @@ class RoleTracker {
       this.#fail(this.#failure.at, this.#failure.place);
   }
 
-  #fail(at: Instant, place: Place): void {
+  #fail(at: Instant, place: FileLocation): void {
     const role = this.#current?.role === 'standalone' ? 'down' : 'looking';
     this.#begin(role, at, place, t('a critical thread died, so the server stopped serving'));
     if (this.#current) this.#current.isFailure = true;
@@ -251,7 +251,7 @@ class RoleTracker {
     }
   }
 
-  #start(at: Instant, after: Instant | undefined, place: Place): void {
+  #start(at: Instant, after: Instant | undefined, place: FileLocation): void {
     const current = this.#current;
     const silent = after ?? this.#previousEnd;
     if (silent !== undefined && current && current.role !== 'down' && silent >= current.from && silent <= at)
@@ -265,7 +265,7 @@ class RoleTracker {
     this.#begin('starting', at, place);
   }
 
-  #begin(role: RolePeriod['role'], at: Instant, place?: Place, note?: string, isSilence?: true): void {
+  #begin(role: RolePeriod['role'], at: Instant, place?: FileLocation, note?: string, isSilence?: true): void {
     const current = this.#current;
     const from = current && at < current.from ? current.from : at;
     if (current) current.to = from;

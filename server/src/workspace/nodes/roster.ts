@@ -8,7 +8,7 @@ import type { LogReader } from '../../files/logReader.ts';
 import type { Bundles } from '../../files/packed/bundles.ts';
 import { groupByServer, type Ungrouped } from '../../grouping/groupByServer.ts';
 import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
-import type { PlacedFact, Trait } from '../../log/server.ts';
+import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications.ts';
@@ -83,7 +83,7 @@ export async function rosterOf(
     control.signal?.throwIfAborted();
     try {
       const isLarge = log.size > maxWholeBytes;
-      if (isLarge && log.packed?.isUnpacked() === false) {
+      if (isLarge && log.compressed?.isUnpacked() === false) {
         notes.push(
           t(
             '{0} is a large compressed log and was not decompressed, so its server is unknown.',
@@ -105,7 +105,7 @@ export async function rosterOf(
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
   const yielder = new Yielder(control);
   const names = nodeNames(logs);
-  const factsOf = ({ uri, fromNeighbours }: LogFile): readonly PlacedFact[] => {
+  const factsOf = ({ uri, fromNeighbours }: LogFile): readonly LocatedFact[] => {
     const facts = factsByLog.get(uri)?.facts ?? [];
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
@@ -194,7 +194,7 @@ const byId = (a: RosterNode, b: RosterNode): number =>
 const TIMING_TRAITS: ReadonlySet<Trait> = new Set<Trait>(['tickTime', 'initLimit', 'syncLimit']);
 
 /** Gives a server the timings that it lacks, from a configuration that belongs to no particular server. */
-function withTimings(node: RosterNode, configured: readonly PlacedFact[]): RosterNode {
+function withTimings(node: RosterNode, configured: readonly LocatedFact[]): RosterNode {
   const missing = configured.filter(
     ({ trait }) =>
       TIMING_TRAITS.has(trait) && !node.facts.some((fact) => fact.trait === trait && fact.of === undefined),

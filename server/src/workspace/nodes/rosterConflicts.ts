@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Place, PlacedFact, Trait } from '../../log/server.ts';
+import type { FileLocation, LocatedFact, Trait } from '../../log/server.ts';
 import { addTo } from '../../log/listsBy.ts';
 import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
 
@@ -8,7 +8,7 @@ export interface Conflict {
   /** One sentence, without places. */
   readonly words: string;
   /** Places of the two facts. */
-  readonly at: readonly Place[];
+  readonly at: readonly FileLocation[];
 }
 
 const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
@@ -20,7 +20,7 @@ const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
 export function conflictsOf(
   group: Group,
   sameId: readonly Group[],
-  peerFacts: readonly PlacedFact[],
+  peerFacts: readonly LocatedFact[],
   myid: number | undefined,
 ): Conflict[] {
   return [
@@ -36,7 +36,7 @@ export function conflictsOf(
   ];
 }
 
-const firstPlaces = ({ own }: Group): Place[] => own.slice(0, 1).map(({ at }) => at);
+const firstPlaces = ({ own }: Group): FileLocation[] => own.slice(0, 1).map(({ at }) => at);
 
 /** Finds logs or files that state a different id. */
 function otherIds({ own }: Group, myid: number | undefined): Conflict[] {
@@ -67,17 +67,17 @@ function sharedIds(group: Group, sameId: readonly Group[], myid: number | undefi
 const displayName = (group: Group): string =>
   group.names[0] ?? valuesOf(group.own, 'host')[0] ?? [...ownHosts(group)][0] ?? t('another server');
 
-const idPlaces = ({ own }: Group, myid: number): Place[] =>
+const idPlaces = ({ own }: Group, myid: number): FileLocation[] =>
   own
     .filter(({ trait, value }) => trait === 'myid' && Number(value) === myid)
     .slice(0, 1)
     .map(({ at }) => at);
 
 /** Finds configurations that give one server different addresses. One line may give several. */
-function differingAddresses(peerFacts: readonly PlacedFact[], myid: number | undefined): Conflict[] {
-  const bySource = new Map<string, PlacedFact[]>();
+function differingAddresses(peerFacts: readonly LocatedFact[], myid: number | undefined): Conflict[] {
+  const bySource = new Map<string, LocatedFact[]>();
   for (const fact of peerFacts) if (fact.trait === 'quorum') addTo(bySource, fact.at.uri, fact);
-  const byAddresses = new Map<string, PlacedFact>();
+  const byAddresses = new Map<string, LocatedFact>();
   for (const facts of bySource.values()) {
     const addresses = [...new Set(facts.map(({ value }) => value))].sort().join(', ');
     const [first] = facts;
@@ -100,8 +100,8 @@ function differingAddresses(peerFacts: readonly PlacedFact[], myid: number | und
  * Finds sources that give one server different timings, because a configuration changed or belongs to another
  * server.
  */
-function differingTimings(ownFacts: readonly PlacedFact[], trait: Trait): Conflict[] {
-  const values = new Map<string, PlacedFact>();
+function differingTimings(ownFacts: readonly LocatedFact[], trait: Trait): Conflict[] {
+  const values = new Map<string, LocatedFact>();
   for (const fact of ownFacts)
     if (fact.trait === trait && fact.of === undefined && !values.has(fact.value))
       values.set(fact.value, fact);

@@ -3,7 +3,7 @@ import { isNamedAfter } from '../../cluster/zkList.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { type Group, hostOf, idOf, ownHosts } from '../../grouping/groups.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
-import type { Place, PlacedFact } from '../../log/server.ts';
+import type { FileLocation, LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from './clusterFiles.ts';
 import { type Conflict, conflictsOf } from './rosterConflicts.ts';
 
@@ -18,21 +18,21 @@ export interface RosterNode {
   readonly addresses: readonly string[];
   readonly logs: readonly LogFile[];
   /** All facts about it, each with its place. */
-  readonly facts: readonly PlacedFact[];
+  readonly facts: readonly LocatedFact[];
   readonly conflicts: readonly Conflict[];
 }
 
 /** Indexes the facts of all logs and files, so that building one server costs time only for its own facts. */
 export class FactIndex {
   readonly #groups: ReadonlyMap<number | undefined, readonly Group[]>;
-  readonly #facts: ReadonlyMap<number | undefined, readonly PlacedFact[]>;
-  readonly #seenAt: ReadonlyMap<string, readonly PlacedFact[]>;
+  readonly #facts: ReadonlyMap<number | undefined, readonly LocatedFact[]>;
+  readonly #seenAt: ReadonlyMap<string, readonly LocatedFact[]>;
   readonly #logs: ReadonlyMap<string, LogFile>;
   readonly files: readonly ClusterFile[];
 
   constructor(
     groups: readonly Group[],
-    facts: readonly PlacedFact[],
+    facts: readonly LocatedFact[],
     files: readonly ClusterFile[],
     logs: readonly LogFile[],
   ) {
@@ -55,7 +55,7 @@ export class FactIndex {
   }
 
   /** Returns what other logs and files state about a server. */
-  factsOf(myid: number): readonly PlacedFact[] {
+  factsOf(myid: number): readonly LocatedFact[] {
     return this.#facts.get(myid) ?? [];
   }
 
@@ -87,10 +87,10 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
   const namesake = only([...new Set(namesakes.map(({ clientHost }) => clientHost))]);
   if (namesake !== undefined) addresses.add(namesake);
   const listed = index.files.flatMap((file) =>
-    file.listed.flatMap((row): PlacedFact[] => {
+    file.listed.flatMap((row): LocatedFact[] => {
       if (!addresses.has(row.clientHost)) return [];
       addresses.add(row.management);
-      const at: Place = { uri: file.uri, line: row.line, byteOffset: 0 };
+      const at: FileLocation = { uri: file.uri, line: row.line, byteOffset: 0 };
       return [
         { trait: 'seen', value: row.management, at, count: 1 },
         { trait: 'mode', value: row.mode, at, count: 1 },

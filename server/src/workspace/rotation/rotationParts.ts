@@ -119,7 +119,9 @@ export function overlap(before: RotatedFile, after: RotatedFile): number {
 }
 
 const isRead = (log: LogFile): boolean =>
-  log.packed ? log.packed.isUnpacked() : !log.timeIndexIfBuilt || log.timeIndexIfBuilt() !== undefined;
+  log.compressed
+    ? log.compressed.isUnpacked()
+    : !log.timeIndexIfBuilt || log.timeIndexIfBuilt() !== undefined;
 
 async function partOf(dated: Clocked): Promise<RotatedFile | 'undated' | 'unreadable'> {
   const { log, clock } = dated;

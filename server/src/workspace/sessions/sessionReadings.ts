@@ -169,4 +169,4 @@ const isLarge = ({ size }: LogFile): boolean => size > MAX_FULL_READ_BYTES;
 
 /** Whether a log is too large to decompress unless `whole` is requested. */
 const staysCompressed = (log: LogFile): boolean =>
-  isLarge(log) && !log.printed && log.packed?.isUnpacked() === false;
+  isLarge(log) && !log.decoded && log.compressed?.isUnpacked() === false;

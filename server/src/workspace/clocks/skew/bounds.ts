@@ -1,5 +1,5 @@
 import type { TraceKind } from '../../../log/message.ts';
-import type { Place } from '../../../log/server.ts';
+import type { FileLocation } from '../../../log/server.ts';
 
 /** A message in the log of a server: sent (`cause`) or received (`effect`). */
 export interface ServerTrace {
@@ -11,7 +11,7 @@ export interface ServerTrace {
   readonly openedBy?: readonly string[] | undefined;
   /** When, by the server's own clock, in ms since the epoch. */
   readonly at: number;
-  readonly place: Place;
+  readonly place: FileLocation;
 }
 
 /**
