@@ -3,7 +3,7 @@ const SECRET_WORD = /passw(?:or)?d|passphrase|secret|token(?!iz|is)/i;
 
 /** Words that mean a secret only at the end of a name: `ZK_PASS` and `api_key`, but not `bypass` or `keyStore`. */
 const SECRET_ENDING =
-  /(?:^| )(?:(?:store|key|keystore|truststore|srcstore|deststore|ssh)?pass|pwd?|credentials?|(?:api|access|private|account|license|auth|encryption|signing|master) ?key)$/;
+  /(?:^| )(?:(?:store|key|keystore|truststore|srcstore|deststore|srckey|destkey|ssh)?pass|pwd?|credentials?|(?:api|access|private|account|license|auth|encryption|signing|master|keystore|props) ?key|auth payload)$/;
 
 /** Last words of a name that is about a secret but does not hold it: `secretName`, `passwordPath`, `tokenCount`. */
 const DESCRIPTIVE = new Set(

@@ -18,7 +18,10 @@ const LIST = String.raw`\[[^\]\n”]{1,500}\](?![^\s,;)}”])|\[["'][^\]\n”]*`
 /** Up to the next unescaped space, without the punctuation that closes the text around it. */
 const BARE = String.raw`(?:\\ |[^\s”])*[^\s”"'\`\\,;)\]}]`;
 
-const VALUE = new RegExp(`${QUOTED}|${LIST}|(?:Bearer |Basic )?${BARE}`, 'y');
+/** Python's bytes, in which kazoo logs the password of a session. */
+const BYTES = String.raw`bytearray\(b(?:${QUOTED})\)?|b(?:${QUOTED})`;
+
+const VALUE = new RegExp(`${BYTES}|${QUOTED}|${LIST}|(?:Bearer |Basic )?${BARE}`, 'y');
 /**
  * A value that cannot be an ordinary word: it is quoted, or contains a digit, a symbol or an inner capital.
  */
@@ -45,6 +48,9 @@ const QUOTE = String.raw`(?:\\{0,3}["']|&quot;)`;
 const USER = String.raw`(?!\d+:|sha\d+:)[\w.@/-]{1,100}:`;
 
 const isNamed = ([, name = '']: RegExpExecArray): boolean => isSecretName(name);
+
+const isNamedProperty = ([, name = '']: RegExpExecArray): boolean =>
+  name.includes('.') && isSecretName(name) && !isClassName(name);
 
 /** Whether `name=` or `name:` is followed by a secret. */
 function isAssignment({ 0: before, 1: name = '', index, input }: RegExpExecArray): boolean {
@@ -74,8 +80,12 @@ const flagOf = (programs: string, flag: string): string =>
   String.raw`\b(?:${programs})(?: [^\n|;]{0,500}?)? ${flag}`;
 
 const FORMS: readonly SecretForm[] = [
+  // A private key comes first: as the value of a name, it would lose the header that identifies it.
+  form(String.raw`-BEGIN [A-Z ]{0,20}PRIVATE KEY-----`, /[^\n”-]+/y),
   // password=…, ZK_PASS:  …, "token" : …, 'secret' => …
   form(String.raw`${NAME}(?:${QUOTE}\]?)?[ \t]{0,80}(?:=>|:=|\\?[=:：]|%3D)[ \t]{0,80}`, VALUE, isAssignment),
+  // A property in one of Kafka's Scala maps, or in ZooKeeper's "… set to …". A symbolic link has the same arrow.
+  form(String.raw`${NAME} (?:->|set to) (?![./])`, VALUE, isNamedProperty),
   // The name and the value as two fields, as in a pod's environment or Hadoop's XML.
   form(
     String.raw`\bname["']?[:=>] ?["']?([\w.-]{2,200})(?:["']|</name>)?[, ]{0,40}["'<]?value["']?[:=>] ?`,
@@ -95,6 +105,11 @@ const FORMS: readonly SecretForm[] = [
   form(flagOf('sshpass|(?:docker|podman|registry) login', '-p ?')),
   form(flagOf('mysql|mysqldump', '-p(?! )')),
   form(flagOf('redis-cli', '-a ')),
+  form(flagOf('keytool', '-new ')),
+  form(flagOf('ldap(?:search|add|modify|whoami)', '-w (?!-)')),
+  form(flagOf(String.raw`kafka-delegation-tokens(?:\.sh)?`, '--hmac[ =]')),
+  form(flagOf('cli_[ms]t', String.raw`(?:--ssl|-s) (?:[^\s,]{1,200},){3}`)),
+  form(String.raw`\becho (?:-n )?(?=[^\n|]{1,200}\| ?kinit\b)`),
   form(String.raw`\bhtpasswd -(?:(?=\w{0,8}n)\w{0,8}b\w{0,8}|\w{0,8}b\w{0,8} \S{1,200}) \S{1,100} `),
   // HTTP headers.
   form(String.raw`\bauthorization["']?[:=] ?["']?(?:basic|bearer|negotiate|token|apikey) `),
@@ -107,9 +122,21 @@ const FORMS: readonly SecretForm[] = [
   // The accounts of a JAAS file.
   form(String.raw`\buser_(?!(?:name|id|agent)\b)[\w.@-]{1,60} {0,8}= {0,8}(?=${QUOTE})`),
   form(String.raw` user_(?<=LoginModule [^\n;]{0,300})[\w.@-]{1,60}=`),
+  form(String.raw`(?<![^\n])[ \t]{1,16}user_[\w.@-]{1,60}=(?=[a-z][\w.-]{0,100};)`),
+  // The accounts of jmxremote.password. jmxremote.access lists the same names with their rights.
+  form(
+    String.raw`(?<![^\n“])(?:monitor|control)Role[ \t]{1,16}(?!read(?:only|write)\b)(?=\S{1,200}(?![^\r\n”]))`,
+  ),
+  // Kafka's SCRAM credentials, and the login of its Schema Registry.
+  form(String.raw`\bstored_key=|,server_key=(?=[\w+/=*]{1,200},iterations=)`, /[\w+/=]+/y),
+  form(String.raw`\bauth[._]user[._]info["']? ?[=:] ?["']?${USER}`, PASSWORD),
+  // Kerberos keys in the debug output of the JDK and in klist -K, and the response of DIGEST-MD5.
+  form(String.raw`\bkeyBytes \(hex dump\)= ?(?:0000: )?`, /[\dA-F]{2} [^\n”]+/y),
+  form(String.raw`\((?:aes|des|arcfour|camellia)[\w-]{0,40}\) {1,4}\(0x`, /[\da-f]{16,}/y),
+  form(String.raw`,response=`, /[\da-f]{32}\b/y),
   // Digest ids, which are user:password or user:hash.
   form(
-    String.raw`digest(?:[\\"' ,:=]{1,8}(?:auth|id|credential))?[\\"' ,:=]{1,8}(?:b["'])?${USER}`,
+    String.raw`digest(?:[\\"' ,:=]{1,8}(?:auth|id|credential))?[\\"' ,:=]{1,8}(?:[b(]["'])?${USER}`,
     PASSWORD,
   ),
   form(
@@ -117,13 +144,20 @@ const FORMS: readonly SecretForm[] = [
     PASSWORD,
   ),
   form(String.raw`<identity>${USER}`, /[^<\n”]+/y),
-  form(String.raw`\w:`, /[A-Za-z\d+/]{27}=/y),
+  // DigestAuthenticationProvider prints user:password->user:hash.
+  form(String.raw`(?<![\w.@-])([\w.@-]{1,100}):(?=\S{1,200}->\1:[a-z\d+/]{27,86}=)`, /\S{1,200}(?=->)/y),
+  // The hash is SHA-1, or has 256 bits with another digestAlg.
+  form(String.raw`\w:(?<!sha-?256:|\bh1:)`, /[A-Za-z\d+/]{27}(?:[A-Za-z\d+/]{16})?=/y),
+  // The bytes of user:password, as Curator's AuthInfo and ZooKeeper's AuthPacket print them.
+  form(String.raw`\bscheme='digest', auth=\[`, /-?\d[\d, -]*/y),
+  form(String.raw`'digest,#`, /[\da-f]+/y),
   // URLs. A port is not a password, and a truncated line may have lost the @.
   form(
     String.raw`://[^\s/:["']{0,100}:(?!\d{1,5}(?:[\s/,?"'”…]|$))`,
     /[^\s”"]{1,200}(?=@)|[^\s/”"]{1,200}(?=…)|[^\s/”"]{1,200}$/y,
   ),
   form(String.raw`://`, /[\w-]{20,200}(?=@)/y),
+  form(String.raw`[?&](?:sig|(?:x-amz-|x-goog-)?signature)=`, /[\w%+/=-]{16,}/y),
   form(String.raw`jdbc:oracle:\w{1,8}:\w{1,60}/`, /[^\s@”]+/y),
   // Sentences in notes.
   form(String.raw`\bnew pass(?:word|phrase) is:? (?!(?:in|the|now|too|set) )`),
@@ -132,8 +166,9 @@ const FORMS: readonly SecretForm[] = [
     ODD_VALUE,
   ),
   form(String.raw`(?:密码|口令)(?:[是为：:=]|改为|改成){1,2} ?`, /[!-~]+/y),
-  // Recognisable without a name: private keys and JSON web tokens.
-  form(String.raw`-BEGIN [A-Z ]{0,20}PRIVATE KEY-----`, /[^\n”-]+/y),
+  // Recognisable without a name: private keys in the Base64 of Kubernetes, Jetty's passwords and JSON web tokens.
+  form(String.raw`\bLS0tLS1CRUdJTiB(?=QUklWQVRF|SU0EgUFJJVkFUR|FQyBQUklWQVRF|FTkNSWVBURUQg)`, /[\w+/=]+/y),
+  form(String.raw`\bOBF:`, /[\da-z]{8,}/y),
   form(String.raw`\beyJ[\w-]{8,500}\.`, /[\w.-]+/y),
   // A failed request in hex, with the data of its znode.
   form(String.raw`Dumping request buffer[^:\n]{0,60}: `),
