@@ -16,8 +16,8 @@ const MAX_AGE_MS = 30 * 86_400_000;
 const MAX_WRITE_MS = 3_600_000;
 
 /** The folder may hold other files, which are left alone. */
-const ENTRY = /\.(?:timeIndex|result)$/;
-const DRAFT = /\.(?:timeIndex|result)\.[\d-]+$/;
+const ENTRY = /\.(?:fences|result)$/;
+const DRAFT = /\.(?:fences|result)\.[\d-]+$/;
 
 export type EntryName = `${string}.fences` | `${string}.result`;
 

@@ -19,13 +19,13 @@ export async function binaryLog(
   const head = bytes.subarray(0, await source.read(bytes, 0));
   const file = { path, source, head, key: `${path}\n${fingerprint}`, read: withSource };
   for (const kind of kindsOf(path, head)) {
-    const decoded = await kind.open(file);
-    if (decoded === undefined) continue;
-    if ('refusal' in decoded)
-      return { uri, problem: 'foreign', reason: decoded.refusal, fingerprint, isKnown: true };
-    const { recognition, read, timeIndex, timeIndexIfBuilt, compressed, ...printed } = decoded;
+    const opened = await kind.open(file);
+    if (opened === undefined) continue;
+    if ('refusal' in opened)
+      return { uri, problem: 'foreign', reason: opened.refusal, fingerprint, isKnown: true };
+    const { recognition, read, timeIndex, timeIndexIfBuilt, compressed, ...decoded } = opened;
     const { dialect } = recognition;
-    const log = { uri, path, recognition, dialect, size: source.size, fingerprint, read, timeIndex, printed };
+    const log = { uri, path, recognition, dialect, size: source.size, fingerprint, read, timeIndex, decoded };
     return {
       ...log,
       ...(timeIndexIfBuilt && { timeIndexIfBuilt }),
