@@ -7,7 +7,10 @@ import { sendOpenTabs } from './openTabs.ts';
 const PREFIX = 'logLens_';
 
 /** Registers the tools in `package.json`, through which assistants in VS Code query the server. */
-export function offerTools(server: ServerProcess, { extension }: vscode.ExtensionContext): vscode.Disposable {
+export function registerAssistantTools(
+  server: ServerProcess,
+  { extension }: vscode.ExtensionContext,
+): vscode.Disposable {
   const { contributes } = extension.packageJSON as {
     readonly contributes: { readonly languageModelTools: readonly { readonly name: string }[] };
   };

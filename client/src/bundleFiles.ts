@@ -11,15 +11,15 @@ import {
   type SystemProblem,
 } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
-import { type Readable, serveReadOnly } from './readOnlyFiles.ts';
+import { type FileReader, serveReadOnly } from './readOnlyFiles.ts';
 
-const CHUNK = 4 << 20;
+const CHUNK_BYTES = 4 << 20;
 /** The largest file that is served whole. Larger ones open as slices. */
 const MAX_BYTES = 256 << 20;
 
 /** Serves the contents of archives as read-only files. The language server extracts them. */
 export function serveBundles(server: ServerProcess): vscode.Disposable {
-  async function ask<Answer>(method: string, params: BundleParams, uri: vscode.Uri): Promise<Answer> {
+  async function request<Answer>(method: string, params: BundleParams, uri: vscode.Uri): Promise<Answer> {
     try {
       const client = await server.client();
       return await client.sendRequest<Answer>(method, params);
@@ -30,15 +30,15 @@ export function serveBundles(server: ServerProcess): vscode.Disposable {
     }
   }
   const stat = async (uri: vscode.Uri): Promise<BundleStat> =>
-    ask(bundleRequests.stat, { uri: uri.toString() }, uri);
-  const files: Readable = {
+    request(bundleRequests.stat, { uri: uri.toString() }, uri);
+  const files: FileReader = {
     stat: async (uri) => {
       const { kind, bytes, changedMs } = await stat(uri);
       const type = kind === 'file' ? vscode.FileType.File : vscode.FileType.Directory;
       return { type, ctime: 0, mtime: changedMs, size: bytes, permissions: vscode.FilePermission.Readonly };
     },
     readDirectory: async (uri) => {
-      const entries = await ask<BundleEntry[]>(bundleRequests.list, { uri: uri.toString() }, uri);
+      const entries = await request<BundleEntry[]>(bundleRequests.list, { uri: uri.toString() }, uri);
       return entries.map(({ name, kind }): [string, vscode.FileType] => [
         name,
         kind === 'folder' ? vscode.FileType.Directory : vscode.FileType.File,
@@ -46,14 +46,14 @@ export function serveBundles(server: ServerProcess): vscode.Disposable {
     },
     readFile: async (uri) => {
       const parts: Buffer[] = [];
-      for (let from = 0; ;) {
-        const params: BundleReadParams = { uri: uri.toString(), from, bytes: CHUNK };
-        const { base64 } = await ask<BundleBytes>(bundleRequests.read, params, uri);
+      for (let offset = 0; ;) {
+        const params: BundleReadParams = { uri: uri.toString(), from: offset, bytes: CHUNK_BYTES };
+        const { base64 } = await request<BundleBytes>(bundleRequests.read, params, uri);
         const bytes = Buffer.from(base64, 'base64');
         parts.push(bytes);
-        from += bytes.length;
-        if (bytes.length < CHUNK) return Buffer.concat(parts);
-        if (from > MAX_BYTES)
+        offset += bytes.length;
+        if (bytes.length < CHUNK_BYTES) return Buffer.concat(parts);
+        if (offset > MAX_BYTES)
           throw vscode.FileSystemError.Unavailable(
             t('The extracted file is larger than 256 MiB. Use "Open Around This Time" to read part of it.'),
           );

@@ -7,19 +7,19 @@ import {
   type OpenedBundle,
   visibleText,
 } from '#protocol';
-import { withProgress } from './serverRequests.ts';
 import { OPEN_AROUND } from './commands/ids.ts';
-import { isNotes, isHandledLog, type ServerProcess } from './languageClient.ts';
-import { TCPMON_INCIDENT, SAMPLE_INCIDENT } from './samples.ts';
+import { countText, escapeNotification } from './labels.ts';
+import { isHandledLog, isNotes, type ServerProcess } from './languageClient.ts';
 import { opensAsSlice } from './largeFiles.ts';
+import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from './samples.ts';
+import { withProgress } from './serverRequests.ts';
 import { WARNING } from './views/icons.ts';
-import { countText, plainNotice } from './words.ts';
 
 export const BUNDLES_VIEW = 'logLens.bundles';
 
 type BundleItem =
   | { readonly kind: 'root'; readonly file: string; readonly contents: OpenedBundle | Error | undefined }
-  | { readonly kind: 'entry'; readonly entry: BundleEntry; readonly isAlone: boolean }
+  | { readonly kind: 'entry'; readonly entry: BundleEntry; readonly isOnlyChild: boolean }
   | { readonly kind: 'note'; readonly text: string };
 
 /** The argument of a command on a row of the view. */
@@ -39,20 +39,20 @@ export class BundleView implements vscode.Disposable {
   /** Fires when an archive is opened or closed. */
   readonly onDidChange = this.#changed.event;
   readonly #view: vscode.TreeView<BundleItem>;
-  readonly #restarts: vscode.Disposable;
+  readonly #restartListener: vscode.Disposable;
   #roots: readonly Extract<BundleItem, { kind: 'root' }>[] = [];
   /** True while the language server runs only to check archives that were clicked. */
-  #isServerOnTrial = false;
+  #isServerTemporary = false;
   #pendingChecks = 0;
 
   constructor(server: ServerProcess, state: vscode.Memento, dist: vscode.Uri) {
     this.#server = server;
     this.#state = state;
     // An update of the extension removes its old samples.
-    const isGone = (file: string): boolean =>
-      [SAMPLE_INCIDENT, TCPMON_INCIDENT].includes(nameOf(file)) &&
-      file !== vscode.Uri.joinPath(dist, nameOf(file)).toString();
-    const files = state.get<readonly string[]>(STATE_KEY, []).filter((file) => !isGone(file));
+    const isOutdatedSample = (file: string): boolean =>
+      [SAMPLE_INCIDENT, TCPMON_INCIDENT].includes(baseName(file)) &&
+      file !== vscode.Uri.joinPath(dist, baseName(file)).toString();
+    const files = state.get<readonly string[]>(STATE_KEY, []).filter((file) => !isOutdatedSample(file));
     this.#roots = files.map((file) => ({ kind: 'root', file, contents: undefined }));
     this.#view = vscode.window.createTreeView<BundleItem>(BUNDLES_VIEW, {
       showCollapseAll: true,
@@ -69,7 +69,7 @@ export class BundleView implements vscode.Disposable {
       for (const { file } of this.#roots) void this.#load(file).catch(() => undefined);
     };
     loadAll();
-    this.#restarts = server.onDidRestart(loadAll);
+    this.#restartListener = server.onDidRestart(loadAll);
   }
 
   /**
@@ -84,7 +84,7 @@ export class BundleView implements vscode.Disposable {
   /**
    * Opens an archive only if it contains logs.
    *
-   * Otherwise nothing is left behind, not even a language server that was started for it. A `problem` is
+   * Otherwise it stops the language server again, if that was started only for this check. A `problem` is
    * returned only if Log Lens was already in use.
    */
   async openIfHasLogs(
@@ -92,7 +92,7 @@ export class BundleView implements vscode.Disposable {
     token: vscode.CancellationToken,
   ): Promise<{ readonly isOpened: boolean; readonly problem?: string }> {
     const params: BundleParams = { uri: file.toString() };
-    this.#isServerOnTrial ||= !this.#server.started;
+    this.#isServerTemporary ||= !this.#server.started;
     this.#pendingChecks++;
     let problem: string;
     try {
@@ -111,11 +111,11 @@ export class BundleView implements vscode.Disposable {
     } finally {
       this.#pendingChecks--;
       if (this.#roots.length > 0 || vscode.workspace.textDocuments.some(needsServer))
-        this.#isServerOnTrial = false;
+        this.#isServerTemporary = false;
     }
-    if (!this.#isServerOnTrial) return { isOpened: false, problem };
+    if (!this.#isServerTemporary) return { isOpened: false, problem };
     if (this.#pendingChecks === 0) {
-      this.#isServerOnTrial = false;
+      this.#isServerTemporary = false;
       this.#server.stop().catch(() => undefined);
     }
     return { isOpened: false };
@@ -131,7 +131,7 @@ export class BundleView implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#restarts.dispose();
+    this.#restartListener.dispose();
     this.#view.dispose();
     this.#changed.dispose();
   }
@@ -140,11 +140,11 @@ export class BundleView implements vscode.Disposable {
     const root = this.#roots.find(({ contents }) => contents === opened);
     if (root) await this.#view.reveal(root, { expand: true, select: true });
     // Notes on skipped files are rows of the view, because a notification would cover the first answer.
-    if (opened.logs === 0) void vscode.window.showInformationMessage(plainNotice(noLogsText(opened)));
+    if (opened.logs === 0) void vscode.window.showInformationMessage(escapeNotification(noLogsText(opened)));
   }
 
   async #load(file: string): Promise<OpenedBundle | undefined> {
-    const name = visibleText(nameOf(vscode.Uri.parse(file).path));
+    const name = visibleText(baseName(vscode.Uri.parse(file).path));
     try {
       const opened = await withProgress(t('Looking for logs in {0}…', name), async (token) => {
         const client = await this.#server.client();
@@ -163,8 +163,8 @@ export class BundleView implements vscode.Disposable {
 
   async #setRoot(file: string, contents: OpenedBundle | Error): Promise<void> {
     const root = { kind: 'root', file, contents } as const;
-    const at = this.#roots.findIndex((other) => other.file === file);
-    this.#roots = at < 0 ? [...this.#roots, root] : this.#roots.with(at, root);
+    const index = this.#roots.findIndex((other) => other.file === file);
+    this.#roots = index < 0 ? [...this.#roots, root] : this.#roots.with(index, root);
     await this.#save();
   }
 
@@ -196,7 +196,7 @@ export class BundleView implements vscode.Disposable {
       const entries = await client.sendRequest<BundleEntry[]>(bundleRequests.list, params);
       return [
         ...notes.map((text): BundleItem => ({ kind: 'note', text: withoutName(text, name) })),
-        ...entries.map((entry): BundleItem => ({ kind: 'entry', entry, isAlone: entries.length === 1 })),
+        ...entries.map((entry): BundleItem => ({ kind: 'entry', entry, isOnlyChild: entries.length === 1 })),
       ];
     } catch (error) {
       return [{ kind: 'note', text: error instanceof Error ? error.message : String(error) }];
@@ -219,7 +219,7 @@ function treeItem(node: BundleItem): vscode.TreeItem {
   }
   if (node.kind === 'root') {
     const file = vscode.Uri.parse(node.file);
-    const item = new vscode.TreeItem(visibleText(nameOf(file.path)), Collapsed);
+    const item = new vscode.TreeItem(visibleText(baseName(file.path)), Collapsed);
     item.iconPath = new vscode.ThemeIcon('file-zip');
     item.contextValue = 'bundle';
     item.tooltip = visibleText(file.fsPath);
@@ -230,8 +230,8 @@ function treeItem(node: BundleItem): vscode.TreeItem {
   const { uri, name, kind, bytes } = node.entry;
   const resource = vscode.Uri.parse(uri);
   // A folder without siblings is expanded.
-  const folded = node.isAlone && kind === 'folder' ? Expanded : Collapsed;
-  const item = new vscode.TreeItem(visibleText(name), kind === 'file' ? None : folded);
+  const expansion = node.isOnlyChild && kind === 'folder' ? Expanded : Collapsed;
+  const item = new vscode.TreeItem(visibleText(name), kind === 'file' ? None : expansion);
   item.resourceUri = resource;
   item.tooltip = visibleText(name);
   item.contextValue = kind;
@@ -244,13 +244,13 @@ function treeItem(node: BundleItem): vscode.TreeItem {
   return item;
 }
 
-/** Turns a note on an archive into a sentence without the archive's name in front. */
+/** Removes the archive's name from the start of a note, and capitalises the rest. */
 function withoutName(note: string, name: string): string {
   if (!note.startsWith(name)) return note;
   const rest = note.slice(name.length).replace(/^[:：]\s*/, '');
   return rest.charAt(0).toUpperCase() + rest.slice(1);
 }
 
-const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 const ICONS = { file: vscode.ThemeIcon.File, folder: vscode.ThemeIcon.Folder };

@@ -1,35 +1,37 @@
 import * as vscode from 'vscode';
-import { headAndTail, isHandledLog, type ServerProcess } from './languageClient.ts';
+import { hasClientLines, hasPastedLines } from './contentChecks.ts';
+import { isHandledLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
-import { hasClientLines, hasPastedLines } from './quickLook.ts';
 
 /** The languages that VS Code gives an application's log. */
 const LANGUAGES = new Set(['log', 'plaintext']);
 /** The visible lines are checked after scrolling has paused for this long. */
-const SCROLLING_MS = 200;
+const SCROLL_DELAY_MS = 200;
 /** Shorter insertions are assumed to be typed. */
 const MIN_PASTE_CHARACTERS = 16;
 const MAX_VISIBLE_CHARACTERS = 64 * 1024;
 
 /**
- * Enables hover and references in an application's log or a paste, once ZooKeeper client lines are visible or
- * at either end.
+ * Enables hover and references in an application's log or pasted text that has ZooKeeper client lines. It
+ * checks the visible lines, and the start and end of the document.
  */
 export function watchClientLogs(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
-  const check = (editor: vscode.TextEditor | undefined, isOpened: boolean): void => {
+  const check = (editor: vscode.TextEditor | undefined, checkEnds: boolean): void => {
     if (!editor) return;
     const { document, visibleRanges } = editor;
     // VS Code guesses a language for an untitled text, such as Java for a stack trace.
     const isGuessed = document.isUntitled && !isHandledLog(document) && document.languageId !== 'markdown';
     if (!(LANGUAGES.has(document.languageId) || isGuessed) || document.uri.scheme === 'output') return;
-    if (server.answersIn(document)) return;
-    const visible = visibleRanges.map((range) => document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS));
-    const ends = isOpened ? headAndTail(document) : '';
-    if (![...visible, ends].some(hasClientLines) && !hasPastedLines(ends, !document.isUntitled)) return;
+    if (server.isEnabledIn(document)) return;
+    const visibleTexts = visibleRanges.map((range) =>
+      document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS),
+    );
+    const ends = checkEnds ? startAndEndText(document) : '';
+    if (![...visibleTexts, ends].some(hasClientLines) && !hasPastedLines(ends, !document.isUntitled)) return;
     // A startup error is logged to the output channel.
     server
-      .answerIn(document)
+      .enableIn(document)
       .then(() => sendOpenTabs(server))
       .catch(() => undefined);
   };
@@ -42,7 +44,7 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
     vscode.window.onDidChangeActiveTextEditor((editor) => check(editor, true)),
     vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => {
       clearTimeout(timer);
-      timer = setTimeout(() => check(textEditor, false), SCROLLING_MS);
+      timer = setTimeout(() => check(textEditor, false), SCROLL_DELAY_MS);
     }),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument(checkIfActive),

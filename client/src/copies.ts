@@ -6,9 +6,10 @@ const REPLICATED_FORMAT = 'transaction-log';
 const SAME_PACKET_MS = 100;
 
 /**
- * Maps the uri of each log that only repeats a record to the log that shows it first. Copies are replicated transactions, one packet in two
- * captures, or the same line in two files of one server.
- * Two servers that log the same message in the same millisecond are not copies.
+ * Finds the logs whose nearest record duplicates that of another log, and maps their uris to the original's.
+ *
+ * Duplicates are replicated transactions, one packet in two captures, or the same line in two files of one
+ * server. The same message from two servers in the same millisecond is not a duplicate.
  */
 export function findCopies({ pivot, logs }: Pick<Correlation, 'pivot' | 'logs'>): Map<string, string> {
   const keyOf = ({ instant, text }: Hit, owner: string): string => `${owner} ${instant} ${text}`;

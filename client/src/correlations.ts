@@ -9,34 +9,34 @@ import {
   rankLogs,
 } from '#protocol';
 import { findCopies } from './copies.ts';
-import { plainLabel } from './words.ts';
+import { escapeLabel } from './labels.ts';
 
-/** A place in a file as an editor shows it. */
-export interface EditorPlace {
+/** A range of lines in a file, as an editor shows it. */
+export interface EditorLocation {
   readonly uri: vscode.Uri;
   /** 0-based. */
   readonly line: number;
   readonly endLine: number;
-  /** The byte offset of the line, in a log that was only probed and whose lines are not counted yet. */
+  /** The byte offset of the line. Set if the log is not indexed yet, so that its line numbers are unknown. */
   readonly byte?: number;
   /** The line's message, which is scrolled into view after a jump. */
   readonly message?: string;
 }
 
-/** A place in one of the correlated logs, with the status bar text to show there. */
-export interface RingPlace extends EditorPlace {
-  readonly words: string;
+/** A location that "Next Correlated Log" stops at, with the status bar text to show there. */
+export interface JumpStop extends EditorLocation {
+  readonly statusText: string;
   /** Whether this is the line that the correlation started from. */
   readonly isPivot?: true;
 }
 
 /** A line that a correlation was started from, and the column of its editor at that time. */
-export interface Origin extends EditorPlace {
+export interface Origin extends EditorLocation {
   readonly column: vscode.ViewColumn;
 }
 
 /** A correlation with the parameters that were sent for it. */
-export interface Current {
+export interface CurrentCorrelation {
   readonly params: CorrelateParams;
   readonly answer: Correlation;
 }
@@ -44,22 +44,20 @@ export interface Current {
 /** The number of origins kept for going back. */
 const MAX_ORIGINS = 20;
 
-/**
- * Holds the current correlation, the log that the user is in, and the lines that correlations started from.
- */
+/** Holds the current correlation, which of its logs the user is viewing, and where correlations started. */
 export class Correlations implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
-  readonly #marked = new vscode.EventEmitter<void>();
-  readonly onDidChangeMarks = this.#marked.event;
-  #current: Current | undefined;
-  #at = 0;
+  readonly #marksChanged = new vscode.EventEmitter<void>();
+  readonly onDidChangeMarks = this.#marksChanged.event;
+  #current: CurrentCorrelation | undefined;
+  #stopIndex = 0;
   #isMarked = false;
   #origins: Origin[] = [];
   /** The column of the editor that the current correlation was started from. */
-  askingColumn: vscode.ViewColumn | undefined;
+  originColumn: vscode.ViewColumn | undefined;
 
-  get current(): Current | undefined {
+  get current(): CurrentCorrelation | undefined {
     return this.#current;
   }
 
@@ -72,7 +70,7 @@ export class Correlations implements vscode.Disposable {
   mark(isMarked: boolean): void {
     if (this.#isMarked === isMarked) return;
     this.#isMarked = isMarked;
-    this.#marked.fire();
+    this.#marksChanged.fire();
   }
 
   /** Drops the correlation and origins that refer to a document that no longer exists. */
@@ -87,11 +85,11 @@ export class Correlations implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  set(current: Current): void {
+  set(current: CurrentCorrelation): void {
     this.#current = current;
     this.#isMarked = true;
     // A correlation around a time has no log of its own, so the next step goes to the first log.
-    this.#at = current.answer.pivot.uri === undefined ? -1 : 0;
+    this.#stopIndex = current.answer.pivot.uri === undefined ? -1 : 0;
     void vscode.commands.executeCommand('setContext', 'logLens.hasCorrelation', true);
     this.#changed.fire();
   }
@@ -99,52 +97,55 @@ export class Correlations implements vscode.Disposable {
   /** Replaces the answer with a newer one to the same request. The user stays in the same log. */
   replaceAnswer(answer: Correlation): void {
     if (!this.#current) return;
-    const here = this.ring()[this.#at]?.uri.toString();
+    const currentUri = this.stops()[this.#stopIndex]?.uri.toString();
     this.#current = { ...this.#current, answer };
-    if (here !== undefined) this.#locate(here);
+    if (currentUri !== undefined) this.#selectStop(currentUri);
     this.#changed.fire();
   }
 
   /**
-   * Returns the places to step through: the pivot, then every other log that has a record and is not a copy.
+   * Returns the locations to step through: the starting line, then every other log that has a record and is
+   * not a copy.
    */
-  ring(): RingPlace[] {
+  stops(): JumpStop[] {
     const { answer } = this.#current ?? {};
     if (!answer) return [];
     const { pivot } = answer;
-    const first =
+    const pivotStop =
       pivot.uri === undefined
         ? []
-        : [{ ...placeOf(pivot.uri, pivot), words: t('Starting line'), isPivot: true as const }];
-    const copies = copiesIn(answer);
-    const distinct = landedLogs(answer).filter(({ uri }) => !copies.has(uri));
+        : [{ ...locationOfHit(pivot.uri, pivot), statusText: t('Starting line'), isPivot: true as const }];
+    const copies = copiesOf(answer);
+    const distinct = logsWithHits(answer).filter(({ uri }) => !copies.has(uri));
     const others = distinct.map((log) => ({
-      ...placeOf(log.uri, log.nearest),
-      words: plainLabel([nodeLabel(log), log.explanation].filter(Boolean).join(': ')),
+      ...locationOfHit(log.uri, log.nearest),
+      statusText: escapeLabel([nodeLabel(log), log.explanation].filter(Boolean).join(': ')),
     }));
-    return [...first, ...others];
+    return [...pivotStop, ...others];
   }
 
-  /** Steps to the next or previous place, wrapping around. Returns undefined if there is none. */
-  step(step: 1 | -1): RingPlace | undefined {
-    const ring = this.ring();
-    if (ring.length === 0) return undefined;
+  /** Steps to the next or previous location, wrapping around. Returns undefined if there is none. */
+  step(step: 1 | -1): JumpStop | undefined {
+    const stops = this.stops();
+    if (stops.length === 0) return undefined;
     this.mark(true);
-    const from = this.#at < 0 && step < 0 ? 0 : this.#at;
-    this.#at = (from + step + ring.length) % ring.length;
-    return ring[this.#at];
+    const fromIndex = this.#stopIndex < 0 && step < 0 ? 0 : this.#stopIndex;
+    this.#stopIndex = (fromIndex + step + stops.length) % stops.length;
+    return stops[this.#stopIndex];
   }
 
   /** Records that the editor now shows this log, so that the next step starts from it. */
   moveTo(uri: string): void {
     this.mark(true);
-    this.#locate(uri);
+    this.#selectStop(uri);
   }
 
-  #locate(uri: string): void {
-    const original = (this.#current && copiesIn(this.#current.answer).get(uri)) ?? uri;
-    const at = this.ring().findIndex((place) => place.uri.toString() === fileOf(original).toString());
-    if (at >= 0) this.#at = at;
+  #selectStop(uri: string): void {
+    const original = (this.#current && copiesOf(this.#current.answer).get(uri)) ?? uri;
+    const stopIndex = this.stops().findIndex(
+      (location) => location.uri.toString() === fileOf(original).toString(),
+    );
+    if (stopIndex >= 0) this.#stopIndex = stopIndex;
   }
 
   /** Records the line that a correlation was started from. */
@@ -160,23 +161,23 @@ export class Correlations implements vscode.Disposable {
 
   dispose(): void {
     this.#changed.dispose();
-    this.#marked.dispose();
+    this.#marksChanged.dispose();
   }
 }
 
 /** Returns the logs that have a record to jump to, in the order of the quick pick. */
-export function landedLogs(answer: Correlation): (LogHits & { nearest: Hit })[] {
+export function logsWithHits(answer: Correlation): (LogHits & { nearest: Hit })[] {
   return rankLogs(answer).filter((log): log is LogHits & { nearest: Hit } => log.nearest !== undefined);
 }
 
-const copiesIn = (answer: Correlation): Map<string, string> =>
-  findCopies({ pivot: answer.pivot, logs: landedLogs(answer) });
+const copiesOf = (answer: Correlation): Map<string, string> =>
+  findCopies({ pivot: answer.pivot, logs: logsWithHits(answer) });
 
 /** Returns the file of a log. If a file contains several logs, their uris differ in the fragment. */
 export const fileOf = (uri: string): vscode.Uri => vscode.Uri.parse(uri).with({ fragment: '' });
 
-export function placeOf(uri: string, hit: Hit): EditorPlace {
+export function locationOfHit(uri: string, hit: Hit): EditorLocation {
   const line = hit.line ?? 0;
-  const place = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };
-  return hit.line === undefined ? { ...place, byte: hit.byteOffset } : place;
+  const location = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };
+  return hit.line === undefined ? { ...location, byte: hit.byteOffset } : location;
 }

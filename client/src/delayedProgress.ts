@@ -2,14 +2,15 @@
 const PROGRESS_DELAY_MS = 500;
 
 /**
- * Runs `work`, and calls `show` if it is slow, with a promise for its end and a function that stops it.
+ * Runs `work`, and calls `showProgress` if it is slow. That gets a promise for the end of the work, and a
+ * function that stops waiting.
  *
  * Returns undefined as soon as it is stopped, without waiting for uninterruptible work such as the server's
  * startup.
  */
 export async function withDelayedProgress<Result>(
   work: () => Promise<Result>,
-  show: (done: Promise<void>, stop: () => void) => void,
+  showProgress: (done: Promise<void>, stop: () => void) => void,
 ): Promise<Result | undefined> {
   let stop = (): void => undefined;
   const stopped = new Promise<undefined>((resolve) => (stop = () => resolve(undefined)));
@@ -18,10 +19,10 @@ export async function withDelayedProgress<Result>(
     () => undefined,
     () => undefined,
   );
-  const slow = setTimeout(() => show(done, stop), PROGRESS_DELAY_MS);
+  const timer = setTimeout(() => showProgress(done, stop), PROGRESS_DELAY_MS);
   try {
     return await result;
   } finally {
-    clearTimeout(slow);
+    clearTimeout(timer);
   }
 }

@@ -1,34 +1,34 @@
 import { config, t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { offerTools } from './assistantTools.ts';
+import { registerAssistantTools } from './assistantTools.ts';
+import { registerBinaryFileEditor } from './binaryFileEditor.ts';
 import { serveBundles } from './bundleFiles.ts';
 import { BundleView } from './bundles.ts';
-import { openCaptures } from './captureEditor.ts';
 import { watchClientLogs } from './clientLogs.ts';
 import { commands } from './commands/index.ts';
 import { Correlations } from './correlations.ts';
-import { cursorStatus } from './views/cursorStatus.ts';
-import { detectionStatus } from './views/detectionStatus.ts';
-import { inventoryStatus } from './views/inventoryStatus.ts';
+import { keepCorrelationUpdated } from './correlationUpdates.ts';
+import { escapeNotification } from './labels.ts';
 import { isServerCrashError, ServerProcess } from './languageClient.ts';
-import type { Services } from './services.ts';
 import { startWithFirstLog, syncOpenTabs } from './openTabs.ts';
 import { recogniseContent } from './recogniseContent.ts';
-import { showCorrelatedLogs, VIEW_ID } from './views/correlatedLogs.ts';
-import { markLandings } from './views/landingMarks.ts';
-import { MergedLogs } from './views/merged.ts';
-import { badgeLogs } from './views/nodes/badges.ts';
-import { Follow } from './views/follow.ts';
-import { causeDiagnostics } from './views/incidents/diagnostics.ts';
-import { incidentsView } from './views/incidents/view.ts';
-import { nodesView } from './views/nodes/view.ts';
-import { IncidentPage } from './views/page/panel.ts';
-import { showSliceEnds } from './views/sliceEnds.ts';
-import { renewCorrelation } from './renewCorrelation.ts';
+import type { Services } from './services.ts';
 import { serveSlices } from './sliceFiles.ts';
 import { Slices } from './slices.ts';
 import { markSmallLogs } from './smallLogs.ts';
-import { plainNotice } from './words.ts';
+import { showCorrelatedLogs, VIEW_ID } from './views/correlatedLogs.ts';
+import { markCorrelatedLines } from './views/correlationMarks.ts';
+import { cursorStatus } from './views/cursorStatus.ts';
+import { detectionStatus } from './views/detectionStatus.ts';
+import { Follow } from './views/follow.ts';
+import { causeDiagnostics } from './views/incidents/diagnostics.ts';
+import { incidentsView } from './views/incidents/view.ts';
+import { inventoryStatus } from './views/inventoryStatus.ts';
+import { MergedLogs } from './views/merged.ts';
+import { badgeLogs } from './views/nodes/badges.ts';
+import { nodesView } from './views/nodes/view.ts';
+import { IncidentPage } from './views/page/panel.ts';
+import { registerSliceNavigation } from './views/sliceNavigation.ts';
 
 /** Registers everything. The language server starts with the first log. */
 export function activate(context: vscode.ExtensionContext): void {
@@ -65,27 +65,27 @@ export function activate(context: vscode.ExtensionContext): void {
       ),
     ),
     showCorrelatedLogs(correlations),
-    markLandings(context, correlations),
-    renewCorrelation(server, correlations),
+    markCorrelatedLines(context, correlations),
+    keepCorrelationUpdated(server, correlations),
     startWithFirstLog(server),
     recogniseContent(server),
     watchClientLogs(server),
     syncOpenTabs(server),
     detectionStatus(server),
-    inventoryStatus(server, incidents, logNames(context)),
+    inventoryStatus(server, incidents, activationPatterns(context)),
     cursorStatus(server, incidents),
     markSmallLogs(),
     badgeLogs(server),
     serveSlices(slices),
     serveBundles(server),
-    showSliceEnds(slices),
-    openCaptures(slices, bundles),
-    offerTools(server, context),
+    registerSliceNavigation(slices),
+    registerBinaryFileEditor(slices, bundles),
+    registerAssistantTools(server, context),
   );
 }
 
 /** Returns the file name patterns that activate the extension in a folder. */
-function logNames({ extension }: vscode.ExtensionContext): string[] {
+function activationPatterns({ extension }: vscode.ExtensionContext): string[] {
   const { activationEvents } = extension.packageJSON as { readonly activationEvents: readonly string[] };
   return activationEvents.flatMap((event) => /^workspaceContains:(.*)/.exec(event)?.[1] ?? []);
 }
@@ -96,6 +96,6 @@ function reportError(log: vscode.LogOutputChannel, error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   log.error(error instanceof Error ? error : message);
   void vscode.window
-    .showErrorMessage(plainNotice(message), t('Show Log'))
+    .showErrorMessage(escapeNotification(message), t('Show Log'))
     .then((choice) => choice && log.show());
 }

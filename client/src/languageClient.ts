@@ -16,7 +16,7 @@ import {
 } from 'vscode-languageclient/node';
 import { type InitializationOptions, notifications, type Settled } from '#protocol';
 import { COPY_FILTER, COPY_TEXT, CORRELATE, FIND_REFERENCES, SESSION_HISTORY } from './commands/ids.ts';
-import { hasLogLines, hasOurWords, quotesLogs } from './quickLook.ts';
+import { hasKnownKeywords, hasLogLines, quotesLogs } from './contentChecks.ts';
 
 /** The languages that the server handles. */
 export const LANGUAGES = [
@@ -32,29 +32,29 @@ export const LANGUAGES = [
 export const isHandledLog = (document: vscode.TextDocument): boolean =>
   LANGUAGES.includes(document.languageId) && !isOnlyNamedLikeLog(document);
 
-/** Whether a file has one of our languages by its name, such as `gc.log`, though no line of it looks like a log. */
+/** Whether a file got a log language from its name, such as `gc.log`, although its content is not a log. */
 export function isOnlyNamedLikeLog(document: vscode.TextDocument): boolean {
   if (document.uri.scheme !== 'file' || !LANGUAGES.includes(document.languageId)) return false;
   if (hasLogLines(document.lineAt(0).text.slice(0, 1_000))) return false;
-  const text = headAndTail(document);
-  return text.trim() !== '' && !hasLogLines(text) && !hasOurWords(text);
+  const text = startAndEndText(document);
+  return text.trim() !== '' && !hasLogLines(text) && !hasKnownKeywords(text);
 }
 
 /** Whether a document is Markdown that quotes logs. */
 export const isNotes = (document: vscode.TextDocument): boolean =>
   document.languageId === 'markdown' && quotesLogs(document.getText());
 
-const WINDOW_CHARACTERS = 128 * 1024;
+const END_CHARACTERS = 128 * 1024;
 
 /** Returns the beginning and the end of a document. A script may print a lot before it starts a server. */
-export function headAndTail(document: vscode.TextDocument): string {
+export function startAndEndText(document: vscode.TextDocument): string {
   const length = document.offsetAt(new vscode.Position(document.lineCount, 0));
-  if (length <= 2 * WINDOW_CHARACTERS) return document.getText();
-  const from = (offset: number): string =>
+  if (length <= 2 * END_CHARACTERS) return document.getText();
+  const textFrom = (offset: number): string =>
     document.getText(
-      new vscode.Range(document.positionAt(offset), document.positionAt(offset + WINDOW_CHARACTERS)),
+      new vscode.Range(document.positionAt(offset), document.positionAt(offset + END_CHARACTERS)),
     );
-  return `${from(0)}\n${from(length - WINDOW_CHARACTERS)}`;
+  return `${textFrom(0)}\n${textFrom(length - END_CHARACTERS)}`;
 }
 
 /**
@@ -71,9 +71,9 @@ export const isServerCrashError = (error: unknown): boolean =>
 export class ServerProcess implements vscode.Disposable {
   readonly #context: vscode.ExtensionContext;
   readonly #log: vscode.LogOutputChannel;
-  readonly #settled = new vscode.EventEmitter<Settled>();
+  readonly #learnedMore = new vscode.EventEmitter<Settled>();
   /** Fires when the server has new information that may improve an earlier answer. */
-  readonly onDidSettle = this.#settled.event;
+  readonly onDidLearnMore = this.#learnedMore.event;
   readonly #restarted = new vscode.EventEmitter<void>();
   /** Fires when a new server process has started, which does not know the open tabs and archives yet. */
   readonly onDidRestart = this.#restarted.event;
@@ -99,18 +99,18 @@ export class ServerProcess implements vscode.Disposable {
     return this.#client;
   }
 
-  answersIn(document: vscode.TextDocument): boolean {
+  isEnabledIn(document: vscode.TextDocument): boolean {
     return this.#extraDocuments.has(keyOf(document));
   }
 
   /** Starts the server, and enables hover and navigation in a document that keeps its own language. */
-  async answerIn(document: vscode.TextDocument): Promise<void> {
+  async enableIn(document: vscode.TextDocument): Promise<void> {
     const { languageId: language, uri } = document;
     const filter = { language, scheme: uri.scheme, pattern: uri.fsPath.replace(/[[\]{}*]/g, '?') };
     const client = await this.client();
-    if (this.answersIn(document)) return;
+    if (this.isEnabledIn(document)) return;
     this.#extraDocuments.set(keyOf(document), filter);
-    registerAnswers(client, keyOf(document), [filter]);
+    registerProviders(client, keyOf(document), [filter]);
   }
 
   /** Stops the server. The next request starts it again. */
@@ -122,7 +122,7 @@ export class ServerProcess implements vscode.Disposable {
 
   async #start(): Promise<LanguageClient> {
     const client = await start(this.#context, this.#log, this.#extraDocuments, () => this.#onCrash());
-    client.onNotification(notifications.settled, (settled: Settled) => this.#settled.fire(settled));
+    client.onNotification(notifications.settled, (settled: Settled) => this.#learnedMore.fire(settled));
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Running) this.#restarted.fire();
     });
@@ -133,7 +133,7 @@ export class ServerProcess implements vscode.Disposable {
   /** Notifies the user of a crash, and restarts the server unless it keeps crashing. */
   #onCrash(): CloseHandlerResult {
     const now = performance.now();
-    this.#crashTimes = [...this.#crashTimes.filter((at) => now - at < CRASH_WINDOW_MS), now];
+    this.#crashTimes = [...this.#crashTimes.filter((time) => now - time < CRASH_WINDOW_MS), now];
     const keepsCrashing = this.#crashTimes.length > MAX_CRASHES;
     if (keepsCrashing) this.#client = undefined;
     const message = keepsCrashing
@@ -146,7 +146,7 @@ export class ServerProcess implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#settled.dispose();
+    this.#learnedMore.dispose();
     this.#restarted.dispose();
     this.#client?.then(
       (client) => client.stop(),
@@ -157,7 +157,7 @@ export class ServerProcess implements vscode.Disposable {
 
 const keyOf = ({ languageId, uri }: vscode.TextDocument): string => `${languageId} ${uri.toString()}`;
 
-/** These keep the heap small, with no measurable slowdown. */
+/** V8 flags that keep the heap small, with no measurable slowdown. */
 const MEMORY_FLAGS = ['--max-semi-space-size=4', '--heap-growing-percent=30'];
 
 async function start(
@@ -195,7 +195,7 @@ async function start(
       },
     },
   );
-  client.registerFeature(answersInOtherLanguages(client, extraDocuments));
+  client.registerFeature(otherLanguagesFeature(client, extraDocuments));
   await client.start();
   return client;
 }
@@ -205,16 +205,16 @@ const MARKDOWN = [
   { language: 'markdown', scheme: 'untitled' },
 ];
 
-/** Registers Markdown and the guest documents each time the server starts. */
-function answersInOtherLanguages(
+/** Registers the providers for Markdown and `extraDocuments` each time the server starts. */
+function otherLanguagesFeature(
   client: LanguageClient,
   extraDocuments: ReadonlyMap<string, TextDocumentFilter>,
 ): StaticFeature {
   return {
     fillClientCapabilities: () => undefined,
     initialize() {
-      registerAnswers(client, 'markdown', MARKDOWN);
-      for (const [id, filter] of extraDocuments) registerAnswers(client, id, [filter]);
+      registerProviders(client, 'markdown', MARKDOWN);
+      for (const [id, filter] of extraDocuments) registerProviders(client, id, [filter]);
     },
     getState: () => ({ kind: 'static' }),
     clear: () => undefined,
@@ -225,7 +225,7 @@ function answersInOtherLanguages(
  * Registers document sync, hover, definition and references. Outline, folding and colours stay with the
  * document's language.
  */
-function registerAnswers(client: LanguageClient, id: string, documentSelector: TextDocumentFilter[]): void {
+function registerProviders(client: LanguageClient, id: string, documentSelector: TextDocumentFilter[]): void {
   const registration = { id, registerOptions: { documentSelector } };
   client.getFeature('textDocument/didOpen').register(registration);
   client.getFeature('textDocument/didChange').register({

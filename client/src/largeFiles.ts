@@ -11,8 +11,8 @@ const REMOTE_CONFIRMATION_BYTES = 10 * MIB;
  * Whether a log of this size opens as a slice, because VS Code would ask first or hide it from extensions.
  */
 export function opensAsSlice(uri: vscode.Uri, bytes: number): boolean {
-  const chosen = vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice');
-  return chosen === 'slice' && bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
+  const mode = vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice');
+  return mode === 'slice' && bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
 }
 
 /** Whether a tab of this file shows its text, instead of VS Code's confirmation prompt. */

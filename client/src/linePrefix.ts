@@ -1,19 +1,21 @@
 // Finds the parts of a log line that push its message out of view: thread, class, uptime, heap sizes.
 
 /** Columns `[start, end)` of a line. */
-export type PrefixColumns = readonly [start: number, end: number];
+export type ColumnRange = readonly [start: number, end: number];
 
 export interface LinePrefix {
   /** Column at which the message starts. */
   readonly messageStart: number;
-  /** What can be hidden to bring the message into view. The timestamp and the level never are. */
-  readonly foldable: readonly PrefixColumns[];
+  /**
+   * The ranges that can be hidden to bring the message into view. They never include the timestamp or level.
+   */
+  readonly foldable: readonly ColumnRange[];
 }
 
 /** The number of characters searched for a prefix. */
-const MAX_PREFIX = 400;
+const MAX_PREFIX_LENGTH = 400;
 /** Shorter spans are not worth an ellipsis. */
-const MIN_FOLD = 7;
+const MIN_FOLD_LENGTH = 7;
 
 const TIME = /\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?\]?/;
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|SEVERE|FATAL)\b\]?/;
@@ -26,38 +28,42 @@ const GC_CAUSE = /^(: [\d.]+: )\[(?:Full )?GC \([\w ().]+\) /;
 
 /** Splits a line at its message; undefined for a line without a known prefix, such as a stack frame. */
 export function prefixOf(line: string): LinePrefix | undefined {
-  const head = line.slice(0, MAX_PREFIX);
-  const time = TIME.exec(head);
+  const lineStart = line.slice(0, MAX_PREFIX_LENGTH);
+  const time = TIME.exec(lineStart);
   if (!time) return undefined;
   const timeEnd = time.index + time[0].length;
-  const decorators = JVM_DECORATORS.exec(head.slice(timeEnd))?.[0];
-  if (decorators) return prefix(timeEnd + decorators.length, [[timeEnd, timeEnd + decorators.length - 1]]);
-  const [cause, uptime = ''] = GC_CAUSE.exec(head.slice(timeEnd)) ?? [];
+  const decorators = JVM_DECORATORS.exec(lineStart.slice(timeEnd))?.[0];
+  if (decorators)
+    return createPrefix(timeEnd + decorators.length, [[timeEnd, timeEnd + decorators.length - 1]]);
+  const [cause, uptime = ''] = GC_CAUSE.exec(lineStart.slice(timeEnd)) ?? [];
   if (cause) {
     // The sizes of all generations come before the length of the pause.
-    const duration = /, [\d.]+ secs\] *(?:\[Times:|$)/.exec(head);
-    return prefix(timeEnd + uptime.length, duration ? [[timeEnd + cause.length, duration.index + 1]] : []);
+    const duration = /, [\d.]+ secs\] *(?:\[Times:|$)/.exec(lineStart);
+    return createPrefix(
+      timeEnd + uptime.length,
+      duration ? [[timeEnd + cause.length, duration.index + 1]] : [],
+    );
   }
-  const level = LEVEL.exec(head.slice(timeEnd));
+  const level = LEVEL.exec(lineStart.slice(timeEnd));
   if (!level) return undefined;
   const levelStart = timeEnd + level.index;
-  const between = head.slice(timeEnd, levelStart);
+  const between = lineStart.slice(timeEnd, levelStart);
   // A level further right is a word of the message.
   if (!/^ +(?:\[myid:\d*\] - |- |\[)?$/.test(between)) return undefined;
   const levelEnd = levelStart + level[0].length;
-  const source = SOURCE.exec(head.slice(levelEnd))?.[0];
+  const source = SOURCE.exec(lineStart.slice(levelEnd))?.[0];
   if (!source) return undefined;
   const messageStart = levelEnd + source.length;
   const sourceStart = messageStart - source.trimStart().length;
-  return prefix(messageStart, [
+  return createPrefix(messageStart, [
     [timeEnd + 1, levelStart - 1],
     [sourceStart, messageStart - 1],
   ]);
 }
 
-const prefix = (messageStart: number, spans: readonly PrefixColumns[]): LinePrefix => ({
+const createPrefix = (messageStart: number, spans: readonly ColumnRange[]): LinePrefix => ({
   messageStart,
-  foldable: spans.filter(([start, end]) => end - start >= MIN_FOLD),
+  foldable: spans.filter(([start, end]) => end - start >= MIN_FOLD_LENGTH),
 });
 
 /** The number of characters of a message that are scrolled into view. */
@@ -69,12 +75,12 @@ const MATCH_LENGTH = 16;
  * Finds the start of a line's message: after its prefix, else where `message` appears, else at the start of
  * the line.
  */
-export function messageSpan(line: string, message = ''): PrefixColumns {
-  const [text, wanted] = [line.toLowerCase(), message.toLowerCase()];
-  const [word = ''] = wanted.split(' ', 1);
-  const found = [text.indexOf(wanted.slice(0, MATCH_LENGTH)), text.indexOf(word)].find(
+export function messageSpan(line: string, message = ''): ColumnRange {
+  const [text, searched] = [line.toLowerCase(), message.toLowerCase()];
+  const [word = ''] = searched.split(' ', 1);
+  const matchColumn = [text.indexOf(searched.slice(0, MATCH_LENGTH)), text.indexOf(word)].find(
     (column) => column >= 0,
   );
-  const start = prefixOf(line)?.messageStart ?? found ?? 0;
+  const start = prefixOf(line)?.messageStart ?? matchColumn ?? 0;
   return [start, Math.min(line.length, start + REVEALED_LENGTH)];
 }

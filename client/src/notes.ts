@@ -3,7 +3,7 @@ import { isNotes, type ServerProcess } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 
 /** Markdown is checked again after typing has paused for this long. */
-const TYPING_MS = 500;
+const TYPING_DELAY_MS = 500;
 
 /** Starts the server when Markdown in the active editor quotes logs, and offers Correlate there. */
 export function watchNotes(server: ServerProcess): vscode.Disposable {
@@ -20,7 +20,7 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
   const scheduleCheck = ({ languageId }: vscode.TextDocument): void => {
     if (languageId !== 'markdown' && !wasNotes) return;
     clearTimeout(timer);
-    timer = setTimeout(check, TYPING_MS);
+    timer = setTimeout(check, TYPING_DELAY_MS);
   };
   check();
   return vscode.Disposable.from(

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { messageSpan } from './linePrefix.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
-import { type LogLine, placeInLog, type Slices } from './slices.ts';
-import { highlightLanding } from './views/landingLine.ts';
+import { locationInLog, type LogLine, type Slices } from './slices.ts';
+import { highlightJumpTarget } from './views/jumpDecorations.ts';
 
 /**
  * Jumps to a line of a log: marks the line and brings its message into view. A log that is too large opens as a slice.
@@ -10,13 +10,13 @@ import { highlightLanding } from './views/landingLine.ts';
  */
 export async function openAt(
   slices: Slices,
-  place: LogLine & { readonly message?: string },
+  location: LogLine & { readonly message?: string },
   options: OpenOptions = {},
 ): Promise<vscode.Uri> {
-  const { uri, line, editor } = await openLine(slices, place, options);
+  const { uri, line, editor } = await openLine(slices, location, options);
   if (editor && line < editor.document.lineCount) {
-    highlightLanding(editor, line);
-    revealMessage(editor, line, place.message);
+    highlightJumpTarget(editor, line);
+    revealMessage(editor, line, location.message);
   }
   return uri;
 }
@@ -30,23 +30,26 @@ export function revealMessage(editor: vscode.TextEditor, line: number, message?:
 /** Puts the cursor on a line of a log, without marking or folding anything. */
 export async function openLine(
   slices: Slices,
-  place: LogLine,
+  location: LogLine,
   options: OpenOptions = {},
 ): Promise<{ uri: vscode.Uri; line: number; editor: vscode.TextEditor | undefined }> {
-  const { uri, line, viewColumn } = await slices.documentFor(place);
+  const { uri, line, viewColumn } = await slices.documentFor(location);
   const column = viewColumn === undefined ? {} : { viewColumn };
   return { uri, line, editor: await openDocument(uri, line, { ...column, ...options }) };
 }
 
 /** Returns the editor line that shows a line of a log, or undefined if the editor shows something else. */
-export function lineIn(
+export function editorLineOf(
   editor: vscode.TextEditor | undefined,
-  place: LogLine | undefined,
+  location: LogLine | undefined,
 ): number | undefined {
-  if (!editor || !place || place.byte !== undefined) return undefined;
-  const [first, wanted] = [placeInLog(editor.document.uri, 0), placeInLog(place.uri, place.line)];
-  const line = wanted.line - first.line;
-  const isSameLog = first.uri.toString() === wanted.uri.toString();
+  if (!editor || !location || location.byte !== undefined) return undefined;
+  const [firstShown, target] = [
+    locationInLog(editor.document.uri, 0),
+    locationInLog(location.uri, location.line),
+  ];
+  const line = target.line - firstShown.line;
+  const isSameLog = firstShown.uri.toString() === target.uri.toString();
   return isSameLog && line >= 0 && line < editor.document.lineCount ? line : undefined;
 }
 

@@ -16,21 +16,21 @@ export async function openDocument(
   options: OpenOptions,
 ): Promise<vscode.TextEditor | undefined> {
   const start = new vscode.Position(line, 0);
-  const activeBefore = vscode.window.tabGroups.activeTabGroup.viewColumn;
+  const previousColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
   await vscode.commands.executeCommand('vscode.open', uri, {
     ...options,
     selection: new vscode.Range(start, start),
   });
-  const { viewColumn: wanted = vscode.ViewColumn.Active } = options;
+  const { viewColumn: targetColumn = vscode.ViewColumn.Active } = options;
   // The same file may be open in several groups.
-  const isWanted = (column: vscode.ViewColumn | undefined): boolean => {
-    if (wanted === vscode.ViewColumn.Beside) return column !== activeBefore;
-    return column === (wanted === vscode.ViewColumn.Active ? activeBefore : wanted);
+  const isTargetColumn = (column: vscode.ViewColumn | undefined): boolean => {
+    if (targetColumn === vscode.ViewColumn.Beside) return column !== previousColumn;
+    return column === (targetColumn === vscode.ViewColumn.Active ? previousColumn : targetColumn);
   };
   const editors = vscode.window.visibleTextEditors.filter(
     ({ document }) => document.uri.toString() === uri.toString(),
   );
-  const editor = editors.find(({ viewColumn }) => isWanted(viewColumn));
+  const editor = editors.find(({ viewColumn }) => isTargetColumn(viewColumn));
   return (
     editor ?? editors.find((other) => other === vscode.window.activeTextEditor && !options.preserveFocus)
   );

@@ -7,7 +7,7 @@ const SCHEMES = new Set(['file', 'untitled', SLICE_SCHEME, BUNDLE_SCHEME]);
 /**
  * Lists the files in all tabs, including those above 50 MB. A slice counts as its log.
  *
- * Previews count only if they are notes, so that a preview from one correlation does not narrow the scope of
+ * Preview tabs count only if they are Markdown, so that a preview from one correlation does not narrow the scope of
  * the next.
  */
 export function filesInTabs(): string[] {
@@ -49,10 +49,10 @@ export function startWithFirstLog(server: ServerProcess): vscode.Disposable {
 
 /** Sends the open tabs to a running server whenever they change, and after a restart. */
 export function syncOpenTabs(server: ServerProcess): vscode.Disposable {
-  const report = (): void => {
+  const send = (): void => {
     if (server.started) sendOpenTabs(server).catch(() => undefined);
   };
-  return vscode.Disposable.from(vscode.window.tabGroups.onDidChangeTabs(report), server.onDidRestart(report));
+  return vscode.Disposable.from(vscode.window.tabGroups.onDidChangeTabs(send), server.onDidRestart(send));
 }
 
 /** Sends the open tabs to the server now, so that a correlation does not miss one that has just been opened. */

@@ -1,24 +1,24 @@
 import * as vscode from 'vscode';
 
 /** The reading methods of a file system provider. */
-export type Readable = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'>;
+export type FileReader = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'>;
 
 /**
  * Serves files that never change and cannot be written. `readOnlyMessage` is shown on an attempt to edit one.
  */
-export function serveReadOnly(scheme: string, files: Readable, readOnlyMessage: string): vscode.Disposable {
-  const never = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
+export function serveReadOnly(scheme: string, files: FileReader, readOnlyMessage: string): vscode.Disposable {
+  const neverFired = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   const provider: vscode.FileSystemProvider = {
     ...files,
-    onDidChangeFile: never.event,
+    onDidChangeFile: neverFired.event,
     watch: () => new vscode.Disposable(() => undefined),
-    createDirectory: (uri) => refuse(uri),
-    writeFile: (uri) => refuse(uri),
-    delete: (uri) => refuse(uri),
-    rename: (uri) => refuse(uri),
+    createDirectory: (uri) => throwReadOnly(uri),
+    writeFile: (uri) => throwReadOnly(uri),
+    delete: (uri) => throwReadOnly(uri),
+    rename: (uri) => throwReadOnly(uri),
   };
   return vscode.Disposable.from(
-    never,
+    neverFired,
     vscode.workspace.registerFileSystemProvider(scheme, provider, {
       isReadonly: new vscode.MarkdownString(readOnlyMessage),
       isCaseSensitive: true,
@@ -26,6 +26,6 @@ export function serveReadOnly(scheme: string, files: Readable, readOnlyMessage: 
   );
 }
 
-function refuse(uri: vscode.Uri): never {
+function throwReadOnly(uri: vscode.Uri): never {
   throw vscode.FileSystemError.NoPermissions(uri);
 }

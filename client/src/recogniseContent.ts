@@ -1,49 +1,50 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type RecogniseAnswer, type RecogniseParams, requests } from '#protocol';
-import { headAndTail, isOnlyNamedLikeLog, type ServerProcess } from './languageClient.ts';
+import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
+import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { watchNotes } from './notes.ts';
-import { hasLogLines, hasOurWords } from './quickLook.ts';
 
 /** The languages that VS Code falls back to for an unknown file. */
 const FALLBACK_LANGUAGES = new Set(['plaintext', 'log', 'xml', 'properties', 'ini']);
 
-const HEAD_LINES = 200;
-const HEAD_CHARACTERS = 64 * 1024;
+const SAMPLE_LINES = 200;
+const SAMPLE_CHARACTERS = 64 * 1024;
 
 /**
  * Sets a document's language from its content if its name misleads, as with a tcpmon export called
- * `metrics.txt` or a letter called `gc.log`.
+ * `metrics.txt` or prose in a file called `gc.log`.
  */
 export function recogniseContent(server: ServerProcess): vscode.Disposable {
-  const decided = new Set<string>();
-  const misnamed = new Set<string>();
+  const checkedUris = new Set<string>();
+  const misnamedUris = new Set<string>();
   const check = (document: vscode.TextDocument): void => {
     const uri = document.uri.toString();
-    if (!decided.has(uri) && !misnamed.has(uri) && isOnlyNamedLikeLog(document)) {
-      misnamed.add(uri);
+    if (!checkedUris.has(uri) && !misnamedUris.has(uri) && isOnlyNamedLikeLog(document)) {
+      misnamedUris.add(uri);
       void vscode.languages.setTextDocumentLanguage(document, 'plaintext');
       return;
     }
     if (
-      decided.has(uri) ||
+      checkedUris.has(uri) ||
       !FALLBACK_LANGUAGES.has(document.languageId) ||
       !['file', 'untitled', BUNDLE_SCHEME].includes(document.uri.scheme)
     )
       return;
     // If the server is running anyway, ask it: it knows more layouts than the quick check.
-    if (!isPlausible(document) && !(server.started && hasLogLines(headOfDocument(document).head))) return;
-    decided.add(uri);
+    if (!mayBeSupportedLog(document) && !(server.started && hasLogLines(recogniseParamsOf(document).head)))
+      return;
+    checkedUris.add(uri);
     recognise(server, document).then(
       // The next paste may be a log.
-      (isLog) => isLog || !document.isUntitled || decided.delete(uri),
-      () => decided.delete(uri),
+      (isLog) => isLog || !document.isUntitled || checkedUris.delete(uri),
+      () => checkedUris.delete(uri),
     );
   };
   const forget = (uri: vscode.Uri): void => {
     if (hasTab(uri)) return;
-    decided.delete(uri.toString());
-    misnamed.delete(uri.toString());
+    checkedUris.delete(uri.toString());
+    misnamedUris.delete(uri.toString());
   };
   vscode.workspace.textDocuments.forEach(check);
   return vscode.Disposable.from(
@@ -74,7 +75,7 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
   const client = await server.client();
   const answer: RecogniseAnswer | null = await client.sendRequest(
     requests.recognise,
-    headOfDocument(document),
+    recogniseParamsOf(document),
   );
   if (!answer?.languageId) return false;
   if (!document.isClosed) await vscode.languages.setTextDocumentLanguage(document, answer.languageId);
@@ -82,10 +83,11 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
 }
 
 /** Whether a text might be a supported log. Does not need the server. */
-export const isPlausible = (document: vscode.TextDocument): boolean => hasOurWords(headAndTail(document));
+export const mayBeSupportedLog = (document: vscode.TextDocument): boolean =>
+  hasKnownKeywords(startAndEndText(document));
 
 /** Returns the name and first lines of a document, from which the server recognises it. */
-export function headOfDocument(document: vscode.TextDocument): RecogniseParams {
-  const head = document.getText(new vscode.Range(0, 0, HEAD_LINES, 0)).slice(0, HEAD_CHARACTERS);
+export function recogniseParamsOf(document: vscode.TextDocument): RecogniseParams {
+  const head = document.getText(new vscode.Range(0, 0, SAMPLE_LINES, 0)).slice(0, SAMPLE_CHARACTERS);
   return { name: path.posix.basename(document.uri.path), head, uri: document.uri.toString() };
 }

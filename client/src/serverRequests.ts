@@ -29,12 +29,12 @@ export async function requestCorrelation(
 ): Promise<Correlation | undefined> {
   return withProgress(t('Correlating logs…'), async (token) => {
     await sendOpenTabs(server);
-    return requestRenewal(server, params, token);
+    return requestCorrelationSilently(server, params, token);
   });
 }
 
 /** Requests a correlation in the background, without showing progress. */
-export async function requestRenewal(
+export async function requestCorrelationSilently(
   server: ServerProcess,
   params: CorrelateParams,
   token?: vscode.CancellationToken,
@@ -42,7 +42,7 @@ export async function requestRenewal(
   const client = await server.client();
   const partialResultToken = `logs ${++requestCount}`;
   const parts: LogHits[][] = [];
-  const listener = client.onProgress(LOGS, partialResultToken, (part) => void parts.push(part));
+  const listener = client.onProgress(LOGS_PROGRESS, partialResultToken, (part) => void parts.push(part));
   try {
     const request = { command: commands.correlate, arguments: [{ ...params, partialResultToken }] };
     const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
@@ -52,8 +52,8 @@ export async function requestRenewal(
   }
 }
 
-const LOGS = new ProgressType<LogHits[]>();
-/** Makes tokens unique. */
+const LOGS_PROGRESS = new ProgressType<LogHits[]>();
+/** A counter that makes partial result tokens unique. */
 let requestCount = 0;
 
 /** Requests the offsets between the servers' clocks. Rejects with the server's message, or when cancelled. */
@@ -90,7 +90,7 @@ export async function requestIncidents(
 ): Promise<IncidentsAnswer> {
   const client = await server.client();
   const partialResultToken = `incidents ${++requestCount}`;
-  const listener = onNewest && client.onProgress(NEWEST, partialResultToken, onNewest);
+  const listener = onNewest && client.onProgress(NEWEST_INCIDENTS_PROGRESS, partialResultToken, onNewest);
   try {
     const request = { command: commands.incidents, arguments: [onNewest ? { partialResultToken } : {}] };
     return (await client.sendRequest(ExecuteCommandRequest.type, request)) as IncidentsAnswer;
@@ -99,9 +99,9 @@ export async function requestIncidents(
   }
 }
 
-const NEWEST = new ProgressType<NewestIncidents>();
+const NEWEST_INCIDENTS_PROGRESS = new ProgressType<NewestIncidents>();
 
-/** Adds the servers of its logs to a correlation. Returns null until they are identified. */
+/** Returns the correlation with the server of each log added, or null until the servers are identified. */
 export async function requestMembers(
   server: ServerProcess,
   correlation: Correlation,

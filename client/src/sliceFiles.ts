@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { SLICE_SCHEME, sliceOf } from '#protocol';
-import { type Readable, serveReadOnly } from './readOnlyFiles.ts';
+import { type FileReader, serveReadOnly } from './readOnlyFiles.ts';
 import type { Slices } from './slices.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Slices } from './slices.ts';
  */
 export function serveSlices(slices: Slices): vscode.Disposable {
   // A slice never changes. A note above it reports changes to its log.
-  const files: Readable = {
+  const files: FileReader = {
     stat: (uri) => {
       const slice = sliceOf(uri.toString());
       if (!slice) throw vscode.FileSystemError.FileNotFound(uri);
@@ -24,7 +24,7 @@ export function serveSlices(slices: Slices): vscode.Disposable {
     },
     readFile: async (uri) => {
       try {
-        return encoded(await slices.text(uri));
+        return encodeWithBom(await slices.text(uri));
       } catch (error) {
         throw vscode.FileSystemError.Unavailable(error instanceof Error ? error.message : String(error));
       }
@@ -46,7 +46,7 @@ export function serveSlices(slices: Slices): vscode.Disposable {
 const SNIFFED_BYTES = 512;
 
 /** Encodes a text with a byte order mark, so that `files.encoding` does not change its columns. */
-function encoded(text: string): Uint8Array {
-  const plain = !text.slice(0, SNIFFED_BYTES).includes('\0');
-  return Buffer.from(`\ufeff${text}`, plain ? 'utf8' : 'utf16le');
+function encodeWithBom(text: string): Uint8Array {
+  const hasNoZeroByte = !text.slice(0, SNIFFED_BYTES).includes('\0');
+  return Buffer.from(`\ufeff${text}`, hasNoZeroByte ? 'utf8' : 'utf16le');
 }

@@ -17,8 +17,8 @@ import type { ServerProcess } from './languageClient.ts';
 import { opensAsSlice, tabShowsText } from './largeFiles.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
 
-/** A slice as it was read, without its text. */
-export type ShownSlice = Omit<SliceAnswer, 'text'> & { readonly state?: SliceState };
+/** The server's answer for a slice, without its text. */
+export type SliceInfo = Omit<SliceAnswer, 'text'> & { readonly state?: SliceState };
 
 /** A line of a log. `byte` is its offset, if its number is not known yet. */
 export interface LogLine {
@@ -40,8 +40,8 @@ const MAX_REMEMBERED = 200;
 /** Requests, caches and shows slices: read-only parts of logs that are binary or too large for an editor. */
 export class Slices implements vscode.Disposable {
   readonly #server: ServerProcess;
-  readonly #shown = new Map<string, ShownSlice>();
-  /** Texts that no editor has asked for yet. */
+  readonly #infos = new Map<string, SliceInfo>();
+  /** The text of the slice that was just requested, by uri, until an editor asks for it. */
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<void>();
   /** Fires when a slice was read, or its log has changed. */
@@ -83,12 +83,12 @@ export class Slices implements vscode.Disposable {
   }
 
   /** Returns the slice that a document shows, or undefined for other documents. */
-  get(uri: vscode.Uri): ShownSlice | undefined {
-    return uri.scheme === SLICE_SCHEME ? this.#shown.get(uri.toString()) : undefined;
+  get(uri: vscode.Uri): SliceInfo | undefined {
+    return uri.scheme === SLICE_SCHEME ? this.#infos.get(uri.toString()) : undefined;
   }
 
   /** Shows a slice with a line of its log in the centre. */
-  async show(answer: ShownSlice, line: number, options: OpenOptions = {}): Promise<vscode.Uri> {
+  async show(answer: SliceInfo, line: number, options: OpenOptions = {}): Promise<vscode.Uri> {
     const uri = vscode.Uri.parse(answer.uri);
     await this.loadDocument(uri, answer.languageId);
     await openDocument(uri, Math.max(0, line - answer.slice.fromLine), options);
@@ -114,19 +114,19 @@ export class Slices implements vscode.Disposable {
   /** Asks the server whether the logs of these slices have changed. */
   async checkLogs(uris: readonly vscode.Uri[]): Promise<void> {
     for (const uri of uris) {
-      const shown = this.get(uri);
-      if (!shown) continue;
+      const info = this.get(uri);
+      if (!info) continue;
       const client = await this.#server.client();
-      const params: SliceStateParams = { slice: shown.uri, isEnd: shown.isEnd };
+      const params: SliceStateParams = { slice: info.uri, isEnd: info.isEnd };
       const state = await client.sendRequest<SliceState>(requests.sliceState, params);
-      if (state.words === shown.state?.words) continue;
-      this.#shown.set(uri.toString(), { ...shown, state });
+      if (state.words === info.state?.words) continue;
+      this.#infos.set(uri.toString(), { ...info, state });
       this.#changed.fire();
     }
   }
 
   /** Asks the server for a log's size, and whether it is text. */
-  async howToShow(uri: vscode.Uri): Promise<Showing> {
+  async requestLogInfo(uri: vscode.Uri): Promise<Showing> {
     const client = await this.#server.client();
     const params: ShowingParams = { uri: uri.toString() };
     return client.sendRequest<Showing>(requests.showing, params);
@@ -136,19 +136,20 @@ export class Slices implements vscode.Disposable {
    * Chooses the document for a line of a log: an open tab, else the log itself, or a new slice if the log is
    * too large.
    */
-  async documentFor(place: LogLine): Promise<DocumentLine> {
-    const { uri, byte } = place;
-    if (uri.scheme === SLICE_SCHEME) return place;
-    const line = byte === undefined ? place.line : await this.#lineAt(uri, byte);
-    const inLog = { uri, line };
-    const showing = await this.howToShow(uri).catch(() => undefined);
+  async documentFor(location: LogLine): Promise<DocumentLine> {
+    const { uri, byte } = location;
+    if (uri.scheme === SLICE_SCHEME) return location;
+    const line = byte === undefined ? location.line : await this.#lineAt(uri, byte);
+    const lineInLog = { uri, line };
+    const logInfo = await this.requestLogInfo(uri).catch(() => undefined);
     const tabs = tabsOf(uri);
-    if (tabs.some(({ slice }) => slice === undefined) && tabShowsText(uri, showing?.bytes ?? 0)) return inLog;
+    if (tabs.some(({ slice }) => slice === undefined) && tabShowsText(uri, logInfo?.bytes ?? 0))
+      return lineInLog;
     const tab = tabs.find(({ slice }) => slice && slice.fromLine <= line && line < slice.toLine);
     if (tab?.slice) return { uri: tab.uri, line: line - tab.slice.fromLine, viewColumn: tab.viewColumn };
     // An unreadable file is left to the editor, which shows its own error.
-    if (!showing) return inLog;
-    if (showing.isText && !opensAsSlice(uri, showing.bytes)) return inLog;
+    if (!logInfo) return lineInLog;
+    if (logInfo.isText && !opensAsSlice(uri, logInfo.bytes)) return lineInLog;
     const answer = await this.request({ source: uri.toString(), at: { line } });
     if (!answer) throw new vscode.CancellationError();
     const slice = vscode.Uri.parse(answer.uri);
@@ -160,14 +161,14 @@ export class Slices implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  #remember({ text, ...shown }: SliceAnswer, key = vscode.Uri.parse(shown.uri).toString()): void {
-    this.#shown.delete(key);
-    this.#shown.set(key, shown);
+  #remember({ text, ...info }: SliceAnswer, key = vscode.Uri.parse(info.uri).toString()): void {
+    this.#infos.delete(key);
+    this.#infos.set(key, info);
     this.#texts.clear();
     this.#texts.set(key, text);
-    for (const old of this.#shown.keys()) {
-      if (this.#shown.size <= MAX_REMEMBERED) break;
-      this.#shown.delete(old);
+    for (const oldestKey of this.#infos.keys()) {
+      if (this.#infos.size <= MAX_REMEMBERED) break;
+      this.#infos.delete(oldestKey);
     }
     this.#changed.fire();
   }
@@ -187,7 +188,7 @@ export class Slices implements vscode.Disposable {
 const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration('logLens');
 
 /** Translates a line of a document, which may be a slice, to the line of its log. */
-export function placeInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri; line: number } {
+export function locationInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri; line: number } {
   const slice = sliceOf(uri.toString());
   if (!slice) return { uri, line };
   const last = Math.max(slice.fromLine, slice.toLine - 1);
@@ -199,8 +200,8 @@ export function placeInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri; li
  */
 export function firstLineShown(document: vscode.Uri, log: string): number | undefined {
   const slice = sliceOf(document.toString());
-  const shown = slice ? vscode.Uri.parse(slice.source) : document;
-  return shown.toString() === vscode.Uri.parse(log).toString() ? (slice?.fromLine ?? 0) : undefined;
+  const shownLog = slice ? vscode.Uri.parse(slice.source) : document;
+  return shownLog.toString() === vscode.Uri.parse(log).toString() ? (slice?.fromLine ?? 0) : undefined;
 }
 
 export function slicesInTabs(): vscode.Uri[] {

@@ -5,12 +5,14 @@ import { SLICE_SCHEME } from '#protocol';
 const MAX_LINES = 50_000;
 
 /**
- * Lists the paths of the visible small files in the context `logLens.smallLogs`, which hides the menu entries for large logs. A flag for the
- * active editor would be stale when a right click activates another one.
+ * Sets the context key `logLens.smallLogs` to the paths of the visible small files.
+ *
+ * Their menus hide the commands for large logs. A flag for the active editor would be stale when a right
+ * click activates another editor.
  */
 export function markSmallLogs(): vscode.Disposable {
   const update = (editors: readonly vscode.TextEditor[]): void => {
-    // VS Code's `resourcePath` is the first form for local files, and the second for all others.
+    // VS Code's `resourcePath` is `fsPath` for local files, and `path` for all others.
     const paths = editors.flatMap(({ document: { uri, lineCount } }) =>
       uri.scheme !== SLICE_SCHEME && lineCount <= MAX_LINES ? [uri.fsPath, uri.path] : [],
     );

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { type IncidentBranch, children, timesOf } from '../../client/src/views/incidents/branches.ts';
+import { children, type IncidentBranch, timeFormatOf } from '../../client/src/views/incidents/branches.ts';
 import {
   changeLabel,
   evidenceLabel,
-  evidencePlace,
+  evidenceLocation,
   headingText,
   incidentLabel,
   periodText,
   shortTitle,
   startText,
   statusText,
-} from '../../client/src/views/incidents/words.ts';
+} from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
-import { targetOf } from '../../server/src/protocol/page.ts';
 import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import { targetOf } from '../../server/src/protocol/page.ts';
 import { inChinese } from '../support/inChinese.ts';
 
 const at = (time: string): number => Date.parse(`2023-10-25T${time}+08:00`);
@@ -85,13 +85,13 @@ function rowsOf(all: IncidentsAnswer, branch?: IncidentBranch, indent = ''): str
 function labelOf(row: IncidentBranch): string {
   switch (row.kind) {
     case 'incident':
-      return `${incidentLabel(row.incident, row.number)} | ${startText(row.incident.from, row.times)}`;
+      return `${incidentLabel(row.incident, row.number)} | ${startText(row.incident.from, row.timeFormat)}`;
     case 'recurrence':
       return row.recurrence.title;
     case 'change':
       return changeLabel(row.change);
     case 'line':
-      return `${evidenceLabel(row.line)} | ${evidencePlace(row.line)}`;
+      return `${evidenceLabel(row.line)} | ${evidenceLocation(row.line)}`;
     case 'file':
       return row.reason;
     default:
@@ -184,14 +184,14 @@ describe('the rows of the Incidents view', () => {
     const incidents = [pause, { ...pause, kind: 'rolling-restart' }];
     const rows = children(undefined, { ...answer, incidents });
     assert.deepEqual(
-      rows.flatMap((row) => (row.kind === 'incident' ? row.isFolded : [])),
+      rows.flatMap((row) => (row.kind === 'incident' ? row.isCollapsed : [])),
       [false, true],
     );
   });
 
   it('give no duration if the end is unknown', () => {
     const outage = { ...pause.first, from: pause.from, to: pause.from, how: '', endUnknown: true } as const;
-    assert.equal(periodText(outage, timesOf(answer)), '14:17:38, end unknown');
+    assert.equal(periodText(outage, timeFormatOf(answer)), '14:17:38, end unknown');
   });
 
   it('name the server of an evidence line, and show only folders that exist', () => {
@@ -201,7 +201,7 @@ describe('the rows of the Incidents view', () => {
       { ...line, node: 'zk-4', uri: 'file:///logs/capture/quorum.pcap' },
       { ...line, uri: 'file:///logs/apps/backup.log' },
       { ...line, node: 'storage-rack-19-41', myid: 8, uri: 'file:///storage-rack-19-41/zookeeper.log' },
-    ].map(evidencePlace);
+    ].map(evidenceLocation);
     assert.deepEqual(labels, [
       'zk 5/zookeeper.log:5',
       'zk-4 · quorum.pcap:5',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { children } from '../../client/src/views/incidents/branches.ts';
-import { columnsOf, marksOf } from '../../client/src/views/incidents/marks.ts';
-import { headingText } from '../../client/src/views/incidents/words.ts';
+import { headingText } from '../../client/src/views/incidents/labels.ts';
+import { causeMarksOf, underlineRange } from '../../client/src/views/incidents/marks.ts';
 import { diagnose, ensemble, follows } from '../support/diagnosis.ts';
 
 const tooLarge = (minute: string): string[] => [
@@ -19,10 +19,10 @@ const answer = diagnose(
 
 it('each cause is marked once, on the deciding line of its last occurrence', async () => {
   assert.deepEqual(
-    marksOf(await answer).map(({ id, severity, times, at, related }) => [
+    causeMarksOf(await answer).map(({ id, severity, occurrences, at, related }) => [
       id,
       severity,
-      times,
+      occurrences,
       at.line,
       related.length,
     ]),
@@ -36,7 +36,7 @@ it('each cause is marked once, on the deciding line of its last occurrence', asy
 it('a cause in zoo.cfg is marked there too', async () => {
   const { incidents, ...rest } = await answer;
   const setting = { uri: 'file:///logs/zk-1/zoo.cfg', line: 3, instant: 0, text: 'initLimit=1' };
-  const marks = marksOf({
+  const marks = causeMarksOf({
     ...rest,
     problems: [],
     incidents: incidents.map((incident) => ({ ...incident, lines: [...incident.lines, setting] })),
@@ -48,12 +48,15 @@ it('a cause in zoo.cfg is marked there too', async () => {
 });
 
 it('a mark underlines the level, else a separator, else the first word of the message', () => {
-  assert.deepEqual(columnsOf({ uri: '', line: 0, level: 'WARN', text: 'Slow' }, '10:00 WARN Slow'), [6, 10]);
   assert.deepEqual(
-    columnsOf({ uri: '', line: 0, level: 'ERROR', text: 'Full GC 7 s' }, '[1.0s] Pause Full'),
+    underlineRange({ uri: '', line: 0, level: 'WARN', text: 'Slow' }, '10:00 WARN Slow'),
+    [6, 10],
+  );
+  assert.deepEqual(
+    underlineRange({ uri: '', line: 0, level: 'ERROR', text: 'Full GC 7 s' }, '[1.0s] Pause Full'),
     [5, 7],
   );
-  assert.deepEqual(columnsOf({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
+  assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
 });
 
 it('the view lists problems after the incidents, each with its evidence', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { type NodeBranch, children } from '../../client/src/views/nodes/branches.ts';
-import { memberText, titleText, roleChangeText } from '../../client/src/words.ts';
+import { correlationTitleWithWindow, memberText, roleChangeText } from '../../client/src/labels.ts';
+import { children, type NodeBranch } from '../../client/src/views/nodes/branches.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
@@ -27,8 +27,8 @@ function rowsOf(answer: NodesAnswer, branch?: NodeBranch, indent = ''): string[]
 
 function labelOf(row: NodeBranch): string {
   switch (row.kind) {
-    case 'stretch':
-      return row.stretch.title;
+    case 'period':
+      return row.period.title;
     case 'node':
       return `node ${row.node.name}`;
     case 'log':
@@ -37,7 +37,7 @@ function labelOf(row: NodeBranch): string {
       return `role ${row.role.role}${row.isOneDay ? '' : ' on its day'}`;
     case 'fact':
       return `${row.fact.what} ${row.fact.value}`;
-    case 'place':
+    case 'location':
       return `place ${row.at.uri.split('/').at(-1) ?? ''}:${(row.at.line ?? NaN) + 1}`;
     default:
       return row.kind;
@@ -135,8 +135,11 @@ describe('the description of a server', () => {
       member: { ...member, address: 'a\nb' },
     };
     const answer = { pivot, window: { from: 0, to: 0, reason: '±5 s' } } as unknown as Correlation;
-    assert.equal(titleText(answer), 'Around 08:00:00.000 +08:00 · server 8 (follower) · ±5 s');
+    assert.equal(
+      correlationTitleWithWindow(answer),
+      'Around 08:00:00.000 +08:00 · server 8 (follower) · ±5 s',
+    );
     const withoutMyid = { ...answer, pivot: { ...answer.pivot, node: 'a\nb', member: { name: 'a\nb' } } };
-    assert.equal(titleText(withoutMyid), 'Around 08:00:00.000 +08:00 · a b · ±5 s');
+    assert.equal(correlationTitleWithWindow(withoutMyid), 'Around 08:00:00.000 +08:00 · a b · ±5 s');
   });
 });

@@ -2,8 +2,14 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { causesOf, HIDDEN_LOGS, lineLabel, messageOf, otherLogs } from '../../client/src/views/pickLines.ts';
-import { aroundText } from '../../client/src/words.ts';
+import { correlationTitle } from '../../client/src/labels.ts';
+import {
+  causeLinesOf,
+  groupOtherLogs,
+  HIDDEN_LOGS,
+  lineLabel,
+  shortMessage,
+} from '../../client/src/views/pickLines.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { evidence } from '../../server/src/features/correlate/evidence.ts';
 import { withWhatHappened } from '../../server/src/features/correlate/whatHappened.ts';
@@ -36,7 +42,9 @@ const nameOf = (uri: string): string => uri.split('/').slice(-2).join('/');
 const keyLabels = (answer: Correlation): string[] =>
   (answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer));
 const otherNames = (answer: Correlation, unfolded: string[] = []): string[] =>
-  otherLogs(answer, new Set(unfolded)).shown.map((log) => ('parts' in log ? log.words : nameOf(log.uri)));
+  groupOtherLogs(answer, new Set(unfolded)).shown.map((log) =>
+    'parts' in log ? log.words : nameOf(log.uri),
+  );
 
 /** A GC pause that ends at a time. */
 const pause = (end: string, ms: number): string =>
@@ -47,7 +55,7 @@ describe('the key lines of a read timeout', () => {
 
   it('are five in time order, each with distance, server, place and message', async () => {
     const answer = await request;
-    assert.equal(aroundText(answer), 'Around 17:49:46.803 +08:00 · server 5 (leader)');
+    assert.equal(correlationTitle(answer), 'Around 17:49:46.803 +08:00 · server 5 (leader)');
     assert.deepEqual(keyLabels(answer), [
       '−10.0 s  server 4  quorum.pcap:845',
       '−9.2 s  server 4  gc.log:201',
@@ -55,7 +63,7 @@ describe('the key lines of a read timeout', () => {
       '+6.5 s  server 4  zookeeper.log:216',
       '+6.5 s  server 4  zookeeper.log:281',
     ]);
-    const [packet, gc, , exception] = (answer.keyLines ?? []).map(messageOf);
+    const [packet, gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
     assert.match(packet ?? '', /^No data from server 4 for 16\.5 s, only TCP ACKs · /);
     assert.match(gc ?? '', /^Full GC \(Allocation Failure\) 15\.747 s/);
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
@@ -80,7 +88,7 @@ describe('the key lines of a read timeout', () => {
       'apps/backup-b.log',
       'apps/backup-a.log',
     ]);
-    const { silent, copies } = otherLogs(answer, new Set());
+    const { silent, copies } = groupOtherLogs(answer, new Set());
     assert.equal(copies.length, 5);
     assert.equal(otherNames(answer, [HIDDEN_LOGS]).length, 4 + copies.length + silent.length);
   });
@@ -91,16 +99,16 @@ describe('the message in a row', () => {
     const text =
       'Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out';
     assert.equal(
-      messageOf({ text }),
+      shortMessage({ text }),
       'SocketTimeoutException: Read timed out · Unexpected exception causing shutdown while sock still open',
     );
   });
 
   it('names the ends of a packet by their servers, and leaves host names alone', () => {
     const named = '10.0.0.5:2888 (server 5) > 10.0.0.4:35690 (server 4) [F.] length 0';
-    assert.equal(messageOf({ text: '', named }), 'server 5 > server 4 [F.] length 0');
+    assert.equal(shortMessage({ text: '', named }), 'server 5 > server 4 [F.] length 0');
     const text = 'Cannot open channel to 2 at election address zk2.example.internal:3888';
-    assert.equal(messageOf({ text }), text);
+    assert.equal(shortMessage({ text }), text);
   });
 });
 
@@ -114,7 +122,7 @@ describe('ranking', () => {
       'zk-3/zookeeper.log': zookeeperLine('10:00:10,500', 'business as usual'),
       'zk-4/zookeeper.log': zookeeperLine('10:00:13,000', 'an unknown failure', 'ERROR'),
     });
-    assert.deepEqual(answer.keyLines?.map(messageOf), ['an unknown failure']);
+    assert.deepEqual(answer.keyLines?.map(shortMessage), ['an unknown failure']);
     assert.deepEqual(otherNames(answer), ['zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
     const { keyLines: _unknownYet, ...first } = answer;
     assert.deepEqual(otherNames(first), ['zk-4/zookeeper.log', 'zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
@@ -174,7 +182,7 @@ describe('a line that reports a duration', () => {
       ['zk-1/gc.log', 'zk-2/gc.log'],
     );
     assert.deepEqual(
-      causesOf(answer).map(({ title, effect }) => [title, effect]),
+      causeLinesOf(answer).map(({ title, effect }) => [title, effect]),
       [['JVM pause 0.25 s · zk-1', 'covers 0.25 s of the reported 0.4 s · Young GC (Allocation Failure)']],
     );
   });
@@ -188,13 +196,13 @@ describe('a line that reports a duration', () => {
   it('does not promote a pause that ended before the duration began', async () => {
     const answer = await among({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.500', 450) });
     assert.deepEqual(order(answer), ['zk-2/zookeeper.log', 'zk-1/gc.log']);
-    assert.deepEqual([answer.overlappingPauses, answer.keyLines, causesOf(answer)], [undefined, [], []]);
+    assert.deepEqual([answer.overlappingPauses, answer.keyLines, causeLinesOf(answer)], [undefined, [], []]);
   });
 
   it('does not call a small overlap the cause', async () => {
     const answer = await among({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.800', 60) });
     assert.deepEqual(keyLabels(answer), ['−260 ms  zk-1  gc.log:1']);
-    assert.deepEqual(causesOf(answer), []);
+    assert.deepEqual(causeLinesOf(answer), []);
   });
 
   it('does not rank a pause monitor line against itself', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
-import { HIDDEN_LOGS, lineLabel, otherLogs } from '../../client/src/views/pickLines.ts';
+import { groupOtherLogs, HIDDEN_LOGS, lineLabel } from '../../client/src/views/pickLines.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -33,7 +33,7 @@ async function correlateIn(context: TestContext, excerpts: readonly string[]): P
 /** The labels of the pick's rows that lead to a line. */
 const rowsOf = (answer: Correlation, unfolded: readonly string[] = []): string[] => [
   ...(answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer)),
-  ...otherLogs(answer, new Set(unfolded)).shown.flatMap((row) =>
+  ...groupOtherLogs(answer, new Set(unfolded)).shown.flatMap((row) =>
     ('parts' in row ? row.parts : [row]).map(({ uri, nearest }) => lineLabel(uri, nearest, answer)),
   ),
 ];
@@ -42,7 +42,7 @@ describe('the rows of Correlate in notes', () => {
   it('are the excerpts that are near, with their line in the notes', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...FAR]);
     assert.deepEqual(rowsOf(answer), ['+268 ms  server 2  notes.md:8']);
-    assert.equal(otherLogs(answer, new Set()).silent.length, FAR.length);
+    assert.equal(groupOtherLogs(answer, new Set()).silent.length, FAR.length);
   });
 
   it('include the excerpts of other days once those are unfolded', async (context) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { chartsFor } from '../../client/src/webview/chartOrder.ts';
+import { orderCharts } from '../../client/src/webview/chartOrder.ts';
 import { HEAP_AFTER_GC, TRANSACTIONS } from '../../server/src/log/measure.ts';
 
 describe('the order of the charts', () => {
@@ -8,12 +8,12 @@ describe('the order of the charts', () => {
 
   it('puts the network charts first for a network fault', () =>
     assert.deepEqual(
-      chartsFor(charts, { kind: 'network' }).map(({ name }) => name),
+      orderCharts(charts, { kind: 'network' }).map(({ name }) => name),
       ['RetransTotal', 'silent', HEAP_AFTER_GC, TRANSACTIONS],
     ));
 
   it('is unchanged for other causes, and without an incident', () => {
-    assert.deepEqual(chartsFor(charts, { kind: 'jvm-pause' }), charts);
-    assert.deepEqual(chartsFor(charts, undefined), charts);
+    assert.deepEqual(orderCharts(charts, { kind: 'jvm-pause' }), charts);
+    assert.deepEqual(orderCharts(charts, undefined), charts);
   });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { config } from '@vscode/l10n';
 import { valueText } from '../../client/src/webview/chartTexts.ts';
-import { nearest } from '../../client/src/webview/counts.ts';
+import { nearestTime } from '../../client/src/webview/counts.ts';
 import type { ChartModel } from '../../client/src/webview/model.ts';
 import { axisTop, barMs, seriesInView, valueAt } from '../../client/src/webview/series.ts';
 
@@ -20,12 +20,12 @@ const chart: ChartModel = {
   leftOut: [],
   lines: [first, second],
 };
-const frame = (from: number, to: number) => ({ view: { from: from * 1000, to: to * 1000 }, width: 1_180 });
+const viewport = (from: number, to: number) => ({ view: { from: from * 1000, to: to * 1000 }, width: 1_180 });
 
 describe('a chart of the timeline', () => {
   it('highlights the chosen server if it has values in view, else the highest', () => {
     const highlighted = (chosen: string, from: number): string | undefined =>
-      seriesInView(chart, chosen, frame(from, from + 100))[0]?.line.node;
+      seriesInView(chart, chosen, viewport(from, from + 100))[0]?.line.node;
     assert.deepEqual(
       [highlighted('zk-1', 0), highlighted('zk-3', 0), highlighted('zk-1', 450), highlighted('zk-1', 600)],
       ['zk-1', 'zk-2', 'zk-2', undefined],
@@ -33,7 +33,7 @@ describe('a chart of the timeline', () => {
   });
 
   it('has the same sums in its bars and in its tooltip', () => {
-    const far = frame(0, 3_000);
+    const far = viewport(0, 3_000);
     assert.equal(barMs(far), 10_000);
     assert.equal(seriesInView(chart, 'zk-1', far)[0]?.max, 5);
     assert.deepEqual(
@@ -60,7 +60,7 @@ describe('a chart of the timeline', () => {
 it('the pointer snaps to the nearest mark within reach', () => {
   const times = Float64Array.of(100, 110);
   assert.deepEqual(
-    [96, 106, 114, 116].map((at) => nearest(times, at, 5)),
+    [96, 106, 114, 116].map((at) => nearestTime(times, at, 5)),
     [100, 110, 110, undefined],
   );
 });

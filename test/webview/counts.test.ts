@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { countEach, Pauses } from '../../client/src/webview/counts.ts';
-import { panned, stacked, clampSpan, withMargin, zoomed } from '../../client/src/webview/span.ts';
-import { ZoneTimes } from '../../client/src/webview/times.ts';
+import { countPerPixel, Pauses } from '../../client/src/webview/counts.ts';
+import {
+  clampSpan,
+  distributeOverRows,
+  panSpan,
+  withMargin,
+  zoomSpan,
+} from '../../client/src/webview/span.ts';
+import { TimeFormatter } from '../../client/src/webview/times.ts';
 import { packTimes, unpackTimes } from '../../server/src/protocol/packedTimes.ts';
 
 /** Yields deterministic pseudo-random numbers. */
@@ -25,7 +31,7 @@ describe('times in pixels', () => {
       const view = { from, to: from + width * (1 + Math.floor(next() * 40)) };
       const perPixel = (view.to - view.from) / width;
       const counts = new Float64Array(width);
-      const max = countEach(times, view, counts);
+      const max = countPerPixel(times, view, counts);
       const plain = counts.map(
         (_, pixel) =>
           times.filter((at) => at >= from + pixel * perPixel && at < from + (pixel + 1) * perPixel).length,
@@ -61,7 +67,7 @@ describe('the visible range', () => {
   const whole = { from: 0, to: 1_000 };
 
   it('keeps the instant under the pointer in place when zooming', () => {
-    const near = zoomed({ from: 200, to: 600 }, 0.5, 300, whole);
+    const near = zoomSpan({ from: 200, to: 600 }, 0.5, 300, whole);
     assert.deepEqual(near, { from: 250, to: 450 });
   });
 
@@ -72,12 +78,12 @@ describe('the visible range', () => {
       [15, 25],
       [30, 40],
     ].map(([from = 0, to = 0]) => ({ from, to }));
-    assert.deepEqual(stacked(spans, 2), [[spans[0]], [spans[1], spans[3]]]);
+    assert.deepEqual(distributeOverRows(spans, 2), [[spans[0]], [spans[1], spans[3]]]);
   });
 
   it('stays within the logs', () => {
-    assert.deepEqual(panned({ from: 100, to: 300 }, -2, whole), { from: 0, to: 200 });
-    assert.deepEqual(zoomed({ from: 100, to: 300 }, 100, 200, whole), whole);
+    assert.deepEqual(panSpan({ from: 100, to: 300 }, -2, whole), { from: 0, to: 200 });
+    assert.deepEqual(zoomSpan({ from: 100, to: 300 }, 100, 200, whole), whole);
     assert.deepEqual(clampSpan({ from: 990, to: 1_200 }, whole), { from: 790, to: 1_000 });
     assert.deepEqual(withMargin({ from: 400, to: 500 }, 0.3, whole), { from: 370, to: 530 });
   });
@@ -86,7 +92,7 @@ describe('the visible range', () => {
 describe('the axis', () => {
   it('has round local times, also across the end of daylight saving time', () => {
     const end = Date.UTC(2026, 9, 25, 1);
-    const times = new ZoneTimes({
+    const times = new TimeFormatter({
       name: 'Europe/Berlin',
       offsets: [
         { from: end - 86_400_000, minutes: 120 },
@@ -98,6 +104,6 @@ describe('the axis', () => {
       ['02:59:59.999', '02:00:00.000', '+01:00'],
     );
     const ticks = times.ticks({ from: end - 7_200_000, to: end - 3_600_000 }, 660);
-    assert.deepEqual(ticks.map(({ words }) => words).slice(0, 3), ['01:00', '01:15', '01:30']);
+    assert.deepEqual(ticks.map(({ label }) => label).slice(0, 3), ['01:00', '01:15', '01:30']);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { stallText } from '../../client/src/webview/words.ts';
+import { stallText } from '../../client/src/webview/labels.ts';
 
 it('a stall is called a pause or a freeze only if its cause is known', () => {
   const causes = ['gc', 'process', 'unknown'] as const;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { ZoneTimes } from '../../client/src/webview/times.ts';
+import { TimeFormatter } from '../../client/src/webview/times.ts';
 
 /** Returns the ticks of a span as `label = hours since its start`. */
 function ticks(from: string, hours: number, changes: string, minutes: readonly [number, number]): string[] {
@@ -9,21 +9,21 @@ function ticks(from: string, hours: number, changes: string, minutes: readonly [
     { from: begin, minutes: minutes[0] },
     { from: Date.parse(changes), minutes: minutes[1] },
   ];
-  const times = new ZoneTimes({ name: 'Europe/Berlin', offsets });
+  const times = new TimeFormatter({ name: 'Europe/Berlin', offsets });
   return times
     .ticks({ from: begin, to: begin + hours * 3_600_000 }, 1_000)
-    .map(({ at, words }) => `${words} = ${(at - begin) / 3_600_000}`);
+    .map(({ at, label }) => `${label} = ${(at - begin) / 3_600_000}`);
 }
 
 describe('the time axis', () => {
   it('shows the date at the end of a span only if it differs', () => {
-    const times = new ZoneTimes({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
+    const times = new TimeFormatter({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
     assert.equal(times.end({ from: 0, to: 3_600_000 }), '01:00:00.000');
     assert.equal(times.end({ from: 0, to: 90_000_000 }), '1970-01-02 01:00:00.000');
   });
 
   it('leaves room for each label, whatever the span', () => {
-    const times = new ZoneTimes({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
+    const times = new TimeFormatter({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
     for (let to = 100; to < 1e9; to *= 1.1) {
       const { length } = times.ticks({ from: 0, to }, 1_240);
       assert.ok(length >= 3 && length <= 17, `${length} ticks in ${to} ms`);
@@ -31,7 +31,7 @@ describe('the time axis', () => {
   });
 
   it('has at least two labels when it is narrow', () => {
-    const times = new ZoneTimes({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
+    const times = new TimeFormatter({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
     for (let length = 100; length < 1e9; length *= 1.1)
       assert.ok(times.ticks({ from: 1_234, to: 1_234 + length }, 240).length >= 2, `${length} ms`);
   });

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type NamedLog, requests } from '#protocol';
+import { escapeLabel } from '../labels.ts';
 import { activeFile } from '../openTabs.ts';
 import { withProgress } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
-import { placeInLog } from '../slices.ts';
-import { plainLabel } from '../words.ts';
+import { locationInLog } from '../slices.ts';
 
 /**
  * Returns the log that a command applies to: the given file, or else the active one, whatever its size.
@@ -16,25 +16,25 @@ import { plainLabel } from '../words.ts';
 export async function chooseLog(
   services: Services,
   title: string,
-  given?: vscode.Uri,
+  requestedFile?: vscode.Uri,
 ): Promise<vscode.Uri | undefined> {
-  const shown = given ?? activeFile();
-  const file = shown && placeInLog(shown, 0).uri;
-  const found = await withProgress(t('Looking for logs…'), async (token) => {
-    const refusal = file && (await services.slices.howToShow(file)).refusal;
+  const document = requestedFile ?? activeFile();
+  const file = document && locationInLog(document, 0).uri;
+  const result = await withProgress(t('Looking for logs…'), async (token) => {
+    const refusal = file && (await services.slices.requestLogInfo(file)).refusal;
     if (file && refusal === undefined) return { logs: [], refusal };
     const client = await services.server.client();
     return { logs: await client.sendRequest<NamedLog[]>(requests.logs, {}, token), refusal };
   });
-  if (!found) return undefined;
-  if (file && found.refusal === undefined) return file;
-  if (found.logs.length === 0) {
+  if (!result) return undefined;
+  if (file && result.refusal === undefined) return file;
+  if (result.logs.length === 0) {
     void vscode.window.showInformationMessage(
       t('No supported log was found. Open a log, or the folder that contains the logs of all servers.'),
     );
     return undefined;
   }
-  const picked = await vscode.window.showQuickPick(found.logs.map(rowOf), {
+  const picked = await vscode.window.showQuickPick(result.logs.map(rowOf), {
     title,
     placeHolder: t('Select a log'),
     matchOnDescription: true,
@@ -43,7 +43,7 @@ export async function chooseLog(
 }
 
 const rowOf = ({ uri, name, format, bytes }: NamedLog): vscode.QuickPickItem & { readonly uri: string } => ({
-  label: plainLabel(name),
+  label: escapeLabel(name),
   description: `${format} · ${sizeText(bytes)}`,
   uri,
 });

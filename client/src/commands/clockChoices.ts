@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type ClocksAnswer, formatDelta, formatSpan, type NodeClock, zoneLabel } from '#protocol';
-import { plainLabel } from '../words.ts';
-import { type ClockSettings, keysOf } from './clockSettings.ts';
+import { escapeLabel } from '../labels.ts';
+import { type ClockSettings, serverSettingsKeys } from './clockSettings.ts';
 
 /** A row that changes the settings of a clock. */
 export interface ClockChoice extends vscode.QuickPickItem {
@@ -13,13 +13,15 @@ export interface ClockChoice extends vscode.QuickPickItem {
   readonly apply?: () => Promise<{ changed: Partial<ClockSettings>; message: string } | undefined>;
 }
 
-const without = (
+const omitKeys = (
   settings: Readonly<Record<string, string>>,
   keys: readonly string[],
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => !keys.includes(key)));
 
-/** Offers the time zone or clock offset that the messages between servers show for a log. */
+/**
+ * Returns the choices that apply the time zone or clock offset measured from the messages between servers.
+ */
 export function measuredChoices(
   { nodes, reference }: ClocksAnswer,
   uri: vscode.Uri,
@@ -28,8 +30,8 @@ export function measuredChoices(
 ): ClockChoice[] {
   const node = nodes.find(({ logs }) => logs.some((log) => log.uri === uri.toString()));
   if (!node) return [];
-  const name = plainLabel(node.myid === undefined ? node.node : `${node.myid} · ${node.node}`);
-  const keys = keysOf(
+  const name = escapeLabel(node.myid === undefined ? node.node : `${node.myid} · ${node.node}`);
+  const keys = serverSettingsKeys(
     node.node,
     node.logs.map((log) => log.uri),
   );
@@ -38,7 +40,7 @@ export function measuredChoices(
     return [
       {
         label: `$(globe) ${t('Use time zone {1} for {0}', name, measuredZone.name)}`,
-        description: plainLabel(measuredZone.reason),
+        description: escapeLabel(measuredZone.reason),
         apply: () =>
           Promise.resolve({
             changed: { zones: { ...zones, [key]: measuredZone.name } },
@@ -47,7 +49,7 @@ export function measuredChoices(
       },
     ];
   const offset = offsetToSet(node);
-  const referenceName = reference ? plainLabel(reference.node) : '';
+  const referenceName = reference ? escapeLabel(reference.node) : '';
   const choices: ClockChoice[] = [];
   if (offset !== undefined && Math.abs(offset - node.offsetMs) >= 1)
     choices.push({
@@ -56,15 +58,15 @@ export function measuredChoices(
           ? t('Correct the clock of {0} by {1}', name, formatDelta(-offset))
           : t('Save the automatic correction of {0} ({1}) as a setting', name, formatDelta(-offset))
       }`,
-      description: plainLabel(node.words),
+      description: escapeLabel(node.words),
       ...(reference
-        ? { detail: plainLabel(t('Measured against {0}: {1}', referenceName, reference.reason)) }
+        ? { detail: escapeLabel(t('Measured against {0}: {1}', referenceName, reference.reason)) }
         : {}),
       apply: () =>
         Promise.resolve({
           changed: {
             clockOffsets: {
-              ...without(clockOffsets, keys),
+              ...omitKeys(clockOffsets, keys),
               ...Object.fromEntries(
                 keys.map((settingKey) => [settingKey, `${offset >= 0 ? '+' : ''}${offset}ms`]),
               ),
@@ -79,7 +81,7 @@ export function measuredChoices(
           ),
         }),
     });
-  else choices.push({ label: `$(info) ${name}: ${plainLabel(node.words)}` });
+  else choices.push({ label: `$(info) ${name}: ${escapeLabel(node.words)}` });
   const configuredKeys = keys.filter((settingKey) => settingKey in clockOffsets);
   if (configuredKeys.length > 0)
     choices.push({
@@ -87,7 +89,7 @@ export function measuredChoices(
       description: clockOffsets[configuredKeys[0] ?? ''] ?? '',
       apply: () =>
         Promise.resolve({
-          changed: { clockOffsets: without(clockOffsets, keys) },
+          changed: { clockOffsets: omitKeys(clockOffsets, keys) },
           message: t('The clock offset of {0} was removed.', name),
         }),
     });
@@ -100,7 +102,7 @@ function offsetToSet({ skew }: NodeClock): number | undefined {
   return Math.round((skew.from + skew.to) / 2);
 }
 
-/** Asks the user for an offset. */
+/** Returns the choice that asks the user to enter an offset. */
 export const offsetChoice = (key: string, { clockOffsets }: ClockSettings): ClockChoice => ({
   label: `$(watch) ${t('Enter a clock offset…')}`,
   description: t('for example +3.2s (ahead) or -47.5s (behind)'),
@@ -123,7 +125,7 @@ export const offsetChoice = (key: string, { clockOffsets }: ClockSettings): Cloc
         value.startsWith('-')
           ? 'Timestamps of {0} are corrected for a clock that is {1} behind.'
           : 'Timestamps of {0} are corrected for a clock that is {1} ahead.',
-        plainLabel(key),
+        escapeLabel(key),
         value.replace(/^[+-]/, ''),
       ),
     };
@@ -133,18 +135,18 @@ export const offsetChoice = (key: string, { clockOffsets }: ClockSettings): Cloc
 /** Lists all time zones, starting with those of the other logs. */
 export function zoneChoices(
   key: string,
-  inUse: string | undefined,
+  zoneInUse: string | undefined,
   zonesOfOtherLogs: readonly string[],
   { zones }: ClockSettings,
 ): ClockChoice[] {
-  const configured = zones[key];
+  const configuredZone = zones[key];
   const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const name = plainLabel(key);
-  const current = inUse && zoneLabel(inUse);
-  const others = zonesOfOtherLogs.map(zoneLabel);
-  const choose = (zone: string): ClockChoice => ({
+  const name = escapeLabel(key);
+  const currentZone = zoneInUse && zoneLabel(zoneInUse);
+  const otherZones = zonesOfOtherLogs.map(zoneLabel);
+  const zoneChoice = (zone: string): ClockChoice => ({
     label: zone,
-    ...(zone === current && { description: t('in use') }),
+    ...(zone === currentZone && { description: t('in use') }),
     apply: () =>
       Promise.resolve({
         changed: { zones: { ...zones, [key]: zone } },
@@ -152,22 +154,22 @@ export function zoneChoices(
       }),
   });
   return [
-    ...(configured
+    ...(configuredZone
       ? [
           {
             label: `$(discard) ${t('Remove the time zone setting')}`,
-            description: configured,
+            description: configuredZone,
             apply: () =>
               Promise.resolve({
-                changed: { zones: without(zones, [key]) },
+                changed: { zones: omitKeys(zones, [key]) },
                 message: t('The time zone setting of {0} was removed.', name),
               }),
           },
         ]
       : []),
-    ...[...new Set([...(current ? [current] : []), ...others, 'UTC', localZone])].map((zone) => ({
-      ...(others.includes(zone) && { description: t('used by other logs') }),
-      ...choose(zone),
+    ...[...new Set([...(currentZone ? [currentZone] : []), ...otherZones, 'UTC', localZone])].map((zone) => ({
+      ...(otherZones.includes(zone) && { description: t('used by other logs') }),
+      ...zoneChoice(zone),
     })),
     {
       label: `$(edit) ${t('Enter a UTC offset…')}`,
@@ -179,10 +181,10 @@ export function zoneChoices(
           validateInput: (text) =>
             /^[+-]\d\d:\d\d$/.test(text) ? undefined : t('Enter an offset such as +08:00 or -05:00.'),
         });
-        return offset === undefined ? undefined : choose(offset).apply?.();
+        return offset === undefined ? undefined : zoneChoice(offset).apply?.();
       },
     },
     { label: '', kind: vscode.QuickPickItemKind.Separator },
-    ...Intl.supportedValuesOf('timeZone').map(choose),
+    ...Intl.supportedValuesOf('timeZone').map(zoneChoice),
   ];
 }

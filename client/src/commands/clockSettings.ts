@@ -24,10 +24,10 @@ export async function storeClockSettings(changed: Partial<ClockSettings>): Promi
 }
 
 /**
- * Returns a log's settings key: its path in the workspace, or its full path if that is a bare name that other
- * logs may share.
+ * Returns a log's key in the clock settings: its path in the workspace. A bare file name may match other logs
+ * too, so then the full path is used.
  */
-export function keyOf(uri: vscode.Uri): string {
+export function settingsKeyOf(uri: vscode.Uri): string {
   if (uri.scheme !== 'file') return uri.toString();
   const relative = vscode.workspace.asRelativePath(uri, false);
   return relative.includes('/') ? relative : uri.fsPath;
@@ -37,8 +37,8 @@ export function keyOf(uri: vscode.Uri): string {
  * Returns the settings keys of a server's logs: its name if a folder of that name contains them all, or else
  * one key per log.
  */
-export function keysOf(node: string, uris: readonly string[]): string[] {
+export function serverSettingsKeys(node: string, uris: readonly string[]): string[] {
   const logs = uris.map((uri) => vscode.Uri.parse(uri));
   const isFolder = logs.every(({ path }) => path.includes(`/${node}/`));
-  return isFolder ? [node] : logs.map(keyOf);
+  return isFolder ? [node] : logs.map(settingsKeyOf);
 }

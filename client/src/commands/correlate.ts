@@ -1,15 +1,15 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { CorrelateParams } from '#protocol';
-import { requestCorrelation } from '../serverRequests.ts';
-import { fileOf, type EditorPlace } from '../correlations.ts';
+import { type EditorLocation, fileOf } from '../correlations.ts';
 import { isHandledLog } from '../languageClient.ts';
+import { editorLineOf, isInView, revealMessage } from '../openAt.ts';
+import { requestCorrelation } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
-import { isInView, lineIn, revealMessage } from '../openAt.ts';
-import { pickLanding } from '../views/correlationPick.ts';
-import { opensBelow } from '../views/landingGroup.ts';
-import { foldOrigin } from '../views/landingLine.ts';
+import { pickCorrelatedLog } from '../views/correlationPick.ts';
+import { foldOrigin } from '../views/jumpDecorations.ts';
 import { editorIn } from '../views/layout.ts';
+import { opensBelow } from '../views/otherLogsGroup.ts';
 
 /** The command's argument: from a link or code lens, the line-number menu (1-based), or an editor menu. */
 export type CorrelateArgument =
@@ -23,7 +23,7 @@ export async function correlateAroundThisLine(
   services: Services,
   argument: CorrelateArgument,
 ): Promise<void> {
-  const origin = originOf(argument) ?? (await lineBesideWalkthrough(argument));
+  const origin = originOf(argument) ?? (await originFromWalkthrough(argument));
   if (!origin) {
     void vscode.window.showWarningMessage(
       t(
@@ -32,14 +32,14 @@ export async function correlateAroundThisLine(
     );
     return;
   }
-  const where = { uri: origin.uri.toString(), line: origin.line, ...textNotSynchronised(origin.uri) };
-  await correlateAndPick(services, where, origin);
+  const params = { uri: origin.uri.toString(), line: origin.line, ...unsyncedText(origin.uri) };
+  await correlateAndPick(services, params, origin);
 }
 
 /**
  * Returns the text of an untitled document that the server does not have, such as pasted lines in plain text.
  */
-function textNotSynchronised(uri: vscode.Uri): { text?: string } {
+function unsyncedText(uri: vscode.Uri): { text?: string } {
   const document = vscode.workspace.textDocuments.find(
     (candidate) => candidate.uri.toString() === uri.toString(),
   );
@@ -50,14 +50,14 @@ function textNotSynchronised(uri: vscode.Uri): { text?: string } {
 export async function correlateAndPick(
   services: Services,
   params: CorrelateParams,
-  origin: EditorPlace | undefined,
+  origin: EditorLocation | undefined,
 ): Promise<void> {
   const answer = await requestCorrelation(services.server, params);
   if (!answer) return;
   const { correlations } = services;
   const column = vscode.window.tabGroups.activeTabGroup.viewColumn;
   if (origin) correlations.rememberOrigin({ ...origin, column });
-  correlations.askingColumn = column;
+  correlations.originColumn = column;
   correlations.set({ params, answer });
   if (answer.logs.length === 0) {
     void vscode.window.showWarningMessage(
@@ -69,52 +69,52 @@ export async function correlateAndPick(
   }
   // Toasts would cover the preview. They stay in the notification center.
   await vscode.commands.executeCommand('notifications.hideToasts');
-  const choice = await pickLanding(services, lineIn(editorIn(column), origin));
+  const choice = await pickCorrelatedLog(services, editorLineOf(editorIn(column), origin));
   if (choice === undefined) {
     correlations.mark(false);
     return;
   }
   if (choice === 'workspace') return correlateAndPick(services, { ...params, scope: 'workspace' }, undefined);
   correlations.moveTo(choice.uri);
-  correlations.askingColumn = choice.askingColumn ?? column;
+  correlations.originColumn = choice.originColumn ?? column;
   if (!opensBelow()) await showView(services.viewId);
   // The new group or the view may have pushed the starting line out of view.
-  const asking = editorIn(choice.askingColumn);
-  const line = lineIn(asking, origin);
-  if (!asking || line === undefined) return;
-  if (asking.document.languageId === 'zookeeper-log') foldOrigin(asking);
-  if (!isInView(asking, line))
-    asking.revealRange(new vscode.Range(line, 0, line, 0), vscode.TextEditorRevealType.InCenter);
+  const originEditor = editorIn(choice.originColumn);
+  const line = editorLineOf(originEditor, origin);
+  if (!originEditor || line === undefined) return;
+  if (originEditor.document.languageId === 'zookeeper-log') foldOrigin(originEditor);
+  if (!isInView(originEditor, line))
+    originEditor.revealRange(new vscode.Range(line, 0, line, 0), vscode.TextEditorRevealType.InCenter);
 }
 
-/** Opens the Correlated Logs view, and centers the landing in the height that is left. */
+/** Opens the Correlated Logs view, and centers the cursor line in the editor, which is now shorter. */
 async function showView(viewId: string): Promise<void> {
-  const landing = vscode.window.activeTextEditor;
+  const editor = vscode.window.activeTextEditor;
   await vscode.commands.executeCommand(`${viewId}.focus`, { preserveFocus: true });
-  if (landing) revealMessage(landing, landing.selection.active.line);
+  if (editor) revealMessage(editor, editor.selection.active.line);
 }
 
-function originOf(argument: CorrelateArgument): EditorPlace | undefined {
-  if (argument && 'lineNumber' in argument) return place(argument.uri, argument.lineNumber - 1);
-  if (argument && 'line' in argument) return place(fileOf(argument.uri), argument.line);
+function originOf(argument: CorrelateArgument): EditorLocation | undefined {
+  if (argument && 'lineNumber' in argument) return locationAt(argument.uri, argument.lineNumber - 1);
+  if (argument && 'line' in argument) return locationAt(fileOf(argument.uri), argument.line);
   const editor = vscode.window.activeTextEditor;
   if (!editor || (argument && argument.toString() !== editor.document.uri.toString())) return undefined;
-  return place(editor.document.uri, editor.selection.active.line);
+  return locationAt(editor.document.uri, editor.selection.active.line);
 }
 
 /** Focuses a log next to the walkthrough whose button was clicked, and returns its cursor line. */
-async function lineBesideWalkthrough(argument: CorrelateArgument): Promise<EditorPlace | undefined> {
+async function originFromWalkthrough(argument: CorrelateArgument): Promise<EditorLocation | undefined> {
   const { activeTextEditor, visibleTextEditors, tabGroups } = vscode.window;
   // An active log above 50 MB has a tab, but no editor that extensions can see.
-  const isTextInFront = tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputText;
-  if (argument || activeTextEditor || isTextInFront) return undefined;
+  const isTextTabActive = tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputText;
+  if (argument || activeTextEditor || isTextTabActive) return undefined;
   const editor = visibleTextEditors.find(({ document }) => isHandledLog(document));
   if (!editor) return undefined;
   // Otherwise a preview would replace the walkthrough.
   await vscode.commands.executeCommand('workbench.action.keepEditor');
   const { document, viewColumn, selection } = editor;
   await vscode.window.showTextDocument(document, { ...(viewColumn ? { viewColumn } : {}), selection });
-  return place(document.uri, selection.active.line);
+  return locationAt(document.uri, selection.active.line);
 }
 
-const place = (uri: vscode.Uri, line: number): EditorPlace => ({ uri, line, endLine: line });
+const locationAt = (uri: vscode.Uri, line: number): EditorLocation => ({ uri, line, endLine: line });

@@ -34,7 +34,7 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
       (answer) => {
         zone = answer;
         if (!answer) return;
-        box.prompt = promptIn(answer);
+        box.prompt = promptForZone(answer);
       },
       () => undefined,
     );
@@ -54,7 +54,7 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
   }
 }
 
-const promptIn = ({ name, assumed }: ZoneOfLog): string =>
+const promptForZone = ({ name, assumed }: ZoneOfLog): string =>
   assumed
     ? t('Enter a date and time. The default time zone is {0}, which is also assumed for the logs.', name)
     : t('Enter a date and time. The default time zone is {0}, which all logs use.', name);

@@ -3,23 +3,23 @@ import * as vscode from 'vscode';
 import { requests } from '#protocol';
 import { requestCorrelation } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
-import { placeOf } from '../correlations.ts';
+import { locationOfHit } from '../correlations.ts';
 import { openAt } from '../openAt.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import { columnBeside } from '../views/layout.ts';
-import { nothingCorrelated } from './jump.ts';
+import { noCorrelationMessage } from './jump.ts';
 
-/** Opens a hit of the view, in the active editor group or beside it. */
+/** Opens a log line of the Correlated Logs view, in the active editor group or the one next to it. */
 export async function openHit(
   services: Services,
   branch: HitBranch | undefined,
-  beside: boolean,
+  toSide: boolean,
 ): Promise<void> {
   const hit = branch?.hit ?? branch?.log.nearest;
   if (!branch || !hit) return;
   services.correlations.moveTo(branch.log.uri);
-  const column = beside ? { viewColumn: columnBeside() } : {};
-  await openAt(services.slices, placeOf(branch.log.uri, hit), { ...column, preview: true });
+  const column = toSide ? { viewColumn: columnBeside() } : {};
+  await openAt(services.slices, locationOfHit(branch.log.uri, hit), { ...column, preview: true });
 }
 
 /** Repeats the current correlation with a window `factor` times as wide. */
@@ -33,11 +33,11 @@ export async function repeatCorrelation(services: Services, factor: number): Pro
   if (answer) services.correlations.set({ params, answer });
 }
 
-/** Copies the current correlation as Markdown, with times in the pivot's time zone. */
+/** Copies the current correlation as Markdown, with times in the time zone of the starting line. */
 export async function copyEvidence(services: Services): Promise<void> {
   const { current } = services.correlations;
   if (!current) {
-    void vscode.window.showInformationMessage(nothingCorrelated());
+    void vscode.window.showInformationMessage(noCorrelationMessage());
     return;
   }
   const client = await services.server.client();

@@ -5,7 +5,7 @@ import type { Services } from '../services.ts';
 import { sessionIdAt, sessionIdIn } from './sessionIdInText.ts';
 
 /** The number of selected characters that are searched for an id. */
-const MAX_SELECTION = 100_000;
+const MAX_SELECTION_CHARACTERS = 100_000;
 
 /** Decodes the session id that is selected or under the cursor in any editor, or else one that the user enters. */
 export async function decodeSessionId({ page }: Services): Promise<EditorPage | undefined> {
@@ -25,11 +25,11 @@ export async function showSessionHistory(
 function idInEditor(editor: vscode.TextEditor | undefined): string | undefined {
   if (!editor) return undefined;
   const { document, selection } = editor;
-  // The line comes first: a double click selects neither a minus sign nor a whole id with separators.
+  // Search the line before the selection: a double click omits a minus sign, and stops at a separator.
   const { line, character } = selection.start;
   return (
     sessionIdAt(document.lineAt(line).text, character) ??
-    sessionIdIn(document.getText(selection).slice(0, MAX_SELECTION))
+    sessionIdIn(document.getText(selection).slice(0, MAX_SELECTION_CHARACTERS))
   );
 }
 

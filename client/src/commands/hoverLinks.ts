@@ -5,7 +5,7 @@ import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
 
 /** A position in a document. Line and column are 0-based, and columns count UTF-16 units. */
-export interface PlaceArgument {
+export interface PositionArgument {
   readonly uri: string;
   readonly line: number;
   readonly character: number;
@@ -16,9 +16,9 @@ export interface TextArgument {
 }
 
 /** Shows the references to the id or address at a position. */
-export async function findReferencesAt({ uri, line, character }: PlaceArgument): Promise<void> {
-  const place = new vscode.Position(line, character);
-  const selection = new vscode.Range(place, place);
+export async function findReferencesAt({ uri, line, character }: PositionArgument): Promise<void> {
+  const position = new vscode.Position(line, character);
+  const selection = new vscode.Range(position, position);
   await vscode.window.showTextDocument(vscode.Uri.parse(uri), { selection });
   await vscode.commands.executeCommand('editor.action.goToReferences');
 }

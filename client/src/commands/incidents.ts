@@ -17,8 +17,8 @@ export async function correlateIncident(
   if (branch?.kind === 'line') return correlateLine(services, branch.line);
   if (branch?.kind !== 'incident') return;
   const { cause, lines, from } = branch.incident;
-  const at = cause.at ?? lines[0];
-  if (at) return correlateLine(services, at);
+  const location = cause.at ?? lines[0];
+  if (location) return correlateLine(services, location);
   await correlateAndPick(services, { time: new Date(from).toISOString() }, undefined);
 }
 

@@ -5,38 +5,38 @@ import type { Services } from '../services.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
-import { copyEvidence, openHit, repeatCorrelation } from './correlatedLogs.ts';
 import { correlateAroundTime } from './correlateAroundTime.ts';
+import { copyEvidence, openHit, repeatCorrelation } from './correlatedLogs.ts';
 import { decodeSessionId, showSessionHistory } from './decodeSessionId.ts';
 import { explain } from './explain.ts';
 import * as ids from './ids.ts';
-import { copyIncident, correlateIncident } from './incidents.ts';
-import { goBack, stepThroughLogs } from './jump.ts';
-import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
-import { mergeAround } from './mergeAround.ts';
-import type { LineArgument } from './momentOf.ts';
-import { openTcpmonSample, openSampleIncident } from './openSample.ts';
-import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import {
   copyText,
   copyWiresharkFilter,
   findReferencesAt,
   openLine,
-  type PlaceArgument,
+  type PositionArgument,
   type TextArgument,
 } from './hoverLinks.ts';
+import { copyIncident, correlateIncident } from './incidents.ts';
+import { goBack, stepThroughLogs } from './jump.ts';
+import type { LineArgument } from './lineTime.ts';
+import { mergeAround } from './mergeAround.ts';
+import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
+import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
+import { openSampleIncident, openTcpmonSample } from './openSample.ts';
 import { saveReport } from './saveReport.ts';
 import { type SearchArgument, searchPastHour } from './searchPast.ts';
 import { setClock } from './setClock.ts';
-import { openEvidence, rowOf, showPage } from './showPage.ts';
+import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
 import { showInTimeline, showTimeline } from './showTimeline.ts';
 
 /** The argument from a code lens at either end of a slice, or from a button in its editor title. */
-type SliceEnd = { readonly uri: string; readonly line: number } | vscode.Uri | undefined;
+type SliceEndArgument = { readonly uri: string; readonly line: number } | vscode.Uri | undefined;
 
 type CommandHandler = (services: Services, ...args: never[]) => Promise<unknown>;
 
-/** A row of the Incidents view, or a link of the page. */
+/** The argument from a row of the Incidents view, or from a link on the incident page. */
 type FindingTarget = IncidentBranch | PageTarget;
 
 /** Maps every command id to its handler. */
@@ -54,12 +54,12 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COPY_EVIDENCE]: (services) => copyEvidence(services),
   [ids.SET_CLOCK]: (services, uri: vscode.Uri | undefined) => setClock(services, uri),
   [ids.OPEN_AROUND]: (services, argument: SliceArgument) => openAroundThisTime(services, argument),
-  [ids.EARLIER]: (services, argument: SliceEnd) => stepSlice(services, 'earlier', argument),
-  [ids.LATER]: (services, argument: SliceEnd) => stepSlice(services, 'later', argument),
-  [ids.SHOW_IN_WHOLE_LOG]: (services, argument: SliceEnd) => showInWholeLog(services, argument),
+  [ids.EARLIER]: (services, argument: SliceEndArgument) => stepSlice(services, 'earlier', argument),
+  [ids.LATER]: (services, argument: SliceEndArgument) => stepSlice(services, 'later', argument),
+  [ids.SHOW_IN_WHOLE_LOG]: (services, argument: SliceEndArgument) => showInWholeLog(services, argument),
   [ids.OPEN_BUNDLE]: (services, uri?: vscode.Uri, all?: vscode.Uri[]) => openLogBundle(services, uri, all),
   [ids.CLOSE_BUNDLE]: (services, branch?: BundleBranch) => closeLogBundle(services, branch),
-  [ids.FIND_REFERENCES]: (_services, argument: PlaceArgument) => findReferencesAt(argument),
+  [ids.FIND_REFERENCES]: (_services, argument: PositionArgument) => findReferencesAt(argument),
   [ids.COPY_TEXT]: (_services, argument: TextArgument) => copyText(argument),
   [ids.COPY_FILTER]: (_services, packets: unknown) => copyWiresharkFilter(packets),
   [ids.SESSION_HISTORY]: showSessionHistory,
@@ -68,12 +68,14 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.OPEN_LINE]: openLine,
   [ids.REFRESH_NODES]: (services) => services.nodes.refresh(),
   [ids.REFRESH_INCIDENTS]: (services) => services.incidents.refresh(),
-  [ids.CORRELATE_INCIDENT]: (services, found?: FindingTarget) =>
-    correlateIncident(services, rowOf(services, found)),
-  [ids.COPY_INCIDENT]: (services, found?: FindingTarget) => copyIncident(services, rowOf(services, found)),
+  [ids.CORRELATE_INCIDENT]: (services, target?: FindingTarget) =>
+    correlateIncident(services, toIncidentRow(services, target)),
+  [ids.COPY_INCIDENT]: (services, target?: FindingTarget) =>
+    copyIncident(services, toIncidentRow(services, target)),
   [ids.SHOW_PAGE]: showPage,
   [ids.OPEN_EVIDENCE]: openEvidence,
-  [ids.SHOW_TIMELINE]: (services, found?: FindingTarget) => showTimeline(services, rowOf(services, found)),
+  [ids.SHOW_TIMELINE]: (services, target?: FindingTarget) =>
+    showTimeline(services, toIncidentRow(services, target)),
   [ids.SHOW_IN_TIMELINE]: (services, argument: LineArgument) => showInTimeline(services, argument),
   [ids.MERGE_AROUND]: (services, argument: Parameters<typeof mergeAround>[1]) =>
     mergeAround(services, argument),

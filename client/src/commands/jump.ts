@@ -1,29 +1,30 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import type { EditorPlace } from '../correlations.ts';
+import type { EditorLocation } from '../correlations.ts';
+import { editorLineOf, isInView, openAt, openLine } from '../openAt.ts';
 import type { Services } from '../services.ts';
-import { isInView, lineIn, openAt, openLine } from '../openAt.ts';
-import { placeInLog } from '../slices.ts';
-import { landingGroup } from '../views/landingGroup.ts';
+import { locationInLog } from '../slices.ts';
 import { editorIn } from '../views/layout.ts';
+import { groupForOtherLogs } from '../views/otherLogsGroup.ts';
 
-/** Says that there is no correlation yet, and how to start one. */
-export const nothingCorrelated = (): string =>
+/** Returns the message that there is no correlation yet, and how to start one. */
+export const noCorrelationMessage = (): string =>
   t('There is no correlation yet. Put the cursor on a log line and run "Correlate Around This Line".');
 
 /**
  * Runs "Next Correlated Log" and "Previous Correlated Log", which cycle through the logs of the correlation.
  */
 export async function stepThroughLogs(services: Services, step: 1 | -1): Promise<void> {
-  const place = services.correlations.step(step);
-  if (!place) {
-    void vscode.window.showInformationMessage(nothingCorrelated());
+  const location = services.correlations.step(step);
+  if (!location) {
+    void vscode.window.showInformationMessage(noCorrelationMessage());
     return;
   }
-  const { askingColumn } = services.correlations;
-  if (place.isPivot) await returnTo(services, place, askingColumn);
-  else await openAt(services.slices, place, { viewColumn: await otherColumn(askingColumn), preview: true });
-  vscode.window.setStatusBarMessage(`$(target) ${place.words}`, 5_000);
+  const { originColumn } = services.correlations;
+  if (location.isPivot) await returnTo(services, location, originColumn);
+  else
+    await openAt(services.slices, location, { viewColumn: await otherColumn(originColumn), preview: true });
+  vscode.window.setStatusBarMessage(`$(target) ${location.statusText}`, 5_000);
 }
 
 /** Runs "Back to Where I Was": opens the line that the last correlation was started from. */
@@ -37,9 +38,9 @@ export async function goBack(services: Services): Promise<void> {
 }
 
 /** Returns the column for other logs: the active one, unless the correlation was started from it. */
-async function otherColumn(askingColumn: vscode.ViewColumn | undefined): Promise<vscode.ViewColumn> {
+async function otherColumn(originColumn: vscode.ViewColumn | undefined): Promise<vscode.ViewColumn> {
   const { viewColumn } = vscode.window.tabGroups.activeTabGroup;
-  return viewColumn === askingColumn ? landingGroup() : viewColumn;
+  return viewColumn === originColumn ? groupForOtherLogs() : viewColumn;
 }
 
 /**
@@ -48,21 +49,23 @@ async function otherColumn(askingColumn: vscode.ViewColumn | undefined): Promise
  */
 async function returnTo(
   { slices }: Services,
-  place: EditorPlace,
+  location: EditorLocation,
   column: vscode.ViewColumn | undefined,
 ): Promise<void> {
   const { all } = vscode.window.tabGroups;
-  const logOf = (uri: vscode.Uri): string => placeInLog(uri, 0).uri.toString();
-  const withLog = all.filter(({ tabs }) =>
-    tabs.some(({ input }) => input instanceof vscode.TabInputText && logOf(input.uri) === logOf(place.uri)),
+  const logOf = (uri: vscode.Uri): string => locationInLog(uri, 0).uri.toString();
+  const groupsWithLog = all.filter(({ tabs }) =>
+    tabs.some(
+      ({ input }) => input instanceof vscode.TabInputText && logOf(input.uri) === logOf(location.uri),
+    ),
   );
   const isColumn = ({ viewColumn }: vscode.TabGroup): boolean => viewColumn === column;
-  const target = withLog.find(isColumn) ?? withLog[0] ?? all.find(isColumn);
+  const target = groupsWithLog.find(isColumn) ?? groupsWithLog[0] ?? all.find(isColumn);
   const options = target ? { viewColumn: target.viewColumn } : {};
   const editor = editorIn(target?.viewColumn);
-  const line = lineIn(editor, place);
+  const line = editorLineOf(editor, location);
   if (!editor || line === undefined || !isInView(editor, line)) {
-    await openLine(slices, place, options);
+    await openLine(slices, location, options);
     return;
   }
   // Opening at a line would scroll if the line is near an edge of the editor.

@@ -1,10 +1,10 @@
 import type { MergedParams } from '#protocol';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
-import { type LineArgument, momentOf } from './momentOf.ts';
+import { type LineArgument, requestLineTime } from './lineTime.ts';
 
 /** The time shown on each side of a line. */
-const AROUND_MS = 10_000;
+const MARGIN_MS = 10_000;
 
 /**
  * Runs "Merge All Logs Around This Line", which shows all logs as one text around a line, an incident or a
@@ -18,8 +18,8 @@ export async function mergeAround(
   if (argument && 'kind' in argument) {
     if (argument.kind !== 'incident') return;
     const { from, to } = argument.incident;
-    return merged.show({ from: from - AROUND_MS / 2, to: to + AROUND_MS / 2, around: from });
+    return merged.show({ from: from - MARGIN_MS / 2, to: to + MARGIN_MS / 2, around: from });
   }
-  const { instant } = await momentOf(server, argument);
-  await merged.show({ from: instant - AROUND_MS, to: instant + AROUND_MS, around: instant });
+  const { instant } = await requestLineTime(server, argument);
+  await merged.show({ from: instant - MARGIN_MS, to: instant + MARGIN_MS, around: instant });
 }

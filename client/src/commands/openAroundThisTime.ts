@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type SliceAnswer, type SliceParams, type SlicePosition, sliceOf } from '#protocol';
+import { locationOfHit } from '../correlations.ts';
+import { escapeLabel, escapeNotification, timeWithOffsetText } from '../labels.ts';
 import { isHandledLog } from '../languageClient.ts';
-import { placeOf } from '../correlations.ts';
 import type { Services } from '../services.ts';
-import { type LogLine, placeInLog } from '../slices.ts';
+import { locationInLog, type LogLine } from '../slices.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
-import { momentText, plainLabel, plainNotice } from '../words.ts';
 import { chooseLog } from './chooseLog.ts';
 
 /**
@@ -21,9 +21,10 @@ export type SliceArgument =
 
 /** Runs "Open Around This Time": opens a slice of a log around a line, or around a time that the user enters. */
 export async function openAroundThisTime(services: Services, argument: SliceArgument): Promise<void> {
-  const place = placeGiven(argument) ?? (await askForPlace(services, argument, t('Open Around This Time')));
-  if (!place) return;
-  await show(services, await services.slices.request(place));
+  const params =
+    paramsFromArgument(argument) ?? (await askForLogAndTime(services, argument, t('Open Around This Time')));
+  if (!params) return;
+  await showSlice(services, await services.slices.request(params));
 }
 
 /** Runs "Earlier" and "Later": opens the slice before or after the active one. */
@@ -33,14 +34,14 @@ export async function stepSlice(
   argument: { readonly uri: string } | vscode.Uri | undefined,
 ): Promise<void> {
   const uri = uriOf(argument);
-  const shown = uri && services.slices.get(uri);
+  const slice = uri && services.slices.get(uri);
   if (!uri || !sliceOf(uri.toString())) {
     void vscode.window.showInformationMessage(
       t('The active editor is not a log slice. Run "Open Around This Time" first.'),
     );
     return;
   }
-  const atEnd = step === 'earlier' ? shown?.isStart : shown?.isEnd && shown.state?.state !== 'grown';
+  const atEnd = step === 'earlier' ? slice?.isStart : slice?.isEnd && slice.state?.state !== 'grown';
   if (atEnd) {
     vscode.window.setStatusBarMessage(
       t(step === 'earlier' ? 'This is the start of the log' : 'This is the end of the log'),
@@ -48,7 +49,7 @@ export async function stepSlice(
     );
     return;
   }
-  await show(services, await services.slices.request({ slice: uri.toString(), step }));
+  await showSlice(services, await services.slices.request({ slice: uri.toString(), step }));
 }
 
 /** Runs "Show in the Whole Log": opens the file itself at the same line, whatever its size. */
@@ -62,11 +63,11 @@ export async function showInWholeLog(
     return;
   }
   const editor = vscode.window.activeTextEditor;
-  const cursor =
+  const cursorLine =
     editor?.document.uri.toString() === uri.toString() ? editor.selection.active.line : undefined;
-  const given = argument && 'line' in argument ? argument.line : undefined;
-  const place = placeInLog(uri, cursor ?? given ?? 0);
-  const { isText } = await services.slices.howToShow(place.uri);
+  const argumentLine = argument && 'line' in argument ? argument.line : undefined;
+  const location = locationInLog(uri, cursorLine ?? argumentLine ?? 0);
+  const { isText } = await services.slices.requestLogInfo(location.uri);
   if (!isText) {
     void vscode.window.showInformationMessage(
       t('This is a binary file. Its decoded text can only be shown in slices.'),
@@ -76,20 +77,22 @@ export async function showInWholeLog(
   await services.slices.checkLogs([uri]);
   const state = services.slices.get(uri)?.state;
   if (state && (state.state === 'replaced' || state.state === 'gone')) {
-    void vscode.window.showWarningMessage(plainNotice(state.words ?? ''));
+    void vscode.window.showWarningMessage(escapeNotification(state.words ?? ''));
     return;
   }
-  const at = new vscode.Position(place.line, 0);
-  await vscode.commands.executeCommand('vscode.open', place.uri, { selection: new vscode.Range(at, at) });
+  const position = new vscode.Position(location.line, 0);
+  await vscode.commands.executeCommand('vscode.open', location.uri, {
+    selection: new vscode.Range(position, position),
+  });
 }
 
-async function show(services: Services, answer: SliceAnswer | undefined): Promise<void> {
+async function showSlice(services: Services, answer: SliceAnswer | undefined): Promise<void> {
   if (!answer) return;
   await services.slices.show(answer, answer.line, { preview: true });
   if (answer.words === undefined) return;
-  const words = t('Nearest log entry: {0}', answer.words);
-  if (answer.isFar) void vscode.window.showInformationMessage(plainNotice(words));
-  else vscode.window.setStatusBarMessage(plainLabel(words), 8_000);
+  const message = t('Nearest log entry: {0}', answer.words);
+  if (answer.isFar) void vscode.window.showInformationMessage(escapeNotification(message));
+  else vscode.window.setStatusBarMessage(escapeLabel(message), 8_000);
 }
 
 function uriOf(argument: { readonly uri: string } | vscode.Uri | undefined): vscode.Uri | undefined {
@@ -98,31 +101,31 @@ function uriOf(argument: { readonly uri: string } | vscode.Uri | undefined): vsc
   return vscode.window.activeTextEditor?.document.uri;
 }
 
-/** Returns the place that an argument names, or else that of the cursor. */
-function placeGiven(argument: SliceArgument): SliceParams | undefined {
+/** Returns the slice request for the line that an argument names, or else for the cursor line. */
+function paramsFromArgument(argument: SliceArgument): SliceParams | undefined {
   if (argument instanceof vscode.Uri || argument === undefined) {
     const editor = vscode.window.activeTextEditor;
     if (!editor || !isHandledLog(editor.document)) return undefined;
     if (argument && argument.toString() !== editor.document.uri.toString()) return undefined;
-    return around(placeInLog(editor.document.uri, editor.selection.active.line));
+    return paramsAround(locationInLog(editor.document.uri, editor.selection.active.line));
   }
   if ('kind' in argument) {
     const hit = argument.hit ?? argument.log.nearest;
-    return hit && around(placeOf(argument.log.uri, hit));
+    return hit && paramsAround(locationOfHit(argument.log.uri, hit));
   }
-  if ('lineNumber' in argument) return around(placeInLog(argument.uri, argument.lineNumber - 1));
+  if ('lineNumber' in argument) return paramsAround(locationInLog(argument.uri, argument.lineNumber - 1));
   const { uri, line, byte } = argument;
-  const place = placeInLog(vscode.Uri.parse(uri), line);
-  return around(byte === undefined ? place : { ...place, byte });
+  const location = locationInLog(vscode.Uri.parse(uri), line);
+  return paramsAround(byte === undefined ? location : { ...location, byte });
 }
 
-const around = ({ uri, line, byte }: LogLine): SliceParams => ({
+const paramsAround = ({ uri, line, byte }: LogLine): SliceParams => ({
   source: uri.toString(),
   at: byte === undefined ? { line } : { byte },
 });
 
 /** Asks for a time in the active log, or in one that the user chooses. `title` names the calling command. */
-export async function askForPlace(
+export async function askForLogAndTime(
   services: Services,
   argument: SliceArgument,
   title: string,
@@ -149,11 +152,11 @@ export async function askForPlace(
 function suggestedTime({ correlations }: Services): string {
   const editor = vscode.window.activeTextEditor;
   const line = editor?.document.lineAt(editor.selection.active.line).text.slice(0, 10_000) ?? '';
-  const written =
+  const timestamp =
     /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d))?/.exec(line);
-  if (written) return written[0];
+  if (timestamp) return timestamp[0];
   const pivot = correlations.current?.answer.pivot;
   if (!pivot) return '';
   const day = new Date(pivot.instant + pivot.zoneOffsetMinutes * 60_000).toISOString().slice(0, 10);
-  return `${day} ${momentText(pivot.instant, pivot.zoneOffsetMinutes)}`;
+  return `${day} ${timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes)}`;
 }

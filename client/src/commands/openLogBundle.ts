@@ -7,9 +7,9 @@ import type { Services } from '../services.ts';
 export async function openLogBundle(
   { bundles }: Services,
   argument?: vscode.Uri,
-  all?: vscode.Uri[],
+  selectedFiles?: vscode.Uri[],
 ): Promise<void> {
-  const chosen = argument instanceof vscode.Uri ? (all ?? [argument]) : await askForFiles();
+  const chosen = argument instanceof vscode.Uri ? (selectedFiles ?? [argument]) : await askForFiles();
   for (const file of chosen) await bundles.open(file);
 }
 

@@ -2,10 +2,10 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type InventoryAnswer, requests } from '#protocol';
 import { openDocument } from '../openDocument.ts';
-import { TCPMON_INCIDENT, SAMPLE_INCIDENT } from '../samples.ts';
+import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from '../samples.ts';
 import type { Services } from '../services.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
-import { highlightLanding } from '../views/landingLine.ts';
+import { highlightJumpTarget } from '../views/jumpDecorations.ts';
 import { closeLogBundle } from './openLogBundle.ts';
 
 /** A bundled incident, and the 0-based line on which its leader logs a read timeout. */
@@ -15,37 +15,43 @@ interface SampleIncident {
   readonly line: number;
 }
 
-const SAMPLE: SampleIncident = { archive: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 285 };
-const TCPMON: SampleIncident = { archive: TCPMON_INCIDENT, log: 'zk-9-node-143/zookeeper.log', line: 227 };
+const RECORDED_SAMPLE: SampleIncident = { archive: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 285 };
+const TCPMON_SAMPLE: SampleIncident = {
+  archive: TCPMON_INCIDENT,
+  log: 'zk-9-node-143/zookeeper.log',
+  line: 227,
+};
 
 /** Opens the incident that was recorded from real servers, with its packets and transactions. */
-export const openSampleIncident = (services: Services): Promise<void> => open(services, SAMPLE, TCPMON);
+export const openSampleIncident = (services: Services): Promise<void> =>
+  openSample(services, RECORDED_SAMPLE, TCPMON_SAMPLE);
 
 /** Opens the generated one-hour sample that has tcpmon exports. */
-export const openTcpmonSample = (services: Services): Promise<void> => open(services, TCPMON, SAMPLE);
+export const openTcpmonSample = (services: Services): Promise<void> =>
+  openSample(services, TCPMON_SAMPLE, RECORDED_SAMPLE);
 
 /**
  * Shows a sample's incidents, and opens the leader's read timeout next to the active tab, such as the
  * walkthrough.
  */
-async function open(
+async function openSample(
   services: Services,
   { archive, log, line }: SampleIncident,
-  other: SampleIncident,
+  otherSample: SampleIncident,
 ): Promise<void> {
   const { bundles, incidents, server } = services;
-  const fileOf = (name: string): vscode.Uri => vscode.Uri.joinPath(services.dist, name);
-  await bundles.close({ file: fileOf(other.archive).toString() });
+  const archiveUri = (name: string): vscode.Uri => vscode.Uri.joinPath(services.dist, name);
+  await bundles.close({ file: archiveUri(otherSample.archive).toString() });
   const client = await server.client();
   const { formats }: InventoryAnswer = await client.sendRequest(requests.inventory, {});
-  const file = fileOf(archive);
+  const file = archiveUri(archive);
   await bundles.open(file);
   await vscode.commands.executeCommand(`${INCIDENTS_VIEW}.focus`);
   const document = vscode.Uri.from({ scheme: BUNDLE_SCHEME, path: `${file.path}!/${log}` });
   const { activeTab } = vscode.window.tabGroups.activeTabGroup;
   const viewColumn = activeTab ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active;
   const editor = await openDocument(document, line, { viewColumn, preview: false });
-  if (editor) highlightLanding(editor, line);
+  if (editor) highlightJumpTarget(editor, line);
   await incidents.refresh();
   if (formats.length > 0) await offerToClose(services, file);
 }

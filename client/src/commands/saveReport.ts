@@ -11,15 +11,15 @@ export const saveReport = (
   branch: IncidentBranch | undefined,
   target: vscode.Uri | undefined,
 ): Promise<void> =>
-  saveReportOf(services, branch?.kind === 'incident' ? { began: branch.incident.from } : {}, target);
+  saveReportAbout(services, branch?.kind === 'incident' ? { began: branch.incident.from } : {}, target);
 
 /** Writes a report. Asks where to save it unless `target` is given. */
-export async function saveReportOf(
+export async function saveReportAbout(
   { server }: Services,
   about: ReportSubject,
   target?: vscode.Uri,
 ): Promise<void> {
-  const file = target ?? (await askWhere(about.began ?? about.from));
+  const file = target ?? (await askForTarget(about.began ?? about.from));
   if (!file) return;
   const params: ReportParams = {
     about,
@@ -34,7 +34,7 @@ export async function saveReportOf(
   edit.createFile(file, { overwrite: true, contents: new TextEncoder().encode(text) });
   if (!(await vscode.workspace.applyEdit(edit)))
     throw new Error(
-      t("Cannot write {0}. Check the folder's permissions, or save the report elsewhere.", nameOf(file)),
+      t("Cannot write {0}. Check the folder's permissions, or save the report elsewhere.", baseName(file)),
     );
   // The command ends without waiting for the user's answer.
   void offerToOpen(file);
@@ -42,9 +42,9 @@ export async function saveReportOf(
 
 const isMarkdown = ({ path }: vscode.Uri): boolean => path.toLowerCase().endsWith('.md');
 
-const nameOf = ({ path }: vscode.Uri): string => path.slice(path.lastIndexOf('/') + 1);
+const baseName = ({ path }: vscode.Uri): string => path.slice(path.lastIndexOf('/') + 1);
 
-async function askWhere(from: number | undefined): Promise<vscode.Uri | undefined> {
+async function askForTarget(from: number | undefined): Promise<vscode.Uri | undefined> {
   const name =
     from === undefined ? 'incidents.html' : `incident-${new Date(from).toISOString().slice(0, 10)}.html`;
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
@@ -57,7 +57,7 @@ async function askWhere(from: number | undefined): Promise<vscode.Uri | undefine
 
 async function offerToOpen(file: vscode.Uri): Promise<void> {
   const open = t('Open');
-  if ((await vscode.window.showInformationMessage(t('Saved {0}', nameOf(file)), open)) !== open) return;
+  if ((await vscode.window.showInformationMessage(t('Saved {0}', baseName(file)), open)) !== open) return;
   // A browser cannot open a file on a remote machine.
   const isForBrowser = !isMarkdown(file) && vscode.env.remoteName === undefined;
   await (isForBrowser ? vscode.env.openExternal(file) : vscode.commands.executeCommand('vscode.open', file));

@@ -1,15 +1,15 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type PastMatch, requests, type SearchPastAnswer, type SearchPastParams, sliceOf } from '#protocol';
+import { escapeLabel, timeWithOffsetText } from '../labels.ts';
 import { isHandledLog } from '../languageClient.ts';
-import type { Services } from '../services.ts';
 import { openLine } from '../openAt.ts';
 import type { OpenOptions } from '../openDocument.ts';
-import { placeInLog } from '../slices.ts';
+import type { Services } from '../services.ts';
+import { locationInLog } from '../slices.ts';
 import { keepOrder } from '../views/keepOrder.ts';
 import { rememberLayout, restoreLayout } from '../views/layout.ts';
-import { momentText, plainLabel } from '../words.ts';
-import { askForPlace } from './openAroundThisTime.ts';
+import { askForLogAndTime } from './openAroundThisTime.ts';
 
 const MAX_ROWS = 2_000;
 /** The delay before a row is previewed, so that holding an arrow key does not open every match. */
@@ -18,7 +18,7 @@ const PREVIEW_DELAY_MS = 120;
 /** The date and time that a line begins with. */
 const TIMESTAMP = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,20}(?:[+-]\d{4})?[\]:]?\s*/;
 
-type MatchItem = vscode.QuickPickItem & { readonly match?: PastMatch; readonly earlier?: true };
+type MatchItem = vscode.QuickPickItem & { readonly match?: PastMatch; readonly searchesEarlier?: true };
 
 /** The command's argument: from a code lens, the line-number menu (1-based), or an editor menu. */
 export type SearchArgument =
@@ -30,8 +30,8 @@ export type SearchArgument =
 interface SearchStart {
   readonly uri: string;
   readonly line: number;
-  /** Set if the line was chosen by its time, so the user has not seen it yet. */
-  readonly isUnseen?: true;
+  /** Set if the user entered a time, and so has not seen the line yet. The line then counts as a match. */
+  readonly isChosenByTime?: true;
 }
 
 /** Runs "Search in the Past Hour…": lists the lines that contain a text in the hour before the cursor. */
@@ -63,9 +63,9 @@ async function startOf(services: Services, argument: SearchArgument): Promise<Se
   }
   if (argument && 'line' in argument) return argument;
   // VS Code does not expose the cursor in a large file, so the user enters a time to search back from.
-  const place = await askForPlace(services, uri, t('Search in the Past Hour'));
-  const answer = place && (await services.slices.request(place));
-  return answer && { uri: answer.slice.source, line: answer.line, isUnseen: true };
+  const params = await askForLogAndTime(services, uri, t('Search in the Past Hour'));
+  const answer = params && (await services.slices.request(params));
+  return answer && { uri: answer.slice.source, line: answer.line, isChosenByTime: true };
 }
 
 function selectedText(): string {
@@ -98,13 +98,13 @@ async function listMatches(
       ? services.slices.showLine(source, line, options)
       : openLine(services.slices, { uri: source, line }, options);
   };
-  const preview = previewer(open);
+  const preview = createPreviewer(open);
   let current: MatchItem | undefined;
   const add = (rows: readonly MatchItem[]): void => {
-    const kept = current;
+    const activeItem = current;
     pick.items = [...pick.items, ...rows];
     // VS Code activates the first row whenever the rows change.
-    if (kept) pick.activeItems = [kept];
+    if (activeItem) pick.activeItems = [activeItem];
   };
   const chosen = new Promise<MatchItem | undefined>((resolve) => {
     let accepted: MatchItem | undefined;
@@ -121,18 +121,20 @@ async function listMatches(
   });
   pick.show();
   const { uri, line } = start;
-  const origin = placeInLog(vscode.Uri.parse(uri), line);
+  const origin = locationInLog(vscode.Uri.parse(uri), line);
   const searching = search(services, { uri, line, text, hours }, stop.token, (page, done) => {
     source = vscode.Uri.parse(page.source);
-    pick.title = titleText(text, hours, momentText(page.to, page.zoneOffsetMinutes));
-    const room = MAX_ROWS - pick.items.length;
+    pick.title = titleText(text, hours, timeWithOffsetText(page.to, page.zoneOffsetMinutes));
+    const freeRows = MAX_ROWS - pick.items.length;
     // The starting line does not count as a match.
-    const matches = page.matches.filter((match) => start.isUnseen || match.line !== origin.line);
-    add(matches.slice(0, room).map((match) => row(match, page.zoneOffsetMinutes)));
+    const matches = page.matches.filter((match) => start.isChosenByTime || match.line !== origin.line);
+    add(matches.slice(0, freeRows).map((match) => matchItem(match, page.zoneOffsetMinutes)));
     pick.placeholder = progressText(pick.items.length, page, done);
   })
     .then(() =>
-      add([{ label: `$(history) ${t('Search one more hour back')}`, earlier: true, alwaysShow: true }]),
+      add([
+        { label: `$(history) ${t('Search one more hour back')}`, searchesEarlier: true, alwaysShow: true },
+      ]),
     )
     .catch((error: unknown) => {
       if (stop.token.isCancellationRequested) return;
@@ -143,18 +145,18 @@ async function listMatches(
   stop.cancel();
   await searching;
   pick.dispose();
-  await preview.settled();
+  await preview.whenIdle();
   if (picked?.match && source) {
     await open(picked.match.line, { preview: true });
     return;
   }
   await restoreLayout(layout);
-  if (picked?.earlier) await listMatches(services, start, text, hours + 1);
+  if (picked?.searchesEarlier) await listMatches(services, start, text, hours + 1);
 }
 
 /** Returns the title: the text and the searched period. `end` is the end of that period, once it is known. */
 function titleText(text: string, hours: number, end?: string): string {
-  const name = plainLabel(text);
+  const name = escapeLabel(text);
   if (end === undefined)
     return t(hours === 1 ? '"{0}" in the past hour' : '"{0}" in the past {1} hours', name, hours);
   return t(
@@ -187,8 +189,8 @@ async function search(
 function progressText(rows: number, page: SearchPastAnswer, done: boolean): string {
   const count = t(rows === 1 ? '{0} line' : '{0} lines', rows);
   if (!done) {
-    const share = page.next ? Math.floor((100 * page.next.bytesDone) / Math.max(1, page.bytes)) : 100;
-    return t('{0} found, {1}% searched. Arrow keys preview, Escape stops.', count, share);
+    const percent = page.next ? Math.floor((100 * page.next.bytesDone) / Math.max(1, page.bytes)) : 100;
+    return t('{0} found, {1}% searched. Arrow keys preview, Escape stops.', count, percent);
   }
   if (rows >= MAX_ROWS) return t('Only the latest {0} are shown. Search for a more specific text.', count);
   return rows === 0
@@ -196,18 +198,18 @@ function progressText(rows: number, page: SearchPastAnswer, done: boolean): stri
     : t('{0}. Arrow keys preview, Enter opens, Escape cancels.', count);
 }
 
-function row(match: PastMatch, zoneOffsetMinutes: number): MatchItem {
+function matchItem(match: PastMatch, zoneOffsetMinutes: number): MatchItem {
   return {
-    label: momentText(match.instant, zoneOffsetMinutes).split(' ')[0] ?? '',
+    label: timeWithOffsetText(match.instant, zoneOffsetMinutes).split(' ')[0] ?? '',
     // The label already shows the time.
-    description: plainLabel(match.text.replace(TIMESTAMP, '')),
+    description: escapeLabel(match.text.replace(TIMESTAMP, '')),
     match,
   };
 }
 
-function previewer(open: (line: number, options: OpenOptions) => Promise<unknown>): {
-  show(row: MatchItem | undefined): void;
-  settled(): Promise<void>;
+function createPreviewer(open: (line: number, options: OpenOptions) => Promise<unknown>): {
+  show(matchItem: MatchItem | undefined): void;
+  whenIdle(): Promise<void>;
 } {
   let timer: NodeJS.Timeout | undefined;
   let opening = Promise.resolve();
@@ -227,7 +229,7 @@ function previewer(open: (line: number, options: OpenOptions) => Promise<unknown
           );
       }, PREVIEW_DELAY_MS);
     },
-    async settled() {
+    async whenIdle() {
       clearTimeout(timer);
       await opening;
     },

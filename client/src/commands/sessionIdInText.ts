@@ -4,7 +4,7 @@ const CANDIDATE =
 
 /** The number of hex digits in the shortest id with a myid above 0. */
 const MIN_HEX_DIGITS = 15;
-/** The number of decimal digits in that id. */
+/** The number of decimal digits in the shortest id with a myid above 0. */
 const MIN_DECIMAL_DIGITS = 17;
 
 /** Returns the session id at a column of a line, as `0x` and lower-case hex. */
@@ -12,7 +12,7 @@ export function sessionIdAt(line: string, column: number): string | undefined {
   const match = [...line.matchAll(CANDIDATE)].find(
     ({ index, 0: text }) => index <= column && column <= index + text.length,
   );
-  return match && longId(match.groups?.['number'] ?? '');
+  return match && parseLongId(match.groups?.['number'] ?? '');
 }
 
 /**
@@ -21,24 +21,24 @@ export function sessionIdAt(line: string, column: number): string | undefined {
  */
 export function sessionIdIn(text: string): string | undefined {
   const hex = /^0x([0-9a-f]{1,16})$/i.exec(text.trim())?.[1];
-  if (hex !== undefined) return canonical(BigInt(`0x${hex}`));
+  if (hex !== undefined) return formatId(BigInt(`0x${hex}`));
   for (const { groups } of text.matchAll(CANDIDATE)) {
-    const id = longId(groups?.['number'] ?? '');
+    const id = parseLongId(groups?.['number'] ?? '');
     if (id !== undefined) return id;
   }
   return undefined;
 }
 
 /** Reads a number that is long enough for a session id. Fifteen or sixteen digits are too few for a decimal id, so they are hex. */
-function longId(text: string): string | undefined {
+function parseLongId(text: string): string | undefined {
   if (/^-?\d+$/.test(text) && text.length >= MIN_DECIMAL_DIGITS) {
     const value = BigInt(text);
-    return value >= -(1n << 63n) && value < 1n << 64n ? canonical(value) : undefined;
+    return value >= -(1n << 63n) && value < 1n << 64n ? formatId(value) : undefined;
   }
   const digits = text.replace(/^(?:0x)+/i, '');
   return digits.length >= MIN_HEX_DIGITS && !digits.startsWith('-')
-    ? canonical(BigInt(`0x${digits}`))
+    ? formatId(BigInt(`0x${digits}`))
     : undefined;
 }
 
-const canonical = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
+const formatId = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;

@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { ClocksAnswer } from '#protocol';
+import { escapeLabel } from '../labels.ts';
 import { requestClocks } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
-import { plainLabel } from '../words.ts';
-import { type ClockChoice, measuredChoices, offsetChoice, zoneChoices } from './clockChoices.ts';
-import { clockSettings, keyOf, storeClockSettings } from './clockSettings.ts';
-import { repeatCorrelation } from './correlatedLogs.ts';
 import { chooseLog } from './chooseLog.ts';
+import { type ClockChoice, measuredChoices, offsetChoice, zoneChoices } from './clockChoices.ts';
+import { clockSettings, settingsKeyOf, storeClockSettings } from './clockSettings.ts';
+import { repeatCorrelation } from './correlatedLogs.ts';
 
 /**
  * Runs "Set the Clock of This Log…": changes its time zone or offset in the settings, and offers to undo
@@ -16,17 +16,17 @@ import { chooseLog } from './chooseLog.ts';
 export async function setClock(services: Services, argument: vscode.Uri | undefined): Promise<void> {
   const uri = await chooseLog(services, t('Set the Clock of a Log'), argument);
   if (!uri) return;
-  const { writtenOffset } = await services.slices.howToShow(uri);
+  const { writtenOffset } = await services.slices.requestLogInfo(uri);
   const choice = await pickChoice(services, uri, writtenOffset);
-  const before = clockSettings();
+  const previousSettings = clockSettings();
   const change = await choice?.apply?.();
   if (!change) return;
   await storeClockSettings(change.changed);
-  await refresh(services);
+  await refreshCorrelation(services);
   const undo = t('Undo');
   if ((await vscode.window.showInformationMessage(change.message, undo)) !== undo) return;
-  await storeClockSettings(before);
-  await refresh(services);
+  await storeClockSettings(previousSettings);
+  await refreshCorrelation(services);
 }
 
 /** Shows the choices. Measured offsets are added once they are known. */
@@ -35,20 +35,20 @@ async function pickChoice(
   uri: vscode.Uri,
   writtenOffset: string | undefined,
 ): Promise<ClockChoice | undefined> {
-  const key = keyOf(uri);
+  const key = settingsKeyOf(uri);
   const settings = clockSettings();
-  const zonesFor = (inUse?: string): ClockChoice[] =>
+  const zonesFor = (currentZone?: string): ClockChoice[] =>
     writtenOffset === undefined
-      ? zoneChoices(key, inUse, knownZones(services), settings)
+      ? zoneChoices(key, currentZone, knownZones(services), settings)
       : [{ label: `$(info) ${t('The timestamps include their time zone: {0}', writtenOffset)}` }];
   const pick = vscode.window.createQuickPick<ClockChoice>();
   const stop = new vscode.CancellationTokenSource();
-  pick.title = t('Clock of {0}', plainLabel(key));
+  pick.title = t('Clock of {0}', escapeLabel(key));
   pick.placeholder =
     writtenOffset === undefined ? t('Choose a clock offset or a time zone') : t('Choose a clock offset');
   pick.matchOnDescription = true;
-  const show = (measured: readonly ClockChoice[], isBusy: boolean, inUse?: string): void => {
-    pick.items = [...measured, offsetChoice(key, settings), ...zonesFor(inUse)];
+  const show = (measured: readonly ClockChoice[], isBusy: boolean, currentZone?: string): void => {
+    pick.items = [...measured, offsetChoice(key, settings), ...zonesFor(currentZone)];
     pick.busy = isBusy;
     // While measuring, the first row is selected, and Enter does nothing on it.
     pick.activeItems = pick.items.filter(({ apply }) => isBusy || apply).slice(0, 1);
@@ -93,13 +93,13 @@ function knownZones({ correlations }: Services): string[] {
  * Repeats the current correlation after a settings change, which the server detects on its own. Never
  * rejects: the clock is set even if the log is gone.
  */
-async function refresh(services: Services): Promise<void> {
+async function refreshCorrelation(services: Services): Promise<void> {
   if (!services.correlations.current) return;
   try {
     await repeatCorrelation(services, 1);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    void vscode.window.showWarningMessage(t('The correlation could not be refreshed: {0}', why));
+    const reason = error instanceof Error ? error.message : String(error);
+    void vscode.window.showWarningMessage(t('The correlation could not be refreshed: {0}', reason));
   }
 }
 

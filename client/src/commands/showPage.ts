@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import type { EditorPage, LineLocation, PageTarget } from '#protocol';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
-import { type IncidentBranch, timesOf } from '../views/incidents/branches.ts';
-import { findingsOf, indexOf, SUMMARY } from '../views/page/subjects.ts';
+import { type IncidentBranch, timeFormatOf } from '../views/incidents/branches.ts';
+import { findingsOf, indexOfTarget, SUMMARY } from '../views/page/subjects.ts';
 
 /**
  * Shows the summary page, or the page that a row or link names. A row keeps the focus, for keyboard
@@ -31,15 +31,15 @@ export async function openEvidence(
   );
 }
 
-/** Converts a link of the page to its row in the Incidents view, so that commands accept both. */
-export function rowOf(
+/** Converts a link on the incident page to its row in the Incidents view, so that commands accept both. */
+export function toIncidentRow(
   { incidents: { answer } }: Services,
   argument: IncidentBranch | PageTarget | undefined,
 ): IncidentBranch | undefined {
   if (!argument || 'kind' in argument) return argument;
-  const index = answer ? indexOf(argument, answer) : -1;
+  const index = answer ? indexOfTarget(argument, answer) : -1;
   const incident = answer && findingsOf(answer)[index];
   return incident && 'kind' in incident
-    ? { kind: 'incident', incident, number: index + 1, times: timesOf(answer), isFolded: true }
+    ? { kind: 'incident', incident, number: index + 1, timeFormat: timeFormatOf(answer), isCollapsed: true }
     : undefined;
 }

@@ -2,15 +2,15 @@ import type { EnsembleChoice } from '#protocol';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { TimelinePanel } from '../views/timeline/panel.ts';
-import type { Target } from '../webview/messages.ts';
+import type { TimelineTarget } from '../webview/messages.ts';
 import { correlateAndPick } from './correlate.ts';
-import { type LineArgument, momentOf } from './momentOf.ts';
-import { saveReportOf } from './saveReport.ts';
+import { type LineArgument, requestLineTime } from './lineTime.ts';
+import { saveReportAbout } from './saveReport.ts';
 
 /** Opens the timeline, at an incident if one is given. */
 export function showTimeline(services: Services, branch: IncidentBranch | undefined): Promise<void> {
   const incident = branch?.kind === 'incident' ? branch.incident : undefined;
-  show(services, incident && { type: 'incident', began: incident.from, words: incident.words }, {
+  openPanel(services, incident && { type: 'incident', began: incident.from, words: incident.words }, {
     ensemble: incident?.ensemble,
   });
   return Promise.resolve();
@@ -18,11 +18,11 @@ export function showTimeline(services: Services, branch: IncidentBranch | undefi
 
 /** Opens the timeline at the time of a line. */
 export async function showInTimeline(services: Services, argument: LineArgument): Promise<void> {
-  const { instant, node, uri } = await momentOf(services.server, argument);
-  show(services, { type: 'moment', instant, node }, { uri });
+  const { instant, node, uri } = await requestLineTime(services.server, argument);
+  openPanel(services, { type: 'moment', instant, node }, { uri });
 }
 
-function show(services: Services, target: Target | undefined, choice: EnsembleChoice): void {
+function openPanel(services: Services, target: TimelineTarget | undefined, choice: EnsembleChoice): void {
   const actions = {
     correlate: (from: number, to: number) =>
       correlateAndPick(
@@ -31,7 +31,7 @@ function show(services: Services, target: Target | undefined, choice: EnsembleCh
         undefined,
       ),
     merge: (from: number, to: number) => services.merged.show({ from, to, around: from }),
-    report: (from: number, to: number) => saveReportOf(services, { from, to }),
+    report: (from: number, to: number) => saveReportAbout(services, { from, to }),
   };
   TimelinePanel.show(services, services.dist, actions, target, choice);
 }

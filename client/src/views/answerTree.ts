@@ -9,18 +9,20 @@ const DELAY_MS = 2_000;
 export interface TreeOptions<Answer, Branch> {
   readonly id: string;
   /** The message shown while the first answer is loading. */
-  readonly looking: string;
+  readonly loadingMessage: string;
   /** True if other features use the answer too, so that it is refreshed even while the view is hidden. */
   readonly isSharedAnswer?: boolean;
-  /** `preview` is passed with the first request only. It shows some rows until the answer arrives. */
-  readonly ask: (
+  /**
+   * Requests the answer. The first request gets `preview`, which shows some rows until the answer arrives.
+   */
+  readonly request: (
     server: ServerProcess,
     preview?: (rows: Branch[], message: string) => void,
   ) => Promise<Answer>;
   readonly children: (branch: Branch | undefined, answer: Answer) => Branch[];
   readonly treeItem: (branch: Branch) => vscode.TreeItem;
-  /** The row that says why there is no answer. */
-  readonly failure: (text: string) => Branch;
+  /** Builds the row that says why there is no answer. */
+  readonly errorRow: (text: string) => Branch;
   /** Returns the text next to the title, the message above the rows, and the badge in the activity bar. */
   readonly summary: (answer: Answer) => {
     readonly description?: string;
@@ -45,7 +47,7 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   readonly #view: vscode.TreeView<Branch>;
   readonly #subscriptions: vscode.Disposable;
   #answer: Answer | undefined;
-  #failure: string | undefined;
+  #errorMessage: string | undefined;
   #preview: Branch[] | undefined;
   /** Resolves the view's wait for its first rows. */
   #onPreview: (() => void) | undefined;
@@ -65,21 +67,21 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
         getTreeItem: options.treeItem,
       },
     });
-    const soon = (): void => this.scheduleRefresh();
+    const refreshSoon = (): void => this.scheduleRefresh();
     this.#subscriptions = vscode.Disposable.from(
       this.#view.onDidChangeVisibility(({ visible }) => {
         this.#watchFolders(visible);
         // No folder was watched while the view was hidden.
-        if (visible && this.#answer) soon();
+        if (visible && this.#answer) refreshSoon();
       }),
-      server.onDidSettle(soon),
-      vscode.workspace.onDidChangeWorkspaceFolders(soon),
+      server.onDidLearnMore(refreshSoon),
+      vscode.workspace.onDidChangeWorkspaceFolders(refreshSoon),
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
-        if ([...opened, ...closed].some((tab) => isOutside(tab) || isMarkdown(tab))) soon();
+        if ([...opened, ...closed].some((tab) => isOutsideWorkspace(tab) || isMarkdown(tab))) refreshSoon();
       }),
-      vscode.workspace.onDidSaveTextDocument((document) => isNotes(document) && soon()),
+      vscode.workspace.onDidSaveTextDocument((document) => isNotes(document) && refreshSoon()),
       vscode.workspace.onDidChangeConfiguration((change) => {
-        if (change.affectsConfiguration('logLens')) soon();
+        if (change.affectsConfiguration('logLens')) refreshSoon();
       }),
     );
   }
@@ -91,11 +93,11 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
 
   /** Requests the answer again. The old one stays until the new one arrives. */
   async refresh(): Promise<void> {
-    const shown = (): string => JSON.stringify([this.#answer, this.#failure]);
-    const before = shown();
+    const serialise = (): string => JSON.stringify([this.#answer, this.#errorMessage]);
+    const before = serialise();
     await this.#load();
     // A click on a row that is being redrawn is lost.
-    if (shown() !== before) this.#changed.fire(undefined);
+    if (serialise() !== before) this.#changed.fire(undefined);
   }
 
   /** Schedules a refresh, if the answer is in use. */
@@ -126,7 +128,7 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     this.#watchFolders(this.#view.visible);
     if (!branch && !this.#answer && !this.#preview)
       await Promise.race([this.#load(), new Promise<void>((resolve) => (this.#onPreview = resolve))]);
-    if (this.#failure !== undefined && !branch) return [this.#options.failure(this.#failure)];
+    if (this.#errorMessage !== undefined && !branch) return [this.#options.errorRow(this.#errorMessage)];
     if (this.#answer) return this.#options.children(branch, this.#answer);
     return branch ? [] : (this.#preview ?? []);
   }
@@ -138,7 +140,7 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   };
 
   #load(): Promise<void> {
-    this.#loading ??= this.#ask().finally(() => {
+    this.#loading ??= this.#request().finally(() => {
       this.#loading = undefined;
       // Something changed while the server was answering.
       if (this.#isStale) this.scheduleRefresh();
@@ -146,19 +148,19 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     return this.#loading;
   }
 
-  async #ask(): Promise<void> {
-    const { id, looking, ask, children, summary } = this.#options;
+  async #request(): Promise<void> {
+    const { id, loadingMessage, request, children, summary } = this.#options;
     this.#isStale = false;
     const isFirst = !this.#answer;
-    if (isFirst) this.#setMessage(looking);
+    if (isFirst) this.#setMessage(loadingMessage);
     try {
-      const asking = sendOpenTabs(this.#server).then(() =>
-        ask(this.#server, isFirst ? this.#showPreview : undefined),
+      const pending = sendOpenTabs(this.#server).then(() =>
+        request(this.#server, isFirst ? this.#showPreview : undefined),
       );
       // Later requests show no progress. The old rows stay until the answer arrives.
-      if (isFirst) void vscode.window.withProgress({ location: { viewId: id } }, () => settled(asking));
-      this.#answer = await asking;
-      this.#failure = undefined;
+      if (isFirst) void vscode.window.withProgress({ location: { viewId: id } }, () => ignoreResult(pending));
+      this.#answer = await pending;
+      this.#errorMessage = undefined;
       const { description, message, badge } = summary(this.#answer);
       this.#view.description = description ?? '';
       this.#setMessage(message);
@@ -166,7 +168,7 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
       const isEmpty = children(undefined, this.#answer).length === 0 && message === undefined;
       await vscode.commands.executeCommand('setContext', `${id}.isEmpty`, isEmpty);
     } catch (error) {
-      this.#failure = error instanceof Error ? error.message : String(error);
+      this.#errorMessage = error instanceof Error ? error.message : String(error);
       this.#setMessage(undefined);
     }
     if (isFirst && this.#preview) this.#changed.fire(undefined);
@@ -185,23 +187,23 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     this.#watcher = undefined;
     if (!isVisible) return;
     this.#watcher = vscode.workspace.createFileSystemWatcher('**/*');
-    const soon = (): void => this.scheduleRefresh();
-    this.#watcher.onDidChange(soon);
-    this.#watcher.onDidCreate(soon);
-    this.#watcher.onDidDelete(soon);
+    const refreshSoon = (): void => this.scheduleRefresh();
+    this.#watcher.onDidChange(refreshSoon);
+    this.#watcher.onDidCreate(refreshSoon);
+    this.#watcher.onDidDelete(refreshSoon);
   }
 }
 
-const settled = (work: Promise<unknown>): Promise<void> =>
+const ignoreResult = (work: Promise<unknown>): Promise<void> =>
   work.then(
     () => undefined,
     () => undefined,
   );
 
-/** Notes count only while they are open. */
+/** Whether a tab shows Markdown. Logs that it quotes are analysed only while it is open. */
 const isMarkdown = ({ input }: vscode.Tab): boolean =>
   input instanceof vscode.TabInputText && /\.(?:md|markdown)$/i.test(input.uri.path);
 
 /** Whether a tab shows a file outside the workspace. */
-const isOutside = ({ input }: vscode.Tab): boolean =>
+const isOutsideWorkspace = ({ input }: vscode.Tab): boolean =>
   input instanceof vscode.TabInputText && !vscode.workspace.getWorkspaceFolder(input.uri);

@@ -17,21 +17,21 @@ import {
   zoneLabel,
 } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
-import type { Correlations, Current } from '../correlations.ts';
+import type { Correlations, CurrentCorrelation } from '../correlations.ts';
 import {
+  correlationTitleWithWindow,
   fileAndLine,
   memberText,
-  momentText,
-  titleText,
   roleChangeText,
-  unreadIn,
+  timeWithOffsetText,
+  unlistedUnreadFiles,
   unreadText,
-} from '../words.ts';
+} from '../labels.ts';
 import { gcItem } from './gcItem.ts';
 import { formatIcon, levelIcon, WARNING } from './icons.ts';
-import { opensBelow } from './landingGroup.ts';
-import { centerLandings } from './landingLine.ts';
+import { centerJumpEditors } from './jumpDecorations.ts';
 import { loggedLevel } from './loggedLevel.ts';
+import { opensBelow } from './otherLogsGroup.ts';
 import { sentenceRow } from './rows.ts';
 
 type CorrelationBranch =
@@ -51,7 +51,7 @@ type CorrelationBranch =
   | { readonly kind: 'note'; readonly text: string }
   | { readonly kind: 'unread'; readonly text: string };
 
-/** The argument of a command on a hit of the view. */
+/** The argument of a command on a row that represents a log or one of its lines. */
 export interface HitBranch {
   readonly kind: 'hit' | 'log';
   readonly log: LogHits;
@@ -75,25 +75,28 @@ export function showCorrelatedLogs(correlations: Correlations): vscode.TreeView<
   });
   correlations.onDidChange(() => {
     const { current } = correlations;
-    view.description = current ? titleText(current.answer) : '';
+    view.description = current ? correlationTitleWithWindow(current.answer) : '';
     changed.fire(undefined);
   });
   view.onDidChangeVisibility(({ visible }) => {
-    if (visible && opensBelow()) centerLandings();
+    if (visible && opensBelow()) centerJumpEditors();
   });
   return view;
 }
 
-function children(branch: CorrelationBranch | undefined, current: Current | undefined): CorrelationBranch[] {
+function children(
+  branch: CorrelationBranch | undefined,
+  current: CurrentCorrelation | undefined,
+): CorrelationBranch[] {
   if (!current) return [];
   const { gc = [], incident, keyLines = [] } = current.answer;
-  const unread = unreadIn(current.answer);
+  const unread = unlistedUnreadFiles(current.answer);
   if (!branch)
     return [
       { kind: 'pivot' },
       ...(incident ? [{ kind: 'incident' as const, incident }] : []),
       ...keyLines.map((highlight) => ({ kind: 'highlight' as const, highlight })),
-      ...nodesOf(current.answer),
+      ...serverBranches(current.answer),
       ...(unread.length > 0 ? [{ kind: 'unread' as const, text: unreadText(unread) }] : []),
     ];
   if (branch.kind === 'node') {
@@ -103,7 +106,7 @@ function children(branch: CorrelationBranch | undefined, current: Current | unde
     return [...gcRows, ...logBranches(branch.logs)];
   }
   if (branch.kind === 'parts') return branch.folded.parts.map((log) => ({ kind: 'log', log }));
-  if (branch.kind === 'log') return hitsOf(branch.log);
+  if (branch.kind === 'log') return hitBranches(branch.log);
   return [];
 }
 
@@ -121,14 +124,14 @@ const gcBranches = (gc: readonly GcVerdict[], node: string | undefined): Correla
  * Groups logs by server, nearest first, followed by servers with only GC logs. Logs without a known server
  * are top-level rows.
  */
-function nodesOf({ logs, gc = [], pivot }: Correlation): CorrelationBranch[] {
+function serverBranches({ logs, gc = [], pivot }: Correlation): CorrelationBranch[] {
   const byNode = new Map<string, LogHits[]>();
-  const alone = logBranches(logs.filter((log) => nodeLabel(log) === undefined)).values();
+  const serverlessRows = logBranches(logs.filter((log) => nodeLabel(log) === undefined)).values();
   const branches: CorrelationBranch[] = [];
   for (const log of logs) {
     const label = nodeLabel(log);
     if (label === undefined) {
-      const next = alone.next();
+      const next = serverlessRows.next();
       if (!next.done) branches.push(next.value);
       continue;
     }
@@ -140,9 +143,9 @@ function nodesOf({ logs, gc = [], pivot }: Correlation): CorrelationBranch[] {
       branches.push({ kind: 'node', label, node: log.node, logs: nodeLogs });
     }
   }
-  const named = new Set(logs.map(({ node }) => node));
+  const serversWithLogs = new Set(logs.map(({ node }) => node));
   for (const { node } of gc)
-    if (node !== undefined && !named.has(node))
+    if (node !== undefined && !serversWithLogs.has(node))
       branches.push({
         kind: 'node',
         label: (node === pivot.node && nodeLabel(pivot)) || node,
@@ -152,14 +155,14 @@ function nodesOf({ logs, gc = [], pivot }: Correlation): CorrelationBranch[] {
   return [...branches, ...gcBranches(gc, undefined)];
 }
 
-function hitsOf(log: LogHits): CorrelationBranch[] {
+function hitBranches(log: LogHits): CorrelationBranch[] {
   const hits: CorrelationBranch[] = log.hits.map((hit) => ({ kind: 'hit', log, hit }));
   if (hits.length === 0 && log.nearest) hits.push({ kind: 'hit', log, hit: log.nearest });
   if (log.more > 0) hits.push({ kind: 'note', text: t('{0} more in this time window', log.more) });
   return hits;
 }
 
-function treeItem(branch: CorrelationBranch, current: Current | undefined): vscode.TreeItem {
+function treeItem(branch: CorrelationBranch, current: CurrentCorrelation | undefined): vscode.TreeItem {
   switch (branch.kind) {
     case 'pivot':
       return pivotItem(current);
@@ -191,18 +194,18 @@ function nodeItem(label: string, logs: readonly LogHits[]): vscode.TreeItem {
   item.iconPath = new vscode.ThemeIcon('server');
   const member = logs.find((log) => log.member)?.member;
   const note = logs.find(({ clockNote }) => clockNote !== undefined)?.clockNote;
-  const noted = note === undefined ? [] : [visibleText(note)];
-  item.description = [...(member ? [visibleText(roleChangeText(member))] : []), ...noted]
+  const notes = note === undefined ? [] : [visibleText(note)];
+  item.description = [...(member ? [visibleText(roleChangeText(member))] : []), ...notes]
     .filter(Boolean)
     .join(' · ');
-  item.tooltip = [...(member ? [memberText(member)] : []), ...noted].join('\n');
+  item.tooltip = [...(member ? [memberText(member)] : []), ...notes].join('\n');
   return item;
 }
 
-function pivotItem(current: Current | undefined): vscode.TreeItem {
+function pivotItem(current: CurrentCorrelation | undefined): vscode.TreeItem {
   if (!current) return new vscode.TreeItem('');
   const { answer } = current;
-  const item = new vscode.TreeItem(titleText(answer));
+  const item = new vscode.TreeItem(correlationTitleWithWindow(answer));
   item.iconPath = new vscode.ThemeIcon('target');
   const parts = [answer.pivot.level, displayText(answer.pivot), answer.pivot.reason];
   item.description = visibleText(parts.filter(Boolean).join('  '));
@@ -221,18 +224,18 @@ function pivotItem(current: Current | undefined): vscode.TreeItem {
   return item;
 }
 
-/** Builds the row for what happened. A click opens its cause. */
+/** Builds the row for the incident. A click opens the line of its cause. */
 function incidentItem({ title, effect, words, cause, lines }: Incident): vscode.TreeItem {
   const item = new vscode.TreeItem(visibleText(title));
   item.iconPath = WARNING;
   item.description = visibleText(effect);
   item.tooltip = visibleText(words);
-  const at = cause.at ?? lines[0];
-  if (at) item.command = openLine(at);
+  const location = cause.at ?? lines[0];
+  if (location) item.command = openLine(location);
   return item;
 }
 
-function highlightItem(highlight: Highlight, current: Current | undefined): vscode.TreeItem {
+function highlightItem(highlight: Highlight, current: CurrentCorrelation | undefined): vscode.TreeItem {
   const { title, deltaMs, text } = highlight;
   const log = current?.answer.logs.find(({ uri }) => uri === highlight.uri);
   const level = loggedLevel(log?.format, highlight);
@@ -278,8 +281,8 @@ function partsItem({ parts, words, key }: FoldedParts): vscode.TreeItem {
 function describeLog(log: LogHits): string {
   const { node, format, clockNote, landing, explanation, remark, nearest, provisional } = log;
   const isNear = landing === 'exact' || landing === 'before' || landing === 'after';
-  const probed = provisional && t('still being read');
-  if (!isNear || !nearest) return [explanation, probed].filter(Boolean).join('  ');
+  const progressNote = provisional && t('still being read');
+  if (!isNear || !nearest) return [explanation, progressNote].filter(Boolean).join('  ');
   // A server's branch shows this note once for all its logs.
   const note = node === undefined && clockNote;
   return [
@@ -288,17 +291,17 @@ function describeLog(log: LogHits): string {
     remark,
     loggedLevel(format, nearest),
     displayText(nearest),
-    probed,
+    progressNote,
   ]
     .filter(Boolean)
     .join('  ');
 }
 
-function hitItem(log: LogHits, hit: Hit, current: Current | undefined): vscode.TreeItem {
+function hitItem(log: LogHits, hit: Hit, current: CurrentCorrelation | undefined): vscode.TreeItem {
   const item = new vscode.TreeItem(formatDelta(hit.deltaMs));
   item.description = visibleText([loggedLevel(log.format, hit), displayText(hit)].filter(Boolean).join('  '));
-  const minutes = current?.answer.pivot.zoneOffsetMinutes ?? 0;
-  item.tooltip = `${momentText(hit.instant, minutes)}  ${fileAndLine(log.uri, hit)}\n${visibleText(displayText(hit))}`;
+  const offsetMinutes = current?.answer.pivot.zoneOffsetMinutes ?? 0;
+  item.tooltip = `${timeWithOffsetText(hit.instant, offsetMinutes)}  ${fileAndLine(log.uri, hit)}\n${visibleText(displayText(hit))}`;
   item.iconPath = levelIcon(hit.level);
   item.contextValue = 'hit';
   item.command = { title: t('Open'), command: OPEN_HIT, arguments: [{ log, hit }] };

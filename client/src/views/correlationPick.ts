@@ -2,18 +2,18 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type Correlation, type Incident, targetOf } from '#protocol';
 import { OPEN_AROUND, SET_CLOCK, SHOW_PAGE } from '../commands/ids.ts';
-import type { EditorPlace } from '../correlations.ts';
+import type { EditorLocation } from '../correlations.ts';
+import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
 import type { Slices } from '../slices.ts';
-import { aroundText } from '../words.ts';
 import { ASSUMED_ZONE, assumedZoneRow } from './assumedZoneRow.ts';
 import { keepOrder } from './keepOrder.ts';
-import { landingGroup, moveActiveGroupUp } from './landingGroup.ts';
 import { closeOpenedSince, rememberLayout, restoreLayout } from './layout.ts';
+import { groupForOtherLogs, moveActiveGroupUp } from './otherLogsGroup.ts';
 import { CORRECT_CLOCK, type PickRow, rowsOf, WORKSPACE_ROW } from './pickRows.ts';
 
-const AS_SLICE: vscode.QuickInputButton = {
+const OPEN_SLICE: vscode.QuickInputButton = {
   iconPath: new vscode.ThemeIcon('go-to-search'),
   get tooltip() {
     return t('Open Around This Time');
@@ -31,95 +31,97 @@ const SHOW_INCIDENT: vscode.QuickInputButton = {
 const PREVIEW_DELAY_MS = 80;
 
 /**
- * The user's choice: a log with the starting editor's new column, `workspace` to query all logs, or nothing.
+ * The user's choice: a log, `workspace` to search all logs, or undefined if cancelled. `originColumn` is the
+ * column that the starting editor is in now.
  */
 export type Choice =
-  | { readonly uri: string; readonly askingColumn?: vscode.ViewColumn }
+  | { readonly uri: string; readonly originColumn?: vscode.ViewColumn }
   | 'workspace'
   | undefined;
 
 /**
- * Lets the user pick a log of the current correlation, with a preview of the selected one in another editor group. Escape puts all editors back as they were.
- * `askedLine` is the line of the active editor that should stay in view.
+ * Lets the user pick a log of the current correlation, and previews the selected one in another editor group.
+ *
+ * Escape restores all editors. `originLine` is the line of the active editor that should stay in view.
  */
-export async function pickLanding(
+export async function pickCorrelatedLog(
   { correlations, slices }: Pick<Services, 'correlations' | 'slices'>,
-  askedLine?: number,
+  originLine?: number,
 ): Promise<Choice> {
   // Moving a group takes the focus, which would close the pick.
-  const moveBack = await moveActiveGroupUp();
+  const moveGroupBack = await moveActiveGroupUp();
   const layout = await rememberLayout();
-  const askingColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
-  const restore = (): Promise<void> => restoreLayout(layout).then(moveBack);
-  // Read it only now, because a better answer may have arrived while the editors were arranged.
+  const originColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
+  const restore = (): Promise<void> => restoreLayout(layout).then(moveGroupBack);
+  // Read the answer only now, because a better one may have arrived while the editors were arranged.
   const answer = correlations.current?.answer;
   if (!answer) return restore().then(() => undefined);
   let group: Promise<vscode.ViewColumn> | undefined;
-  const column = (): Promise<vscode.ViewColumn> => (group ??= landingGroup(askedLine));
+  const column = (): Promise<vscode.ViewColumn> => (group ??= groupForOtherLogs(originLine));
   const pick = vscode.window.createQuickPick<PickRow>();
-  pick.title = aroundText(answer);
+  pick.title = correlationTitle(answer);
   pick.placeholder = placeholder(answer);
   pick.matchOnDescription = true;
   pick.matchOnDetail = true;
   pick.buttons = answer.incident ? [SHOW_INCIDENT] : [];
   keepOrder(pick);
-  const unfolded = new Set<string>();
+  const expandedKeys = new Set<string>();
   const rows = (shown: Correlation): PickRow[] => [
-    ...rowsOf(shown, unfolded, [AS_SLICE]),
+    ...rowsOf(shown, expandedKeys, [OPEN_SLICE]),
     ...assumedZoneRow(shown),
   ];
   pick.items = rows(answer);
   const initial = initialRow(pick.items, answer);
   if (initial) pick.activeItems = [initial];
-  const preview = previewer(slices, column);
+  const preview = createPreviewer(slices, column);
   let current = initial ?? pick.items.find(isSelectable);
   let initialKey = current?.key;
   // VS Code fires no event for the active row while the rows are replaced, or when one becomes active again.
-  const renewRows = (key = current?.key): void => {
-    const renewed = correlations.current?.answer ?? answer;
-    pick.title = aroundText(renewed);
-    pick.buttons = renewed.incident ? [SHOW_INCIDENT] : [];
-    pick.items = rows(renewed);
+  const updateRows = (key = current?.key): void => {
+    const latest = correlations.current?.answer ?? answer;
+    pick.title = correlationTitle(latest);
+    pick.buttons = latest.incident ? [SHOW_INCIDENT] : [];
+    pick.items = rows(latest);
     pick.activeItems = pick.items.filter((row) => row.key === key).slice(0, 1);
     current = pick.activeItems[0] ?? pick.items.find(isSelectable);
-    preview.show(current?.place);
+    preview.show(current?.location);
   };
-  // A better answer may come while the list is open. If the user has not moved yet, its cause becomes active.
-  const renewal = correlations.onDidChange(() => {
-    const renewed = correlations.current?.answer ?? answer;
-    const first = initialRow(rowsOf(renewed, unfolded, []), renewed);
+  // A better answer may arrive while the list is open. Select its cause, unless the user has selected a row.
+  const changeListener = correlations.onDidChange(() => {
+    const latest = correlations.current?.answer ?? answer;
+    const first = initialRow(rowsOf(latest, expandedKeys, []), latest);
     const hasMoved = current?.key !== initialKey;
     if (!hasMoved && first) initialKey = first.key;
-    renewRows(hasMoved ? undefined : initialKey);
+    updateRows(hasMoved ? undefined : initialKey);
   });
 
-  let clockToSet: PickRow | undefined;
+  let clockRow: PickRow | undefined;
   let incidentToShow: Incident | undefined;
-  const [chosen, inSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
+  const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
     let accepted: PickRow | undefined;
     let sliceRow: PickRow | undefined;
     pick.onDidChangeActive(([active]) => {
       if (!active) return;
       current = active;
-      preview.show(active.place);
+      preview.show(active.location);
     });
     pick.onDidAccept(() => {
       accepted = pick.activeItems[0] ?? (pick.value === '' ? current : undefined);
       if (accepted?.folded !== undefined) {
-        const at = pick.items.indexOf(accepted);
-        unfolded.add(accepted.folded);
-        renewRows(accepted.folded);
+        const index = pick.items.indexOf(accepted);
+        expandedKeys.add(accepted.folded);
+        updateRows(accepted.folded);
         // Select the first of the rows that were folded.
-        pick.activeItems = pick.items.slice(at).filter(isSelectable).slice(0, 1);
+        pick.activeItems = pick.items.slice(index).filter(isSelectable).slice(0, 1);
         accepted = undefined;
       } else if (accepted?.key === ASSUMED_ZONE) {
-        clockToSet = accepted;
+        clockRow = accepted;
         pick.hide();
-      } else if (accepted?.place || accepted === WORKSPACE_ROW) pick.hide();
+      } else if (accepted?.location || accepted === WORKSPACE_ROW) pick.hide();
       else if (accepted) pick.placeholder = t('No line to open: {0}', accepted.description ?? '');
     });
     pick.onDidTriggerItemButton(({ item, button }) => {
-      if (button === CORRECT_CLOCK) clockToSet = item;
+      if (button === CORRECT_CLOCK) clockRow = item;
       else sliceRow = item;
       pick.hide();
     });
@@ -130,14 +132,14 @@ export async function pickLanding(
     pick.onDidHide(() => resolve([accepted, sliceRow]));
     pick.show();
     // VS Code does not report a row that is active from the start.
-    preview.show(current?.place);
+    preview.show(current?.location);
   });
-  renewal.dispose();
+  changeListener.dispose();
   pick.dispose();
-  await preview.settled();
-  if (clockToSet) {
+  await preview.whenIdle();
+  if (clockRow) {
     await restore();
-    await vscode.commands.executeCommand(SET_CLOCK, vscode.Uri.parse(clockToSet.uri));
+    await vscode.commands.executeCommand(SET_CLOCK, vscode.Uri.parse(clockRow.uri));
     return undefined;
   }
   if (incidentToShow) {
@@ -145,39 +147,42 @@ export async function pickLanding(
     await vscode.commands.executeCommand(SHOW_PAGE, targetOf(incidentToShow));
     return undefined;
   }
-  if (inSlice?.place) {
+  if (rowToSlice?.location) {
     await restore();
-    await vscode.commands.executeCommand(OPEN_AROUND, { ...inSlice.place, uri: inSlice.uri });
-    return { uri: inSlice.uri };
+    await vscode.commands.executeCommand(OPEN_AROUND, { ...rowToSlice.location, uri: rowToSlice.uri });
+    return { uri: rowToSlice.uri };
   }
-  if (!chosen?.place) {
+  if (!chosen?.location) {
     await restore();
     return chosen === WORKSPACE_ROW ? 'workspace' : undefined;
   }
-  const shown = await openAt(slices, chosen.place, { viewColumn: await column(), preview: true });
+  const shown = await openAt(slices, chosen.location, { viewColumn: await column(), preview: true });
   await closeOpenedSince(layout, shown);
-  return { uri: chosen.uri, askingColumn };
+  return { uri: chosen.uri, originColumn };
 }
 
 const isSelectable = ({ kind }: PickRow): boolean => kind !== vscode.QuickPickItemKind.Separator;
 
 /**
- * Returns the row to select first: what happened, unless that is the pivot's line, or else the log with a
- * pause that covers it. If only open tabs are queried, it is one of those.
+ * Returns the row to select first: the cause or first key line, but never the starting line.
+ *
+ * If only open tabs were searched, the row is in one of them. Until the key lines are known, it is the first
+ * row with a remark, such as a pause at that time.
  */
 function initialRow(
   rows: readonly PickRow[],
   { pivot, logs, scope, highlights }: Correlation,
 ): PickRow | undefined {
   if (highlights === undefined) return rows.find(({ remark }) => remark !== undefined);
-  const others = new Set(logs.map(({ uri }) => uri));
+  const otherUris = new Set(logs.map(({ uri }) => uri));
   return rows.find(
-    ({ place, uri }) =>
-      place && (scope.name === 'open' ? others.has(uri) : uri !== pivot.uri || place.line !== pivot.line),
+    ({ location, uri }) =>
+      location &&
+      (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
   );
 }
 
-/** The keys come first, because the box truncates long text. */
+/** Builds the placeholder text. The keyboard hints come first, because the box truncates long text. */
 function placeholder({ scope, logs }: Correlation): string {
   const keys = t('↑↓ previews, Enter opens, Escape cancels.');
   const count = t(logs.length === 1 ? '{0} other log' : '{0} other logs', logs.length);
@@ -185,27 +190,27 @@ function placeholder({ scope, logs }: Correlation): string {
 }
 
 /** Opens previews one after another, skipping all but the last selected row. */
-function previewer(
+function createPreviewer(
   slices: Slices,
   column: () => Promise<vscode.ViewColumn>,
-): { show(place: EditorPlace | undefined): void; settled(): Promise<void> } {
+): { show(location: EditorLocation | undefined): void; whenIdle(): Promise<void> } {
   let timer: NodeJS.Timeout | undefined;
   let latest = '';
   let opening: Promise<unknown> = Promise.resolve();
-  const open = async (place: EditorPlace): Promise<unknown> =>
-    openAt(slices, place, { viewColumn: await column(), preserveFocus: true, preview: true });
+  const open = async (location: EditorLocation): Promise<unknown> =>
+    openAt(slices, location, { viewColumn: await column(), preserveFocus: true, preview: true });
   return {
-    show(place) {
-      const key = place ? `${place.uri.toString()} ${place.byte ?? place.line}` : '';
+    show(location) {
+      const key = location ? `${location.uri.toString()} ${location.byte ?? location.line}` : '';
       if (key !== '' && key === latest) return;
       clearTimeout(timer);
       latest = key;
-      if (!place) return;
+      if (!location) return;
       timer = setTimeout(() => {
-        opening = opening.then(() => open(place)).catch(() => undefined);
+        opening = opening.then(() => open(location)).catch(() => undefined);
       }, PREVIEW_DELAY_MS);
     },
-    async settled() {
+    async whenIdle() {
       clearTimeout(timer);
       await opening;
     },

@@ -10,10 +10,10 @@ import {
   zoneLabel,
 } from '#protocol';
 import { SET_CLOCK } from '../commands/ids.ts';
+import { escapeLabel, memberText } from '../labels.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { memberText, plainLabel } from '../words.ts';
+import { timeToSecondText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
-import { secondText } from './incidents/words.ts';
 
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
 const DELAY_MS = 120;
@@ -26,12 +26,12 @@ const DECODED_IN_UTC: ReadonlySet<string> = new Set(['packet-capture', 'transact
  * 10.004 s`. Sends one small request after the cursor stops.
  */
 export function cursorStatus(server: ServerProcess, incidents: IncidentsView): vscode.Disposable {
-  const items = new Items();
+  const items = new CursorStatusItems();
   let timer: NodeJS.Timeout | undefined;
-  let latest = 0;
+  let latestRequest = 0;
   const refresh = async (): Promise<void> => {
     const editor = vscode.window.activeTextEditor;
-    const request = ++latest;
+    const request = ++latestRequest;
     if (!editor || !isHandledLog(editor.document)) return;
     const { active, anchor } = editor.selection;
     const params: CursorParams = {
@@ -41,12 +41,12 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     };
     const client = await server.client();
     const answer = await client.sendRequest<CursorAnswer | null>(requests.cursor, params);
-    if (request !== latest) return;
+    if (request !== latestRequest) return;
     const isDecoded = DECODED_IN_UTC.has(editor.document.languageId);
     items.show(answer, editor.document.uri, isDecoded ? incidents.answer?.zoneOffsetMinutes : undefined);
   };
   const scheduleRefresh = (): void => {
-    latest++;
+    latestRequest++;
     const document = vscode.window.activeTextEditor?.document;
     // Never show the items of one log while another is active.
     if (!document || !isHandledLog(document) || document.uri.toString() !== items.shownUri) items.hide();
@@ -64,7 +64,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     vscode.workspace.onDidChangeConfiguration((change) => {
       if (change.affectsConfiguration('logLens')) scheduleRefresh();
     }),
-    server.onDidSettle(scheduleRefresh),
+    server.onDidLearnMore(scheduleRefresh),
     incidents.onDidAnswer(scheduleRefresh),
   );
 }
@@ -72,9 +72,9 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
 /**
  * The status bar items for the time zone, with details in its tooltip, and for the duration of a selection.
  */
-class Items implements vscode.Disposable {
-  readonly #clock = item('clock', 103.2, t('Clock of This Log'));
-  readonly #distance = item('distance', 103.1, t('Time Difference at the Cursor'));
+class CursorStatusItems implements vscode.Disposable {
+  readonly #clock = createItem('clock', 103.2, t('Clock of This Log'));
+  readonly #distance = createItem('distance', 103.1, t('Time Difference at the Cursor'));
   /** The log that the items describe. Undefined while they are hidden. */
   shownUri: string | undefined;
 
@@ -84,17 +84,17 @@ class Items implements vscode.Disposable {
     const remark =
       instant === undefined || offsetMinutes === 0
         ? zone?.short
-        : `· ${secondText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
+        : `· ${timeToSecondText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
     this.shownUri = uri.toString();
     const tooltip = [
-      member && `${memberText(member)}${aboutText(about)}`,
+      member && `${memberText(member)}${addressOwnersText(about)}`,
       deltaMs !== undefined && t('{0}: {1}', t('Time since the previous log entry'), formatExact(deltaMs)),
       zone && t('Time zone: {0} {1}', zoneLabel(zone.name), zone.reason),
       t('Set the clock of this log'),
     ];
     showOrHide(
       this.#clock,
-      zone && `$(clock) ${plainLabel([zone.offset, remark].filter(Boolean).join(' '))}`,
+      zone && `$(clock) ${escapeLabel([zone.offset, remark].filter(Boolean).join(' '))}`,
       tooltip.filter(Boolean).join('\n'),
     );
     this.#clock.command = { title: t('Set the Clock of This Log…'), command: SET_CLOCK, arguments: [uri] };
@@ -107,22 +107,22 @@ class Items implements vscode.Disposable {
 
   hide(): void {
     this.shownUri = undefined;
-    for (const shown of [this.#clock, this.#distance]) shown.hide();
+    for (const item of [this.#clock, this.#distance]) item.hide();
   }
 
   dispose(): void {
-    for (const shown of [this.#clock, this.#distance]) shown.dispose();
+    for (const item of [this.#clock, this.#distance]) item.dispose();
   }
 }
 
-function item(id: string, priority: number, name: string): vscode.StatusBarItem {
-  const created = vscode.window.createStatusBarItem(
+function createItem(id: string, priority: number, name: string): vscode.StatusBarItem {
+  const item = vscode.window.createStatusBarItem(
     `logLens.${id}AtCursor`,
     vscode.StatusBarAlignment.Right,
     priority,
   );
-  created.name = name;
-  return created;
+  item.name = name;
+  return item;
 }
 
 function showOrHide(
@@ -140,7 +140,7 @@ function showOrHide(
 }
 
 /** Returns a sentence about the servers whose addresses are on the line. */
-const aboutText = (ids: readonly number[]): string =>
+const addressOwnersText = (ids: readonly number[]): string =>
   ids.length === 0
     ? ''
     : `\n${t('This line contains the address of {0}', ids.map((id) => t('server {0}', id)).join(', '))}`;

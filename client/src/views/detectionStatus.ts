@@ -10,13 +10,13 @@ import {
   zoneLabel,
 } from '#protocol';
 import { SET_CLOCK } from '../commands/ids.ts';
+import { escapeLabel } from '../labels.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { headOfDocument, isPlausible } from '../recogniseContent.ts';
-import { plainLabel } from '../words.ts';
+import { mayBeSupportedLog, recogniseParamsOf } from '../recogniseContent.ts';
 import { hasZooKeeperLogs } from './inventoryStatus.ts';
 
 /** The status item's command. It is not in the command palette. */
-const SHOW = 'logLens.showDetection';
+const SHOW_DETECTION = 'logLens.showDetection';
 
 /** The languages of documents that might be unrecognised logs. */
 const GENERIC_LANGUAGES = ['plaintext', 'log'];
@@ -28,30 +28,30 @@ const GENERIC_LANGUAGES = ['plaintext', 'log'];
 export function detectionStatus(server: ServerProcess): vscode.Disposable {
   const item = vscode.languages.createLanguageStatusItem('logLens.detection', []);
   item.name = t('Log Format');
-  let latest = 0;
+  let latestRequest = 0;
   const refresh = async (): Promise<void> => {
     const document = vscode.window.activeTextEditor?.document;
     if (!document || !(isHandledLog(document) || GENERIC_LANGUAGES.includes(document.languageId))) return;
-    const request = ++latest;
+    const request = ++latestRequest;
     const isShown = await isRelevant(server, document).catch(() => false);
-    if (request !== latest) return;
+    if (request !== latestRequest) return;
     item.selector = isShown ? { language: document.languageId } : [];
     if (!isShown) return;
     item.busy = true;
     const answer = await detect(server, document).catch(() => undefined);
-    if (request !== latest) return;
+    if (request !== latestRequest) return;
     item.busy = false;
-    show(item, answer, document.uri);
+    updateItem(item, answer, document.uri);
   };
   const refreshNow = (): void => void refresh();
   refreshNow();
   return vscode.Disposable.from(
     item,
-    vscode.commands.registerCommand(SHOW, (uri: vscode.Uri, answer: DetectionAnswer) =>
+    vscode.commands.registerCommand(SHOW_DETECTION, (uri: vscode.Uri, answer: DetectionAnswer) =>
       showDetails(uri, answer),
     ),
     vscode.window.onDidChangeActiveTextEditor(refreshNow),
-    server.onDidSettle(({ members }) => members && refreshNow()),
+    server.onDidLearnMore(({ members }) => members && refreshNow()),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument(({ uri }) => {
       if (uri.toString() === vscode.window.activeTextEditor?.document.uri.toString()) refreshNow();
@@ -67,7 +67,7 @@ export function detectionStatus(server: ServerProcess): vscode.Disposable {
  * logs. Never starts the server.
  */
 async function isRelevant(server: ServerProcess, document: vscode.TextDocument): Promise<boolean> {
-  if (isPlausible(document) || (isHandledLog(document) && document.uri.scheme !== 'file')) return true;
+  if (mayBeSupportedLog(document) || (isHandledLog(document) && document.uri.scheme !== 'file')) return true;
   if (!server.started) return false;
   const client = await server.client();
   const answer: InventoryAnswer | null = await client.sendRequest(requests.inventory, {});
@@ -84,16 +84,20 @@ async function detect(
     const answer: DetectionAnswer | null = await client.sendRequest(requests.detection, params);
     return answer ?? undefined;
   }
-  if (!isPlausible(document)) return { reason: t('Its first lines do not look like a log'), clues: [] };
+  if (!mayBeSupportedLog(document)) return { reason: t('Its first lines do not look like a log'), clues: [] };
   const client = await server.client();
   const answer: RecogniseAnswer | null = await client.sendRequest(
     requests.recognise,
-    headOfDocument(document),
+    recogniseParamsOf(document),
   );
   return answer ? { ...answer, clues: [] } : undefined;
 }
 
-function show(item: vscode.LanguageStatusItem, answer: DetectionAnswer | undefined, uri: vscode.Uri): void {
+function updateItem(
+  item: vscode.LanguageStatusItem,
+  answer: DetectionAnswer | undefined,
+  uri: vscode.Uri,
+): void {
   item.severity = vscode.LanguageStatusSeverity.Information;
   if (!answer) {
     item.text = t('Unknown log format');
@@ -102,24 +106,24 @@ function show(item: vscode.LanguageStatusItem, answer: DetectionAnswer | undefin
     return;
   }
   const { format, zone, clues } = answer;
-  item.command = { title: t('Details'), command: SHOW, arguments: [uri, answer] };
+  item.command = { title: t('Details'), command: SHOW_DETECTION, arguments: [uri, answer] };
   if (format === undefined) {
     item.text = t('Not a supported log format');
-    item.detail = plainLabel(shortened(answer.reason, WIDTH));
+    item.detail = escapeLabel(truncate(answer.reason, MAX_DETAIL_LENGTH));
     return;
   }
   if (zone?.assumed) item.severity = vscode.LanguageStatusSeverity.Warning;
-  item.text = plainLabel(format);
+  item.text = escapeLabel(format);
   const [clue] = clues;
   const zoneText = zone
     ? t(zone.assumed ? 'time zone {0} (assumed)' : 'time zone {0}', zoneLabel(zone.name))
     : t('no dates');
-  const clueText = clue && shortened(`${clue.what} ${clue.value}`, WIDTH - zoneText.length);
-  item.detail = plainLabel(clueText ? t('{0}, {1}', clueText, zoneText) : zoneText);
+  const clueText = clue && truncate(`${clue.what} ${clue.value}`, MAX_DETAIL_LENGTH - zoneText.length);
+  item.detail = escapeLabel(clueText ? t('{0}, {1}', clueText, zoneText) : zoneText);
 }
 
 /** The maximum length of the item's detail. A longer one pushes its command out of the window. */
-const WIDTH = 46;
+const MAX_DETAIL_LENGTH = 46;
 
 interface DetectionChoice extends vscode.QuickPickItem {
   readonly choose?: () => unknown;
@@ -135,17 +139,17 @@ async function showDetails(
   const items: DetectionChoice[] = [
     ...(dialect === undefined
       ? []
-      : [{ label: `$(symbol-file) ${plainLabel(dialect)}`, description: t('layout') }]),
-    ...reasons.map((refusal) => ({ label: `$(info) ${plainLabel(refusal)}` })),
+      : [{ label: `$(symbol-file) ${escapeLabel(dialect)}`, description: t('layout') }]),
+    ...reasons.map((refusal) => ({ label: `$(info) ${escapeLabel(refusal)}` })),
     ...clues.map(({ what, value, line }) => ({
-      label: `$(tag) ${plainLabel(`${what} ${value}`)}`,
+      label: `$(tag) ${escapeLabel(`${what} ${value}`)}`,
       description: t('line {0}', line + 1),
       choose: () => reveal(uri, line),
     })),
     ...(zone
       ? [
           {
-            label: `$(clock) ${plainLabel(`${zoneLabel(zone.name)} ${zone.reason}`)}`,
+            label: `$(clock) ${escapeLabel(`${zoneLabel(zone.name)} ${zone.reason}`)}`,
             description: t('Set the Clock of This Log…'),
             choose: () => vscode.commands.executeCommand(SET_CLOCK, uri),
           },
@@ -153,16 +157,16 @@ async function showDetails(
       : []),
   ];
   const picked = await vscode.window.showQuickPick<DetectionChoice>(items, {
-    title: plainLabel(`${heading}: ${visibleText(uri.path.replace(/^.*\//, ''))}`),
+    title: escapeLabel(`${heading}: ${visibleText(uri.path.replace(/^.*\//, ''))}`),
     placeHolder: clues.length > 0 ? t('Select an item to go to its line') : '',
   });
   await picked?.choose?.();
 }
 
 async function reveal(uri: vscode.Uri, line: number): Promise<void> {
-  const at = new vscode.Range(line, 0, line, 0);
-  await vscode.window.showTextDocument(uri, { selection: at, preview: false });
+  const range = new vscode.Range(line, 0, line, 0);
+  await vscode.window.showTextDocument(uri, { selection: range, preview: false });
 }
 
-const shortened = (text: string, maxLength: number): string =>
+const truncate = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;

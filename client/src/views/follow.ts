@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type CorrelateParams, type Correlation } from '#protocol';
 import { TOGGLE_FOLLOW } from '../commands/ids.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { requestRenewal } from '../serverRequests.ts';
+import { requestCorrelationSilently } from '../serverRequests.ts';
 import { firstLineShown } from '../slices.ts';
 
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
@@ -23,7 +23,7 @@ export class Follow implements vscode.Disposable {
   readonly #listeners: vscode.Disposable;
   #isOn = false;
   #timer: NodeJS.Timeout | undefined;
-  #latest = 0;
+  #latestRequest = 0;
 
   constructor(server: ServerProcess) {
     this.#server = server;
@@ -65,14 +65,14 @@ export class Follow implements vscode.Disposable {
 
   #followSoon(editor: vscode.TextEditor): void {
     clearTimeout(this.#timer);
-    const request = ++this.#latest;
+    const request = ++this.#latestRequest;
     this.#timer = setTimeout(() => {
       this.#follow(editor, request).catch(() => undefined);
     }, DELAY_MS);
   }
 
   async #follow(editor: vscode.TextEditor, request: number): Promise<void> {
-    const others = logsInView().filter((other) => other !== editor);
+    const others = visibleLogEditors().filter((other) => other !== editor);
     if (!isHandledLog(editor.document) || others.length === 0) return;
     const { document, selection } = editor;
     const params: CorrelateParams = {
@@ -81,16 +81,16 @@ export class Follow implements vscode.Disposable {
       scope: 'workspace',
       maxPerLog: 1,
     };
-    const answer = await requestRenewal(this.#server, params);
-    if (request !== this.#latest || !this.#isOn) return;
+    const answer = await requestCorrelationSilently(this.#server, params);
+    if (request !== this.#latestRequest || !this.#isOn) return;
     for (const other of others) this.#reveal(other, answer);
   }
 
   #reveal(editor: vscode.TextEditor, { logs }: Correlation): void {
     for (const { uri, nearest } of logs) {
-      const first = firstLineShown(editor.document.uri, uri);
-      if (first === undefined || nearest?.line === undefined) continue;
-      const line = nearest.line - first;
+      const firstLine = firstLineShown(editor.document.uri, uri);
+      if (firstLine === undefined || nearest?.line === undefined) continue;
+      const line = nearest.line - firstLine;
       if (line < 0 || line >= editor.document.lineCount) continue;
       const range = editor.document.lineAt(line).range;
       editor.setDecorations(this.#mark, [range]);
@@ -100,5 +100,5 @@ export class Follow implements vscode.Disposable {
   }
 }
 
-const logsInView = (): vscode.TextEditor[] =>
+const visibleLogEditors = (): vscode.TextEditor[] =>
   vscode.window.visibleTextEditors.filter(({ document }) => isHandledLog(document));

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type GcVerdict, type LogHits, type Pause, visibleText } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
-import { fileAndLine } from '../words.ts';
+import { fileAndLine } from '../labels.ts';
 import { formatIcon, WARNING } from './icons.ts';
 
 /** Builds a row with a server's GC verdict. A click opens its longest pause. */
@@ -14,7 +14,7 @@ export function gcItem({ node, verdict, words, pauses, logs }: GcVerdict): vscod
   item.iconPath =
     verdict === 'paused' ? WARNING : new vscode.ThemeIcon(verdict === 'none' ? formatIcon('gc') : 'question');
   item.contextValue = 'gc';
-  const longest = longestOf(pauses);
+  const longest = longestPause(pauses);
   if (longest) {
     const { uri, line, byteOffset, from, text } = longest;
     const hit = { line, byteOffset, instant: from, deltaMs: 0, text };
@@ -23,7 +23,7 @@ export function gcItem({ node, verdict, words, pauses, logs }: GcVerdict): vscod
   return item;
 }
 
-const longestOf = (pauses: readonly Pause[]): Pause | undefined =>
+const longestPause = (pauses: readonly Pause[]): Pause | undefined =>
   pauses.reduce<Pause | undefined>(
     (best, pause) => (best && best.to - best.from >= pause.to - pause.from ? best : pause),
     undefined,
@@ -35,8 +35,8 @@ const longestOf = (pauses: readonly Pause[]): Pause | undefined =>
  */
 export function gcTextFor({ uri }: LogHits, gc: readonly GcVerdict[]): string | undefined {
   const verdict = gc.find((candidate) => candidate.verdict !== 'unknown' && candidate.logs.includes(uri));
-  const shownOn = verdict && (longestOf(verdict.pauses)?.uri ?? verdict.logs[0]);
-  return shownOn === uri ? verdict?.words : undefined;
+  const uriWithVerdict = verdict && (longestPause(verdict.pauses)?.uri ?? verdict.logs[0]);
+  return uriWithVerdict === uri ? verdict?.words : undefined;
 }
 
 /** Returns the servers without any GC log. */

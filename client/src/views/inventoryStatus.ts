@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type InventoryAnswer, requests } from '#protocol';
+import { countText } from '../labels.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { countText } from '../words.ts';
+import { statusText } from './incidents/labels.ts';
 import { INCIDENTS_VIEW, type IncidentsView } from './incidents/view.ts';
-import { statusText } from './incidents/words.ts';
 
 /**
  * Counts servers and incidents in the status bar once the workspace has logs: `5 servers, 14 incidents`.
@@ -20,7 +20,9 @@ export function inventoryStatus(
   item.name = t('Servers and Incidents');
   item.command = { title: t('Show Incidents'), command: `${INCIDENTS_VIEW}.focus` };
   let isActive = false;
-  /** Hide the item if there is no server, because any Java program may write a `gc.log`. */
+  /**
+   * Updates the item. It is hidden without a ZooKeeper server, because any Java program may write a `gc.log`.
+   */
   const draw = (): void => {
     const { answer } = incidents;
     if (!answer) return;
@@ -61,7 +63,7 @@ export function inventoryStatus(
     vscode.workspace.onDidOpenTextDocument(check),
     vscode.workspace.onDidChangeWorkspaceFolders(() => isActive && void refresh()),
     // Once the servers are identified, they are counted instead of folders.
-    server.onDidSettle(({ members }) => members && isActive && void refresh()),
+    server.onDidLearnMore(({ members }) => members && isActive && void refresh()),
   );
 }
 
@@ -89,8 +91,8 @@ function inventoryText({ formats, nodes }: InventoryAnswer): string {
     const name = SHORT_NAMES[id] ?? t(title);
     counts.set(name, (counts.get(name) ?? 0) + count);
   }
-  const all = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
   const counted = [...counts].map(([name, count]) => `${count} ${name}`).join(', ');
-  const logs = t(all === 1 ? '{counted} log' : '{counted} logs', { counted });
+  const logs = t(total === 1 ? '{counted} log' : '{counted} logs', { counted });
   return nodes > 0 ? t('{logs} from {nodes}', { logs, nodes: countText(nodes, 'server') }) : logs;
 }

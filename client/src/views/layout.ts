@@ -14,9 +14,7 @@ interface GridCell {
 /** The orientation of groups that are stacked. */
 export const ROWS = 1;
 
-/**
- * Reads the arrangement. Returns undefined if some groups are in floating windows, which it does not include.
- */
+/** Reads the arrangement of the groups. Returns undefined if some are in floating windows, which it omits. */
 export async function readGrid(): Promise<Grid | undefined> {
   const grid = await vscode.commands.executeCommand<Grid>('vscode.getEditorLayout');
   return countGroups(grid) === vscode.window.tabGroups.all.length ? grid : undefined;
@@ -30,7 +28,7 @@ export async function writeGrid(grid: Grid): Promise<void> {
 const countGroups = ({ groups }: GridCell): number =>
   groups ? groups.reduce((sum, cell) => sum + countGroups(cell), 0) : 1;
 
-/** A record of the open editors, to restore after previews. */
+/** The state of the open editors, to restore after previews. */
 export interface EditorLayout {
   readonly grid: Grid | undefined;
   readonly groups: readonly GroupState[];
@@ -41,7 +39,7 @@ interface GroupState {
   readonly isActive: boolean;
   readonly tabs: ReadonlySet<string>;
   /** The file of the active tab. */
-  readonly front: { readonly uri: vscode.Uri; readonly isPreview: boolean } | undefined;
+  readonly activeFile: { readonly uri: vscode.Uri; readonly isPreview: boolean } | undefined;
   readonly view: { readonly selection: vscode.Selection; readonly topLine: number | undefined } | undefined;
 }
 
@@ -53,8 +51,8 @@ export function columnBeside(): vscode.ViewColumn {
   const { all, activeTabGroup } = vscode.window.tabGroups;
   const groupAt = (offset: number): vscode.TabGroup | undefined =>
     all.find(({ viewColumn }) => viewColumn - activeTabGroup.viewColumn === offset);
-  const beside = [groupAt(1), groupAt(-1)].find((group) => group?.activeTab && uriOf(group.activeTab));
-  return beside?.viewColumn ?? vscode.ViewColumn.Beside;
+  const neighbour = [groupAt(1), groupAt(-1)].find((group) => group?.activeTab && uriOf(group.activeTab));
+  return neighbour?.viewColumn ?? vscode.ViewColumn.Beside;
 }
 
 /** Records the current layout. */
@@ -67,7 +65,7 @@ export async function rememberLayout(): Promise<EditorLayout> {
       column: viewColumn,
       isActive,
       tabs: new Set(tabs.flatMap((tab) => uriOf(tab)?.toString() ?? [])),
-      front: uri && { uri, isPreview: activeTab.isPreview },
+      activeFile: uri && { uri, isPreview: activeTab.isPreview },
       view: editor && { selection: editor.selection, topLine: editor.visibleRanges[0]?.start.line },
     };
   });
@@ -86,21 +84,21 @@ export async function restoreLayout(layout: EditorLayout): Promise<void> {
   if (added.length > 0) await vscode.window.tabGroups.close(added, true);
   if (layout.grid && JSON.stringify(await readGrid()) !== JSON.stringify(layout.grid))
     await writeGrid(layout.grid);
-  const { column, front } = layout.groups.find(({ isActive }) => isActive) ?? {};
-  if (front)
-    await vscode.commands.executeCommand('vscode.open', front.uri, {
+  const { column, activeFile } = layout.groups.find(({ isActive }) => isActive) ?? {};
+  if (activeFile)
+    await vscode.commands.executeCommand('vscode.open', activeFile.uri, {
       viewColumn: column,
-      preview: front.isPreview,
+      preview: activeFile.isPreview,
     });
 }
 
 /** Reactivates a group's file at its cursor and scroll position. An unchanged editor is not touched. */
-async function restoreGroup({ column, front, view }: GroupState): Promise<void> {
-  if (!front) return;
+async function restoreGroup({ column, activeFile, view }: GroupState): Promise<void> {
+  if (!activeFile) return;
   const tab = vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === column)?.activeTab;
-  if ((tab && uriOf(tab))?.toString() !== front.uri.toString()) {
-    const options = { viewColumn: column, preserveFocus: true, preview: front.isPreview };
-    await vscode.commands.executeCommand('vscode.open', front.uri, options);
+  if ((tab && uriOf(tab))?.toString() !== activeFile.uri.toString()) {
+    const options = { viewColumn: column, preserveFocus: true, preview: activeFile.isPreview };
+    await vscode.commands.executeCommand('vscode.open', activeFile.uri, options);
   }
   const editor = editorIn(column);
   if (!editor || !view || editor.selection.isEqual(view.selection)) return;
@@ -126,10 +124,10 @@ export async function closeOpenedSince(layout: EditorLayout, chosen?: vscode.Uri
   // Without preview tabs, each preview is an ordinary tab.
   const hasPreviewTabs = vscode.workspace.getConfiguration('workbench.editor').get<boolean>('enablePreview');
   const previews = vscode.window.tabGroups.all.flatMap(({ viewColumn, tabs }) => {
-    const before = layout.groups.find(({ column }) => column === viewColumn)?.tabs;
+    const previousTabs = layout.groups.find(({ column }) => column === viewColumn)?.tabs;
     return tabs.filter((tab) => {
       const uri = uriOf(tab)?.toString();
-      const isNew = uri !== undefined && !before?.has(uri) && uri !== chosen?.toString();
+      const isNew = uri !== undefined && !previousTabs?.has(uri) && uri !== chosen?.toString();
       return isNew && !tab.isDirty && (tab.isPreview || !hasPreviewTabs);
     });
   });

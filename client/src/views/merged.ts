@@ -12,15 +12,15 @@ export class MergedLogs implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #slices: Slices;
   /** The open merged texts, by uri. */
-  readonly #shown = new Map<string, Merged>();
-  readonly #registered: vscode.Disposable;
-  #colours: vscode.Disposable | undefined;
+  readonly #documents = new Map<string, Merged>();
+  readonly #providers: vscode.Disposable;
+  #colourProvider: vscode.Disposable | undefined;
 
   constructor(server: ServerProcess, slices: Slices) {
     this.#server = server;
     this.#slices = slices;
     const selector = { scheme: SCHEME };
-    this.#registered = vscode.Disposable.from(
+    this.#providers = vscode.Disposable.from(
       vscode.workspace.registerTextDocumentContentProvider(SCHEME, {
         provideTextDocumentContent: (uri, token) => this.#textOf(uri, token),
       }),
@@ -35,7 +35,8 @@ export class MergedLogs implements vscode.Disposable {
       }),
       vscode.workspace.onDidCloseTextDocument((document) => {
         // Changing the language closes and reopens a document.
-        if (!vscode.workspace.textDocuments.includes(document)) this.#shown.delete(document.uri.toString());
+        if (!vscode.workspace.textDocuments.includes(document))
+          this.#documents.delete(document.uri.toString());
       }),
     );
   }
@@ -45,30 +46,30 @@ export class MergedLogs implements vscode.Disposable {
     const uri = vscode.Uri.from({ scheme: SCHEME, path: '/All Logs', query: JSON.stringify(params) });
     const document = await vscode.workspace.openTextDocument(uri);
     await vscode.languages.setTextDocumentLanguage(document, 'log');
-    const { notes = [], nearest = 0 } = this.#shown.get(document.uri.toString()) ?? {};
+    const { notes = [], nearest = 0 } = this.#documents.get(document.uri.toString()) ?? {};
     const line = notes.length + nearest;
     await vscode.window.showTextDocument(document, { selection: new vscode.Range(line, 0, line, 0) });
   }
 
   dispose(): void {
-    this.#registered.dispose();
-    this.#colours?.dispose();
+    this.#providers.dispose();
+    this.#colourProvider?.dispose();
   }
 
   async #textOf(uri: vscode.Uri, token: vscode.CancellationToken): Promise<string> {
     const client = await this.#server.client();
     const { semanticTokensProvider } = client.initializeResult?.capabilities ?? {};
-    if (semanticTokensProvider) this.#colours ??= this.#colourWith(semanticTokensProvider.legend);
+    if (semanticTokensProvider) this.#colourProvider ??= this.#registerColours(semanticTokensProvider.legend);
     const merged = await client.sendRequest<Merged>(requests.merged, paramsOf(uri), token);
-    this.#shown.set(uri.toString(), merged);
+    this.#documents.set(uri.toString(), merged);
     return [...merged.notes, merged.text || t('No log has lines in this time range.')].join('\n');
   }
 
   /** Colours lines as in their logs, with the token legend from the server. */
-  #colourWith({ tokenTypes, tokenModifiers }: Legend): vscode.Disposable {
+  #registerColours({ tokenTypes, tokenModifiers }: Legend): vscode.Disposable {
     const provider: vscode.DocumentSemanticTokensProvider = {
       provideDocumentSemanticTokens: ({ uri }) => {
-        const { tokens = [], notes = [] } = this.#shown.get(uri.toString()) ?? {};
+        const { tokens = [], notes = [] } = this.#documents.get(uri.toString()) ?? {};
         return new vscode.SemanticTokens(
           new Uint32Array([(tokens[0] ?? 0) + notes.length, ...tokens.slice(1)]),
         );
@@ -79,7 +80,7 @@ export class MergedLogs implements vscode.Disposable {
   }
 
   #links({ uri }: vscode.TextDocument): vscode.DocumentLink[] {
-    const merged = this.#shown.get(uri.toString());
+    const merged = this.#documents.get(uri.toString());
     if (!merged) return [];
     const { places, uris, notes } = merged;
     return places.flatMap(([log, line], index) => {
@@ -100,15 +101,15 @@ export class MergedLogs implements vscode.Disposable {
 
   /** Returns the hover for the same position in the original log. */
   async #hover({ uri }: vscode.TextDocument, position: vscode.Position): Promise<vscode.Hover | undefined> {
-    const merged = this.#shown.get(uri.toString());
+    const merged = this.#documents.get(uri.toString());
     if (!merged) return undefined;
     const index = position.line - merged.notes.length;
-    const [place, column = -1] = [merged.places[index], merged.columns[index]];
-    const source = place && merged.uris[place[0]];
-    const inMessage = position.character - merged.prefixLength;
-    if (!source || column < 0 || inMessage < 0) return undefined;
-    const character = column + inMessage;
-    const original = await this.#slices.documentFor({ uri: vscode.Uri.parse(source), line: place[1] });
+    const [location, column = -1] = [merged.places[index], merged.columns[index]];
+    const source = location && merged.uris[location[0]];
+    const messageColumn = position.character - merged.prefixLength;
+    if (!source || column < 0 || messageColumn < 0) return undefined;
+    const character = column + messageColumn;
+    const original = await this.#slices.documentFor({ uri: vscode.Uri.parse(source), line: location[1] });
     const [hover] = await vscode.commands.executeCommand<vscode.Hover[]>(
       'vscode.executeHoverProvider',
       original.uri,
@@ -127,11 +128,11 @@ const paramsOf = (uri: vscode.Uri): MergedParams => JSON.parse(uri.query) as Mer
 function lensesOf({ uri, lineCount }: vscode.TextDocument): vscode.CodeLens[] {
   const { from, to, around } = paramsOf(uri);
   const length = to - from;
-  const button = (line: number, title: string, by: number): vscode.CodeLens =>
+  const button = (line: number, title: string, shiftMs: number): vscode.CodeLens =>
     new vscode.CodeLens(new vscode.Range(line, 0, line, 0), {
       title,
       command: MERGE_AROUND,
-      arguments: [{ from: from + by, to: to + by, around }],
+      arguments: [{ from: from + shiftMs, to: to + shiftMs, around }],
     });
   return [
     button(0, `$(arrow-up) ${t('Earlier')}`, -length),

@@ -12,7 +12,7 @@ import {
   rankLogs,
   displayText,
 } from '#protocol';
-import { fileAndLine } from '../words.ts';
+import { fileAndLine } from '../labels.ts';
 
 /** The key of the quick pick row that represents all logs without a row of their own. */
 export const HIDDEN_LOGS = 'hidden logs';
@@ -20,14 +20,17 @@ export const HIDDEN_LOGS = 'hidden logs';
 /** The logs below the key lines. */
 export interface OtherLogs {
   readonly shown: readonly (LogHits | FoldedParts)[];
-  /** Logs with nothing near the pivot. */
+  /** Logs with nothing near the correlated time. */
   readonly silent: readonly LogHits[];
   /** Logs whose nearest line is the same as that of a log that is shown. */
   readonly copies: readonly LogHits[];
 }
 
-/** Chooses the logs that get a row. A log whose nearest line is a key line has one already. */
-export function otherLogs(answer: Correlation, unfolded: ReadonlySet<string>): OtherLogs {
+/**
+ * Splits the logs into those that get a row and those that are hidden. A log whose nearest line is a key line
+ * is in neither group, because it already has a row.
+ */
+export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<string>): OtherLogs {
   const { keyLines } = answer;
   // The lines next to a pause in a GC log add nothing to it.
   const isKeyLine = ({ uri, format, nearest, clockNote }: LogHits): boolean =>
@@ -35,9 +38,10 @@ export function otherLogs(answer: Correlation, unfolded: ReadonlySet<string>): O
     (keyLines ?? []).some((key) => key.uri === uri && (format === 'gc' || key.line === nearest?.line));
   const logs = rankLogs(answer).filter((log) => !isKeyLine(log));
   // Until the key lines are known, every log is listed.
-  const quiet = keyLines ? logs.filter(isSilent) : [];
+  const silentLogs = keyLines ? logs.filter(isSilent) : [];
   // If there is nothing else to jump to, the nearest silent log keeps its row.
-  const silent = quiet.length === logs.length && keyLines?.length === 0 ? quiet.slice(1) : quiet;
+  const silent =
+    silentLogs.length === logs.length && keyLines?.length === 0 ? silentLogs.slice(1) : silentLogs;
   const hidden = new Set(silent.length > 1 ? silent : []);
   const rows = foldParts(logs.filter((log) => !hidden.has(log)));
   const listed = new Set(foldCopies(rows));
@@ -46,25 +50,24 @@ export function otherLogs(answer: Correlation, unfolded: ReadonlySet<string>): O
     answer,
   );
   const copies = rows.filter((row): row is LogHits => !listed.has(row) && !('parts' in row));
-  if (!unfolded.has(HIDDEN_LOGS)) return { shown, silent: [...hidden], copies };
+  if (!expandedKeys.has(HIDDEN_LOGS)) return { shown, silent: [...hidden], copies };
   return { shown: [...shown, ...copies, ...foldParts([...hidden])], silent: [], copies: [] };
 }
 
-/**
- * More rows than this, besides the cause and the last one, would cover the log that opens below the quick
- * pick.
- */
+/** The number of rows that fit above the previewed log, not counting the cause and the last row. */
 const MAX_ROWS = 10;
 
-/** Shortens a long pick: the GC logs without a notable pause share one row, in the place of the first. */
+/**
+ * Shortens a long list: GC logs without a notable pause are folded into one row, where the first of them was.
+ */
 function foldRoutineGc(rows: (LogHits | FoldedParts)[], answer: Correlation): (LogHits | FoldedParts)[] {
   if (rows.length + (answer.keyLines?.length ?? 0) <= MAX_ROWS) return rows;
   const { gc = [], overlappingPauses = [] } = answer;
-  const gcPausesOf = gc.flatMap(({ pauses }) => pauses).filter(({ from, to }) => to - from >= 1_000);
-  const notable = new Set([...gcPausesOf, ...overlappingPauses].map(({ uri }) => uri));
-  const searched = new Set(gc.flatMap(({ logs }) => logs));
+  const longGcPauses = gc.flatMap(({ pauses }) => pauses).filter(({ from, to }) => to - from >= 1_000);
+  const notableUris = new Set([...longGcPauses, ...overlappingPauses].map(({ uri }) => uri));
+  const gcLogUris = new Set(gc.flatMap(({ logs }) => logs));
   const isRoutine = ({ uri, hits, remark }: LogHits): boolean =>
-    searched.has(uri) && hits.length > 0 && remark === undefined && !notable.has(uri);
+    gcLogUris.has(uri) && hits.length > 0 && remark === undefined && !notableUris.has(uri);
   const parts = rows.filter(
     (row): row is LogHits => !('parts' in row) && isRoutine(row) && !(row.clockNote ?? row.provisional),
   );
@@ -79,11 +82,11 @@ function foldRoutineGc(rows: (LogHits | FoldedParts)[], answer: Correlation): (L
 }
 
 /** Names the server of a log: `server 4`, with its folder if another folder has the same myid. */
-export function serverOf(uri: string, { pivot, logs }: Correlation): string | undefined {
+export function serverNameOf(uri: string, { pivot, logs }: Correlation): string | undefined {
   const all = [pivot, ...logs];
   const { member, node } = all.find((log) => log.uri === uri) ?? {};
   const excerptLine = /#L(\d+)$/.exec(uri)?.[1];
-  // The place in the notes follows in the row anyway.
+  // The row already shows the excerpt's line in the notes.
   if (member?.myid === undefined && excerptLine && node === t('excerpt at line {0}', excerptLine))
     return undefined;
   if (member?.myid === undefined) return member?.name ?? node;
@@ -92,13 +95,13 @@ export function serverOf(uri: string, { pivot, logs }: Correlation): string | un
   return isShared && member.name !== `myid-${member.myid}` ? t('{0} ({1})', server, member.name) : server;
 }
 
-/** Formats the distance from the pivot, short enough for a row: `−9.2 s`, `+3 ms`. */
+/** Formats the distance from the correlated time, short enough for a row: `−9.2 s`, `+3 ms`. */
 export function distanceText(ms: number): string {
-  const span = Math.abs(ms);
-  if (span < 0.5) return '0 ms';
+  const absoluteMs = Math.abs(ms);
+  if (absoluteMs < 0.5) return '0 ms';
   const sign = ms < 0 ? '−' : '+';
-  if (span < 999.5) return `${sign}${Math.round(span)} ms`;
-  return `${sign}${span < 59_950 ? `${(span / 1000).toFixed(1)} s` : formatSpan(span)}`;
+  if (absoluteMs < 999.5) return `${sign}${Math.round(absoluteMs)} ms`;
+  return `${sign}${absoluteMs < 59_950 ? `${(absoluteMs / 1000).toFixed(1)} s` : formatSpan(absoluteMs)}`;
 }
 
 /** Formats `−9.2 s  server 4  gc.log:201`. */
@@ -107,29 +110,32 @@ export const lineLabel = (
   hit: Pick<Hit, 'line' | 'deltaMs'> | undefined,
   answer: Correlation,
 ): string =>
-  [hit && distanceText(hit.deltaMs), serverOf(uri, answer), fileAndLine(uri, hit)].filter(Boolean).join('  ');
+  [hit && distanceText(hit.deltaMs), serverNameOf(uri, answer), fileAndLine(uri, hit)]
+    .filter(Boolean)
+    .join('  ');
 
 const EXCEPTION_PACKAGE = /(?<![\w.])(?:[a-z]\w{0,30}\.){2,8}(?=[A-Z][\w$]{0,80}(?:Exception|Error)\b)/g;
 
 /**
  * Both ends of a packet, if they are known servers: `10.0.0.5:2888 (server 5) > 10.0.0.4:35690 (server 4)`.
  */
-const PACKET_ENDS = /^\S+ \(([^)]+)\) > \S+ \(([^)]+)\)/;
+const PACKET_ENDPOINTS = /^\S+ \(([^)]+)\) > \S+ \(([^)]+)\)/;
 /** A row shows about 45 characters, so an exception after a longer message would be cut off. */
 const MAX_BEFORE_EXCEPTION = 36;
 
 /**
- * Shortens a line's message for a narrow row: our explanation first, no Java packages, and server names
- * instead of sockets.
+ * Shortens a line's message for a narrow row. It puts the explanation (`brief`) first, drops Java packages,
+ * and replaces socket addresses with server names.
  */
-export function messageOf({ brief, ...line }: Pick<KeyLine, 'text' | 'named' | 'brief'>): string {
+export function shortMessage({ brief, ...line }: Pick<KeyLine, 'text' | 'named' | 'brief'>): string {
   const parts = displayText(line)
-    .replace(PACKET_ENDS, '$1 > $2')
+    .replace(PACKET_ENDPOINTS, '$1 > $2')
     .replaceAll(EXCEPTION_PACKAGE, '')
     .split(' · ');
   const [first = '', exception = '', ...rest] = parts;
-  const isHidden = first.length > MAX_BEFORE_EXCEPTION && /^[\w$]+(?:Exception|Error)\b/.test(exception);
-  const message = (isHidden ? [exception, first.replace(/:$/, ''), ...rest] : parts)
+  const isExceptionCutOff =
+    first.length > MAX_BEFORE_EXCEPTION && /^[\w$]+(?:Exception|Error)\b/.test(exception);
+  const message = (isExceptionCutOff ? [exception, first.replace(/:$/, ''), ...rest] : parts)
     .join(' · ')
     .replace(': · ', ': ');
   return brief === undefined ? message : `${brief.charAt(0).toUpperCase()}${brief.slice(1)} · ${message}`;
@@ -147,7 +153,7 @@ export interface CauseLine {
  * Lists the pause that explains a reported duration, then the incident. If both have the same line, only the
  * incident is listed.
  */
-export function causesOf(answer: Correlation): CauseLine[] {
+export function causeLinesOf(answer: Correlation): CauseLine[] {
   const { incident, overlappingPauses = [] } = answer;
   const cause = incident?.cause.at;
   const isCauseLine = ({ uri, line }: { uri: string; line: number }): boolean =>
@@ -156,7 +162,7 @@ export function causesOf(answer: Correlation): CauseLine[] {
     .filter((pause) => pause.isCause && !isCauseLine(pause))
     .map((pause) => ({
       key: 'pause',
-      title: [t('JVM pause {0}', formatSpan(pause.to - pause.from)), serverOf(pause.uri, answer)]
+      title: [t('JVM pause {0}', formatSpan(pause.to - pause.from)), serverNameOf(pause.uri, answer)]
         .filter(Boolean)
         .join(' · '),
       effect: `${pause.words} · ${pause.text}`,

@@ -10,27 +10,27 @@ import {
   type LineLocation,
   type LogHits,
 } from '#protocol';
-import { fileOf, type EditorPlace, placeOf } from '../correlations.ts';
-import { fileAndLine, plainLabel, unreadIn, unreadText } from '../words.ts';
+import { type EditorLocation, fileOf, locationOfHit } from '../correlations.ts';
+import { escapeLabel, fileAndLine, unlistedUnreadFiles, unreadText } from '../labels.ts';
 import { gcTextFor, serversWithoutGcLog } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
 import { loggedLevel } from './loggedLevel.ts';
 import {
   type CauseLine,
-  causesOf,
+  causeLinesOf,
+  groupOtherLogs,
   HIDDEN_LOGS,
   lineLabel,
-  messageOf,
   type OtherLogs,
-  otherLogs,
-  serverOf,
+  serverNameOf,
+  shortMessage,
 } from './pickLines.ts';
 
 /** A row of the quick pick of "Correlate Around This Line". */
 export type PickRow = vscode.QuickPickItem & {
   /** Identifies the same row in a later answer. */
   readonly key: string;
-  readonly place: EditorPlace | undefined;
+  readonly location: EditorLocation | undefined;
   readonly uri: string;
   readonly remark?: string | undefined;
   /** Set on a row that represents folded rows. Enter expands it. */
@@ -46,7 +46,7 @@ export const WORKSPACE_ROW: PickRow = {
     return t('including those that are not open');
   },
   alwaysShow: true,
-  place: undefined,
+  location: undefined,
   uri: '',
 };
 
@@ -58,8 +58,11 @@ export const CORRECT_CLOCK: vscode.QuickInputButton = {
   },
 };
 
-/** Landings near the pivot. Their rows show the nearest record, while other rows show how far away it is. */
-const NEAR: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before', 'after']);
+/**
+ * The values of `landing` for a log with a record near the correlated time. Its row shows that record. Other
+ * rows show how far away the nearest one is.
+ */
+const NEAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before', 'after']);
 
 /**
  * Builds the rows of a correlation in three sections: cause, key lines and other logs. Folded rows whose keys
@@ -67,13 +70,13 @@ const NEAR: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before', 'after']
  */
 export function rowsOf(
   answer: Correlation,
-  unfolded: ReadonlySet<string>,
+  expandedKeys: ReadonlySet<string>,
   buttons: readonly vscode.QuickInputButton[],
 ): PickRow[] {
   const { scope, gc = [], keyLines = [] } = answer;
-  const others = otherLogs(answer, unfolded);
+  const others = groupOtherLogs(answer, expandedKeys);
   return [
-    ...section(t('cause'), causesOf(answer).map(causeRow)),
+    ...section(t('cause'), causeLinesOf(answer).map(causeRow)),
     ...section(
       t('key lines'),
       keyLines.map((line) => keyLineRow(line, answer, buttons)),
@@ -81,13 +84,13 @@ export function rowsOf(
     ...section(t('other logs'), [
       ...others.shown.flatMap((entry) =>
         'parts' in entry
-          ? unfolded.has(entry.key)
+          ? expandedKeys.has(entry.key)
             ? entry.parts.map((part) => logRow(part, answer, buttons))
             : [foldedRow(entry, answer)]
           : [logRow(entry, answer, buttons)],
       ),
       ...hiddenLogsRow(others),
-      ...uncoveredRow(serversWithoutGcLog(gc)),
+      ...missingGcLogsRow(serversWithoutGcLog(gc)),
       ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
       ...unreadRow(answer),
     ]),
@@ -103,7 +106,7 @@ const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
           key: `section ${label}`,
           kind: vscode.QuickPickItemKind.Separator,
           label,
-          place: undefined,
+          location: undefined,
           uri: '',
         },
         ...rows,
@@ -111,9 +114,9 @@ const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
 
 const causeRow = ({ key, title, effect, at }: CauseLine): PickRow => ({
   key,
-  label: `$(warning)  ${plainLabel(title)}`,
-  description: plainLabel(effect),
-  place: at && placeOfLine(at),
+  label: `$(warning)  ${escapeLabel(title)}`,
+  description: escapeLabel(effect),
+  location: at && locationOfLine(at),
   uri: at?.uri ?? '',
   remark: effect,
 });
@@ -138,9 +141,9 @@ function keyLineRow(
   const format = answer.logs.find((log) => log.uri === uri)?.format ?? 'zookeeper';
   return {
     key: `${uri} ${line}`,
-    label: `$(${iconOf(format, keyLine)})  ${plainLabel(lineLabel(uri, keyLine, answer))}`,
-    description: plainLabel(messageOf(keyLine)),
-    place: placeOfLine(keyLine),
+    label: `$(${iconOf(format, keyLine)})  ${escapeLabel(lineLabel(uri, keyLine, answer))}`,
+    description: escapeLabel(shortMessage(keyLine)),
+    location: locationOfLine(keyLine),
     uri,
     buttons,
   };
@@ -148,18 +151,18 @@ function keyLineRow(
 
 function logRow(log: LogHits, answer: Correlation, buttons: readonly vscode.QuickInputButton[]): PickRow {
   const { uri, nearest, clockNote, remark } = log;
-  const near = nearest && NEAR.has(log.landing) ? nearest : undefined;
+  const nearHit = nearest && NEAR_LANDINGS.has(log.landing) ? nearest : undefined;
   const zone = log.zone.assumed ? t('time zone {0} assumed', log.zone.name) : undefined;
-  const probed = log.provisional && t('still being read');
+  const progressNote = log.provisional && t('still being read');
   // A wrong clock comes first, because it makes the distance wrong.
-  const parts = near
-    ? [clockNote, messageOf(near), remark]
+  const parts = nearHit
+    ? [clockNote, shortMessage(nearHit), remark]
     : [gcTextFor(log, answer.gc ?? []), log.explanation];
   return {
     key: uri,
-    label: `$(${iconOf(log.format, near)})  ${plainLabel(lineLabel(uri, nearest, answer))}`,
-    description: plainLabel([...parts, zone, probed].filter(Boolean).join(' · ')),
-    place: nearest && placeOf(uri, nearest),
+    label: `$(${iconOf(log.format, nearHit)})  ${escapeLabel(lineLabel(uri, nearest, answer))}`,
+    description: escapeLabel([...parts, zone, progressNote].filter(Boolean).join(' · ')),
+    location: nearest && locationOfHit(uri, nearest),
     uri,
     remark,
     buttons: [...(nearest ? buttons : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
@@ -169,18 +172,18 @@ function logRow(log: LogHits, answer: Correlation, buttons: readonly vscode.Quic
 function foldedRow({ parts, words, key }: FoldedParts, answer: Correlation): PickRow {
   const [first] = parts;
   const isSingleServer = first && parts.every(({ node }) => node === first.node);
-  const where = [isSingleServer && serverOf(first.uri, answer), words].filter(Boolean).join('  ');
+  const label = [isSingleServer && serverNameOf(first.uri, answer), words].filter(Boolean).join('  ');
   return {
     key,
-    label: `$(files)  ${plainLabel(where)}`,
-    description: toList(parts),
-    place: undefined,
+    label: `$(files)  ${escapeLabel(label)}`,
+    description: listHint(parts),
+    location: undefined,
     uri: key,
     folded: key,
   };
 }
 
-/** Builds one row for the logs that have nothing near the pivot, and those that repeat a line above. */
+/** Builds one row for the logs that have nothing near the correlated time, and those that repeat a line above. */
 function hiddenLogsRow({ silent, copies }: OtherLogs): PickRow[] {
   const counts = [
     silent.length > 0 && t('{0} logs have nothing near this time', silent.length),
@@ -192,44 +195,46 @@ function hiddenLogsRow({ silent, copies }: OtherLogs): PickRow[] {
     {
       key: HIDDEN_LOGS,
       label: `$(ellipsis)  ${counts.join(' · ')}`,
-      description: toList([...copies, ...silent]),
-      place: undefined,
+      description: listHint([...copies, ...silent]),
+      location: undefined,
       uri: HIDDEN_LOGS,
       folded: HIDDEN_LOGS,
     },
   ];
 }
 
-const placeOfLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): EditorPlace => ({
+const locationOfLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): EditorLocation => ({
   uri: fileOf(uri),
   line,
   endLine: line,
   ...(text === undefined ? {} : { message: text }),
 });
 
-/** Names the logs, so that the filter finds them. */
-const toList = (logs: readonly LogHits[]): string =>
-  plainLabel(
+/** Builds the description of a folded row. It names the logs, so that the quick pick's filter finds them. */
+const listHint = (logs: readonly LogHits[]): string =>
+  escapeLabel(
     t('Enter to list {0}', [...new Set(logs.map(({ uri }) => fileAndLine(uri, undefined)))].join(', ')),
   );
 
 /** Builds the row that lists the files that look like logs but were not read. */
 function unreadRow(answer: Correlation): PickRow[] {
-  const unread = unreadIn(answer);
+  const unread = unlistedUnreadFiles(answer);
   if (unread.length === 0) return [];
   const key = 'not read';
-  return [{ key, label: `$(circle-slash)  ${plainLabel(unreadText(unread))}`, place: undefined, uri: key }];
+  return [
+    { key, label: `$(circle-slash)  ${escapeLabel(unreadText(unread))}`, location: undefined, uri: key },
+  ];
 }
 
 /** Builds a row that lists the servers without a GC log, which have no row of their own. */
-const uncoveredRow = (nodes: readonly string[]): PickRow[] =>
+const missingGcLogsRow = (nodes: readonly string[]): PickRow[] =>
   nodes.length === 0
     ? []
     : [
         {
           key: 'nodes without a GC log',
-          label: `$(${formatIcon('gc')})  ${plainLabel(t('No GC log for {0}', nodes.join(t(', '))))}`,
-          place: undefined,
+          label: `$(${formatIcon('gc')})  ${escapeLabel(t('No GC log for {0}', nodes.join(t(', '))))}`,
+          location: undefined,
           uri: 'nodes without a GC log',
         },
       ];

@@ -10,7 +10,7 @@ interface RowOptions {
 }
 
 /** Creates a row of a view. Its text may come from a log. */
-export function row(
+export function createRow(
   label: string,
   { icon, state = vscode.TreeItemCollapsibleState.None }: RowOptions,
 ): vscode.TreeItem {
@@ -21,7 +21,7 @@ export function row(
 
 /** Creates a row for a sentence, which the tooltip shows in full if the view is narrow. */
 export function sentenceRow(text: string, icon: vscode.ThemeIcon): vscode.TreeItem {
-  const item = row(text, { icon });
+  const item = createRow(text, { icon });
   item.tooltip = visibleText(text);
   return item;
 }
@@ -42,7 +42,7 @@ export function withOpenCommand(
 
 /** The folder of a file, relative to the workspace. */
 export function folderOf(uri: string): string {
-  const shown = vscode.workspace.asRelativePath(vscode.Uri.parse(uri), false);
-  const folder = path.posix.dirname(shown.replaceAll('\\', '/'));
+  const relativePath = vscode.workspace.asRelativePath(vscode.Uri.parse(uri), false);
+  const folder = path.posix.dirname(relativePath.replaceAll('\\', '/'));
   return folder === '.' ? '' : visibleText(folder);
 }

@@ -1,70 +1,71 @@
 import { visibleText } from '#protocol';
-import { countEach } from './counts.ts';
-import { type Columns, type Frame, MARK, msPerPixel, plotLeft, plotWidth } from './layout.ts';
+import { countPerPixel } from './counts.ts';
+import { type Extent, MARK_WIDTH, msPerPixel, plotLeft, plotWidth, type Viewport } from './layout.ts';
 import type { Theme } from './theme.ts';
 
+/** Everything needed to paint on one canvas. */
 export interface Brush {
   readonly context: CanvasRenderingContext2D;
   readonly theme: Theme;
-  readonly frame: Frame;
+  readonly viewport: Viewport;
 }
 
 /** The gap between a label and the plot. */
 export const LABEL_GAP = 8;
 
-const FONTS = { title: 'bold 12px', strong: 'bold 11px', plain: '11px', soft: '11px', small: '10px' };
+const FONTS = { title: 'bold 12px', strong: 'bold 11px', plain: '11px', muted: '11px', small: '10px' };
 
 export function useFont({ context, theme }: Brush, style: keyof typeof FONTS): void {
   context.font = `${FONTS[style]} ${theme.font}`;
-  context.fillStyle = style === 'soft' || style === 'small' ? theme.soft : theme.text;
+  context.fillStyle = style === 'muted' || style === 'small' ? theme.muted : theme.text;
 }
 
 /** Shortens a text with an ellipsis until it fits. Returns '' if almost nothing would be left. */
 export function truncateToFit(context: CanvasRenderingContext2D, fullText: string, width: number): string {
   const text = visibleText(fullText);
-  const needed = context.measureText(text).width;
-  if (needed <= width) return text;
-  for (let length = Math.floor((text.length * width) / needed); length > 2; length--) {
-    const short = `${text.slice(0, length)}…`;
-    if (context.measureText(short).width <= width) return short;
+  const fullWidth = context.measureText(text).width;
+  if (fullWidth <= width) return text;
+  for (let length = Math.floor((text.length * width) / fullWidth); length > 2; length--) {
+    const shortened = `${text.slice(0, length)}…`;
+    if (context.measureText(shortened).width <= width) return shortened;
   }
   return '';
 }
 
 /** Writes the label of a row, left of the plot. */
-export function paintLabel({ context, frame }: Brush, text: string, y: number, reserved = 0): void {
-  context.fillText(truncateToFit(context, text, plotLeft(frame) - LABEL_GAP - 4 - reserved), 4, y);
+export function paintLabel({ context, viewport }: Brush, text: string, y: number, reserved = 0): void {
+  context.fillText(truncateToFit(context, text, plotLeft(viewport) - LABEL_GAP - 4 - reserved), 4, y);
 }
 
 /** Writes a label that ends at the plot, as on a y axis. Returns its width. */
-export function paintAxisLabel({ context, frame }: Brush, text: string, y: number): number {
+export function paintAxisLabel({ context, viewport }: Brush, text: string, y: number): number {
   const { width } = context.measureText(text);
-  context.fillText(text, plotLeft(frame) - LABEL_GAP - width, y);
+  context.fillText(text, plotLeft(viewport) - LABEL_GAP - width, y);
   return width;
 }
 
 /** Writes a text on a background of its own, so that no line or pattern runs through it. */
 export function paintTextOnBackground({ context, theme }: Brush, text: string, x: number, y: number): void {
-  const ink = context.fillStyle;
-  context.fillStyle = theme.page;
+  const textColour = context.fillStyle;
+  context.fillStyle = theme.background;
   context.fillRect(x - 2, y - 7, context.measureText(text).width + 4, 13);
-  context.fillStyle = ink;
+  context.fillStyle = textColour;
   context.fillText(text, x, y);
 }
 
 export function paintOutline(
   { context }: Brush,
   colour: string,
-  place: Columns,
+  extent: Extent,
   y: number,
   height: number,
 ): void {
   context.strokeStyle = colour;
   context.lineWidth = 1;
   context.strokeRect(
-    Math.round(place.x) + 0.5,
+    Math.round(extent.x) + 0.5,
     y + 0.5,
-    Math.max(1, Math.round(place.width) - 1),
+    Math.max(1, Math.round(extent.width) - 1),
     height - 1,
   );
 }
@@ -72,50 +73,51 @@ export function paintOutline(
 export type LaneState = 'leader' | 'follower' | 'unavailable' | 'down' | 'paused';
 
 /** Paints a period of a lane, or its swatch in the legend. */
-export function paintState(brush: Brush, state: LaneState, place: Columns, y: number, height: number): void {
+export function paintState(brush: Brush, state: LaneState, extent: Extent, y: number, height: number): void {
   const { context, theme } = brush;
   const fill = (style: string | CanvasPattern, alpha = 1): void => {
     context.fillStyle = style;
     context.globalAlpha = alpha;
-    context.fillRect(place.x, y, place.width, height);
+    context.fillRect(extent.x, y, extent.width, height);
     context.globalAlpha = 1;
   };
   if (state === 'leader') fill(theme.blue);
-  else if (state === 'unavailable') fill(theme.away);
+  else if (state === 'unavailable') fill(theme.unavailable);
   else if (state === 'down') fill(theme.down);
   else {
     const colour = state === 'paused' ? theme.red : theme.blue;
-    fill(theme.page);
+    fill(theme.background);
     fill(colour, theme.isLight ? 0.22 : 0.3);
-    if (state === 'paused' || theme.isHighContrast) paintOutline(brush, colour, place, y, height);
+    if (state === 'paused' || theme.isHighContrast) paintOutline(brush, colour, extent, y, height);
   }
 }
 
-/** The number of events at each mark, and the highest of these counts. */
-export interface Marks {
+/** The number of events in each mark-wide column of the plot, and the highest of these counts. */
+export interface MarkCounts {
   readonly counts: Float64Array;
   readonly max: number;
 }
 
-export function marksOf(times: Float64Array, frame: Frame): Marks {
-  const counts = new Float64Array(Math.ceil(plotWidth(frame) / MARK));
-  const { from } = frame.view;
-  const to = from + counts.length * MARK * msPerPixel(frame);
-  return { counts, max: countEach(times, { from, to }, counts) };
+export function countMarks(times: Float64Array, viewport: Viewport): MarkCounts {
+  const counts = new Float64Array(Math.ceil(plotWidth(viewport) / MARK_WIDTH));
+  const { from } = viewport.view;
+  const to = from + counts.length * MARK_WIDTH * msPerPixel(viewport);
+  return { counts, max: countPerPixel(times, { from, to }, counts) };
 }
 
+/** Paints a narrow bar for each column that has events. */
 export function paintMarks(
-  { context, frame }: Brush,
-  { counts }: Marks,
+  { context, viewport }: Brush,
+  { counts }: MarkCounts,
   colour: string,
   bottom: number,
   heightOf: (count: number) => number,
 ): void {
-  const left = plotLeft(frame);
+  const left = plotLeft(viewport);
   context.fillStyle = colour;
   counts.forEach((count, index) => {
     if (count === 0) return;
     const height = Math.round(heightOf(count));
-    context.fillRect(left + index * MARK, bottom - height, MARK - 1, height);
+    context.fillRect(left + index * MARK_WIDTH, bottom - height, MARK_WIDTH - 1, height);
   });
 }

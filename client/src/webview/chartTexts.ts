@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import type { ChartModel, CountedModel } from './model.ts';
+import type { ChartModel, EventSeries } from './model.ts';
 
 /** Returns a chart's title: `Heap after GC`, or the name of a field. */
-export const titleOf = ({ name }: Pick<ChartModel, 'name'>): string =>
+export const chartName = ({ name }: Pick<ChartModel, 'name'>): string =>
   ({
     'heap-after-gc': t('Heap after GC'),
     transactions: t('Transactions'),
@@ -10,16 +10,16 @@ export const titleOf = ({ name }: Pick<ChartModel, 'name'>): string =>
     silent: t('No quorum traffic'),
   })[name] ?? name;
 
-export const countedTitle = ({ is }: CountedModel): string =>
+export const eventSeriesTitle = ({ is }: EventSeries): string =>
   is === 'disk-slow' ? t('Slow disk') : t('Expired sessions');
 
-export const countedText = ({ is }: CountedModel, count: number): string =>
+export const eventCountText = ({ is }: EventSeries, count: number): string =>
   valueText(count, is === 'disk-slow' ? 'times' : 'sessions');
 
 const PREFIXES = ['', 'K', 'M', 'G', 'T'];
 
-/** Units that are words are translated; symbols are not. */
-const COUNTED: Readonly<Record<string, (count: number) => string>> = {
+/** The formats of units that are words, and so are translated. Symbols are not. */
+const COUNT_FORMATS: Readonly<Record<string, (count: number) => string>> = {
   transactions: (count) => t('{0} transactions', count),
   sessions: (count) => t('{0} sessions', count),
   packets: (count) => t('{0} packets', count),
@@ -35,10 +35,10 @@ const COUNTED: Readonly<Record<string, (count: number) => string>> = {
 
 /** Formats `482 MB` or `3 segments`. */
 export function valueText(value: number, unit: string): string {
-  const short = Number.isInteger(value) ? value : Number(value.toPrecision(3));
-  const counted = COUNTED[unit]?.(short);
-  if (counted !== undefined) return short === 1 ? counted.replace(/s$/, '') : counted;
-  if (unit !== 'bytes') return `${short} ${unit}`;
-  const step = Math.min(PREFIXES.length - 1, Math.max(0, Math.floor(Math.log2(Math.max(1, value)) / 10)));
-  return `${Number((value / 1024 ** step).toPrecision(3))} ${PREFIXES[step] ?? ''}B`;
+  const rounded = Number.isInteger(value) ? value : Number(value.toPrecision(3));
+  const countText = COUNT_FORMATS[unit]?.(rounded);
+  if (countText !== undefined) return rounded === 1 ? countText.replace(/s$/, '') : countText;
+  if (unit !== 'bytes') return `${rounded} ${unit}`;
+  const power = Math.min(PREFIXES.length - 1, Math.max(0, Math.floor(Math.log2(Math.max(1, value)) / 10)));
+  return `${Number((value / 1024 ** power).toPrecision(3))} ${PREFIXES[power] ?? ''}B`;
 }

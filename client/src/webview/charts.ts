@@ -2,29 +2,29 @@ import { t } from '@vscode/l10n';
 import { formatSpan } from '#protocol';
 import {
   type Brush,
-  truncateToFit,
-  marksOf,
+  countMarks,
   paintAxisLabel,
   paintLabel,
   paintMarks,
   paintTextOnBackground,
+  truncateToFit,
   useFont,
 } from './brush.ts';
-import { countedTitle, countedText, titleOf, valueText } from './chartTexts.ts';
+import { chartName, eventCountText, eventSeriesTitle, valueText } from './chartTexts.ts';
 import { msPerPixel, plotLeft, plotWidth } from './layout.ts';
-import { type ChartModel, type CountedModel, type LaneModel, nameOfNode } from './model.ts';
+import { type ChartModel, type EventSeries, type LaneModel, serverName } from './model.ts';
 import type { PictureRow } from './rows.ts';
 import {
   axisTop,
   barMs,
-  type PixelColumn,
   columnsOfLine,
+  type PixelColumn,
   type PlottedSeries,
   seriesInView,
 } from './series.ts';
 
 /** Height of the line with a chart's title and legend. */
-const HEADER = 21;
+const HEADER_HEIGHT = 21;
 
 /** The colour of series that are not highlighted. It is unobtrusive on dark and light backgrounds. */
 const GREY = '#8c8c8c';
@@ -34,14 +34,14 @@ interface Plot {
   readonly heightOf: (value: number) => number;
 }
 
-/** Paints events of the whole ensemble. */
-export function paintCounted(brush: Brush, counted: CountedModel, { y, height }: PictureRow): void {
-  const marks = marksOf(counted.times, brush.frame);
+/** Paints a row that counts events of the whole ensemble, such as expired sessions. */
+export function paintEventSeries(brush: Brush, events: EventSeries, { y, height }: PictureRow): void {
+  const marks = countMarks(events.times, brush.viewport);
   useFont(brush, 'strong');
-  paintLabel(brush, countedTitle(counted), y + 22);
+  paintLabel(brush, eventSeriesTitle(events), y + 22);
   if (marks.max === 0) return;
   useFont(brush, 'small');
-  paintAxisLabel(brush, countedText(counted, marks.max), y + 8);
+  paintAxisLabel(brush, eventCountText(events, marks.max), y + 8);
   paintMarks(brush, marks, brush.theme.orange, y + height - 3, (count) =>
     Math.max(3, (count / marks.max) * (height - 10)),
   );
@@ -52,11 +52,11 @@ export function paintChart(
   brush: Brush,
   chart: ChartModel,
   lanes: readonly LaneModel[],
-  chosen: string | undefined,
+  selectedNode: string | undefined,
   row: PictureRow,
 ): void {
-  const { context, theme, frame } = brush;
-  const all = seriesInView(chart, chosen, frame);
+  const { context, theme, viewport } = brush;
+  const all = seriesInView(chart, selectedNode, viewport);
   // Every server stores the same transactions.
   const series = chart.clients ? all.slice(0, 1) : all;
   paintHeader(brush, chart, series, lanes, row.y + 10);
@@ -64,17 +64,17 @@ export function paintChart(
   if (!highlighted) return;
   const top = axisTop(Math.max(...series.map(({ max }) => max)), chart.unit);
   const bottom = row.y + row.height - 5;
-  const height = bottom - row.y - HEADER;
+  const height = bottom - row.y - HEADER_HEIGHT;
   useFont(brush, 'small');
   paintAxisLabel(brush, valueText(top, chart.unit), bottom - height + 3);
   paintAxisLabel(brush, '0', bottom - 1);
   context.fillStyle = theme.line;
   for (const y of [bottom - height, bottom])
-    context.fillRect(plotLeft(frame) - 4, y, plotWidth(frame) + 4, 1);
+    context.fillRect(plotLeft(viewport) - 4, y, plotWidth(viewport) + 4, 1);
   const plot = { bottom, heightOf: (value: number) => (value / top) * height };
   context.save();
   context.beginPath();
-  context.rect(plotLeft(frame), row.y, plotWidth(frame), row.height);
+  context.rect(plotLeft(viewport), row.y, plotWidth(viewport), row.height);
   context.clip();
   const paint = chart.isSum ? paintBars : chart.name === 'silent' ? paintRamps : paintLine;
   for (const { columns } of others) paint(brush, columns, GREY, plot);
@@ -93,35 +93,35 @@ function paintHeader(
   lanes: readonly LaneModel[],
   y: number,
 ): void {
-  const { context, theme, frame } = brush;
+  const { context, theme, viewport } = brush;
   const entries: [text: string, colour?: string | undefined][] = [];
   if (highlighted) {
-    const name = nameOfNode(lanes, highlighted.line.node);
+    const name = serverName(lanes, highlighted.line.node);
     entries.push([name, chart.clients ? undefined : theme.blue]);
     if (other) entries.push([t('other servers'), GREY]);
-    if (chart.isSum) entries.push([t('per {0}', formatSpan(barMs(frame)))]);
+    if (chart.isSum) entries.push([t('per {0}', formatSpan(barMs(viewport)))]);
     for (const [index, client] of (chart.clients ?? []).entries())
       entries.push([client, clientColours(brush)[index]]);
     if (chart.clients) entries.push([t('other sessions'), GREY]);
   } else entries.push([t('none in this range')]);
   if (chart.leftOut.length > 0) entries.splice(1, 0, [t('too large: {0}', chart.leftOut.join(t(', ')))]);
   useFont(brush, 'strong');
-  const title = titleOf(chart);
+  const title = chartName(chart);
   paintTextOnBackground(brush, title, 4, y);
-  let x = Math.max(plotLeft(frame) + 2, context.measureText(title).width + 16);
-  for (const [whole, colour] of entries) {
-    useFont(brush, 'soft');
+  let x = Math.max(plotLeft(viewport) + 2, context.measureText(title).width + 16);
+  for (const [fullText, colour] of entries) {
+    useFont(brush, 'muted');
     const start = colour ? x + 13 : x;
-    const text = truncateToFit(context, whole, frame.width - start);
+    const text = truncateToFit(context, fullText, viewport.width - start);
     if (text === '') return;
     paintTextOnBackground(brush, text, start, y);
-    context.fillStyle = colour ?? theme.page;
+    context.fillStyle = colour ?? theme.background;
     if (colour) context.fillRect(x, y - 5, 9, 9);
     x = start + context.measureText(text).width + 14;
   }
 }
 
-const barWidth = ({ frame }: Brush): number => Math.floor(barMs(frame) / msPerPixel(frame)) - 1;
+const barWidth = ({ viewport }: Brush): number => Math.floor(barMs(viewport) / msPerPixel(viewport)) - 1;
 
 function paintBars(brush: Brush, columns: readonly PixelColumn[], colour: string, plot: Plot): void {
   const width = barWidth(brush);
@@ -134,12 +134,12 @@ function paintBars(brush: Brush, columns: readonly PixelColumn[], colour: string
 
 /** Stacks the shares of clients within the bars, the busiest at the bottom. */
 function paintShares(brush: Brush, { line }: PlottedSeries, { bottom, heightOf }: Plot): void {
-  const { context, frame } = brush;
+  const { context, viewport } = brush;
   const width = barWidth(brush);
   const stacked = new Map<number, number>();
   for (const [client, values] of (line.shares ?? []).entries()) {
     context.fillStyle = clientColours(brush)[client] ?? GREY;
-    for (const { x, max } of columnsOfLine({ ...line, values }, true, frame)) {
+    for (const { x, max } of columnsOfLine({ ...line, values }, true, viewport)) {
       if (max === 0) continue;
       const top = (stacked.get(x) ?? 0) + heightOf(max);
       stacked.set(x, top);
@@ -148,7 +148,7 @@ function paintShares(brush: Brush, { line }: PlottedSeries, { bottom, heightOf }
   }
 }
 
-function trace({ context }: Brush, columns: readonly PixelColumn[], { bottom, heightOf }: Plot): void {
+function tracePath({ context }: Brush, columns: readonly PixelColumn[], { bottom, heightOf }: Plot): void {
   context.beginPath();
   for (const { x, first, min, max, last } of columns)
     for (const value of min === max ? [max] : [first, min, max, last])
@@ -159,7 +159,7 @@ function paintLine(brush: Brush, columns: readonly PixelColumn[], colour: string
   const { context } = brush;
   context.strokeStyle = colour;
   context.lineWidth = colour === GREY ? 1 : 2;
-  trace(brush, columns, plot);
+  tracePath(brush, columns, plot);
   context.stroke();
 }
 
@@ -171,7 +171,7 @@ function paintRamps(brush: Brush, columns: readonly PixelColumn[], colour: strin
   const { context } = brush;
   context.fillStyle = colour;
   context.globalAlpha = 0.75;
-  trace(brush, columns, plot);
+  tracePath(brush, columns, plot);
   context.lineTo(columns.at(-1)?.x ?? 0, plot.bottom);
   context.lineTo(columns[0]?.x ?? 0, plot.bottom);
   context.fill();

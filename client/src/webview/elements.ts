@@ -1,12 +1,12 @@
-export function element(id: string): HTMLElement {
+export function elementById(id: string): HTMLElement {
   const found = document.getElementById(id);
   if (!found) throw new Error(`The page has no ${id}`);
   return found;
 }
 
 /** Returns the 2D context of the canvas with this id. */
-export function canvas(id: string): CanvasRenderingContext2D {
-  const context = (element(id) as HTMLCanvasElement).getContext('2d');
+export function canvasContext(id: string): CanvasRenderingContext2D {
+  const context = (elementById(id) as HTMLCanvasElement).getContext('2d');
   if (!context) throw new Error('This window cannot draw');
   return context;
 }
@@ -22,7 +22,7 @@ export function resize(context: CanvasRenderingContext2D, width: number, height:
 }
 
 /** Creates an element. Strings become text, never markup. */
-export function create(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
+export function createElement(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
   const created = document.createElement(tag);
   created.className = className;
   created.append(...children);

@@ -1,20 +1,20 @@
-import { element } from './elements.ts';
+import { elementById } from './elements.ts';
 import { listenToMouse } from './mouse.ts';
 import type { TimelinePage } from './page.ts';
 import { lengthOf } from './span.ts';
 
-const ZOOM = 0.6;
+const ZOOM_FACTOR = 0.6;
 /** Two presses of Enter within this time move the focus to the line. */
-const DOUBLE_MS = 600;
+const DOUBLE_PRESS_MS = 600;
 
 /**
- * Connects the mouse and keyboard to the current page. Keys act only while the picture has the focus, and
+ * Connects the mouse and keyboard to the current page. Keys act only while the canvas has the focus, and
  * never with Ctrl, Alt or Cmd.
  */
-export function listen(currentPage: () => TimelinePage | undefined): void {
-  const withPage = (act: (page: TimelinePage) => void) => (): void => {
+export function listenToInput(currentPage: () => TimelinePage | undefined): void {
+  const withPage = (action: (page: TimelinePage) => void) => (): void => {
     const page = currentPage();
-    if (page) act(page);
+    if (page) action(page);
   };
   listenToKeys(currentPage);
   listenToMouse(currentPage);
@@ -22,17 +22,18 @@ export function listen(currentPage: () => TimelinePage | undefined): void {
     previous: (page) => page.stepIncident(-1),
     next: (page) => page.stepIncident(1),
     details: (page) => page.showDetails(),
-    in: (page) => page.zoom(ZOOM, (page.view.from + page.view.to) / 2),
-    out: (page) => page.zoom(1 / ZOOM, (page.view.from + page.view.to) / 2),
+    in: (page) => page.zoom(ZOOM_FACTOR, (page.view.from + page.view.to) / 2),
+    out: (page) => page.zoom(1 / ZOOM_FACTOR, (page.view.from + page.view.to) / 2),
     all: (page) => page.showAll(),
     'zoom-range': zoomToRange,
     correlate: (page) => page.useRange('correlate'),
     merge: (page) => page.useRange('merge'),
     report: (page) => page.useRange('report'),
   };
-  for (const [id, act] of Object.entries(buttons)) element(id).addEventListener('click', withPage(act));
-  element('as-table').addEventListener('click', toggleTable);
-  new ResizeObserver(withPage((page) => page.refresh())).observe(element('stage'));
+  for (const [id, action] of Object.entries(buttons))
+    elementById(id).addEventListener('click', withPage(action));
+  elementById('as-table').addEventListener('click', toggleTable);
+  new ResizeObserver(withPage((page) => page.refresh())).observe(elementById('stage'));
   // VS Code signals a theme change through the body's class.
   new MutationObserver(withPage((page) => page.refresh())).observe(document.body, {
     attributes: true,
@@ -49,11 +50,11 @@ function zoomToRange(page: TimelinePage): void {
 
 function toggleTable(): void {
   const isShown = document.querySelector('table')?.classList.toggle('shown') ?? false;
-  element('as-table').setAttribute('aria-pressed', String(isShown));
+  elementById('as-table').setAttribute('aria-pressed', String(isShown));
 }
 
 function listenToKeys(currentPage: () => TimelinePage | undefined): void {
-  let entered = -Infinity;
+  let lastEnterTime = -Infinity;
   const keys: Readonly<Record<string, (page: TimelinePage) => void>> = {
     n: (page) => page.stepIncident(1),
     p: (page) => page.stepIncident(-1),
@@ -61,11 +62,11 @@ function listenToKeys(currentPage: () => TimelinePage | undefined): void {
     ArrowLeft: (page) => page.stepEvent(-1),
     ArrowUp: (page) => page.moveLane(-1),
     ArrowDown: (page) => page.moveLane(1),
-    w: (page) => page.zoom(ZOOM),
-    '+': (page) => page.zoom(ZOOM),
-    '=': (page) => page.zoom(ZOOM),
-    s: (page) => page.zoom(1 / ZOOM),
-    '-': (page) => page.zoom(1 / ZOOM),
+    w: (page) => page.zoom(ZOOM_FACTOR),
+    '+': (page) => page.zoom(ZOOM_FACTOR),
+    '=': (page) => page.zoom(ZOOM_FACTOR),
+    s: (page) => page.zoom(1 / ZOOM_FACTOR),
+    '-': (page) => page.zoom(1 / ZOOM_FACTOR),
     a: (page) => page.pan(-0.25),
     d: (page) => page.pan(0.25),
     PageUp: (page) => page.pan(-0.9),
@@ -76,18 +77,18 @@ function listenToKeys(currentPage: () => TimelinePage | undefined): void {
     f: zoomToRange,
     t: toggleTable,
     Escape: (page) => page.select(undefined),
-    '?': () => (element('keys').hidden = !element('keys').hidden),
+    '?': () => (elementById('keys').hidden = !elementById('keys').hidden),
     Enter: (page) => {
       const now = performance.now();
-      page.open(now - entered < DOUBLE_MS);
-      entered = now;
+      page.open(now - lastEnterTime < DOUBLE_PRESS_MS);
+      lastEnterTime = now;
     },
   };
-  element('stage').addEventListener('keydown', (event) => {
-    const act = event.ctrlKey || event.metaKey || event.altKey ? undefined : keys[event.key];
+  elementById('stage').addEventListener('keydown', (event) => {
+    const action = event.ctrlKey || event.metaKey || event.altKey ? undefined : keys[event.key];
     const page = currentPage();
-    if (!act || !page) return;
+    if (!action || !page) return;
     event.preventDefault();
-    act(page);
+    action(page);
   });
 }

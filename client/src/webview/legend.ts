@@ -1,15 +1,18 @@
 import { t } from '@vscode/l10n';
 import { isSevere } from './annotations.ts';
-import { type Brush, paintState, type LaneState } from './brush.ts';
+import { type Brush, type LaneState, paintState } from './brush.ts';
 import { paintCross, paintDisruption } from './clients.ts';
-import { create, element, resize } from './elements.ts';
-import { isLost, type Model } from './model.ts';
+import { createElement, elementById, resize } from './elements.ts';
+import { isSessionLost, type TimelineModel } from './model.ts';
 import { stateOf } from './paintLane.ts';
 
 type LegendEntry = readonly [isUsed: boolean, label: string, paint: (brush: Brush) => void];
 
 /** Lists the swatches of everything that this timeline draws. */
-export function fillLegend(brush: Brush, { lanes, incidents, problems, changes, clients = [] }: Model): void {
+export function fillLegend(
+  brush: Brush,
+  { lanes, incidents, problems, changes, clients = [] }: TimelineModel,
+): void {
   const { theme } = brush;
   const used = new Set(
     lanes.flatMap(({ roles }) => roles.filter(({ role }) => role !== 'unknown').map(stateOf)),
@@ -44,11 +47,15 @@ export function fillLegend(brush: Brush, { lanes, incidents, problems, changes, 
     [!incidents.every(isSevere), t('Incidents'), box(theme.orange, 18, 2)],
     [problems.length > 0, t('Problems'), paintProblemSwatch],
     [
-      !disruptions.every(isLost),
+      !disruptions.every(isSessionLost),
       t('Client disconnected'),
       (swatch) => paintDisruption(swatch, false, 0, 18, 6),
     ],
-    [disruptions.some(isLost), t('Expired or refused'), (swatch) => paintDisruption(swatch, true, 0, 18, 6)],
+    [
+      disruptions.some(isSessionLost),
+      t('Expired or refused'),
+      (swatch) => paintDisruption(swatch, true, 0, 18, 6),
+    ],
     [
       disruptions.some(({ expiredAt }) => expiredAt),
       t('Session expired'),
@@ -56,13 +63,13 @@ export function fillLegend(brush: Brush, { lanes, incidents, problems, changes, 
     ],
     [changes.length > 0, t('Changes'), box(theme.green, 8, 8)],
   ];
-  element('legend').replaceChildren(
+  elementById('legend').replaceChildren(
     ...entries.flatMap(([isUsed, label, paint]) => {
       const context = isUsed && document.createElement('canvas').getContext('2d');
       if (!context) return [];
       resize(context, 18, 12);
       paint({ ...brush, context });
-      return [create('li', '', context.canvas, label)];
+      return [createElement('li', '', context.canvas, label)];
     }),
   );
 }

@@ -1,10 +1,10 @@
 import { config, t } from '@vscode/l10n';
 import { visibleText } from '#protocol';
-import { listen } from './input.ts';
-import type { Target, ToExtension, ToPage } from './messages.ts';
-import { type Model, modelOf } from './model.ts';
+import { listenToInput } from './input.ts';
+import type { TimelineTarget, ToExtension, ToPage } from './messages.ts';
+import { decodeTimeline, type TimelineModel } from './model.ts';
 import { describePointer } from './mouse.ts';
-import { element } from './elements.ts';
+import { elementById } from './elements.ts';
 import { type SavedState, TimelinePage } from './page.ts';
 
 interface WebviewApi {
@@ -14,10 +14,10 @@ interface WebviewApi {
 }
 declare function acquireVsCodeApi(): WebviewApi;
 
-const editor = acquireVsCodeApi();
+const vscodeApi = acquireVsCodeApi();
 let page: TimelinePage | undefined;
 /** The target to show once the timeline has loaded. */
-let pendingTarget: Target | undefined;
+let pendingTarget: TimelineTarget | undefined;
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.type) {
@@ -29,21 +29,21 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       return;
     case 'timeline': {
       if (!data.timeline) {
-        element('span').textContent = '';
-        element('said').textContent = t(
+        elementById('span').textContent = '';
+        elementById('said').textContent = t(
           'No ZooKeeper server log was found. Open a folder or an archive of logs to see the timeline.',
         );
         return;
       }
-      const model = modelOf(data.timeline);
-      const saved = page?.state ?? editor.getState() ?? {};
+      const model = decodeTimeline(data.timeline);
+      const saved = page?.state ?? vscodeApi.getState() ?? {};
       page = new TimelinePage(
         model,
         saved.ensemble === model.ensembles?.shown ? saved : {},
-        (message) => editor.postMessage(message),
-        (state) => editor.setState(state),
+        (message) => vscodeApi.postMessage(message),
+        (state) => vscodeApi.setState(state),
       );
-      element('span').textContent = t(
+      elementById('span').textContent = t(
         '{0} {1} to {2} · {3}',
         page.times.day(model.from),
         page.times.time(model.from),
@@ -71,18 +71,22 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
 });
 
 /** Lets the user switch between ensembles, if there are several. */
-function listEnsembles({ ensembles }: Model): void {
+function listEnsembles({ ensembles }: TimelineModel): void {
   const { all = [], shown } = ensembles ?? {};
-  element('ensembles').hidden = all.length === 0;
-  element('ensemble-count').textContent = t('Ensemble {0} of {1}', all.indexOf(shown ?? '') + 1, all.length);
-  element('ensemble').replaceChildren(
+  elementById('ensembles').hidden = all.length === 0;
+  elementById('ensemble-count').textContent = t(
+    'Ensemble {0} of {1}',
+    all.indexOf(shown ?? '') + 1,
+    all.length,
+  );
+  elementById('ensemble').replaceChildren(
     ...all.map((name) => new Option(visibleText(name), name, false, name === shown)),
   );
 }
 
 function showPendingTarget(): void {
   // An incident's text can be shown before the timeline has loaded.
-  if (!page && pendingTarget?.type === 'incident') element('said').textContent = pendingTarget.words;
+  if (!page && pendingTarget?.type === 'incident') elementById('said').textContent = pendingTarget.words;
   if (!page || !pendingTarget) return;
   if (pendingTarget.type === 'moment') page.showMoment(pendingTarget.instant, pendingTarget.node);
   else {
@@ -92,8 +96,8 @@ function showPendingTarget(): void {
   pendingTarget = undefined;
 }
 
-listen(() => page);
-element('ensemble').addEventListener('change', ({ target }) =>
-  editor.postMessage({ type: 'ensemble', name: (target as HTMLSelectElement).value }),
+listenToInput(() => page);
+elementById('ensemble').addEventListener('change', ({ target }) =>
+  vscodeApi.postMessage({ type: 'ensemble', name: (target as HTMLSelectElement).value }),
 );
-editor.postMessage({ type: 'ready' });
+vscodeApi.postMessage({ type: 'ready' });

@@ -2,7 +2,7 @@ import type { Chart, ChosenEnsemble, LineLocation, PageTarget, Timeline, Timelin
 import type { TimeSpan } from './span.ts';
 
 /** An instant on one server, with the pointer's tolerance in ms. */
-export interface Moment {
+export interface ServerInstant {
   readonly node: string;
   readonly instant: number;
   readonly withinMs: number;
@@ -14,12 +14,12 @@ export type LineToOpen = LineLocation & { readonly text?: string };
 export type ToExtension =
   | { readonly type: 'ready' }
   /** Opens the most relevant line at an instant. With `focus`, the focus moves there too. */
-  | { readonly type: 'open'; readonly moment: Moment; readonly focus: boolean }
+  | { readonly type: 'open'; readonly moment: ServerInstant; readonly focus: boolean }
   | { readonly type: 'openLine'; readonly line: LineToOpen }
   /** Shows the page of an incident, or the summary. */
   | { readonly type: 'details'; readonly target: PageTarget }
   | { readonly type: 'ensemble'; readonly name: string }
-  | { readonly type: 'describe'; readonly moment: Moment }
+  | { readonly type: 'describe'; readonly moment: ServerInstant }
   | { readonly type: 'correlate' | 'merge' | 'report'; readonly span: TimeSpan };
 
 /** Messages from the extension to the page. */
@@ -28,12 +28,12 @@ export type ToPage =
   | { readonly type: 'charts'; readonly charts: readonly Chart[] }
   /** The translations of the page's texts. */
   | { readonly type: 'texts'; readonly texts: Record<string, string> }
-  | { readonly type: 'described'; readonly moment: Moment; readonly line: TimelineLine | null }
+  | { readonly type: 'described'; readonly moment: ServerInstant; readonly line: TimelineLine | null }
   /** The time at the text cursor. */
   | { readonly type: 'cursor'; readonly instant: number }
-  | Target;
+  | TimelineTarget;
 
-/** What the timeline should show: an incident, identified by its start, or an instant on one server. */
-export type Target =
+/** The target to show: an incident, identified by its start, or an instant on one server. */
+export type TimelineTarget =
   | { readonly type: 'incident'; readonly began: number; readonly words: string }
   | { readonly type: 'moment'; readonly instant: number; readonly node?: string | undefined };

@@ -9,19 +9,20 @@ import {
   unpackTimes,
 } from '#protocol';
 import { Pauses } from './counts.ts';
-import { stacked } from './span.ts';
+import { distributeOverRows } from './span.ts';
 
 const MAX_PROBLEM_ROWS = 5;
 
 /** A timeline with its times decoded. */
-export interface Model extends Omit<Timeline, 'lanes' | 'counted'>, ChosenEnsemble {
+export interface TimelineModel extends Omit<Timeline, 'lanes' | 'counted'>, ChosenEnsemble {
   readonly lanes: readonly LaneModel[];
   readonly problemRows: readonly (readonly Problem[])[];
-  readonly counted: readonly CountedModel[];
+  readonly counted: readonly EventSeries[];
   readonly charts: readonly ChartModel[];
 }
 
-export interface CountedModel {
+/** The times of one type of event in the whole ensemble, such as expired sessions. */
+export interface EventSeries {
   readonly is: Timeline['counted'][number]['is'];
   readonly times: Float64Array;
 }
@@ -38,17 +39,18 @@ export interface ChartLineModel {
   readonly shares?: readonly (readonly number[])[];
 }
 
+/** The row of one server. */
 export interface LaneModel extends Omit<Lane, 'errors' | 'warnings' | 'pauses'> {
   readonly errors: Float64Array;
   readonly warnings: Float64Array;
   readonly pauses: Pauses;
 }
 
-export const modelOf = (timeline: Timeline): Model => ({
+export const decodeTimeline = (timeline: Timeline): TimelineModel => ({
   ...timeline,
   counted: timeline.counted.map(({ is, times }) => ({ is, times: unpackTimes(times, timeline.from) })),
   charts: [],
-  problemRows: stacked(timeline.problems, MAX_PROBLEM_ROWS),
+  problemRows: distributeOverRows(timeline.problems, MAX_PROBLEM_ROWS),
   lanes: timeline.lanes.map((lane) => ({
     ...lane,
     errors: unpackTimes(lane.errors, timeline.from),
@@ -58,20 +60,20 @@ export const modelOf = (timeline: Timeline): Model => ({
 });
 
 /** Decodes charts, whose times are relative to the start of the timeline. */
-export const chartModels = (charts: readonly Chart[], from: number): ChartModel[] =>
+export const decodeCharts = (charts: readonly Chart[], from: number): ChartModel[] =>
   charts.map((chart) => ({
     ...chart,
     lines: chart.lines.map((line) => ({ ...line, times: unpackTimes(line.times, from) })),
   }));
 
 /** Returns `Server 7`, or the name derived from its folder. */
-export const nameOf = ({ myid, node }: Pick<Lane, 'myid' | 'node'>): string =>
+export const laneName = ({ myid, node }: Pick<Lane, 'myid' | 'node'>): string =>
   myid === undefined ? node : t('Server {0}', myid);
 
-export const nameOfNode = (lanes: readonly LaneModel[], node: string): string =>
-  nameOf(lanes.find((lane) => lane.node === node) ?? { node });
+export const serverName = (lanes: readonly LaneModel[], node: string): string =>
+  laneName(lanes.find((lane) => lane.node === node) ?? { node });
 
 export type LaneDisruption = ClientLane['disruptions'][number];
 
-export const isLost = ({ outcome }: LaneDisruption): boolean =>
+export const isSessionLost = ({ outcome }: LaneDisruption): boolean =>
   outcome === 'expired' || outcome === 'refused';

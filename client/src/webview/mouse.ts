@@ -1,58 +1,62 @@
 import { clientsIn, disruptionAt } from './clients.ts';
-import { nearest } from './counts.ts';
-import { detailsAt, incidentAt, type QuotedPlace, toleranceMs } from './details.ts';
-import { element } from './elements.ts';
+import { nearestTime } from './counts.ts';
+import { detailsAt, incidentAt, type QuotedLine, toleranceMs } from './details.ts';
+import { elementById } from './elements.ts';
 import { instantAt, plotLeft } from './layout.ts';
 import type { LaneDisruption } from './model.ts';
 import type { TimelinePage } from './page.ts';
 import { problemAt } from './problems.ts';
-import { PARTS, type PictureRow, rowAt } from './rows.ts';
+import { LANE_OFFSETS, type PictureRow, rowAt } from './rows.ts';
 import { lengthOf } from './span.ts';
 import { hideTooltip, showTooltip } from './tooltip.ts';
 
 /** The distance in pixels from which a click becomes a drag. */
-const MIN_DRAG = 4;
+const MIN_DRAG_PIXELS = 4;
 /** The pointer must rest this long before the line under it is requested. */
-const REST_MS = 150;
+const HOVER_DELAY_MS = 150;
 
 /** The pointer's position in the window, and the row under it. */
 let pointer: { readonly x: number; readonly y: number; readonly row: PictureRow } | undefined;
 
-/** Shows the tooltip for the place under the pointer, with a line of the log once that is known. */
-export function describePointer(page: TimelinePage, line?: QuotedPlace | null): void {
+/** Shows the tooltip for the point under the pointer, with a line of the log once that is known. */
+export function describePointer(page: TimelinePage, line?: QuotedLine | null): void {
   const { cursor } = page;
   if (!pointer || cursor === undefined || (line && pointer.row.kind !== 'server')) return;
-  const details = detailsAt(page.model, pointer.row, cursor, page.frame);
+  const details = detailsAt(page.model, pointer.row, cursor, page.viewport);
   if (details) showTooltip(line ? { ...details, quotes: [line] } : details, cursor, page.times, pointer);
   else hideTooltip();
 }
 
-/** The error or warning under the pointer. */
+/** Returns the time of the error or warning under the pointer. */
 function markAt(page: TimelinePage, row: PictureRow | undefined, y: number, at: number): number | undefined {
   const lane = row?.kind === 'server' ? page.model.lanes[row.index] : undefined;
-  if (!row || !lane || y - row.y < PARTS.errors) return undefined;
-  return nearest(y - row.y < PARTS.warnings ? lane.errors : lane.warnings, at, toleranceMs(page.frame));
+  if (!row || !lane || y - row.y < LANE_OFFSETS.errors) return undefined;
+  return nearestTime(
+    y - row.y < LANE_OFFSETS.warnings ? lane.errors : lane.warnings,
+    at,
+    toleranceMs(page.viewport),
+  );
 }
 
 const disruptionIn = (page: TimelinePage, index: number): LaneDisruption | undefined =>
-  disruptionAt(clientsIn(page.model, page.view)[index], page.cursor ?? NaN, page.frame);
+  disruptionAt(clientsIn(page.model, page.view)[index], page.cursor ?? NaN, page.viewport);
 
 function click(page: TimelinePage, { kind, index }: PictureRow): void {
   if (kind === 'server') page.open(false);
   else if (kind === 'problem')
-    page.showProblem(problemAt(page.model, index, page.cursor ?? NaN, toleranceMs(page.frame)));
+    page.showProblem(problemAt(page.model, index, page.cursor ?? NaN, toleranceMs(page.viewport)));
   else if (kind === 'client') page.openLine(disruptionIn(page, index)?.at);
   else if (kind === 'incidents' && page.cursor !== undefined)
-    page.showIncident(incidentAt(page.model, page.cursor, page.frame));
+    page.showIncident(incidentAt(page.model, page.cursor, page.viewport));
 }
 
 export function listenToMouse(currentPage: () => TimelinePage | undefined): void {
-  const overlay = element('overlay');
+  const overlay = elementById('overlay');
   let drag: { readonly at: number; readonly x: number; readonly isPan: boolean } | undefined;
-  let resting: ReturnType<typeof setTimeout> | undefined;
-  const columnIn = (event: MouseEvent): number => event.clientX - overlay.getBoundingClientRect().left;
-  const forget = (): void => {
-    clearTimeout(resting);
+  let hoverTimer: ReturnType<typeof setTimeout> | undefined;
+  const pointerX = (event: MouseEvent): number => event.clientX - overlay.getBoundingClientRect().left;
+  const clearHover = (): void => {
+    clearTimeout(hoverTimer);
     hideTooltip();
     pointer = undefined;
   };
@@ -62,51 +66,52 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
     (event) => {
       const page = currentPage();
       // Over the labels, the wheel scrolls the page.
-      if (!page || columnIn(event) < plotLeft(page.frame)) return;
+      if (!page || pointerX(event) < plotLeft(page.viewport)) return;
       event.preventDefault();
       hideTooltip();
       const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
       if (isSideways) page.pan((event.deltaX || event.deltaY) / 1200);
       else {
         const speed = event.ctrlKey ? 0.01 : 0.0022;
-        const by = Math.min(120, Math.max(-120, event.deltaY)) * speed;
-        page.zoom(Math.exp(by), instantAt(page.frame, columnIn(event)));
+        const exponent = Math.min(120, Math.max(-120, event.deltaY)) * speed;
+        page.zoom(Math.exp(exponent), instantAt(page.viewport, pointerX(event)));
       }
     },
     { passive: false },
   );
   overlay.addEventListener('pointerdown', (event) => {
     const page = currentPage();
-    const x = columnIn(event);
-    if (!page || x < plotLeft(page.frame)) return;
+    const x = pointerX(event);
+    if (!page || x < plotLeft(page.viewport)) return;
     overlay.setPointerCapture(event.pointerId);
-    drag = { at: instantAt(page.frame, x), x, isPan: event.button === 1 || event.shiftKey };
+    drag = { at: instantAt(page.viewport, x), x, isPan: event.button === 1 || event.shiftKey };
     page.select(undefined);
   });
   overlay.addEventListener('pointermove', (event) => {
     const page = currentPage();
     if (!page) return;
-    const [x, y] = [columnIn(event), event.clientY - overlay.getBoundingClientRect().top];
-    const left = plotLeft(page.frame);
-    const now = instantAt(page.frame, Math.max(left, x));
-    if (drag?.isPan) page.show({ from: page.view.from + drag.at - now, to: page.view.to + drag.at - now });
-    else if (drag && Math.abs(x - drag.x) >= MIN_DRAG)
-      page.select({ from: Math.min(drag.at, now), to: Math.max(drag.at, now) });
+    const [x, y] = [pointerX(event), event.clientY - overlay.getBoundingClientRect().top];
+    const left = plotLeft(page.viewport);
+    const instant = instantAt(page.viewport, Math.max(left, x));
+    if (drag?.isPan)
+      page.show({ from: page.view.from + drag.at - instant, to: page.view.to + drag.at - instant });
+    else if (drag && Math.abs(x - drag.x) >= MIN_DRAG_PIXELS)
+      page.select({ from: Math.min(drag.at, instant), to: Math.max(drag.at, instant) });
     const row = rowAt(page.rows, y);
-    const mark = x < left ? undefined : markAt(page, row, y, now);
-    page.point(x < left ? undefined : (mark ?? now), row?.kind === 'server' ? row.index : undefined);
+    const mark = x < left ? undefined : markAt(page, row, y, instant);
+    page.point(x < left ? undefined : (mark ?? instant), row?.kind === 'server' ? row.index : undefined);
     page.hoveredTime = mark;
     const isLink =
       row?.kind === 'problem' ||
       (row?.kind === 'client' && disruptionIn(page, row.index) !== undefined) ||
-      (row?.kind === 'incidents' && incidentAt(page.model, now, page.frame) >= 0);
+      (row?.kind === 'incidents' && incidentAt(page.model, instant, page.viewport) >= 0);
     overlay.style.cursor = x >= left && (mark !== undefined || isLink) ? 'pointer' : '';
-    forget();
+    clearHover();
     if (x < left || !row) return;
     pointer = { x: event.clientX, y: event.clientY, row };
     if (drag) return;
     describePointer(page);
-    if (row.kind === 'server') resting = setTimeout(() => page.requestLineAtCursor(), REST_MS);
+    if (row.kind === 'server') hoverTimer = setTimeout(() => page.requestLineAtCursor(), HOVER_DELAY_MS);
   });
   overlay.addEventListener('pointerup', () => {
     const page = currentPage();
@@ -117,20 +122,20 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
   });
   overlay.addEventListener('dblclick', () => currentPage()?.showAll());
   overlay.addEventListener('pointerleave', () => {
-    forget();
+    clearHover();
     currentPage()?.point(undefined);
   });
-  element('stage').addEventListener('keydown', forget);
+  elementById('stage').addEventListener('keydown', clearHover);
   listenToOverview(currentPage);
 }
 
 function listenToOverview(currentPage: () => TimelinePage | undefined): void {
-  const overview = element('overview');
+  const overview = elementById('overview');
   const goTo = (event: PointerEvent): void => {
     const page = currentPage();
     if (!page) return;
     const x = event.clientX - overview.getBoundingClientRect().left;
-    const at = instantAt({ view: page.model, width: page.frame.width }, x);
+    const at = instantAt({ view: page.model, width: page.viewport.width }, x);
     const half = lengthOf(page.view) / 2;
     page.show({ from: at - half, to: at + half });
   };

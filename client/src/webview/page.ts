@@ -1,23 +1,23 @@
 import { t } from '@vscode/l10n';
 import { type Chart, formatSpan, type Problem } from '#protocol';
 import type { Brush } from './brush.ts';
-import { chartsFor } from './chartOrder.ts';
+import { orderCharts } from './chartOrder.ts';
 import { detailsAt, toleranceMs } from './details.ts';
-import { canvas, element, resize } from './elements.ts';
+import { canvasContext, elementById, resize } from './elements.ts';
+import { summaryText } from './labels.ts';
 import { adjacentEvents } from './laneEvents.ts';
-import { AXIS_HEIGHT, type Frame } from './layout.ts';
+import { AXIS_HEIGHT, type Viewport } from './layout.ts';
 import { fillLegend } from './legend.ts';
-import type { LineToOpen, Moment, ToExtension } from './messages.ts';
-import { type ChartModel, chartModels, type Model, nameOf } from './model.ts';
+import type { LineToOpen, ServerInstant, ToExtension } from './messages.ts';
+import { type ChartModel, decodeCharts, laneName, type TimelineModel } from './model.ts';
 import { paintOverlay } from './overlay.ts';
 import { densityOf, OVERVIEW_HEIGHT, paintOverview } from './overview.ts';
 import { paintPicture } from './picture.ts';
 import { bottomOf, type PictureRow, rowsOf } from './rows.ts';
-import { lengthOf, panned, type TimeSpan, clampSpan, withMargin, zoomed } from './span.ts';
+import { clampSpan, lengthOf, panSpan, type TimeSpan, withMargin, zoomSpan } from './span.ts';
 import { fillTable } from './table.ts';
 import { readTheme, type Theme } from './theme.ts';
-import { ZoneTimes } from './times.ts';
-import { summaryOf } from './words.ts';
+import { TimeFormatter } from './times.ts';
 
 /** The state that VS Code keeps while the page is hidden. */
 export interface SavedState {
@@ -27,15 +27,15 @@ export interface SavedState {
 }
 
 /** The time range shown around an instant. */
-const MOMENT_MS = 60_000;
-/** The table is filled once the picture has not changed for this long. */
+const CONTEXT_MS = 60_000;
+/** The table is filled once the canvas has not changed for this long. */
 const IDLE_MS = 250;
 
 /** One timeline with its view and selection. The mouse and keyboard handlers call its methods. */
 export class TimelinePage {
-  model: Model;
+  model: TimelineModel;
   rows: readonly PictureRow[] = [];
-  readonly times: ZoneTimes;
+  readonly times: TimeFormatter;
   view: TimeSpan;
   /** The index of the selected lane. */
   lane = 0;
@@ -49,27 +49,29 @@ export class TimelinePage {
   range: TimeSpan | undefined;
   readonly #post: (message: ToExtension) => void;
   readonly #save: (state: SavedState) => void;
-  readonly #picture = canvas('picture');
-  readonly #axis = canvas('axis');
-  readonly #overlay = canvas('overlay');
-  readonly #overview = canvas('overview');
+  readonly #picture = canvasContext('picture');
+  readonly #axis = canvasContext('axis');
+  readonly #overlay = canvasContext('overlay');
+  readonly #overview = canvasContext('overview');
   #theme: Theme = readTheme(this.#picture);
   #width = 0;
-  /** The overview's density, which is cached because its span never changes. */
+  /**
+   * The overview's event count for each pixel. It is cached, because the overview's time range never changes.
+   */
   #density: Float64Array = new Float64Array(0);
-  /** In their usual order. */
+  /** The charts in the server's order. Those in `model` are reordered for the selected incident. */
   #charts: readonly ChartModel[] = [];
   #isFrameRequested = false;
   #idleTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    model: Model,
+    model: TimelineModel,
     saved: SavedState,
     post: (message: ToExtension) => void,
     save: (state: SavedState) => void,
   ) {
     this.model = model;
-    this.times = new ZoneTimes(model.zone);
+    this.times = new TimeFormatter(model.zone);
     this.view = saved.view ? clampSpan(saved.view, model) : model;
     this.incident =
       saved.incident === undefined || model.incidents[saved.incident] ? saved.incident : undefined;
@@ -78,7 +80,7 @@ export class TimelinePage {
     this.#selectLaneOf(model.incidents[this.incident ?? 0]?.first.node);
   }
 
-  get frame(): Frame {
+  get viewport(): Viewport {
     return { view: this.view, width: this.#width };
   }
 
@@ -89,7 +91,7 @@ export class TimelinePage {
   /** Rereads the theme and size, and redraws everything. */
   refresh(): void {
     this.#theme = readTheme(this.#picture);
-    this.#width = element('stage').clientWidth;
+    this.#width = elementById('stage').clientWidth;
     this.#density = densityOf(this.model, this.#width);
     this.rows = rowsOf(this.model);
     for (const context of [this.#picture, this.#overlay]) resize(context, this.#width, bottomOf(this.rows));
@@ -99,13 +101,14 @@ export class TimelinePage {
     this.draw();
   }
 
-  /** Shows values below the lanes. */
+  /** Shows charts below the servers' lanes. */
   showCharts(charts: readonly Chart[]): void {
-    this.#charts = chartModels(charts, this.model.from);
+    this.#charts = decodeCharts(charts, this.model.from);
     this.#orderCharts();
     this.refresh();
   }
 
+  /** Schedules a paint for the next animation frame. */
   draw(): void {
     if (this.#isFrameRequested) return;
     this.#isFrameRequested = true;
@@ -145,7 +148,7 @@ export class TimelinePage {
     const { incident: index = -1 } = this;
     const incident = incidents[index];
     if (!incident) {
-      this.announce(summaryOf(this.model));
+      this.announce(summaryText(this.model));
       return;
     }
     const time = this.times.time(incident.from);
@@ -153,11 +156,11 @@ export class TimelinePage {
   }
 
   zoom(factor: number, at = this.cursor ?? (this.view.from + this.view.to) / 2): void {
-    this.show(zoomed(this.view, factor, at, this.model));
+    this.show(zoomSpan(this.view, factor, at, this.model));
   }
 
   pan(fraction: number): void {
-    this.show(panned(this.view, fraction, this.model));
+    this.show(panSpan(this.view, fraction, this.model));
   }
 
   /** Shows an incident with some time around it. */
@@ -170,19 +173,19 @@ export class TimelinePage {
     this.#selectLaneOf(incident.first.node);
     // Evidence may precede the incident: a link is cut one timeout before anybody notices.
     const firstEvidence = Math.min(incident.from, ...incident.lines.map(({ instant }) => instant));
-    const from = Math.max(firstEvidence, incident.from - MOMENT_MS);
-    const to = incident.endUnknown ? incident.to + MOMENT_MS / 2 : incident.to;
+    const from = Math.max(firstEvidence, incident.from - CONTEXT_MS);
+    const to = incident.endUnknown ? incident.to + CONTEXT_MS / 2 : incident.to;
     this.show(withMargin({ from, to }, 0.3, this.model));
     this.announceIncident();
   }
 
   /** Shows an instant on a server, zoomed in far enough to see seconds. A closer zoom is kept. */
   showMoment(instant: number, node: string | undefined): void {
-    const half = Math.min(lengthOf(this.view), MOMENT_MS) / 2;
+    const half = Math.min(lengthOf(this.view), CONTEXT_MS) / 2;
     this.cursor = instant;
     if (node !== undefined) this.#selectLaneOf(node);
     this.show({ from: instant - half, to: instant + half });
-    const details = detailsAt(this.model, { kind: 'server', index: this.lane }, instant, this.frame);
+    const details = detailsAt(this.model, { kind: 'server', index: this.lane }, instant, this.viewport);
     this.announce(
       [this.times.time(instant), details?.title ?? [], details?.sentences ?? []].flat().join(' · '),
     );
@@ -212,10 +215,10 @@ export class TimelinePage {
     else this.announce(direction > 0 ? t('No later incident') : t('No earlier incident'));
   }
 
-  moveLane(by: number): void {
-    this.lane = Math.min(Math.max(0, this.lane + by), this.model.lanes.length - 1);
+  moveLane(step: number): void {
+    this.lane = Math.min(Math.max(0, this.lane + step), this.model.lanes.length - 1);
     const lane = this.model.lanes[this.lane];
-    if (lane) this.announce(nameOf(lane));
+    if (lane) this.announce(laneName(lane));
     this.draw();
   }
 
@@ -227,7 +230,7 @@ export class TimelinePage {
     const events = adjacentEvents(lane, now, direction);
     const next = events.sort((a, b) => direction * (a.at - b.at))[0];
     if (!next) {
-      const name = nameOf(lane);
+      const name = laneName(lane);
       this.announce(direction > 0 ? t('{0}: no later event', name) : t('{0}: no earlier event', name));
       return;
     }
@@ -237,7 +240,7 @@ export class TimelinePage {
       this.show({ from: next.at - half, to: next.at + half });
     }
     this.#paintOverlay();
-    this.announce(`${this.times.time(next.at)} · ${nameOf(lane)} · ${next.words}`);
+    this.announce(`${this.times.time(next.at)} · ${laneName(lane)} · ${next.text}`);
   }
 
   /** Moves the cursor to the pointer. `cursor` is undefined if the pointer has left. */
@@ -252,7 +255,7 @@ export class TimelinePage {
 
   select(range: TimeSpan | undefined): void {
     this.range = range;
-    element('range').hidden = range === undefined;
+    elementById('range').hidden = range === undefined;
     if (range) {
       const [from, to] = [this.times.time(range.from), this.times.time(range.to)];
       this.announce(t('{0} to {1}: {2}', from, to, formatSpan(lengthOf(range))));
@@ -286,21 +289,21 @@ export class TimelinePage {
     if (this.range) this.#post({ type, span: this.range });
   }
 
-  momentAtCursor(): Moment | undefined {
+  momentAtCursor(): ServerInstant | undefined {
     const lane = this.model.lanes[this.lane];
     if (!lane || this.cursor === undefined) return undefined;
-    const withinMs = this.cursor === this.hoveredTime ? 1 : toleranceMs(this.frame);
+    const withinMs = this.cursor === this.hoveredTime ? 1 : toleranceMs(this.viewport);
     return { node: lane.node, instant: this.cursor, withinMs };
   }
 
   /** Shows a text under the title, where screen readers announce it. */
-  announce(words: string): void {
-    element('said').textContent = words;
+  announce(text: string): void {
+    elementById('said').textContent = text;
   }
 
   #orderCharts(): void {
     const cause = this.model.incidents[this.incident ?? -1]?.cause;
-    this.model = { ...this.model, charts: chartsFor(this.#charts, cause) };
+    this.model = { ...this.model, charts: orderCharts(this.#charts, cause) };
   }
 
   #selectLaneOf(node: string | undefined): void {
@@ -309,7 +312,7 @@ export class TimelinePage {
   }
 
   #brush(context: CanvasRenderingContext2D): Brush {
-    return { context, theme: this.#theme, frame: this.frame };
+    return { context, theme: this.#theme, viewport: this.viewport };
   }
 
   #paintOverlay(): void {

@@ -1,5 +1,5 @@
 import { AXIS_HEIGHT } from './layout.ts';
-import { isLost, type Model } from './model.ts';
+import { isSessionLost, type TimelineModel } from './model.ts';
 
 const HEIGHTS = {
   incidents: 24,
@@ -13,14 +13,14 @@ const HEIGHTS = {
 };
 
 /** The parts of a server's row: where each begins, in pixels from the top of the row. */
-export const PARTS = { role: 3, pauses: 23, errors: 36, warnings: 48 };
+export const LANE_OFFSETS = { role: 3, pauses: 23, errors: 36, warnings: 48 };
 
 /** Each client that lost a session gets a row, up to the maximum. Other clients fill up to the minimum. */
 const MIN_CLIENT_ROWS = 6;
 const MAX_CLIENT_ROWS = 24;
 
-export function clientRowCount({ clients = [] }: Model): number {
-  const lost = clients.filter(({ disruptions }) => disruptions.some(isLost)).length;
+export function clientRowCount({ clients = [] }: TimelineModel): number {
+  const lost = clients.filter(({ disruptions }) => disruptions.some(isSessionLost)).length;
   return Math.min(clients.length, MAX_CLIENT_ROWS, Math.max(MIN_CLIENT_ROWS, lost));
 }
 
@@ -32,8 +32,8 @@ export interface PictureRow {
   readonly height: number;
 }
 
-/** The rows of a timeline, from top to bottom. */
-export function rowsOf(model: Model): PictureRow[] {
+/** Lays out the rows of a timeline, from top to bottom. */
+export function rowsOf(model: TimelineModel): PictureRow[] {
   const clients = clientRowCount(model);
   const counts: [PictureRow['kind'], number][] = [
     ['incidents', 1],

@@ -5,38 +5,38 @@ export interface TimeSpan {
 }
 
 /** The shortest range that can be shown. */
-const MIN_MS = 20;
+const MIN_LENGTH_MS = 20;
 
 export const lengthOf = ({ from, to }: TimeSpan): number => to - from;
 
 /** Clamps a span to a larger one, by moving it and shortening it if needed. */
 export function clampSpan(span: TimeSpan, bounds: TimeSpan): TimeSpan {
-  const length = Math.min(Math.max(MIN_MS, lengthOf(span)), lengthOf(bounds));
+  const length = Math.min(Math.max(MIN_LENGTH_MS, lengthOf(span)), lengthOf(bounds));
   const from = Math.min(Math.max(span.from, bounds.from), bounds.to - length);
   return { from, to: from + length };
 }
 
 /** Scales a span by a factor. The instant `at` keeps its position on the screen. */
-export function zoomed(span: TimeSpan, factor: number, at: number, bounds: TimeSpan): TimeSpan {
-  const length = Math.min(Math.max(MIN_MS, lengthOf(span) * factor), lengthOf(bounds));
+export function zoomSpan(span: TimeSpan, factor: number, at: number, bounds: TimeSpan): TimeSpan {
+  const length = Math.min(Math.max(MIN_LENGTH_MS, lengthOf(span) * factor), lengthOf(bounds));
   const from = at - ((at - span.from) / lengthOf(span)) * length;
   return clampSpan({ from, to: from + length }, bounds);
 }
 
-/** Moves a span by a share of its length. */
-export function panned(span: TimeSpan, fraction: number, bounds: TimeSpan): TimeSpan {
-  const by = fraction * lengthOf(span);
-  return clampSpan({ from: span.from + by, to: span.to + by }, bounds);
+/** Moves a span by a fraction of its length. */
+export function panSpan(span: TimeSpan, fraction: number, bounds: TimeSpan): TimeSpan {
+  const shiftMs = fraction * lengthOf(span);
+  return clampSpan({ from: span.from + shiftMs, to: span.to + shiftMs }, bounds);
 }
 
 /** Adds a margin to both sides of a span. */
 export function withMargin(span: TimeSpan, fraction: number, bounds: TimeSpan): TimeSpan {
-  const margin = Math.max(MIN_MS, fraction * lengthOf(span));
+  const margin = Math.max(MIN_LENGTH_MS, fraction * lengthOf(span));
   return clampSpan({ from: span.from - margin, to: span.to + margin }, bounds);
 }
 
 /** Distributes spans over rows, as far apart as possible. One that overlaps in every row is left out. */
-export function stacked<Item extends TimeSpan>(spans: readonly Item[], count: number): Item[][] {
+export function distributeOverRows<Item extends TimeSpan>(spans: readonly Item[], count: number): Item[][] {
   const rows = Array.from({ length: Math.min(count, spans.length) }, (): Item[] => []);
   const endOf = (row: readonly Item[]): number => row.at(-1)?.to ?? -Infinity;
   for (const span of [...spans].sort((a, b) => a.from - b.from)) {
@@ -47,5 +47,5 @@ export function stacked<Item extends TimeSpan>(spans: readonly Item[], count: nu
 }
 
 /** Returns a span's length, rounded to a tenth of a second from one second up. */
-export const rounded = (span: TimeSpan): number =>
+export const roundedLength = (span: TimeSpan): number =>
   lengthOf(span) < 1_000 ? lengthOf(span) : Math.round(lengthOf(span) / 100) * 100;

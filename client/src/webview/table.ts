@@ -1,19 +1,19 @@
 import { t } from '@vscode/l10n';
 import { formatSpan, type Problem } from '#protocol';
 import { clientsIn } from './clients.ts';
+import { outcomeText, roleText } from './labels.ts';
 import type { LineToOpen } from './messages.ts';
-import { type Model, nameOf } from './model.ts';
-import { rounded, type TimeSpan } from './span.ts';
-import type { ZoneTimes } from './times.ts';
-import { outcomeText, roleText } from './words.ts';
+import { laneName, type TimelineModel } from './model.ts';
+import { roundedLength, type TimeSpan } from './span.ts';
+import type { TimeFormatter } from './times.ts';
 
 const MAX_ROWS = 200;
 
-/** What the table shows, and where its rows lead. */
+/** The data that the table shows, and the actions of its rows. */
 export interface TableSource {
-  readonly model: Model;
+  readonly model: TimelineModel;
   readonly view: TimeSpan;
-  readonly times: ZoneTimes;
+  readonly times: TimeFormatter;
   showIncident(index: number): void;
   showProblem(problem: Problem): void;
   openLine(line: LineToOpen | undefined): void;
@@ -23,28 +23,30 @@ export interface TableSource {
 
 interface EventRow {
   readonly at: number;
-  /** Set if the row is listed for as long as it lasts. */
+  /** The end of an event that has a duration. It is listed while any part of it is in view. */
   readonly until?: number;
   readonly subject: string;
-  readonly what: string;
+  readonly description: string;
   readonly onClick: () => void;
 }
 
-/** Fills the table with the visible events. Screen readers always get it, and others on request. */
+/**
+ * Fills the table with the visible events. Screen readers can always read it. It is visible only on request.
+ */
 export function fillTable(page: TableSource): void {
   const { model, view, times } = page;
   const all: EventRow[] = [
     ...model.incidents.map((incident, index) => ({
       at: incident.from,
       subject: t('Incident {0}', index + 1),
-      what: incident.words,
+      description: incident.words,
       onClick: () => page.showIncident(index),
     })),
     ...model.problems.map((problem) => ({
       at: problem.from,
       until: problem.to,
       subject: t('Problem'),
-      what: problem.words,
+      description: problem.words,
       onClick: () => page.showProblem(problem),
     })),
     ...clientsIn(model, view).flatMap(({ name, disruptions }) =>
@@ -52,21 +54,21 @@ export function fillTable(page: TableSource): void {
         at: disruption.from,
         until: disruption.to,
         subject: name,
-        what: `${outcomeText(disruption)} · ${disruption.words}`,
+        description: `${outcomeText(disruption)} · ${disruption.words}`,
         onClick: () => page.openLine(disruption.at),
       })),
     ),
     ...model.changes.map(({ instant, words }) => ({
       at: instant,
       subject: t('Change'),
-      what: words,
+      description: words,
       onClick: () => page.point(instant, 0),
     })),
     ...model.lanes.flatMap((lane, index) =>
       lane.roles.map((role) => ({
         at: role.from,
-        subject: nameOf(lane),
-        what: t('{0} for {1}', roleText(role), formatSpan(rounded(role))),
+        subject: laneName(lane),
+        description: t('{0} for {1}', roleText(role), formatSpan(roundedLength(role))),
         onClick: () => {
           page.point(role.from, index);
           page.open(false);
@@ -85,14 +87,14 @@ export function fillTable(page: TableSource): void {
       ? t('{0}, {1} to {2}: first {3} of {4} events', ...span, MAX_ROWS, rows.length)
       : t('{0}, {1} to {2}: {3} events', ...span, rows.length);
   const body = document.createElement('tbody');
-  for (const { at, subject, what, onClick } of rows.slice(0, MAX_ROWS)) {
+  for (const { at, subject, description, onClick } of rows.slice(0, MAX_ROWS)) {
     const row = body.insertRow();
     const button = document.createElement('button');
     button.textContent = times.time(at);
     button.addEventListener('click', onClick);
     row.insertCell().append(button);
     row.insertCell().textContent = subject;
-    row.insertCell().textContent = what;
+    row.insertCell().textContent = description;
   }
   table.tBodies[0]?.remove();
   table.append(body);

@@ -1,8 +1,11 @@
-/** The colours of the editor's theme. Each state also has a pattern, a position or a label. */
+/**
+ * The colours of the editor's theme. Colour is never the only cue: each state also has a pattern, position or
+ * label.
+ */
 export interface Theme {
-  readonly page: string;
+  readonly background: string;
   readonly text: string;
-  readonly soft: string;
+  readonly muted: string;
   readonly line: string;
   readonly blue: string;
   readonly red: string;
@@ -16,7 +19,7 @@ export interface Theme {
   readonly isLight: boolean;
   readonly isHighContrast: boolean;
   /** The fill for a server that is running but not serving. */
-  readonly away: CanvasPattern | string;
+  readonly unavailable: CanvasPattern | string;
   /** The fill for a server whose process is down. */
   readonly down: CanvasPattern | string;
 }
@@ -24,19 +27,19 @@ export interface Theme {
 /** Reads the colours from the page's CSS variables, which VS Code updates. */
 export function readTheme(context: CanvasRenderingContext2D): Theme {
   const style = getComputedStyle(document.body);
-  const colour = (name: string, otherwise: string): string =>
-    style.getPropertyValue(`--vscode-${name}`).trim() || otherwise;
+  const colour = (name: string, fallback: string): string =>
+    style.getPropertyValue(`--vscode-${name}`).trim() || fallback;
   const { classList } = document.body;
   const isHighContrast = classList.contains('vscode-high-contrast');
   const isLight = classList.contains('vscode-light') || classList.contains('vscode-high-contrast-light');
-  const page = colour('editor-background', isLight ? '#ffffff' : '#1f1f1f');
+  const background = colour('editor-background', isLight ? '#ffffff' : '#1f1f1f');
   const text = colour('editor-foreground', isLight ? '#1f1f1f' : '#cccccc');
   const orange = colour('charts-orange', '#d18616');
   const red = colour('charts-red', '#f14c4c');
   return {
-    page,
+    background,
     text,
-    soft: colour('descriptionForeground', text),
+    muted: colour('descriptionForeground', text),
     line: isHighContrast ? '#808080' : colour('editorIndentGuide-background1', '#80808055'),
     blue: colour('charts-blue', '#3794ff'),
     red,
@@ -49,37 +52,37 @@ export function readTheme(context: CanvasRenderingContext2D): Theme {
     font: style.getPropertyValue('--vscode-font-family').trim() || 'sans-serif',
     isLight,
     isHighContrast,
-    away: stripes(context, orange, page, false) ?? orange,
-    down: stripes(context, red, page, true) ?? red,
+    unavailable: stripes(context, orange, background, false) ?? orange,
+    down: stripes(context, red, background, true) ?? red,
   };
 }
 
-const TILE = 8;
+const TILE_SIZE = 8;
 
 /** Creates a pattern of diagonal lines, crossed if `isCrossed`. */
 function stripes(
   context: CanvasRenderingContext2D,
   colour: string,
-  page: string,
+  background: string,
   isCrossed: boolean,
 ): CanvasPattern | null {
   const tile = document.createElement('canvas');
-  tile.width = TILE;
-  tile.height = TILE;
-  const tilePen = tile.getContext('2d');
-  if (!tilePen) return null;
-  tilePen.fillStyle = page;
-  tilePen.fillRect(0, 0, TILE, TILE);
-  tilePen.strokeStyle = colour;
-  tilePen.lineWidth = isCrossed ? 1 : 2;
-  tilePen.beginPath();
-  for (const shift of [-TILE, 0, TILE]) {
-    tilePen.moveTo(shift - 1, TILE + 1);
-    tilePen.lineTo(shift + TILE + 1, -1);
+  tile.width = TILE_SIZE;
+  tile.height = TILE_SIZE;
+  const tileContext = tile.getContext('2d');
+  if (!tileContext) return null;
+  tileContext.fillStyle = background;
+  tileContext.fillRect(0, 0, TILE_SIZE, TILE_SIZE);
+  tileContext.strokeStyle = colour;
+  tileContext.lineWidth = isCrossed ? 1 : 2;
+  tileContext.beginPath();
+  for (const shift of [-TILE_SIZE, 0, TILE_SIZE]) {
+    tileContext.moveTo(shift - 1, TILE_SIZE + 1);
+    tileContext.lineTo(shift + TILE_SIZE + 1, -1);
     if (!isCrossed) continue;
-    tilePen.moveTo(shift - 1, -1);
-    tilePen.lineTo(shift + TILE + 1, TILE + 1);
+    tileContext.moveTo(shift - 1, -1);
+    tileContext.lineTo(shift + TILE_SIZE + 1, TILE_SIZE + 1);
   }
-  tilePen.stroke();
+  tileContext.stroke();
   return context.createPattern(tile, 'repeat');
 }

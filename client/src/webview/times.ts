@@ -17,11 +17,11 @@ const formats = {
 
 export interface Tick {
   readonly at: number;
-  readonly words: string;
+  readonly label: string;
 }
 
 /** Formats times in the displayed time zone. */
-export class ZoneTimes {
+export class TimeFormatter {
   readonly #zone: ShownZone;
 
   constructor(zone: ShownZone) {
@@ -45,10 +45,10 @@ export class ZoneTimes {
   ticks(span: TimeSpan, width: number): Tick[] {
     const [from, to] = [this.#local(span.from), this.#local(span.to)];
     const scale = scaleUtc().domain([from, to]);
-    const wanted = Math.max(2, width / 110);
+    const targetCount = Math.max(2, width / 110);
     // There is no tick step between one and five, so the nearer step may leave no room for the labels.
-    const isCrowded = scale.ticks(wanted).length * MIN_TICK_PIXELS > width;
-    let count = isCrowded ? Math.max(2, wanted / 2) : wanted;
+    const isCrowded = scale.ticks(targetCount).length * MIN_TICK_PIXELS > width;
+    let count = isCrowded ? Math.max(2, targetCount / 2) : targetCount;
     // A single label shows no scale.
     while (scale.ticks(count).length < 2 && count < 8) count++;
     const ticks = scale.ticks(count);
@@ -67,7 +67,7 @@ export class ZoneTimes {
       if (Number(this.#local(at)) !== Number(tick)) return [];
       // Label midnight with the date.
       const isMidnight = step >= MINUTE && Number(tick) % DAY === 0;
-      return [{ at, words: isMidnight ? formats.day(tick) : format(tick) }];
+      return [{ at, label: isMidnight ? formats.day(tick) : format(tick) }];
     });
   }
 

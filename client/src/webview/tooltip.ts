@@ -1,15 +1,15 @@
 import { visibleText } from '#protocol';
-import type { Details, QuotedPlace } from './details.ts';
-import { create, element } from './elements.ts';
-import type { ZoneTimes } from './times.ts';
+import type { Details, QuotedLine } from './details.ts';
+import { createElement, elementById } from './elements.ts';
+import type { TimeFormatter } from './times.ts';
 
 const GAP = 14;
 
-const text = (tag: string, className: string, words: string): HTMLElement =>
-  create(tag, className, visibleText(words));
+const textElement = (tag: string, className: string, text: string): HTMLElement =>
+  createElement(tag, className, visibleText(text));
 
 /** `zk-5/zookeeper.log:286` */
-function placeOf({ uri, line }: QuotedPlace): string {
+function locationText({ uri, line }: QuotedLine): string {
   const path = (uri.split(/[?#]/)[0] ?? '').split('/').slice(-2).join('/');
   try {
     return `${decodeURIComponent(path)}:${line + 1}`;
@@ -19,34 +19,46 @@ function placeOf({ uri, line }: QuotedPlace): string {
 }
 
 export function hideTooltip(): void {
-  element('tip').hidden = true;
+  elementById('tip').hidden = true;
 }
 
 /** Shows details next to a point in the window, on the side that has room. */
 export function showTooltip(
   { title, since, sentences = [], values = [], quotes = [] }: Details,
   at: number,
-  times: ZoneTimes,
+  times: TimeFormatter,
   point: { readonly x: number; readonly y: number },
 ): void {
-  const tip = element('tip');
+  const tip = elementById('tip');
   tip.replaceChildren(
-    create('header', '', text('b', '', title), text('span', 'soft', times.time(since ?? at))),
-    ...sentences.map((sentence) => text('p', '', sentence)),
-    create(
+    createElement(
+      'header',
+      '',
+      textElement('b', '', title),
+      textElement('span', 'soft', times.time(since ?? at)),
+    ),
+    ...sentences.map((sentence) => textElement('p', '', sentence)),
+    createElement(
       'dl',
       '',
-      ...values.flatMap(([label, value]) => [text('dt', 'soft', label), text('dd', '', value)]),
+      ...values.flatMap(([label, value]) => [textElement('dt', 'soft', label), textElement('dd', '', value)]),
     ),
     ...quotes.map((quote) => {
-      const head = [times.time(quote.instant), quote.level, placeOf(quote)].filter(Boolean).join(' · ');
-      return create('blockquote', '', text('div', 'soft', head), text('code', '', quote.text));
+      const heading = [times.time(quote.instant), quote.level, locationText(quote)]
+        .filter(Boolean)
+        .join(' · ');
+      return createElement(
+        'blockquote',
+        '',
+        textElement('div', 'soft', heading),
+        textElement('code', '', quote.text),
+      );
     }),
   );
   tip.hidden = false;
   const { clientWidth, clientHeight } = document.documentElement;
-  const place = (start: number, size: number, room: number): string =>
+  const coordinate = (start: number, size: number, room: number): string =>
     `${Math.max(4, start + GAP + size <= room ? start + GAP : start - GAP - size)}px`;
-  tip.style.left = place(point.x, tip.offsetWidth, clientWidth);
-  tip.style.top = place(point.y, tip.offsetHeight, clientHeight);
+  tip.style.left = coordinate(point.x, tip.offsetWidth, clientWidth);
+  tip.style.top = coordinate(point.y, tip.offsetHeight, clientHeight);
 }

@@ -13,7 +13,7 @@ import {
 } from '#protocol';
 
 /** How the view formats times: in one time zone, and with the date if the logs span several days. */
-export interface Times {
+export interface TimeFormat {
   readonly offsetMinutes: number;
   readonly isOneDay: boolean;
 }
@@ -25,21 +25,21 @@ export type IncidentBranch =
       readonly incident: Incident;
       /** 1-based, as in the timeline and the report. */
       readonly number: number;
-      readonly times: Times;
-      readonly isFolded: boolean;
+      readonly timeFormat: TimeFormat;
+      readonly isCollapsed: boolean;
       /** Set if the logs come from several ensembles. */
       readonly showsEnsemble?: true;
     }
   | {
       readonly kind: 'newest';
       readonly incident: NewestIncidents['incidents'][number];
-      readonly times: Times;
+      readonly timeFormat: TimeFormat;
     }
   | {
       readonly kind: 'problem';
       readonly problem: Problem;
-      readonly times: Times;
-      readonly isFolded: boolean;
+      readonly timeFormat: TimeFormat;
+      readonly isCollapsed: boolean;
       readonly showsEnsemble?: true;
     }
   | { readonly kind: 'summary' }
@@ -48,39 +48,41 @@ export type IncidentBranch =
       readonly recurrence: Recurrence;
       readonly first: Incident;
       readonly last: Incident;
-      readonly times: Times;
+      readonly timeFormat: TimeFormat;
     }
   | {
       readonly kind: 'patterns';
       readonly patterns: readonly Pattern[];
-      readonly times: Times;
-      readonly isFolded: boolean;
+      readonly timeFormat: TimeFormat;
+      readonly isCollapsed: boolean;
     }
-  | { readonly kind: 'pattern'; readonly pattern: Pattern; readonly times: Times }
-  | { readonly kind: 'line'; readonly line: IncidentLine; readonly times: Times }
-  | { readonly kind: 'change'; readonly change: Change; readonly times: Times }
+  | { readonly kind: 'pattern'; readonly pattern: Pattern; readonly timeFormat: TimeFormat }
+  | { readonly kind: 'line'; readonly line: IncidentLine; readonly timeFormat: TimeFormat }
+  | { readonly kind: 'change'; readonly change: Change; readonly timeFormat: TimeFormat }
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'unread'; readonly files: IncidentsAnswer['unread'] }
   | { readonly kind: 'file'; readonly uri: string; readonly reason: string }
   | { readonly kind: 'omission'; readonly text: string }
   | { readonly kind: 'note'; readonly text: string };
 
-/** With more findings than this, their evidence starts collapsed. */
+/** With more incidents and problems than this, their evidence starts collapsed. */
 const MAX_EXPANDED = 3;
 
 /** Returns the children of a row, or the top-level rows. */
 export function children(branch: IncidentBranch | undefined, answer: IncidentsAnswer): IncidentBranch[] {
-  if (!branch) return rootOf(answer);
+  if (!branch) return rootRows(answer);
   switch (branch.kind) {
     case 'recurrence':
-      return branch.recurrence.incidents.flatMap((index) => incidentRow(index, answer, branch.times, true));
+      return branch.recurrence.incidents.flatMap((index) =>
+        incidentRow(index, answer, branch.timeFormat, true),
+      );
     case 'incident':
     case 'problem': {
       const { lines } = branch.kind === 'incident' ? branch.incident : branch.problem;
-      return lines.map((line) => ({ kind: 'line', line, times: branch.times }));
+      return lines.map((line) => ({ kind: 'line', line, timeFormat: branch.timeFormat }));
     }
     case 'patterns':
-      return branch.patterns.map((pattern) => ({ kind: 'pattern', pattern, times: branch.times }));
+      return branch.patterns.map((pattern) => ({ kind: 'pattern', pattern, timeFormat: branch.timeFormat }));
     case 'unread':
       return branch.files.map(({ uri, reason }) => ({ kind: 'file', uri, reason }));
     default:
@@ -93,11 +95,11 @@ export function newestRows({
   incidents,
   zoneOffsetMinutes: offsetMinutes,
 }: NewestIncidents): IncidentBranch[] {
-  const times = { offsetMinutes, isOneDay: false };
-  return incidents.map((incident) => ({ kind: 'newest', incident, times }));
+  const timeFormat = { offsetMinutes, isOneDay: false };
+  return incidents.map((incident) => ({ kind: 'newest', incident, timeFormat }));
 }
 
-function rootOf(answer: IncidentsAnswer): IncidentBranch[] {
+function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
   const {
     incidents,
     recurrences,
@@ -112,9 +114,10 @@ function rootOf(answer: IncidentsAnswer): IncidentBranch[] {
   } = answer;
   // An empty view shows its welcome text, which says what to do.
   if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return [];
-  const times = timesOf(answer);
-  const folded = new Set(recurrences.flatMap((recurrence) => recurrence.incidents));
-  const areMany = recurrences.length + incidents.length - folded.size + problems.length > MAX_EXPANDED;
+  const timeFormat = timeFormatOf(answer);
+  const recurringIndexes = new Set(recurrences.flatMap((recurrence) => recurrence.incidents));
+  const hasManyRows =
+    recurrences.length + incidents.length - recurringIndexes.size + problems.length > MAX_EXPANDED;
   const ensemble = ensembles.length > 1 && ({ showsEnsemble: true } as const);
   const isUnexplained = incidents.some(({ cause }) => isUnknownCause(cause));
   return [
@@ -125,19 +128,21 @@ function rootOf(answer: IncidentsAnswer): IncidentBranch[] {
         incidents[recurrence.incidents[0] ?? -1],
         incidents[recurrence.incidents.at(-1) ?? -1],
       ];
-      return first && last ? [{ kind: 'recurrence', recurrence, first, last, times }] : [];
+      return first && last ? [{ kind: 'recurrence', recurrence, first, last, timeFormat }] : [];
     }),
-    ...incidents.flatMap((_, index) => (folded.has(index) ? [] : incidentRow(index, answer, times, areMany))),
+    ...incidents.flatMap((_, index) =>
+      recurringIndexes.has(index) ? [] : incidentRow(index, answer, timeFormat, hasManyRows),
+    ),
     ...problems.map((problem): IncidentBranch => ({
       kind: 'problem',
       problem,
-      times,
-      isFolded: areMany,
+      timeFormat,
+      isCollapsed: hasManyRows,
       ...ensemble,
     })),
-    ...changes.map((change): IncidentBranch => ({ kind: 'change', change, times })),
+    ...changes.map((change): IncidentBranch => ({ kind: 'change', change, timeFormat })),
     ...(patterns.length > 0
-      ? [{ kind: 'patterns', patterns, times, isFolded: areMany || !isUnexplained } as const]
+      ? [{ kind: 'patterns', patterns, timeFormat, isCollapsed: hasManyRows || !isUnexplained } as const]
       : []),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
     ...otherNotes(answer).map((text): IncidentBranch => ({ kind: 'note', text })),
@@ -148,8 +153,8 @@ function rootOf(answer: IncidentsAnswer): IncidentBranch[] {
 function incidentRow(
   index: number,
   { incidents, ensembles }: IncidentsAnswer,
-  times: Times,
-  isFolded: boolean,
+  timeFormat: TimeFormat,
+  isCollapsed: boolean,
 ): IncidentBranch[] {
   const incident = incidents[index];
   if (!incident) return [];
@@ -158,20 +163,20 @@ function incidentRow(
       kind: 'incident',
       incident,
       number: index + 1,
-      times,
-      isFolded: isFolded || incident.kind === 'rolling-restart' || incident.planned !== undefined,
+      timeFormat,
+      isCollapsed: isCollapsed || incident.kind === 'rolling-restart' || incident.planned !== undefined,
       ...(ensembles.length > 1 && { showsEnsemble: true }),
     },
   ];
 }
 
 /** Returns the time format for an answer. Without a time zone of its own, it uses that of this machine. */
-export function timesOf({ incidents, problems, zoneOffsetMinutes, span }: IncidentsAnswer): Times {
+export function timeFormatOf({ incidents, problems, zoneOffsetMinutes, span }: IncidentsAnswer): TimeFormat {
   const [first] = incidents;
   const from = span?.from ?? first?.from ?? 0;
   const offsetMinutes = zoneOffsetMinutes ?? -new Date(from).getTimezoneOffset();
   const instants = [
-    ...[...incidents, ...problems].map((found) => found.from),
+    ...[...incidents, ...problems].map((finding) => finding.from),
     ...(span ? [span.from, span.to] : []),
   ];
   const days = new Set(instants.map((instant) => dayText(instant, offsetMinutes)));

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type Step, stepText, visibleText } from '#protocol';
 import { SHOW_PAGE } from '../../commands/ids.ts';
 import { fileOf } from '../../correlations.ts';
-import { columnsOf, type Mark, marksOf } from './marks.ts';
+import { type CauseMark, causeMarksOf, underlineRange } from './marks.ts';
 import type { IncidentsView } from './view.ts';
 
 const SETTING = 'logLens.diagnostics.enabled';
@@ -19,7 +19,7 @@ export function causeDiagnostics(view: IncidentsView): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('logLens');
   const update = (): void => {
     const isOn = vscode.workspace.getConfiguration().get<boolean>(SETTING) !== false;
-    const marks = isOn && view.answer ? marksOf(view.answer) : [];
+    const marks = isOn && view.answer ? causeMarksOf(view.answer) : [];
     collection.clear();
     collection.set(marks.map((mark) => [fileOf(mark.at.uri), [diagnosticOf(mark)]]));
   };
@@ -32,12 +32,21 @@ export function causeDiagnostics(view: IncidentsView): vscode.Disposable {
   );
 }
 
-function diagnosticOf({ at, id, severity, title, page, steps, times, related }: Mark): vscode.Diagnostic {
+function diagnosticOf({
+  at,
+  id,
+  severity,
+  title,
+  page,
+  steps,
+  occurrences,
+  related,
+}: CauseMark): vscode.Diagnostic {
   const file = fileOf(at.uri).toString();
   const document = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file);
   const [start, end] =
-    document && at.line < document.lineCount ? columnsOf(at, document.lineAt(at.line).text) : [0, 0];
-  const heading = times > 1 ? t('{0} ({1} times)', title, times) : title;
+    document && at.line < document.lineCount ? underlineRange(at, document.lineAt(at.line).text) : [0, 0];
+  const heading = occurrences > 1 ? t('{0} ({1} times)', title, occurrences) : title;
   const diagnostic = new vscode.Diagnostic(
     new vscode.Range(at.line, start, at.line, end),
     [heading, ...steps.filter(({ forNextTime }) => !forNextTime).flatMap(stepLines)]

@@ -8,23 +8,23 @@ import {
   targetOf,
   visibleText,
 } from '#protocol';
-import { countText, fileAndLine, timeText } from '../../words.ts';
 import { OPEN_EVIDENCE, SHOW_PAGE } from '../../commands/ids.ts';
+import { countText, fileAndLine, timeText } from '../../labels.ts';
 import { levelIcon, WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
-import { folderOf, row, sentenceRow } from '../rows.ts';
-import type { IncidentBranch, Times } from './branches.ts';
+import { createRow, folderOf, sentenceRow } from '../rows.ts';
+import type { IncidentBranch, TimeFormat } from './branches.ts';
 import {
   changeLabel,
   evidenceLabel,
-  evidencePlace,
+  evidenceLocation,
   incidentLabel,
+  occurrencesText,
   periodText,
   serverTitle,
   shortTitle,
   startText,
-  timesText,
-} from './words.ts';
+} from './labels.ts';
 
 const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 
@@ -35,48 +35,48 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       return incidentItem(branch);
     case 'newest': {
       const { from, kind, title, words } = branch.incident;
-      const item = row(shortTitle(title), { icon: ICONS[kind] ?? WARNING });
-      item.description = startText(from, branch.times);
+      const item = createRow(shortTitle(title), { icon: ICONS[kind] ?? WARNING });
+      item.description = startText(from, branch.timeFormat);
       item.tooltip = visibleText(words);
       return item;
     }
     case 'problem':
       return problemItem(branch);
     case 'summary':
-      return withPageCommand(row(t('Summary'), { icon: new vscode.ThemeIcon('book') }), SUMMARY);
+      return withPageCommand(createRow(t('Summary'), { icon: new vscode.ThemeIcon('book') }), SUMMARY);
     case 'recurrence': {
-      const { recurrence, first, last, times } = branch;
-      const item = row(shortTitle(recurrence.title), {
+      const { recurrence, first, last, timeFormat } = branch;
+      const item = createRow(shortTitle(recurrence.title), {
         icon: ICONS['flapping'] ?? WARNING,
         state: Collapsed,
       });
-      item.description = t('{0} to {1}', startText(first.from, times), startText(last.from, times));
+      item.description = t('{0} to {1}', startText(first.from, timeFormat), startText(last.from, timeFormat));
       item.tooltip = visibleText(recurrence.words);
       return withPageCommand(item, { is: 'recurrence', began: first.from, ensemble: first.ensemble });
     }
     case 'patterns':
-      return row(t('What repeats'), {
+      return createRow(t('What repeats'), {
         icon: new vscode.ThemeIcon('layers'),
-        state: branch.isFolded ? Collapsed : Expanded,
+        state: branch.isCollapsed ? Collapsed : Expanded,
       });
     case 'pattern':
-      return patternItem(branch.pattern, branch.times);
+      return patternItem(branch.pattern, branch.timeFormat);
     case 'line':
-      return lineItem(branch.line, branch.times);
+      return lineItem(branch.line, branch.timeFormat);
     case 'change': {
       const { instant, words, verdictWords } = branch.change;
-      const item = row(changeLabel(branch.change), { icon: CHANGED });
-      item.description = startText(instant, branch.times);
+      const item = createRow(changeLabel(branch.change), { icon: CHANGE_ICON });
+      item.description = startText(instant, branch.timeFormat);
       item.tooltip = [words, verdictWords].map((text) => visibleText(text)).join('\n');
       return withEvidenceCommand(item, branch.change);
     }
     case 'reading':
-      return row(t('Still reading {0}', countText(branch.count, 'log')), {
+      return createRow(t('Still reading {0}', countText(branch.count, 'log')), {
         icon: new vscode.ThemeIcon('sync~spin'),
       });
     case 'unread': {
       const words = t('{0} could not be read', countText(branch.files.length, 'file'));
-      return row(words, { icon: WARNING, state: Collapsed });
+      return createRow(words, { icon: WARNING, state: Collapsed });
     }
     case 'file': {
       const item = sentenceRow(fileAndLine(branch.uri, undefined), new vscode.ThemeIcon('file'));
@@ -106,35 +106,35 @@ function withEvidenceCommand(
   return item;
 }
 
-const coloured = (icon: string, colour: string): vscode.ThemeIcon =>
+const colouredIcon = (icon: string, colour: string): vscode.ThemeIcon =>
   new vscode.ThemeIcon(icon, new vscode.ThemeColor(colour));
 
-const CHANGED = coloured('tag', 'charts.green');
+const CHANGE_ICON = colouredIcon('tag', 'charts.green');
 
 const ICONS: Readonly<Record<string, vscode.ThemeIcon>> = {
-  'quorum-lost': coloured('error', 'list.errorForeground'),
-  'leader-lost': coloured('circle-slash', 'list.errorForeground'),
-  'follower-lost': coloured('circle-slash', 'list.warningForeground'),
-  'not-joined': coloured('circle-slash', 'list.warningForeground'),
-  flapping: coloured('arrow-swap', 'list.warningForeground'),
-  'rolling-restart': coloured('debug-restart', 'charts.blue'),
-  'sessions-expired': coloured('debug-disconnect', 'list.warningForeground'),
+  'quorum-lost': colouredIcon('error', 'list.errorForeground'),
+  'leader-lost': colouredIcon('circle-slash', 'list.errorForeground'),
+  'follower-lost': colouredIcon('circle-slash', 'list.warningForeground'),
+  'not-joined': colouredIcon('circle-slash', 'list.warningForeground'),
+  flapping: colouredIcon('arrow-swap', 'list.warningForeground'),
+  'rolling-restart': colouredIcon('debug-restart', 'charts.blue'),
+  'sessions-expired': colouredIcon('debug-disconnect', 'list.warningForeground'),
 };
 
 function incidentItem({
   incident,
   number,
-  times,
-  isFolded,
+  timeFormat,
+  isCollapsed,
   showsEnsemble,
 }: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
   const { from, kind, words, ensemble } = incident;
-  const item = row(incidentLabel(incident, number), {
+  const item = createRow(incidentLabel(incident, number), {
     icon: ICONS[incident.planned ? 'rolling-restart' : kind] ?? WARNING,
-    state: isFolded ? Collapsed : Expanded,
+    state: isCollapsed ? Collapsed : Expanded,
   });
-  item.description = joinParts(showsEnsemble && ensemble, startText(from, times));
-  item.tooltip = [visibleText(words), periodText(incident, times)].join('\n');
+  item.description = joinParts(showsEnsemble && ensemble, startText(from, timeFormat));
+  item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
   item.contextValue = 'incident';
   return withPageCommand(item, targetOf(incident));
 }
@@ -144,39 +144,43 @@ const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
 
 function problemItem({
   problem,
-  times,
-  isFolded,
+  timeFormat,
+  isCollapsed,
   showsEnsemble,
 }: Extract<IncidentBranch, { kind: 'problem' }>): vscode.TreeItem {
   const { title, words, from, count, ensemble } = problem;
-  const item = row(shortTitle(title), { icon: WARNING, state: isFolded ? Collapsed : Expanded });
+  const item = createRow(shortTitle(title), { icon: WARNING, state: isCollapsed ? Collapsed : Expanded });
   item.description = joinParts(
     showsEnsemble && ensemble,
-    !problem.undated && startText(from, times),
-    count > 1 && timesText(problem),
+    !problem.undated && startText(from, timeFormat),
+    count > 1 && occurrencesText(problem),
   );
-  item.tooltip = [visibleText(words), problem.undated ? [] : periodText(problem, times)].flat().join('\n');
+  item.tooltip = [visibleText(words), problem.undated ? [] : periodText(problem, timeFormat)]
+    .flat()
+    .join('\n');
   return withPageCommand(item, targetOf(problem));
 }
 
-function patternItem(pattern: Pattern, times: Times): vscode.TreeItem {
+function patternItem(pattern: Pattern, timeFormat: TimeFormat): vscode.TreeItem {
   const { template, level, servers, newIn, at } = pattern;
-  const item = row(`${timesText(pattern)}  ${template}`, { icon: levelIcon(level) });
+  const item = createRow(`${occurrencesText(pattern)}  ${template}`, { icon: levelIcon(level) });
   item.description = joinParts(newIn !== undefined && t('new in incident {0}', newIn + 1));
   item.tooltip = [
     visibleText(template),
-    joinParts(servers.map(serverTitle).join(t(', ')), periodText(pattern, times), item.description),
+    joinParts(servers.map(serverTitle).join(t(', ')), periodText(pattern, timeFormat), item.description),
   ].join('\n');
   return withEvidenceCommand(item, at);
 }
 
-function lineItem(line: IncidentLine, times: Times): vscode.TreeItem {
+function lineItem(line: IncidentLine, timeFormat: TimeFormat): vscode.TreeItem {
   const { instant, level, text, title, uri, undated, count } = line;
-  const item = row(evidenceLabel(line), { icon: levelIcon(level) });
-  item.description = joinParts(evidencePlace(line), count !== undefined && `${count}×`);
+  const item = createRow(evidenceLabel(line), { icon: levelIcon(level) });
+  item.description = joinParts(evidenceLocation(line), count !== undefined && `${count}×`);
   item.tooltip = [
     ...(title === undefined ? [] : [visibleText(title)]),
-    visibleText([!undated && timeText(instant, times.offsetMinutes), level, text].filter(Boolean).join('  ')),
+    visibleText(
+      [!undated && timeText(instant, timeFormat.offsetMinutes), level, text].filter(Boolean).join('  '),
+    ),
     [folderOf(uri), fileAndLine(uri, line)].filter(Boolean).join('/'),
   ].join('\n');
   item.contextValue = 'line';

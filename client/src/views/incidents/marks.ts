@@ -11,7 +11,7 @@ import {
 } from '#protocol';
 
 /** A cause as the Problems panel shows it, on one line of one file. */
-export interface Mark {
+export interface CauseMark {
   readonly at: LineLocation & Partial<Pick<IncidentLine, 'level' | 'text'>>;
   /** The id of the rule. */
   readonly id: string;
@@ -20,38 +20,38 @@ export interface Mark {
   readonly page: PageTarget;
   readonly steps: readonly Step[];
   /** How many incidents have this cause on these servers. */
-  readonly times: number;
+  readonly occurrences: number;
   readonly related: readonly IncidentLine[];
 }
 
-const CONFIGURATION = /(?:\.cfg(?:\.dynamic[^/]*)?|\/zookeeper\.properties)$/;
+const CONFIG_FILE = /(?:\.cfg(?:\.dynamic[^/]*)?|\/zookeeper\.properties)$/;
 
 /**
- * Returns a mark for each cause on the deciding line of its latest occurrence, and another on its line in
- * zoo.cfg.
+ * Returns a mark for each cause, on the line that shows it in its latest occurrence. A cause with evidence in
+ * zoo.cfg gets a second mark there.
  */
-export function marksOf({ incidents, problems }: IncidentsAnswer): Mark[] {
-  const byCause = new Map<string, { found: Incident | Problem; times: number }>();
-  for (const found of [...incidents, ...problems]) {
-    const { id, servers } = found.cause;
-    const key = JSON.stringify([found.ensemble, id, servers]);
-    byCause.set(key, { found, times: (byCause.get(key)?.times ?? 0) + 1 });
+export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMark[] {
+  const byCause = new Map<string, { found: Incident | Problem; occurrences: number }>();
+  for (const entry of [...incidents, ...problems]) {
+    const { id, servers } = entry.cause;
+    const key = JSON.stringify([entry.ensemble, id, servers]);
+    byCause.set(key, { found: entry, occurrences: (byCause.get(key)?.occurrences ?? 0) + 1 });
   }
-  return [...byCause.values()].flatMap(({ found, times }) => {
-    const { cause, lines, title } = found;
-    const deciding =
+  return [...byCause.values()].flatMap(({ found: entry, occurrences }) => {
+    const { cause, lines, title } = entry;
+    const causeLine =
       lines.find(({ uri, line }) => uri === cause.at?.uri && line === cause.at.line) ?? cause.at ?? lines[0];
-    const setting = lines.find((line) => line !== deciding && CONFIGURATION.test(line.uri));
-    return [deciding, setting].flatMap((at) =>
+    const settingLine = lines.find((line) => line !== causeLine && CONFIG_FILE.test(line.uri));
+    return [causeLine, settingLine].flatMap((at) =>
       at
         ? {
             at,
             id: cause.id,
-            severity: severityOf(found),
+            severity: severityOf(entry),
             title,
-            page: targetOf(found),
+            page: targetOf(entry),
             steps: cause.steps ?? [],
-            times,
+            occurrences,
             related: lines.filter((line) => line !== at),
           }
         : [],
@@ -59,10 +59,10 @@ export function marksOf({ incidents, problems }: IncidentsAnswer): Mark[] {
   });
 }
 
-function severityOf(found: Incident | Problem): Mark['severity'] {
-  if (!('kind' in found)) return 'warning';
-  if (found.open ?? found.noWritesMs > 0) return found.kind === 'rolling-restart' ? 'information' : 'error';
-  return isStopOrKill(found.cause) ? 'information' : 'warning';
+function severityOf(entry: Incident | Problem): CauseMark['severity'] {
+  if (!('kind' in entry)) return 'warning';
+  if (entry.open ?? entry.noWritesMs > 0) return entry.kind === 'rolling-restart' ? 'information' : 'error';
+  return isStopOrKill(entry.cause) ? 'information' : 'warning';
 }
 
 /**
@@ -70,8 +70,8 @@ function severityOf(found: Incident | Problem): Mark['severity'] {
  * the message. Timestamps, ids and GC pauses are avoided, so that the diagnostic does not push their hovers
  * out of view.
  */
-export function columnsOf(
-  { level, text = '' }: Mark['at'],
+export function underlineRange(
+  { level, text = '' }: CauseMark['at'],
   line: string,
 ): readonly [start: number, end: number] {
   for (const word of [level, /[:\]] /.exec(line)?.[0], text.split(' ', 1)[0]]) {

@@ -3,9 +3,9 @@ import type { IncidentsAnswer } from '#protocol';
 import type { ServerProcess } from '../../languageClient.ts';
 import { requestIncidents } from '../../serverRequests.ts';
 import { AnswerTree } from '../answerTree.ts';
-import { type IncidentBranch, children, newestRows } from './branches.ts';
+import { children, type IncidentBranch, newestRows } from './branches.ts';
 import { treeItem } from './items.ts';
-import { headingText } from './words.ts';
+import { headingText } from './labels.ts';
 
 export const INCIDENTS_VIEW = 'logLens.incidentsView';
 
@@ -14,10 +14,10 @@ export type IncidentsView = AnswerTree<IncidentsAnswer, IncidentBranch>;
 export const incidentsView = (server: ServerProcess): IncidentsView =>
   new AnswerTree<IncidentsAnswer, IncidentBranch>(server, {
     id: INCIDENTS_VIEW,
-    looking: t('Reading logs…'),
+    loadingMessage: t('Reading logs…'),
     // The status bar shows the number of incidents.
     isSharedAnswer: true,
-    ask: (_, preview) =>
+    request: (_, preview) =>
       requestIncidents(
         server,
         preview &&
@@ -25,11 +25,11 @@ export const incidentsView = (server: ServerProcess): IncidentsView =>
       ),
     children,
     treeItem,
-    failure: (text) => ({ kind: 'note', text }),
+    errorRow: (text) => ({ kind: 'note', text }),
     summary: (answer) => {
       const message = headingText(answer);
       if (message === undefined) return {};
-      const length = answer.incidents.length + answer.problems.length;
-      return length === 0 ? { message } : { message, badge: { value: length, tooltip: message } };
+      const count = answer.incidents.length + answer.problems.length;
+      return count === 0 ? { message } : { message, badge: { value: count, tooltip: message } };
     },
   });

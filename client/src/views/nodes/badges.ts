@@ -21,7 +21,7 @@ export function badgeLogs(server: ServerProcess): vscode.Disposable {
   };
   return vscode.Disposable.from(
     changed,
-    server.onDidSettle(({ members }) => {
+    server.onDidLearnMore(({ members }) => {
       if (members && isOn()) refresh().catch(() => undefined);
     }),
     vscode.workspace.onDidChangeConfiguration((change) => {
@@ -31,7 +31,7 @@ export function badgeLogs(server: ServerProcess): vscode.Disposable {
     }),
     vscode.window.registerFileDecorationProvider({
       onDidChangeFileDecorations: changed.event,
-      provideFileDecoration: (uri) => (isOn() ? decoration(owners.get(keyOf(uri))) : undefined),
+      provideFileDecoration: (uri) => (isOn() ? decoration(owners.get(logUriOf(uri))) : undefined),
     }),
   );
 }
@@ -40,16 +40,16 @@ const SETTING = 'logLens.nodes.badges';
 
 const isOn = (): boolean => vscode.workspace.getConfiguration().get<boolean>(SETTING, true);
 
-/** A file with logs of several servers has no owner. */
+/** Maps each file to its server. A file with logs of several servers is left out. */
 function ownersByFile(owners: readonly OwnerOfLog[]): ReadonlyMap<string, OwnerOfLog> {
-  const keyed = owners.map((owner) => [fileOf(owner.uri).toString(), owner] as const);
-  const found = new Map(keyed);
-  for (const [file, { label }] of keyed) if (found.get(file)?.label !== label) found.delete(file);
-  return found;
+  const entries = owners.map((owner) => [fileOf(owner.uri).toString(), owner] as const);
+  const byFile = new Map(entries);
+  for (const [file, { label }] of entries) if (byFile.get(file)?.label !== label) byFile.delete(file);
+  return byFile;
 }
 
 /** Returns the uri of a log, or of the log that a slice comes from. */
-const keyOf = (uri: vscode.Uri): string =>
+const logUriOf = (uri: vscode.Uri): string =>
   uri.scheme === SLICE_SCHEME ? vscode.Uri.parse(sourceOf(uri.toString())).toString() : uri.toString();
 
 function decoration(owner: OwnerOfLog | undefined): vscode.FileDecoration | undefined {

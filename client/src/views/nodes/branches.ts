@@ -12,15 +12,15 @@ import {
   type NodesAnswer,
 } from '#protocol';
 
-import { dayOfAll, unreadText } from '../../words.ts';
+import { commonStartDay, unreadText } from '../../labels.ts';
 
-/** A row of the "Nodes" view. */
+/** A row of the view of the servers. */
 export type NodeBranch =
   | { readonly kind: 'ensemble'; readonly ensemble: EnsembleNodes }
   | { readonly kind: 'cluster'; readonly cluster: ClusterHistory; readonly ensemble?: string }
   | {
-      readonly kind: 'stretch';
-      readonly stretch: ClusterPeriod;
+      readonly kind: 'period';
+      readonly period: ClusterPeriod;
       readonly isOneDay: boolean;
       /** True before the first leader. */
       readonly isStart: boolean;
@@ -33,7 +33,7 @@ export type NodeBranch =
   | { readonly kind: 'role'; readonly role: NodeRole; readonly isOneDay: boolean }
   | { readonly kind: 'facts'; readonly node: Node }
   | { readonly kind: 'fact'; readonly fact: Fact }
-  | { readonly kind: 'place'; readonly at: RecordLocation }
+  | { readonly kind: 'location'; readonly at: RecordLocation }
   | { readonly kind: 'others'; readonly uris: readonly string[] }
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'note'; readonly text: string };
@@ -42,7 +42,7 @@ export type NodeBranch =
 export interface Fact {
   readonly what: string;
   readonly value: string;
-  readonly places: readonly RecordLocation[];
+  readonly locations: readonly RecordLocation[];
 }
 
 /** The maximum number of facts or leader changes in a list. A forged log may name thousands of addresses. */
@@ -50,16 +50,16 @@ const MAX_ROWS = 200;
 
 /** Returns the children of a row, or the top-level rows. */
 export function children(branch: NodeBranch | undefined, answer: NodesAnswer): NodeBranch[] {
-  if (!branch) return rootOf(answer);
+  if (!branch) return rootRows(answer);
   switch (branch.kind) {
     case 'ensemble':
       return ensembleRows(branch.ensemble);
     case 'cluster':
-      return stretchRows(branch.cluster);
+      return periodRows(branch.cluster);
     case 'node':
-      return underNode(branch.node);
+      return serverRows(branch.node);
     case 'conflict':
-      return branch.conflict.at.length > 1 ? branch.conflict.at.map((at) => ({ kind: 'place', at })) : [];
+      return branch.conflict.at.length > 1 ? branch.conflict.at.map((at) => ({ kind: 'location', at })) : [];
     case 'logs':
       return branch.node.logs.map((uri, index) => ({
         kind: 'log',
@@ -67,13 +67,15 @@ export function children(branch: NodeBranch | undefined, answer: NodesAnswer): N
         format: branch.node.formats[index],
       }));
     case 'roles': {
-      const isOneDay = dayOfAll(branch.node.roles) !== undefined;
+      const isOneDay = commonStartDay(branch.node.roles) !== undefined;
       return branch.node.roles.map((role) => ({ kind: 'role', role, isOneDay }));
     }
     case 'facts':
       return factRows(branch.node);
     case 'fact':
-      return branch.fact.places.length > 1 ? branch.fact.places.map((at) => ({ kind: 'place', at })) : [];
+      return branch.fact.locations.length > 1
+        ? branch.fact.locations.map((at) => ({ kind: 'location', at }))
+        : [];
     case 'others':
       return branch.uris.map((uri) => ({ kind: 'log', uri, format: undefined }));
     default:
@@ -88,7 +90,7 @@ const ensembleRows = ({ name, cluster, nodes }: EnsembleNodes): NodeBranch[] => 
   ...nodes.map((node): NodeBranch => ({ kind: 'node', node })),
 ];
 
-function rootOf(answer: NodesAnswer): NodeBranch[] {
+function rootRows(answer: NodesAnswer): NodeBranch[] {
   const { others, pending, notes, unread } = answer;
   return [
     ...byEnsemble(answer).flatMap((ensemble): NodeBranch[] =>
@@ -101,7 +103,7 @@ function rootOf(answer: NodesAnswer): NodeBranch[] {
   ];
 }
 
-function underNode(node: Node): NodeBranch[] {
+function serverRows(node: Node): NodeBranch[] {
   return [
     ...node.conflicts.map((conflict): NodeBranch => ({ kind: 'conflict', conflict })),
     ...(node.logs.length > 0 ? [{ kind: 'logs', node } as const] : []),
@@ -113,15 +115,15 @@ function underNode(node: Node): NodeBranch[] {
 const factRows = (node: Node): NodeBranch[] =>
   truncated(factsOf(node.evidence).map((fact): NodeBranch => ({ kind: 'fact', fact })));
 
-function stretchRows({ stretches }: ClusterHistory): NodeBranch[] {
-  const isOneDay = dayOfAll(stretches) !== undefined;
-  const firstLed = stretches.findIndex(({ state }) => state === 'led');
+function periodRows({ stretches }: ClusterHistory): NodeBranch[] {
+  const isOneDay = commonStartDay(stretches) !== undefined;
+  const firstLeaderIndex = stretches.findIndex(({ state }) => state === 'led');
   return truncated(
-    stretches.map((stretch, index): NodeBranch => ({
-      kind: 'stretch',
-      stretch,
+    stretches.map((period, index): NodeBranch => ({
+      kind: 'period',
+      period,
       isOneDay,
-      isStart: index < firstLed,
+      isStart: index < firstLeaderIndex,
     })),
   );
 }
@@ -149,12 +151,12 @@ const FACT_ORDER = [
 
 /** Groups evidence into facts, so that a fact stated in several files is one row. */
 function factsOf(evidence: readonly NodeEvidence[]): Fact[] {
-  const facts = new Map<string, Fact & { readonly places: RecordLocation[] }>();
+  const facts = new Map<string, Fact & { readonly locations: RecordLocation[] }>();
   for (const { what, value, at } of evidence) {
     const key = `${what} ${value}`;
     const fact = facts.get(key);
-    if (fact) fact.places.push(at);
-    else facts.set(key, { what, value, places: [at] });
+    if (fact) fact.locations.push(at);
+    else facts.set(key, { what, value, locations: [at] });
   }
   const rank = ({ what }: Fact): number => (FACT_ORDER.indexOf(what) + FACT_ORDER.length) % FACT_ORDER.length;
   return [...facts.values()].sort((a, b) => rank(a) - rank(b));

@@ -8,16 +8,16 @@ import {
   offsetText,
   visibleText,
 } from '#protocol';
-import { dayOfAll, fileAndLine, momentText } from '../../words.ts';
-import { withOpenCommand, row } from '../rows.ts';
+import { commonStartDay, fileAndLine, timeWithOffsetText } from '../../labels.ts';
+import { createRow, withOpenCommand } from '../rows.ts';
 import type { NodeBranch } from './branches.ts';
 
 /** With more rows than this, "Leaders" starts collapsed, so that the servers below stay visible. */
 const MAX_EXPANDED_ROWS = 6;
 
-/** The "Leaders" row: `no leader for 6.8 s · 5 terms`. */
+/** Builds the "Leaders" row: `no leader for 6.8 s · 5 terms`. */
 export function clusterItem({ stretches }: ClusterHistory, ensemble = ''): vscode.TreeItem {
-  const item = row(t('Leaders'), {
+  const item = createRow(t('Leaders'), {
     icon: new vscode.ThemeIcon('organization'),
     state:
       stretches.length > MAX_EXPANDED_ROWS
@@ -25,17 +25,17 @@ export function clusterItem({ stretches }: ClusterHistory, ensemble = ''): vscod
         : vscode.TreeItemCollapsibleState.Expanded,
   });
   item.id = `cluster${ensemble}`;
-  const led = stretches.filter(({ state }) => state === 'led');
-  const firstLed = stretches.findIndex(({ state }) => state === 'led');
-  const lostMs = stretches
-    .slice(firstLed + 1)
+  const leaderTerms = stretches.filter(({ state }) => state === 'led');
+  const firstLeaderIndex = stretches.findIndex(({ state }) => state === 'led');
+  const leaderlessMs = stretches
+    .slice(firstLeaderIndex + 1)
     .filter(({ state }) => state === 'no-leader' || state === 'no-quorum')
     .reduce((sum, { from, to }) => sum + to - from, 0);
   const offset = stretches[0]?.zoneOffsetMinutes ?? 0;
   item.description = [
-    ...(lostMs > 0 ? [t('no leader for {0}', formatSpan(lostMs))] : []),
-    ...(led.length > 1 ? [t('{0} leader terms', led.length)] : []),
-    dayOfAll(stretches),
+    ...(leaderlessMs > 0 ? [t('no leader for {0}', formatSpan(leaderlessMs))] : []),
+    ...(leaderTerms.length > 1 ? [t('{0} leader terms', leaderTerms.length)] : []),
+    commonStartDay(stretches),
     offsetText(offset),
   ]
     .filter((part) => part !== undefined)
@@ -51,22 +51,22 @@ const ICONS: Readonly<Record<ClusterPeriod['state'], readonly [icon: string, col
   unknown: ['question'],
 };
 
-/** A row such as `08:15:08 Leader: server 9`. */
-export function stretchItem({
-  stretch,
+/** Builds the row of a period with or without a leader: `08:15:08 Leader: server 9`. */
+export function periodItem({
+  period,
   isOneDay,
   isStart,
-}: Extract<NodeBranch, { kind: 'stretch' }>): vscode.TreeItem {
-  const { from, to, state, title, details, at, zoneOffsetMinutes: offset } = stretch;
+}: Extract<NodeBranch, { kind: 'period' }>): vscode.TreeItem {
+  const { from, to, state, title, details, at, zoneOffsetMinutes: offset } = period;
   const [icon, colour] = isStart ? ['debug-start'] : ICONS[state];
-  const time = momentText(from, offset).slice(0, 8);
+  const time = timeWithOffsetText(from, offset).slice(0, 8);
   const day = isOneDay ? '' : `${dayText(from, offset).slice(5)} `;
-  const item = row(`${day}${time} ${title}`, {
+  const item = createRow(`${day}${time} ${title}`, {
     icon: new vscode.ThemeIcon(icon, colour === undefined ? undefined : new vscode.ThemeColor(colour)),
   });
   item.description = visibleText(`${formatSpan(to - from)} · ${details}`);
-  const start = `${dayText(from, offset)} ${momentText(from, offset)}`;
-  const span = t('from {0} to {1}', start, momentText(to, offset));
+  const start = `${dayText(from, offset)} ${timeWithOffsetText(from, offset)}`;
+  const span = t('from {0} to {1}', start, timeWithOffsetText(to, offset));
   item.tooltip = visibleText(
     `${title}, ${formatSpan(to - from)}, ${details}; ${span}${at ? `; ${fileAndLine(at.uri, at)}` : ''}`,
   );

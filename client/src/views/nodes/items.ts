@@ -11,42 +11,48 @@ import {
   visibleText,
   zoneLabel,
 } from '#protocol';
-import { countText, dayOfAll, fileAndLine, momentText } from '../../words.ts';
+import { commonStartDay, countText, fileAndLine, timeWithOffsetText } from '../../labels.ts';
 import { formatIcon, WARNING } from '../icons.ts';
-import { startText } from '../incidents/words.ts';
-import { folderOf, withOpenCommand, row, sentenceRow } from '../rows.ts';
-import type { NodeBranch, Fact } from './branches.ts';
-import { clusterItem, stretchItem } from './clusterItems.ts';
+import { startText } from '../incidents/labels.ts';
+import { createRow, folderOf, sentenceRow, withOpenCommand } from '../rows.ts';
+import type { Fact, NodeBranch } from './branches.ts';
+import { clusterItem, periodItem } from './clusterItems.ts';
 
 const { Collapsed, Expanded, None } = vscode.TreeItemCollapsibleState;
 
 /** Groups with more rows than this start collapsed. */
 const MAX_EXPANDED_ROWS = 12;
 
-/** Builds the tree item for a row of the "Nodes" view. */
+/** Builds the tree item for a row of the view of the servers. */
 export function treeItem(branch: NodeBranch): vscode.TreeItem {
   switch (branch.kind) {
     case 'ensemble': {
       const { name = '', nodes } = branch.ensemble;
-      const item = row(name, { icon: new vscode.ThemeIcon('server-environment'), state: Expanded });
+      const item = createRow(name, { icon: new vscode.ThemeIcon('server-environment'), state: Expanded });
       item.id = `ensemble ${name}`;
       item.description = countText(nodes.length, 'server');
       return item;
     }
     case 'cluster':
       return clusterItem(branch.cluster, branch.ensemble);
-    case 'stretch':
-      return stretchItem(branch);
+    case 'period':
+      return periodItem(branch);
     case 'node':
       return nodeItem(branch.node);
     case 'conflict': {
-      const { words, at } = branch.conflict;
-      const item = row(words, { icon: WARNING, state: at.length > 1 ? Collapsed : None });
-      item.tooltip = visibleText(words);
+      const { words: text, at } = branch.conflict;
+      const item = createRow(text, { icon: WARNING, state: at.length > 1 ? Collapsed : None });
+      item.tooltip = visibleText(text);
       return at[0] ? withOpenCommand(item, at[0]) : item;
     }
     case 'logs':
-      return group(t('Logs'), branch.node, branch.node.logs.length, 'files', String(branch.node.logs.length));
+      return groupItem(
+        t('Logs'),
+        branch.node,
+        branch.node.logs.length,
+        'files',
+        String(branch.node.logs.length),
+      );
     case 'log':
       return logItem(branch.uri, branch.format);
     case 'roles':
@@ -54,17 +60,25 @@ export function treeItem(branch: NodeBranch): vscode.TreeItem {
     case 'role':
       return roleItem(branch.role, branch.isOneDay);
     case 'facts':
-      return group(t('Details'), branch.node, Infinity, 'list-unordered', t('addresses, versions, timeouts'));
+      return groupItem(
+        t('Details'),
+        branch.node,
+        Infinity,
+        'list-unordered',
+        t('addresses, versions, timeouts'),
+      );
     case 'fact':
       return factItem(branch.fact);
-    case 'place': {
-      const item = row(fileAndLine(branch.at.uri, branch.at), { icon: new vscode.ThemeIcon('go-to-file') });
+    case 'location': {
+      const item = createRow(fileAndLine(branch.at.uri, branch.at), {
+        icon: new vscode.ThemeIcon('go-to-file'),
+      });
       item.description = folderOf(branch.at.uri);
       return withOpenCommand(item, branch.at);
     }
     case 'others': {
       const count = branch.uris.length;
-      const item = row(t('Other logs'), { icon: new vscode.ThemeIcon('question'), state: Collapsed });
+      const item = createRow(t('Other logs'), { icon: new vscode.ThemeIcon('question'), state: Collapsed });
       item.id = 'others';
       item.description = t(count === 1 ? '{0} log, server unknown' : '{0} logs, server unknown', count);
       item.tooltip = t('Neither these logs nor the files near them identify their server.');
@@ -72,8 +86,8 @@ export function treeItem(branch: NodeBranch): vscode.TreeItem {
     }
     case 'reading': {
       const { count } = branch;
-      const words = t(count === 1 ? 'Still reading a large log' : 'Still reading {0} large logs', count);
-      const item = row(words, { icon: new vscode.ThemeIcon('sync~spin') });
+      const text = t(count === 1 ? 'Still reading a large log' : 'Still reading {0} large logs', count);
+      const item = createRow(text, { icon: new vscode.ThemeIcon('sync~spin') });
       item.description = t('role history is incomplete');
       return item;
     }
@@ -94,18 +108,18 @@ function nodeItem(node: Node): vscode.TreeItem {
     ...(last?.unsynced ? { unsynced: true } : {}),
   });
   const conflicts = node.conflicts.length;
-  const item = row(label, {
+  const item = createRow(label, {
     icon: conflicts > 0 ? WARNING : new vscode.ThemeIcon('server', hasLogs ? undefined : DIMMED),
     state: Collapsed,
   });
   item.id = idOf(node);
   // The label leaves out a name that only repeats the id.
-  const isNamed =
+  const labelHasName =
     label.split(' · ').includes(node.name) ||
     (node.myid !== undefined && memberLabel({ name: node.name, myid: node.myid }) === String(node.myid));
   item.description = visibleText(
     [
-      ...(isNamed ? [] : [node.name]),
+      ...(labelHasName ? [] : [node.name]),
       ...(hasLogs ? [] : [t('no logs')]),
       ...(conflicts > 0 ? [t(conflicts === 1 ? '{0} conflict' : '{0} conflicts', conflicts)] : []),
     ].join(' · '),
@@ -132,8 +146,14 @@ const DIMMED = new vscode.ThemeColor('disabledForeground');
 const idOf = ({ name, myid, logs, ensemble = '' }: Node): string =>
   `node ${myid ?? ''} ${logs[0] ?? name}${ensemble}`;
 
-function group(label: string, node: Node, count: number, icon: string, description: string): vscode.TreeItem {
-  const item = row(label, {
+function groupItem(
+  label: string,
+  node: Node,
+  count: number,
+  icon: string,
+  description: string,
+): vscode.TreeItem {
+  const item = createRow(label, {
     icon: new vscode.ThemeIcon(icon),
     state: count > MAX_EXPANDED_ROWS ? Collapsed : Expanded,
   });
@@ -143,7 +163,7 @@ function group(label: string, node: Node, count: number, icon: string, descripti
 }
 
 function logItem(uri: string, format: string | undefined): vscode.TreeItem {
-  const item = row(fileAndLine(uri, undefined), {
+  const item = createRow(fileAndLine(uri, undefined), {
     icon: new vscode.ThemeIcon(format === undefined ? 'file' : formatIcon(format)),
   });
   item.description = folderOf(uri);
@@ -155,10 +175,10 @@ function rolesItem(node: Node): vscode.TreeItem {
   const { roles } = node;
   const offsets = new Set(roles.flatMap(({ zoneOffsetMinutes = [] }) => zoneOffsetMinutes));
   const [offset] = offsets;
-  const day = dayOfAll(roles);
+  const day = commonStartDay(roles);
   const count = t(roles.length === 1 ? '{0} period' : '{0} periods', roles.length);
   const parts = [day, offsets.size === 1 && offset !== undefined ? offsetText(offset) : undefined, count];
-  return group(t('Roles'), node, roles.length, 'history', parts.filter(Boolean).join(' · '));
+  return groupItem(t('Roles'), node, roles.length, 'history', parts.filter(Boolean).join(' · '));
 }
 
 const ROLE_ICONS: Readonly<Record<string, string>> = {
@@ -189,7 +209,7 @@ function roleItem(role: NodeRole, isOneDay: boolean): vscode.TreeItem {
     colour === undefined ? undefined : new vscode.ThemeColor(colour),
   );
   const start = startText(from, { offsetMinutes: zoneOffsetMinutes, isOneDay });
-  const item = row(`${start} ${roleLabel(role.role)}`, { icon });
+  const item = createRow(`${start} ${roleLabel(role.role)}`, { icon });
   const parts = [
     role.durationUnknown ? t('duration unknown') : formatSpan(to - from),
     ...(epoch === undefined ? [] : [`epoch ${epoch}`]),
@@ -197,17 +217,17 @@ function roleItem(role: NodeRole, isOneDay: boolean): vscode.TreeItem {
     ...(note === undefined ? [] : [note]),
   ];
   item.description = visibleText(parts.join(' · '));
-  const span = t('from {0} to {1}', fullMoment(from, role), fullMoment(to, role));
+  const span = t('from {0} to {1}', dateTimeText(from, role), dateTimeText(to, role));
   item.tooltip = visibleText(
     `${[roleLabel(role.role), ...parts].join(', ')}; ${span}${at ? `; ${fileAndLine(at.uri, at)}` : ''}`,
   );
   return at ? withOpenCommand(item, at) : item;
 }
 
-const fullMoment = (instant: number, { zoneOffsetMinutes = 0 }: NodeRole): string =>
-  `${dayText(instant, zoneOffsetMinutes)} ${momentText(instant, zoneOffsetMinutes)}`;
+const dateTimeText = (instant: number, { zoneOffsetMinutes = 0 }: NodeRole): string =>
+  `${dayText(instant, zoneOffsetMinutes)} ${timeWithOffsetText(instant, zoneOffsetMinutes)}`;
 
-const FACTS: Readonly<Record<string, (value: string) => string>> = {
+const FACT_LABELS: Readonly<Record<string, (value: string) => string>> = {
   client: (value) => t('client address {0}', value),
   quorum: (value) => t('quorum address {0}', value),
   election: (value) => t('election address {0}', value),
@@ -218,15 +238,15 @@ const FACTS: Readonly<Record<string, (value: string) => string>> = {
   syncLimit: (value) => t('syncLimit {0} ticks', value),
 };
 
-function factItem({ what, value, places }: Fact): vscode.TreeItem {
-  const words = FACTS[what]?.(value) ?? `${what} ${value}`;
-  const item = row(words, {
+function factItem({ what, value, locations }: Fact): vscode.TreeItem {
+  const label = FACT_LABELS[what]?.(value) ?? `${what} ${value}`;
+  const item = createRow(label, {
     icon: new vscode.ThemeIcon('circle-small'),
-    state: places.length > 1 ? Collapsed : None,
+    state: locations.length > 1 ? Collapsed : None,
   });
-  const [first] = places;
+  const [first] = locations;
   if (!first) return item;
   const file = fileAndLine(first.uri, first);
-  item.description = places.length > 1 ? t('{0} and {1} more', file, places.length - 1) : file;
+  item.description = locations.length > 1 ? t('{0} and {1} more', file, locations.length - 1) : file;
   return withOpenCommand(item, first);
 }

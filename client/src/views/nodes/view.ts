@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { NodesAnswer } from '#protocol';
+import { countText } from '../../labels.ts';
 import type { ServerProcess } from '../../languageClient.ts';
 import { requestNodes } from '../../serverRequests.ts';
-import { countText } from '../../words.ts';
 import { AnswerTree } from '../answerTree.ts';
-import { type NodeBranch, children } from './branches.ts';
+import { children, type NodeBranch } from './branches.ts';
 import { treeItem } from './items.ts';
 
 export const NODES_VIEW = 'logLens.nodesView';
@@ -16,11 +16,11 @@ export type NodesView = AnswerTree<NodesAnswer, NodeBranch>;
 export const nodesView = (server: ServerProcess): NodesView =>
   new AnswerTree<NodesAnswer, NodeBranch>(server, {
     id: NODES_VIEW,
-    looking: t('Identifying servers…'),
-    ask,
+    loadingMessage: t('Identifying servers…'),
+    request,
     children,
     treeItem,
-    failure: (text) => ({ kind: 'note', text }),
+    errorRow: (text) => ({ kind: 'note', text }),
     summary: (answer) => ({ description: summary(answer) }),
   });
 
@@ -38,9 +38,9 @@ function summary({ nodes, others }: NodesAnswer): string {
   );
 }
 
-async function ask(server: ServerProcess): Promise<NodesAnswer> {
+async function request(server: ServerProcess): Promise<NodesAnswer> {
   const uri = vscode.window.activeTextEditor?.document.uri;
   // Without a workspace folder, use the logs next to the active one.
-  const isAlone = !vscode.workspace.workspaceFolders && uri?.scheme === 'file';
-  return requestNodes(server, isAlone ? { uri: uri.toString() } : {});
+  const hasNoFolder = !vscode.workspace.workspaceFolders && uri?.scheme === 'file';
+  return requestNodes(server, hasNoFolder ? { uri: uri.toString() } : {});
 }

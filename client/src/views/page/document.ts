@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type EditorPage, type IncidentsAnswer, type PageTarget, targetOf } from '#protocol';
 import { COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_PAGE, SHOW_TIMELINE } from '../../commands/ids.ts';
-import { findingsOf, indexOf, needsIncidents, SUMMARY } from './subjects.ts';
+import { findingsOf, indexOfTarget, needsIncidents, SUMMARY } from './subjects.ts';
 
 /** The commands that the bar above a page links to. */
 export const BAR_COMMANDS = [SHOW_PAGE, COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
@@ -30,20 +30,20 @@ ${bar}
 /** Builds the bar with links to the summary, the previous and next finding, and the actions for this one. */
 export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined): string {
   if (!answer || !needsIncidents(target)) return '';
-  const all = findingsOf(answer);
-  const index = target.is === 'recurrence' ? -1 : indexOf(target, answer);
-  const found = all[index];
-  const step = (to: number, sign: string, name: string): string => {
-    const other = all[to];
-    return other ? link(sign, SHOW_PAGE, targetOf(other), name) : `<span aria-hidden="true">${sign}</span>`;
+  const findings = findingsOf(answer);
+  const index = target.is === 'recurrence' ? -1 : indexOfTarget(target, answer);
+  const finding = findings[index];
+  const pagerLink = (toIndex: number, arrow: string, name: string): string => {
+    const other = findings[toIndex];
+    return other ? link(arrow, SHOW_PAGE, targetOf(other), name) : `<span aria-hidden="true">${arrow}</span>`;
   };
   const parts = [
     target.is !== 'summary' && link(t('Summary'), SHOW_PAGE, SUMMARY),
-    found &&
-      all.length > 1 &&
-      `<span>${step(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: all.length })} ${step(index + 1, '›', t('Next'))}</span>`,
-    link(t('Timeline'), SHOW_TIMELINE, found && 'kind' in found ? target : SUMMARY),
-    ...(found && 'kind' in found
+    finding &&
+      findings.length > 1 &&
+      `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: findings.length })} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
+    link(t('Timeline'), SHOW_TIMELINE, finding && 'kind' in finding ? target : SUMMARY),
+    ...(finding && 'kind' in finding
       ? [link(t('Correlate'), CORRELATE_INCIDENT, target), link(t('Copy'), COPY_INCIDENT, target)]
       : []),
   ];

@@ -11,9 +11,9 @@ import {
 } from '#protocol';
 import type { ServerProcess } from '../../languageClient.ts';
 import { sendOpenTabs } from '../../openTabs.ts';
-import { timesOf } from '../incidents/branches.ts';
+import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
-import { landingGroup } from '../landingGroup.ts';
+import { groupForOtherLogs } from '../otherLogsGroup.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
 import { needsIncidents, subjectOf, SUMMARY } from './subjects.ts';
 
@@ -29,8 +29,8 @@ export class IncidentPage implements vscode.Disposable {
   readonly #subscription: vscode.Disposable;
   #panel: vscode.WebviewPanel | undefined;
   #target = SUMMARY;
-  #request: vscode.CancellationTokenSource | undefined;
-  #latest: Promise<EditorPage | undefined> | undefined;
+  #cancellation: vscode.CancellationTokenSource | undefined;
+  #latestUpdate: Promise<EditorPage | undefined> | undefined;
 
   constructor(server: ServerProcess, incidents: IncidentsView) {
     this.#server = server;
@@ -54,7 +54,7 @@ export class IncidentPage implements vscode.Disposable {
     const { viewColumn } = this.#panel;
     return (
       vscode.window.tabGroups.all.findLast((group) => group.viewColumn !== viewColumn)?.viewColumn ??
-      landingGroup()
+      groupForOtherLogs()
     );
   }
 
@@ -76,22 +76,22 @@ export class IncidentPage implements vscode.Disposable {
     );
     panel.onDidDispose(() => {
       this.#panel = undefined;
-      this.#request?.cancel();
+      this.#cancellation?.cancel();
     });
     return panel;
   }
 
   /** Redraws the page. If a newer update cancels this one, it resolves to the newer one's page. */
   #update(): Promise<EditorPage | undefined> {
-    const request: Promise<EditorPage | undefined> = this.#redraw().then(
-      (page) => page ?? (this.#latest === request ? undefined : this.#latest),
+    const update: Promise<EditorPage | undefined> = this.#redraw().then(
+      (page) => page ?? (this.#latestUpdate === update ? undefined : this.#latestUpdate),
     );
-    return (this.#latest = request);
+    return (this.#latestUpdate = update);
   }
 
   async #redraw(): Promise<EditorPage | undefined> {
-    this.#request?.cancel();
-    const { token } = (this.#request = new vscode.CancellationTokenSource());
+    this.#cancellation?.cancel();
+    const { token } = (this.#cancellation = new vscode.CancellationTokenSource());
     const { answer } = this.#incidents;
     // New log lines can move the start of an incident, or merge it into another.
     if (answer && !subjectOf(this.#target, answer)) this.#target = SUMMARY;
@@ -104,9 +104,9 @@ export class IncidentPage implements vscode.Disposable {
     };
     try {
       await sendOpenTabs(this.#server);
-      const complete = this.#ask(about, answer, token);
+      const complete = this.#requestPage(about, answer, token);
       if ('session' in about && !this.#panel?.title.includes(about.session) && (await isSlow(complete)))
-        draw(await this.#ask({ ...about, decodeOnly: true }, answer, token));
+        draw(await this.#requestPage({ ...about, decodeOnly: true }, answer, token));
       return draw(await complete);
     } catch (error) {
       if (token.isCancellationRequested) return undefined;
@@ -114,16 +114,16 @@ export class IncidentPage implements vscode.Disposable {
     }
   }
 
-  async #ask(
+  async #requestPage(
     about: PageSubject,
     answer: IncidentsAnswer | undefined,
     token: vscode.CancellationToken,
   ): Promise<EditorPage> {
-    const params: PageParams = { about, zoneOffsetMinutes: answer ? timesOf(answer).offsetMinutes : 0 };
+    const params: PageParams = { about, zoneOffsetMinutes: answer ? timeFormatOf(answer).offsetMinutes : 0 };
     return (await this.#server.client()).sendRequest<EditorPage>(requests.page, params, token);
   }
 
-  /** Setting the same text again changes nothing, so an update keeps the scroll position. */
+  /** Displays a page. VS Code ignores unchanged HTML, so such an update keeps the scroll position. */
   #draw(page: EditorPage, bar: string): void {
     if (!this.#panel) return;
     this.#panel.title = page.title.split(' = ', 1)[0] ?? '';

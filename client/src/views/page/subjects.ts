@@ -14,28 +14,28 @@ export const findingsOf = ({ incidents, problems }: IncidentsAnswer): IncidentOr
 ];
 
 /** Returns the index of a target in {@link findingsOf}, or -1. */
-export function indexOf(target: PageTarget, answer: IncidentsAnswer): number {
+export function indexOfTarget(target: PageTarget, answer: IncidentsAnswer): number {
   if (!('began' in target)) return -1;
   return findingsOf(answer).findIndex(
-    (found) =>
-      found.from === target.began &&
+    (finding) =>
+      finding.from === target.began &&
       (target.is === 'problem'
-        ? !('kind' in found) && found.title === target.title
-        : 'kind' in found && found.ensemble === target.ensemble),
+        ? !('kind' in finding) && finding.title === target.title
+        : 'kind' in finding && finding.ensemble === target.ensemble),
   );
 }
 
-/** Returns what to request from the server, or undefined if the answer no longer has the target. */
+/** Returns the subject to request a page for, or undefined if the answer no longer contains the target. */
 export function subjectOf(target: PageTarget, answer: IncidentsAnswer | undefined): PageSubject | undefined {
   if (target.is === 'session') return { session: target.id };
   if (target.is === 'lines') return { lines: target.lines };
   if (!answer) return undefined;
   if (target.is === 'summary') return { summary: answer };
-  const index = indexOf(target, answer);
+  const index = indexOfTarget(target, answer);
   if (target.is === 'recurrence') {
     const recurrence = answer.recurrences.findIndex(({ incidents }) => incidents.includes(index));
     return recurrence < 0 ? undefined : { answer, recurrence };
   }
-  const found = findingsOf(answer)[index];
-  return found && ('kind' in found ? { incident: found } : { problem: found });
+  const finding = findingsOf(answer)[index];
+  return finding && ('kind' in finding ? { incident: finding } : { problem: finding });
 }

@@ -5,8 +5,8 @@ import * as vscode from 'vscode';
 export function timelineHtml(webview: vscode.Webview, dist: vscode.Uri): string {
   const nonce = crypto.randomUUID();
   const uri = (file: string): string => webview.asWebviewUri(vscode.Uri.joinPath(dist, file)).toString();
-  const button = (id: string, words: string, title?: string): string =>
-    `<button id="${id}"${title === undefined ? '' : ` title="${title}"`}>${words}</button>`;
+  const button = (id: string, label: string, title?: string): string =>
+    `<button id="${id}"${title === undefined ? '' : ` title="${title}"`}>${label}</button>`;
   const help = t(
     'Timeline of all servers. Use the arrow keys to move between events and servers, N and P to move between incidents, and the question mark to list all keys.',
   );

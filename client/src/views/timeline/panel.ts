@@ -12,7 +12,13 @@ import {
   type TimelineLineParams,
   visibleText,
 } from '#protocol';
-import type { LineToOpen, Moment, Target, ToExtension, ToPage } from '../../webview/messages.ts';
+import type {
+  LineToOpen,
+  ServerInstant,
+  TimelineTarget,
+  ToExtension,
+  ToPage,
+} from '../../webview/messages.ts';
 import { isHandledLog } from '../../languageClient.ts';
 import { openAt } from '../../openAt.ts';
 import type { Services } from '../../services.ts';
@@ -27,24 +33,24 @@ export interface RangeActions {
 
 /** The timeline in an editor tab. There is at most one. */
 export class TimelinePanel {
-  static #open: TimelinePanel | undefined;
+  static #instance: TimelinePanel | undefined;
 
   /** Shows the timeline, optionally at a target. */
   static show(
     services: Services,
     dist: vscode.Uri,
     actions: RangeActions,
-    target: Target | undefined,
+    target: TimelineTarget | undefined,
     choice: EnsembleChoice,
   ): void {
     // The page keeps its time range, which would not fit another ensemble.
-    const shown = TimelinePanel.#open && TimelinePanel.#open.#shownEnsemble;
-    if (TimelinePanel.#open && shown !== undefined && shown !== choice.ensemble)
-      TimelinePanel.#open.#panel.dispose();
-    const open = (TimelinePanel.#open ??= new TimelinePanel(services, dist, actions));
-    open.#choice = choice;
-    open.#panel.reveal();
-    if (target) open.#showTarget(target);
+    const shown = TimelinePanel.#instance && TimelinePanel.#instance.#shownEnsemble;
+    if (TimelinePanel.#instance && shown !== undefined && shown !== choice.ensemble)
+      TimelinePanel.#instance.#panel.dispose();
+    const panel = (TimelinePanel.#instance ??= new TimelinePanel(services, dist, actions));
+    panel.#choice = choice;
+    panel.#panel.reveal();
+    if (target) panel.#showTarget(target);
   }
 
   readonly #services: Services;
@@ -55,7 +61,7 @@ export class TimelinePanel {
   #choice: EnsembleChoice = {};
   /** Set only if the logs come from several ensembles. */
   #shownEnsemble: string | undefined;
-  #pendingTarget: Target | undefined;
+  #pendingTarget: TimelineTarget | undefined;
 
   private constructor(services: Services, dist: vscode.Uri, actions: RangeActions) {
     this.#services = services;
@@ -80,13 +86,13 @@ export class TimelinePanel {
         if (this.#isReady && change.affectsConfiguration('logLens.timeline')) void this.#sendCharts();
       }),
       services.bundles.onDidChange(() => this.#isReady && void this.#sendTimeline()),
-      services.server.onDidSettle(({ uris }) => {
+      services.server.onDidLearnMore(({ uris }) => {
         if (this.#isReady && uris.length > 0) void this.#sendTimeline();
       }),
     );
   }
 
-  #showTarget(target: Target): void {
+  #showTarget(target: TimelineTarget): void {
     if (this.#isReady) this.#post(target);
     else this.#pendingTarget = target;
   }
@@ -120,7 +126,7 @@ export class TimelinePanel {
     const client = await this.#services.server.client();
     const choice = this.#choice;
     const timeline = await client.sendRequest<(Timeline & ChosenEnsemble) | null>(requests.timeline, choice);
-    if (TimelinePanel.#open !== this) return;
+    if (TimelinePanel.#instance !== this) return;
     if (choice !== this.#choice) return this.#sendTimeline();
     const shown = timeline?.ensembles?.shown;
     this.#panel.title = shown === undefined ? t('Timeline') : `${t('Timeline')} · ${visibleText(shown)}`;
@@ -133,7 +139,7 @@ export class TimelinePanel {
     if (timeline) await this.#sendCharts();
   }
 
-  /** Sends the charts. They follow the timeline because they need a pass over whole logs. */
+  /** Sends the charts. They are sent after the timeline, because they need a pass over whole logs. */
   async #sendCharts(): Promise<void> {
     const client = await this.#services.server.client();
     const ensemble = this.#shownEnsemble;
@@ -141,19 +147,19 @@ export class TimelinePanel {
     if (ensemble === this.#shownEnsemble) this.#post({ type: 'charts', charts });
   }
 
-  async #lineAt(moment: Moment): Promise<TimelineLine | null> {
+  async #lineAt(moment: ServerInstant): Promise<TimelineLine | null> {
     const client = await this.#services.server.client();
     const params: TimelineLineParams & EnsembleChoice = { ...moment, ...this.#choice };
     return client.sendRequest<TimelineLine | null>(requests.timelineLine, params);
   }
 
-  async #describe(moment: Moment): Promise<void> {
+  async #describe(moment: ServerInstant): Promise<void> {
     this.#post({ type: 'described', moment, line: await this.#lineAt(moment) });
   }
 
-  async #openLine(moment: Moment, focus: boolean): Promise<void> {
-    const found = await this.#lineAt(moment);
-    if (found) await this.#reveal(found, focus);
+  async #openLine(moment: ServerInstant, focus: boolean): Promise<void> {
+    const line = await this.#lineAt(moment);
+    if (line) await this.#reveal(line, focus);
   }
 
   /** Opens a line next to the timeline, which keeps the focus unless `focus` is set. */
@@ -175,7 +181,7 @@ export class TimelinePanel {
   }
 
   #dispose(): void {
-    TimelinePanel.#open = undefined;
+    TimelinePanel.#instance = undefined;
     for (const disposable of this.#disposables) disposable.dispose();
   }
 }

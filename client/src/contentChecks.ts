@@ -15,7 +15,7 @@ const TCPMON =
 export const hasLogLines = (text: string): boolean => LOG_LINE.test(text);
 
 /** Whether a text has words that only ZooKeeper, a JVM's garbage collector or tcpmon write. */
-export const hasOurWords = (text: string): boolean =>
+export const hasKnownKeywords = (text: string): boolean =>
   GC.test(text) || TCPMON.test(text) || (ZOOKEEPER.test(text) && hasLogLines(text));
 
 const CLIENT =
@@ -26,22 +26,25 @@ export const hasClientLines = (text: string): boolean => CLIENT.test(text) && ha
 
 /** Longer texts are treated as logs, which have timestamps. */
 const MAX_PASTE_CHARACTERS = 64 * 1024;
-const TRACE =
+const STACK_TRACE =
   /^.{0,80}?(?:\bat |Caused by: |^)org\.apache\.(?:zookeeper|curator)\.[\w.$]{1,200}(?:Exception\b|\(\w{1,80}\.java:\d)/m;
 const MESSAGE =
   /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session request|Unable to load database|Session has expired/;
-const LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;
-const FIRST_WORDS = new RegExp(`^(?:[A-Z][a-z]{1,12} )?(?:${MESSAGE.source})`);
+const LINE_WITH_LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;
+const STARTS_WITH_MESSAGE = new RegExp(`^(?:[A-Z][a-z]{1,12} )?(?:${MESSAGE.source})`);
 
 /** Whether a short text might be lines of a server or client without timestamps. A saved file must look like a log, and not only mention one. */
 export function hasPastedLines(text: string, isSaved: boolean): boolean {
   if (text.length > MAX_PASTE_CHARACTERS) return false;
-  const hasWords = (part: string): boolean => [ZOOKEEPER, CLIENT, MESSAGE].some((words) => words.test(part));
-  if (TRACE.test(text)) return true;
-  return isSaved ? FIRST_WORDS.test(text) || (text.match(LEVEL) ?? []).some(hasWords) : hasWords(text);
+  const hasKeywords = (part: string): boolean =>
+    [ZOOKEEPER, CLIENT, MESSAGE].some((pattern) => pattern.test(part));
+  if (STACK_TRACE.test(text)) return true;
+  return isSaved
+    ? STARTS_WITH_MESSAGE.test(text) || (text.match(LINE_WITH_LEVEL) ?? []).some(hasKeywords)
+    : hasKeywords(text);
 }
 
-const FENCE = /^[\s>]{0,40}(?:(?:[-*+]|\d{1,9}[.)]) +)?(?:```|~~~)/;
+const CODE_FENCE = /^[\s>]{0,40}(?:(?:[-*+]|\d{1,9}[.)]) +)?(?:```|~~~)/;
 /** A session id, or the zxid or ping payload that people quote alone. */
 const ID =
   /\b0x[1-9a-f][0-9a-f]{14,15}\b|zxid:? ?0x|\b(?:leader|follower)\s{1,20}0x[0-9a-f]{9}|\bdata: ?[\w+/]{16}/i;
@@ -50,9 +53,9 @@ const ID =
 export function quotesLogs(markdown: string): boolean {
   let isFenced = false;
   const fenced = markdown.split('\n').filter((line) => {
-    if (FENCE.test(line)) isFenced = !isFenced;
+    if (CODE_FENCE.test(line)) isFenced = !isFenced;
     return isFenced;
   });
   const text = fenced.map((line) => line.replace(/^[\s>]+/, '')).join('\n');
-  return hasOurWords(text) || hasPastedLines(text, true) || ID.test(text);
+  return hasKnownKeywords(text) || hasPastedLines(text, true) || ID.test(text);
 }

@@ -2,44 +2,47 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { formatDelta, sliceOf, visibleText } from '#protocol';
 import type { Correlations } from '../correlations.ts';
+import { fileAndLine } from '../labels.ts';
 import { firstLineShown } from '../slices.ts';
-import { fileAndLine } from '../words.ts';
 import { VIEW_ID } from './correlatedLogs.ts';
-import { registerLandingLine } from './landingLine.ts';
+import { registerJumpDecorations } from './jumpDecorations.ts';
 
-/** Marks the pivot, the landings and the key lines in every visible editor until the correlation is cancelled or replaced. */
-export function markLandings(
+/**
+ * Marks the starting line, the nearest record of each log and the key lines in every visible editor. The
+ * marks stay until the correlation is cancelled or replaced.
+ */
+export function markCorrelatedLines(
   context: vscode.ExtensionContext,
   correlations: Correlations,
 ): vscode.Disposable {
-  const record = vscode.window.createTextEditorDecorationType({
+  const recordStyle = vscode.window.createTextEditorDecorationType({
     isWholeLine: true,
     backgroundColor: new vscode.ThemeColor('logLens.landingBackground'),
     overviewRulerColor: new vscode.ThemeColor('editorOverviewRuler.findMatchForeground'),
     overviewRulerLane: vscode.OverviewRulerLane.Center,
   });
-  const head = vscode.window.createTextEditorDecorationType({
+  const labelStyle = vscode.window.createTextEditorDecorationType({
     gutterIconPath: context.asAbsolutePath('media/landing.svg'),
     gutterIconSize: 'contain',
     after: { margin: '0 0 0 2em', color: new vscode.ThemeColor('editorCodeLens.foreground') },
   });
-  const other = vscode.window.createTextEditorDecorationType({
+  const otherHitStyle = vscode.window.createTextEditorDecorationType({
     overviewRulerColor: new vscode.ThemeColor('editorOverviewRuler.rangeHighlightForeground'),
     overviewRulerLane: vscode.OverviewRulerLane.Center,
   });
 
   const mark = (editor: vscode.TextEditor): void => {
     const marks = marksIn(editor.document, correlations);
-    editor.setDecorations(record, marks.records);
-    editor.setDecorations(head, marks.heads);
-    editor.setDecorations(other, marks.others);
+    editor.setDecorations(recordStyle, marks.records);
+    editor.setDecorations(labelStyle, marks.labels);
+    editor.setDecorations(otherHitStyle, marks.others);
   };
   const markAll = (): void => vscode.window.visibleTextEditors.forEach(mark);
   return vscode.Disposable.from(
-    record,
-    head,
-    other,
-    registerLandingLine(),
+    recordStyle,
+    labelStyle,
+    otherHitStyle,
+    registerJumpDecorations(),
     correlations.onDidChange(markAll),
     correlations.onDidChangeMarks(markAll),
     forgetPastedTexts(correlations),
@@ -65,63 +68,66 @@ const forgetPastedTexts = (correlations: Correlations): vscode.Disposable =>
     }),
   );
 
-interface LandingRanges {
+interface MarkRanges {
   readonly records: vscode.Range[];
-  readonly heads: vscode.DecorationOptions[];
+  readonly labels: vscode.DecorationOptions[];
   readonly others: vscode.Range[];
 }
 
-function marksIn(document: vscode.TextDocument, { current, isMarked: isShown }: Correlations): LandingRanges {
-  const marks: LandingRanges = { records: [], heads: [], others: [] };
+function marksIn(document: vscode.TextDocument, { current, isMarked: isShown }: Correlations): MarkRanges {
+  const marks: MarkRanges = { records: [], labels: [], others: [] };
   if (!current || !isShown) return marks;
   const { pivot, logs, incident, keyLines = [] } = current.answer;
-  const isThis = (other: string | undefined): boolean =>
+  const isThisLog = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
-  const first = sliceOf(document.uri.toString())?.fromLine ?? 0;
-  const add = (lineOfLog: number, endLineOfLog: number, words: string): void => {
-    const [line, endLine] = [lineOfLog - first, endLineOfLog - first];
+  const firstLine = sliceOf(document.uri.toString())?.fromLine ?? 0;
+  const add = (lineOfLog: number, endLineOfLog: number, label: string): void => {
+    const [line, endLine] = [lineOfLog - firstLine, endLineOfLog - firstLine];
     const isMarked = marks.records.some(({ start }) => start.line === line);
     if (line < 0 || line >= document.lineCount || isMarked) return;
     marks.records.push(document.validateRange(new vscode.Range(line, 0, endLine, Number.MAX_SAFE_INTEGER)));
     const end = document.lineAt(line).range.end;
-    marks.heads.push({ range: new vscode.Range(end, end), renderOptions: { after: { contentText: words } } });
+    marks.labels.push({
+      range: new vscode.Range(end, end),
+      renderOptions: { after: { contentText: label } },
+    });
   };
-  if (isThis(pivot.uri) && pivot.line !== undefined) {
+  if (isThisLog(pivot.uri) && pivot.line !== undefined) {
     add(pivot.line, pivot.endLine ?? pivot.line, t('correlated around this line'));
   }
-  const from =
+  const originText =
     pivot.uri === undefined
       ? t('the requested time')
       : [pivot.node, fileAndLine(pivot.uri, pivot)].filter(Boolean).join('/');
   // Key lines come first, so that a pause shows the distance to its start, as in the quick pick.
   for (const { uri, line, deltaMs, title } of keyLines) {
-    if (!isThis(uri)) continue;
+    if (!isThisLog(uri)) continue;
     const nearest = logs.find((log) => log.uri === uri && log.nearest?.line === line)?.nearest;
     add(line, nearest?.endLine ?? line, visibleText(`${formatDelta(deltaMs)} · ${title}`));
   }
   for (const log of logs) {
-    if (!isThis(log.uri)) continue;
+    if (!isThisLog(log.uri)) continue;
     const { nearest } = log;
     if (nearest?.line !== undefined) {
       add(
         nearest.line,
         nearest.endLine ?? nearest.line,
-        t('{delta} from {from}', { delta: formatDelta(nearest.deltaMs), from }),
+        t('{delta} from {from}', { delta: formatDelta(nearest.deltaMs), from: originText }),
       );
     }
     for (const hit of log.hits) {
-      const line = (hit.line ?? -1) - first;
+      const line = (hit.line ?? -1) - firstLine;
       if (line >= 0 && line < document.lineCount) marks.others.push(document.lineAt(line).range);
     }
   }
   for (const { uri, line, title = '' } of incident?.lines ?? [])
-    if (isThis(uri)) add(line, line, visibleText(title));
+    if (isThisLog(uri)) add(line, line, visibleText(title));
   return marks;
 }
 
 /**
- * A status bar item that opens the Correlated Logs view. With two logs stacked, there is no room to open it
- * automatically.
+ * Creates a status bar item that opens the Correlated Logs view. With two logs stacked, there is no room to
+ * open the view automatically.
  */
 function correlationStatus(correlations: Correlations, viewId: string): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('logLens.correlation', vscode.StatusBarAlignment.Left);

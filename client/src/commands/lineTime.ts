@@ -10,14 +10,14 @@ export type LineArgument = vscode.Uri | { readonly uri: vscode.Uri; readonly lin
  * Returns the time of a line and the server that logged it. Rejects with a message for the user if the line
  * has no date.
  */
-export async function momentOf(
+export async function requestLineTime(
   server: ServerProcess,
   argument: LineArgument,
 ): Promise<{ readonly instant: number; readonly node: string | undefined; readonly uri: string }> {
   const editor = vscode.window.activeTextEditor;
-  const isNumber = argument !== undefined && 'lineNumber' in argument;
-  const uri = (isNumber ? argument.uri : argument) ?? editor?.document.uri;
-  const line = isNumber ? argument.lineNumber - 1 : (editor?.selection.active.line ?? 0);
+  const hasLineNumber = argument !== undefined && 'lineNumber' in argument;
+  const uri = (hasLineNumber ? argument.uri : argument) ?? editor?.document.uri;
+  const line = hasLineNumber ? argument.lineNumber - 1 : (editor?.selection.active.line ?? 0);
   if (!uri) throw new Error(t('Open a log first.'));
   const client = await server.client();
   const params: CursorParams = { uri: uri.toString(), line };

@@ -1,15 +1,15 @@
 import * as vscode from 'vscode';
 import { columnBeside, type Grid, readGrid, ROWS, writeGrid } from './layout.ts';
 
-/** Whether other logs open below the log that the user correlates from, instead of beside it. */
+/** Whether other logs open below the log that the user correlates from, instead of to its side. */
 export const opensBelow = (): boolean =>
   vscode.workspace.getConfiguration('logLens').get<string>('correlate.openLogs') !== 'beside';
 
 /**
- * The upper editor's share of the height: enough to extend below the quick pick, while leaving ten lines for
+ * The upper editor's fraction of the height: enough to extend below the quick pick, while leaving ten lines for
  * the other log.
  */
-const UPPER_SHARE = { min: 0.5, max: 0.64 };
+const UPPER_FRACTION = { min: 0.5, max: 0.64 };
 /** The height of the tabs and breadcrumbs, and the context kept below the line, both in lines. */
 const HEADER_LINES = 3;
 const CONTEXT_LINES = 3;
@@ -18,7 +18,7 @@ const CONTEXT_LINES = 3;
  * Finds or creates the editor group in which other logs open. It is never the active group, unless that is empty.
  * `line` is the line of the active editor that should stay in view.
  */
-export async function landingGroup(line?: number): Promise<vscode.ViewColumn> {
+export async function groupForOtherLogs(line?: number): Promise<vscode.ViewColumn> {
   const { activeTabGroup } = vscode.window.tabGroups;
   if (activeTabGroup.tabs.length === 0) return activeTabGroup.viewColumn;
   const grid = await readGrid();
@@ -31,11 +31,11 @@ export async function landingGroup(line?: number): Promise<vscode.ViewColumn> {
   const isFullWidth = grid.orientation === ROWS && !grid.groups.at(-1)?.groups;
   if (bottom && isFullWidth && bottom.viewColumn !== activeTabGroup.viewColumn && showsText(bottom))
     return bottom.viewColumn;
-  return addGroup(grid, ROWS, upperShare(line));
+  return addGroup(grid, ROWS, upperFraction(line));
 }
 
 /**
- * Swaps two stacked groups if the user correlates from the lower one, because the pick covers the upper one.
+ * Swaps two stacked groups if the user correlates from the lower one, because the quick pick covers the upper one.
  * Returns a function that swaps them back.
  */
 export async function moveActiveGroupUp(): Promise<() => Promise<void>> {
@@ -62,22 +62,22 @@ const lastGroup = (): vscode.TabGroup | undefined =>
 const showsText = ({ activeTab }: vscode.TabGroup): boolean =>
   !activeTab || activeTab.input instanceof vscode.TabInputText;
 
-/** Adds an empty last row or column, and leaves `share` of the room to the existing groups. The focus stays where it is. */
-async function addGroup(grid: Grid, orientation: number, share: number): Promise<vscode.ViewColumn> {
+/** Adds an empty last row or column, and leaves `fraction` of the space to the existing groups. The focus stays where it is. */
+async function addGroup(grid: Grid, orientation: number, fraction: number): Promise<vscode.ViewColumn> {
   const isSameDirection =
     grid.orientation === orientation || (grid.groups.length === 1 && !grid.groups[0]?.groups);
   const existing = isSameDirection ? grid.groups : [{ groups: grid.groups }];
-  const groups = existing.map((group) => ({ ...group, size: share / existing.length }));
-  await writeGrid({ orientation, groups: [...groups, { size: 1 - share }] });
+  const groups = existing.map((group) => ({ ...group, size: fraction / existing.length }));
+  await writeGrid({ orientation, groups: [...groups, { size: 1 - fraction }] });
   return lastGroup()?.viewColumn ?? vscode.ViewColumn.Beside;
 }
 
-/** Returns the share of its height that the active editor needs to show a line without scrolling. */
-function upperShare(line: number | undefined): number {
+/** Returns the fraction of its height that the active editor needs to show a line without scrolling. */
+function upperFraction(line: number | undefined): number {
   const ranges = vscode.window.activeTextEditor?.visibleRanges ?? [];
-  if (line === undefined || ranges.length === 0) return UPPER_SHARE.min;
+  if (line === undefined || ranges.length === 0) return UPPER_FRACTION.min;
   const linesUpTo = (last: number): number =>
     ranges.reduce((sum, { start, end }) => sum + Math.max(0, Math.min(last, end.line) - start.line + 1), 0);
   const needed = (HEADER_LINES + linesUpTo(line) + CONTEXT_LINES) / (HEADER_LINES + linesUpTo(Infinity));
-  return Math.min(UPPER_SHARE.max, Math.max(UPPER_SHARE.min, needed));
+  return Math.min(UPPER_FRACTION.max, Math.max(UPPER_FRACTION.min, needed));
 }

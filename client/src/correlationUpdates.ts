@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { awaitedUris, type Correlation, LOGS_IN_PART, type MemberAt, type Settled } from '#protocol';
-import type { Correlations, Current } from './correlations.ts';
+import type { Correlations, CurrentCorrelation } from './correlations.ts';
 import type { ServerProcess } from './languageClient.ts';
-import { Renewals } from './renewals.ts';
-import { requestMembers, requestRenewal } from './serverRequests.ts';
+import { requestCorrelationSilently, requestMembers } from './serverRequests.ts';
+import { UpdateQueue } from './updateQueue.ts';
 
 /**
  * Replaces the current correlation with a better one when the server has new information.
@@ -11,15 +11,13 @@ import { requestMembers, requestRenewal } from './serverRequests.ts';
  * That happens when it has read a whole log, found a wrong clock, or identified the servers. If the request
  * fails, the old answer stays.
  */
-export function renewCorrelation(server: ServerProcess, correlations: Correlations): vscode.Disposable {
-  const renewals = new Renewals(correlations);
+export function keepCorrelationUpdated(server: ServerProcess, correlations: Correlations): vscode.Disposable {
+  const queue = new UpdateQueue(correlations);
   return vscode.Disposable.from(
     correlations.onDidChange(() =>
-      renewals.add((current) =>
-        current.answer.membersPending ? requestServers(server, current) : undefined,
-      ),
+      queue.add((current) => (current.answer.membersPending ? requestServers(server, current) : undefined)),
     ),
-    server.onDidSettle((settled) => renewals.add((current) => requestBetter(server, current, settled))),
+    server.onDidLearnMore((settled) => queue.add((current) => requestUpdate(server, current, settled))),
   );
 }
 
@@ -27,14 +25,14 @@ export function renewCorrelation(server: ServerProcess, correlations: Correlatio
  * Requests the update that the new information allows. Returns undefined if it does not affect the
  * correlation.
  */
-function requestBetter(
+function requestUpdate(
   server: ServerProcess,
-  { answer, params }: Current,
+  { answer, params }: CurrentCorrelation,
   { uris, clocks, members }: Settled,
 ): Promise<Correlation | null | undefined> | undefined {
-  if (clocks) return isAbout(answer, uris) ? requestRenewal(server, params) : undefined;
+  if (clocks) return involvesAny(answer, uris) ? requestCorrelationSilently(server, params) : undefined;
   const wasRead = awaitedUris(answer).some((uri) => uris.includes(uri));
-  if (wasRead) return requestRenewal(server, { ...params, provisional: false });
+  if (wasRead) return requestCorrelationSilently(server, { ...params, provisional: false });
   return members && (lacksRole(answer) || answer.still === undefined)
     ? requestServers(server, { answer, params })
     : undefined;
@@ -46,13 +44,13 @@ function requestBetter(
  */
 const requestServers = (
   server: ServerProcess,
-  { answer, params }: Pick<Current, 'answer' | 'params'>,
+  { answer, params }: Pick<CurrentCorrelation, 'answer' | 'params'>,
 ): Promise<Correlation | null> =>
   answer.logs.length > LOGS_IN_PART
-    ? requestRenewal(server, { ...params, provisional: false })
+    ? requestCorrelationSilently(server, { ...params, provisional: false })
     : requestMembers(server, answer);
 
-const isAbout = ({ pivot, logs }: Correlation, uris: readonly string[]): boolean =>
+const involvesAny = ({ pivot, logs }: Correlation, uris: readonly string[]): boolean =>
   [pivot, ...logs].some(({ uri }) => uri !== undefined && uris.includes(uri));
 
 /** Whether a server's role is missing because a part of its log was not read yet. */

@@ -3,10 +3,10 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { SLICE_SCHEME, sourceOf, visibleText } from '#protocol';
 import { EARLIER, LATER, SEARCH_PAST, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
-import { placeInLog, type ShownSlice, type Slices, slicesInTabs } from '../slices.ts';
+import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../slices.ts';
 
 /** Adds navigation lenses to both ends of a slice, and shows the log's line number in the status bar. */
-export function showSliceEnds(slices: Slices): vscode.Disposable {
+export function registerSliceNavigation(slices: Slices): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const item = vscode.window.createStatusBarItem('logLens.lineOfLog', vscode.StatusBarAlignment.Right, 101);
   item.name = t('Line in the Whole Log');
@@ -17,8 +17,8 @@ export function showSliceEnds(slices: Slices): vscode.Disposable {
       item.hide();
       return;
     }
-    const { uri, line } = placeInLog(editor.document.uri, editor.selection.active.line);
-    item.text = t('Line {0} of {1}', formatCount(line + 1), plain(nameOf(uri)));
+    const { uri, line } = locationInLog(editor.document.uri, editor.selection.active.line);
+    item.text = t('Line {0} of {1}', formatCount(line + 1), escapeIcons(baseName(uri)));
     item.tooltip = `${uri.fsPath}\n${t('Show in the whole log')}`;
     item.show();
   };
@@ -34,8 +34,8 @@ export function showSliceEnds(slices: Slices): vscode.Disposable {
       {
         onDidChangeCodeLenses: changed.event,
         provideCodeLenses: (document) => {
-          const shown = slices.get(document.uri);
-          return shown ? lenses(document, shown) : [];
+          const info = slices.get(document.uri);
+          return info ? lenses(document, info) : [];
         },
       },
     ),
@@ -44,9 +44,9 @@ export function showSliceEnds(slices: Slices): vscode.Disposable {
 
 function lenses(
   document: vscode.TextDocument,
-  { slice, isText, isStart, isEnd, notes, state, uri }: ShownSlice,
+  { slice, isText, isStart, isEnd, notes, state, uri }: SliceInfo,
 ): vscode.CodeLens[] {
-  const name = nameOf(vscode.Uri.parse(slice.source));
+  const name = baseName(vscode.Uri.parse(slice.source));
   const first = new vscode.Range(0, 0, 0, 0);
   const last = new vscode.Range(document.lineCount - 1, 0, document.lineCount - 1, 0);
   const button = (range: vscode.Range, title: string, command: string): vscode.CodeLens =>
@@ -54,14 +54,16 @@ function lenses(
   const label = (range: vscode.Range, title: string): vscode.CodeLens =>
     new vscode.CodeLens(range, { title, command: '' });
   return [
-    ...(state?.words ? [label(first, `$(warning) ${plain(state.words)}`)] : []),
-    ...notes.map((note) => label(first, `$(info) ${plain(note)}`)),
+    ...(state?.words ? [label(first, `$(warning) ${escapeIcons(state.words)}`)] : []),
+    ...notes.map((note) => label(first, `$(info) ${escapeIcons(note)}`)),
     isStart
-      ? label(first, t('Start of {0}', plain(name)))
+      ? label(first, t('Start of {0}', escapeIcons(name)))
       : button(first, `$(arrow-up) ${t('Earlier')}`, EARLIER),
     ...(isText ? [button(first, t('Show in the Whole Log'), SHOW_IN_WHOLE_LOG)] : []),
     button(first, t('Search in the Past Hour…'), SEARCH_PAST),
-    isEnd ? label(last, t('End of {0}', plain(name))) : button(last, `$(arrow-down) ${t('Later')}`, LATER),
+    isEnd
+      ? label(last, t('End of {0}', escapeIcons(name)))
+      : button(last, `$(arrow-down) ${t('Later')}`, LATER),
   ];
 }
 
@@ -114,7 +116,7 @@ function watch(folder: string, check: (uris: readonly vscode.Uri[]) => void): vs
 }
 
 const logOf = (slice: vscode.Uri): vscode.Uri => vscode.Uri.parse(sourceOf(slice.toString()));
-const nameOf = (uri: vscode.Uri): string => path.posix.basename(uri.path);
+const baseName = (uri: vscode.Uri): string => path.posix.basename(uri.path);
 const formatCount = (count: number): string => count.toLocaleString('en-US');
 /** Escapes `$(name)`, which a lens would turn into an icon. */
-const plain = (text: string): string => visibleText(text).replaceAll('$(', '$ (');
+const escapeIcons = (text: string): string => visibleText(text).replaceAll('$(', '$ (');

@@ -14,7 +14,7 @@ import {
 } from '#protocol';
 
 /** Formats a time with its offset: `10:32:31.666 +08:00`. */
-export const momentText = (instant: number, offsetMinutes: number): string =>
+export const timeWithOffsetText = (instant: number, offsetMinutes: number): string =>
   `${timeText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
 
 /** Formats a time whose zone is shown elsewhere: `10:32:31.666`. */
@@ -22,24 +22,26 @@ export const timeText = (instant: number, offsetMinutes: number): string =>
   new Date(instant + offsetMinutes * 60_000).toISOString().slice(11, 23);
 
 /** Returns the day on which all periods begin, or undefined if they begin on different days. */
-export function dayOfAll(roles: readonly Pick<NodeRole, 'from' | 'zoneOffsetMinutes'>[]): string | undefined {
+export function commonStartDay(
+  roles: readonly Pick<NodeRole, 'from' | 'zoneOffsetMinutes'>[],
+): string | undefined {
   const days = new Set(roles.map(({ from, zoneOffsetMinutes = 0 }) => dayText(from, zoneOffsetMinutes)));
   const [day] = days;
   return days.size === 1 ? day : undefined;
 }
 
 /** Formats `Around 10:32:31.666 +08:00 · server 9 (leader)`. */
-export function aroundText({ pivot }: Correlation): string {
-  const moment = momentText(pivot.instant, pivot.zoneOffsetMinutes);
+export function correlationTitle({ pivot }: Correlation): string {
+  const time = timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes);
   const { myid, name = pivot.node, role } = pivot.member ?? {};
   const server = myid === undefined ? name : t('server {0}', myid);
   const label = server !== undefined && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
-  return visibleText([t('Around {0}', moment), label].filter(Boolean).join(' · '));
+  return visibleText([t('Around {0}', time), label].filter(Boolean).join(' · '));
 }
 
-/** Adds the correlation's window and its reason to {@link aroundWords}: `… · ±5 s`. */
-export const titleText = (answer: Correlation): string =>
-  visibleText(`${aroundText(answer)} · ${answer.window.reason}`);
+/** Adds the correlation's window and its reason to {@link correlationTitle}: `… · ±5 s`. */
+export const correlationTitleWithWindow = (answer: Correlation): string =>
+  visibleText(`${correlationTitle(answer)} · ${answer.window.reason}`);
 
 /**
  * Formats `9 · leader` for a row without room for the address. Without an id, uses the name derived from the
@@ -55,7 +57,7 @@ export const shortNodeLabel = (log: Parameters<typeof nodeLabel>[0]): string | u
 export const roleChangeText = ({ turns: roleChanges = [] }: MemberAt): string =>
   roleChanges.map(({ role, deltaMs }) => `${roleLabel(role)} ${formatDelta(deltaMs)}`).join(t(', '));
 
-/** Describes a server at the pivot, for a tooltip. */
+/** Describes a server at the correlated time, for a tooltip. */
 export function memberText(member: MemberAt): string {
   const { myid, name, address, role, epoch, note } = member;
   const roleChanges = roleChangeText(member);
@@ -80,12 +82,12 @@ export function fileAndLine(uri: string, hit: Pick<Hit, 'line'> | undefined): st
 }
 
 /** Prepares log text for a label: on one line, with `$(icon)` escaped. */
-export const plainLabel = (text: string): string => visibleText(text).replaceAll('$(', '\\$(').trim();
+export const escapeLabel = (text: string): string => visibleText(text).replaceAll('$(', '\\$(').trim();
 
 /** Prepares text for a notification, which would turn `[text](command:…)` into links. */
-export const plainNotice = (text: string): string => visibleText(text).replaceAll('](', '] (');
+export const escapeNotification = (text: string): string => visibleText(text).replaceAll('](', '] (');
 
-const COUNTED = {
+const COUNT_FORMATS = {
   log: (count: number) => t(count === 1 ? '{0} log' : '{0} logs', count),
   server: (count: number) => t(count === 1 ? '{0} server' : '{0} servers', count),
   incident: (count: number) => t(count === 1 ? '{0} incident' : '{0} incidents', count),
@@ -94,15 +96,16 @@ const COUNTED = {
 };
 
 /** Formats `1 log` or `5 logs`. */
-export const countText = (count: number, what: keyof typeof COUNTED): string => COUNTED[what](count);
+export const countText = (count: number, noun: keyof typeof COUNT_FORMATS): string =>
+  COUNT_FORMATS[noun](count);
 
 /** The maximum number of files named in a sentence. */
-const MAX_NAMED = 8;
+const MAX_NAMED_FILES = 8;
 
 /** Lists unread files with the reasons: `Not read: zookeeper.log (its lines have no dates), old.7z (…)`. */
 export function unreadText(files: readonly UnreadFile[]): string {
   const named = files
-    .slice(0, MAX_NAMED)
+    .slice(0, MAX_NAMED_FILES)
     .map(({ uri, reason }) => `${fileAndLine(uri, undefined)} (${reason})`);
   const more = files.length - named.length;
   const list = named.join(t(', '));
@@ -111,7 +114,7 @@ export function unreadText(files: readonly UnreadFile[]): string {
 }
 
 /** Returns the unread files of a correlation that have no row among its logs. */
-export function unreadIn({ unread = [], logs }: Correlation): UnreadFile[] {
-  const shown = new Set(logs.map(({ uri }) => uri));
-  return unread.filter(({ uri }) => !shown.has(uri));
+export function unlistedUnreadFiles({ unread = [], logs }: Correlation): UnreadFile[] {
+  const listedUris = new Set(logs.map(({ uri }) => uri));
+  return unread.filter(({ uri }) => !listedUris.has(uri));
 }

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { roleLabel, type RoleSpan, type SessionOutcome } from '#protocol';
 import { formatSpan, type Lane } from '#protocol';
-import type { Model } from './model.ts';
-import { rounded } from './span.ts';
+import type { TimelineModel } from './model.ts';
+import { roundedLength } from './span.ts';
 
 /** Formats `15 incidents among 5 servers. Press N for the next one.` */
-export function summaryOf(model: Model): string {
+export function summaryText(model: TimelineModel): string {
   const {
     problems: { length },
     omissions = [],
@@ -19,7 +19,7 @@ export function summaryOf(model: Model): string {
   ].join(' ');
 }
 
-function incidentSummary({ incidents, lanes }: Model): string {
+function incidentSummary({ incidents, lanes }: TimelineModel): string {
   const servers = lanes.length === 1 ? t('1 server') : t('{0} servers', lanes.length);
   if (incidents.length === 0) return t('No incident found among {0}.', servers);
   return incidents.length === 1
@@ -43,7 +43,7 @@ export function roleText({ role, serving }: Pick<RoleSpan, 'role' | 'serving'>):
 
 /** Formats `paused 15.7 s` for a GC pause, and `froze 6.9 s` without one. */
 export function stallText(stall: Lane['still'][number]): string {
-  const length = formatSpan(rounded(stall));
+  const length = formatSpan(roundedLength(stall));
   if (stall.cause === 'gc') return t('paused {0}', length);
   if (stall.isInferred) return t('probably froze {0}', length);
   return stall.cause === 'process' ? t('froze {0}', length) : t('paused or froze {0}', length);

@@ -4,17 +4,21 @@ import { prefixOf } from '../linePrefix.ts';
 /** Lines folded above and below those in view, so that scrolling does not flicker. */
 const MARGIN_LINES = 100;
 
-/** The editors that a jump went to or came from. VS Code makes a new editor when a tab comes to the front again. */
-const landings = new WeakSet<vscode.TextEditor>();
+/**
+ * The source and target editors of jumps. VS Code creates a new editor object when a tab is activated again.
+ */
+const jumpEditors = new WeakSet<vscode.TextEditor>();
 let styles: Record<'line' | 'folded' | 'ellipsis', vscode.TextEditorDecorationType> | undefined;
 
 /**
- * Marks the line that a jump went to, and folds thread and class names in that editor. A ZooKeeper message starts near column 130 and its
- * exception at column 0 of the next line, so no scroll position shows both.
+ * Highlights the target line of a jump, and folds thread and class names in that editor.
+ *
+ * A ZooKeeper message starts near column 130 and its exception at column 0 of the next line, so no scroll
+ * position shows both without folding.
  */
-export function highlightLanding(editor: vscode.TextEditor, line: number): void {
+export function highlightJumpTarget(editor: vscode.TextEditor, line: number): void {
   if (!styles) return;
-  landings.add(editor);
+  jumpEditors.add(editor);
   editor.setDecorations(styles.line, [new vscode.Range(line, 0, line, 0)]);
   foldPrefixes(editor, [new vscode.Range(line, 0, line, 0)]);
 }
@@ -22,8 +26,8 @@ export function highlightLanding(editor: vscode.TextEditor, line: number): void 
 /** Folds thread and class names in the log that a jump came from, so that the messages at both ends can be read. */
 export function foldOrigin(editor: vscode.TextEditor): void {
   const [inView] = editor.visibleRanges;
-  if (!inView || landings.has(editor)) return;
-  landings.add(editor);
+  if (!inView || jumpEditors.has(editor)) return;
+  jumpEditors.add(editor);
   foldPrefixes(editor, editor.visibleRanges);
   if (!isFoldingOn()) return;
   // Folding moves the messages left, out of a view that was scrolled to them. A line in the middle causes no vertical scrolling.
@@ -32,13 +36,13 @@ export function foldOrigin(editor: vscode.TextEditor): void {
 }
 
 /** Centers the cursors at both ends of a jump, after a panel has taken some of their height. */
-export function centerLandings(): void {
+export function centerJumpEditors(): void {
   for (const editor of vscode.window.visibleTextEditors)
-    if (landings.has(editor)) editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenter);
+    if (jumpEditors.has(editor)) editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenter);
 }
 
 /** Keeps the prefixes folded while the user scrolls, and unfolds the one that the cursor enters. */
-export function registerLandingLine(): vscode.Disposable {
+export function registerJumpDecorations(): vscode.Disposable {
   styles = {
     line: vscode.window.createTextEditorDecorationType({
       isWholeLine: true,
@@ -53,7 +57,7 @@ export function registerLandingLine(): vscode.Disposable {
     }),
   };
   const update = (editor: vscode.TextEditor): void => {
-    if (landings.has(editor)) foldPrefixes(editor, editor.visibleRanges);
+    if (jumpEditors.has(editor)) foldPrefixes(editor, editor.visibleRanges);
   };
   return vscode.Disposable.from(
     ...Object.values(styles),

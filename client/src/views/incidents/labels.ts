@@ -11,8 +11,8 @@ import {
   dayText,
   offsetText,
 } from '#protocol';
-import { countText, fileAndLine, timeText } from '../../words.ts';
-import { type Times, timesOf } from './branches.ts';
+import { countText, fileAndLine, timeText } from '../../labels.ts';
+import { type TimeFormat, timeFormatOf } from './branches.ts';
 
 /** Formats `2 incidents · 5 servers · 2023-10-25 14:00 to 15:00 +08:00`. Undefined if nothing was found. */
 export function headingText(answer: IncidentsAnswer): string | undefined {
@@ -33,8 +33,13 @@ const problemCount = ({ problems: { length } }: IncidentsAnswer): string | undef
   length === 0 ? undefined : t(length === 1 ? '{0} problem' : '{0} problems', length);
 
 /** Formats `67×`, or `≥ 67×` if only a part of the logs was counted. */
-export const timesText = ({ count, atLeast }: { readonly count: number; readonly atLeast?: true }): string =>
-  `${atLeast ? '≥ ' : ''}${count}×`;
+export const occurrencesText = ({
+  count,
+  atLeast,
+}: {
+  readonly count: number;
+  readonly atLeast?: true;
+}): string => `${atLeast ? '≥ ' : ''}${count}×`;
 
 function incidentCount({ incidents, pending, omissions }: IncidentsAnswer): string {
   const count = incidents.length === 0 ? t('No incidents') : countText(incidents.length, 'incident');
@@ -48,7 +53,7 @@ function describeSpan(answer: IncidentsAnswer): string | undefined {
   const from = span?.from ?? incidents[0]?.from;
   const to = span?.to ?? incidents.at(-1)?.to;
   if (from === undefined || to === undefined) return undefined;
-  const { offsetMinutes } = timesOf(answer);
+  const { offsetMinutes } = timeFormatOf(answer);
   const [firstDay, lastDay] = [dayText(from, offsetMinutes), dayText(to, offsetMinutes)];
   const until = `${firstDay === lastDay ? '' : `${lastDay} `}${minuteText(to, offsetMinutes)}`;
   const since = `${firstDay} ${minuteText(from, offsetMinutes)}`;
@@ -59,39 +64,42 @@ const minuteText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 5);
 
 /** Formats `14:17:38`, or `10-25 14:17:38` if there are incidents on several days. */
-export function startText(instant: number, { offsetMinutes, isOneDay }: Times): string {
+export function startText(instant: number, { offsetMinutes, isOneDay }: TimeFormat): string {
   const day = isOneDay ? '' : `${dayText(instant, offsetMinutes).slice(5)} `;
-  return `${day}${secondText(instant, offsetMinutes)}`;
+  return `${day}${timeToSecondText(instant, offsetMinutes)}`;
 }
 
 /** Formats `14:17:38 to 14:17:51 · 13.1 s`, or `14:17:38, end unknown`. */
 export function periodText(
   { from, to, endUnknown }: Pick<Outage, 'from' | 'to' | 'endUnknown'>,
-  { offsetMinutes }: Times,
+  { offsetMinutes }: TimeFormat,
 ): string {
-  const start = secondText(from, offsetMinutes);
+  const start = timeToSecondText(from, offsetMinutes);
   if (endUnknown) return t('{0}, end unknown', start);
-  return `${t('{0} to {1}', start, secondText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
+  return `${t('{0} to {1}', start, timeToSecondText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
 }
 
 /** Formats `#1 Full GC 15.7 s · server 4`. */
 export const incidentLabel = ({ title }: Incident, number: number): string =>
   `#${number} ${shortTitle(title)}`;
 
-/** Shortens "(probably)" and "(possibly)" to a question mark, so that the server still fits the side bar. */
+/**
+ * Shortens "(probably)" and "(possibly)" to a question mark, so that the server's name fits into the side
+ * bar.
+ */
 export const shortTitle = (title: string): string =>
   [t('probably'), t('possibly')].reduce((text, word) => text.replace(t('{0} ({1})', '', word), '?'), title);
 
 /** Formats `Heap doubled: no effect`. */
 export function changeLabel({ heading, logged, command, words, verdict }: Change): string {
-  const what = heading ?? logged ?? command?.text ?? words;
+  const subject = heading ?? logged ?? command?.text ?? words;
   const verdicts = {
     helped: t('probably helped'),
     'no-effect': t('no effect'),
     worse: t('worse'),
     'too-early': t('too early to say'),
   };
-  return verdict === 'unknown' ? what : t('{0}: {1}', what, verdicts[verdict]);
+  return verdict === 'unknown' ? subject : t('{0}: {1}', subject, verdicts[verdict]);
 }
 
 /** Labels a line with its meaning, which stays visible in a narrow side bar: `Server 8 rejoined`. */
@@ -101,17 +109,17 @@ export function evidenceLabel({ title, text }: IncidentLine): string {
 }
 
 /** Formats `zk-5/zookeeper.log:286`, or `zk-4 · quorum.pcap:12` if no folder is named after the server. */
-export function evidencePlace(line: IncidentLine): string {
+export function evidenceLocation(line: IncidentLine): string {
   const { uri, node } = line;
   const folders = uri.split('/').slice(0, -1).map(decodeURIComponent);
-  const place = fileAndLine(uri, line);
-  if (node !== undefined && !folders.includes(node)) return `${visibleText(node)} · ${place}`;
+  const location = fileAndLine(uri, line);
+  if (node !== undefined && !folders.includes(node)) return `${visibleText(node)} · ${location}`;
   const folder = node ?? folders.at(-1) ?? '';
-  return folder === '' ? place : `${visibleText(folder)}/${place}`;
+  return folder === '' ? location : `${visibleText(folder)}/${location}`;
 }
 
 /** Formats a time to the second, because rows are narrow: `14:17:38`. */
-export const secondText = (instant: number, offsetMinutes: number): string =>
+export const timeToSecondText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 8);
 
 /** Returns a server's id if it is known, or else its name. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { hasOurWords, hasPastedLines, quotesLogs } from '../../client/src/quickLook.ts';
+import { hasKnownKeywords, hasPastedLines, quotesLogs } from '../../client/src/contentChecks.ts';
 import { detect, HEAD_BYTES, headOf } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
@@ -20,7 +20,7 @@ describe('the quick check before the server is started', () => {
       });
     assert.ok(logs.length > 100);
     assert.deepEqual(
-      logs.filter(({ bytes }) => !hasOurWords(bytes.toString())).map(({ path }) => path),
+      logs.filter(({ bytes }) => !hasKnownKeywords(bytes.toString())).map(({ path }) => path),
       [],
     );
   });
@@ -38,7 +38,7 @@ describe('the quick check before the server is started', () => {
       '{"name": "zookeeper", "built": "2023-10-24T10:32:31Z"}',
       ...foreign.map((name) => readFileSync(join(TESTS, 'foreign', name), 'utf8')),
     ];
-    assert.deepEqual(texts.filter(hasOurWords), []);
+    assert.deepEqual(texts.filter(hasKnownKeywords), []);
   });
 
   it('accepts pasted lines without timestamps, but not a saved file that only mentions them', () => {

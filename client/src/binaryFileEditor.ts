@@ -6,7 +6,7 @@ import { isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
 import type { Slices } from './slices.ts';
 
-export const CAPTURE_EDITOR = 'logLens.capture';
+export const BINARY_FILE_EDITOR = 'logLens.capture';
 
 /**
  * Handles a click on a binary file.
@@ -14,8 +14,8 @@ export const CAPTURE_EDITOR = 'logLens.capture';
  * A capture or a ZooKeeper data file opens as decoded text, and an archive of logs as a bundle. A file that
  * merely has such a name goes to VS Code's own editor. This editor's tab stays open only to show a message.
  */
-export function openCaptures(slices: Slices, bundles: BundleView): vscode.Disposable {
-  return vscode.window.registerCustomEditorProvider(CAPTURE_EDITOR, {
+export function registerBinaryFileEditor(slices: Slices, bundles: BundleView): vscode.Disposable {
+  return vscode.window.registerCustomEditorProvider(BINARY_FILE_EDITOR, {
     openCustomDocument: (uri) => ({ uri, dispose: () => undefined }),
     resolveCustomEditor: ({ uri }, panel) => {
       const tab = new PlaceholderTab(uri, panel);
@@ -39,9 +39,9 @@ async function openArchive(bundles: BundleView, tab: PlaceholderTab): Promise<vo
 
 async function openDecoded(slices: Slices, tab: PlaceholderTab): Promise<void> {
   const { uri } = tab;
-  const source = sourceOf(uri);
+  const source = uriToDecode(uri);
   const isPlainFile = uri.scheme === 'file' && !COMPRESSED.test(uri.path);
-  // This needs no language server.
+  // A text file that only has the name of a binary one opens without starting the language server.
   if (isPlainFile && (await tab.reopenAsText())) return;
   try {
     const answer = await slices.request({ source, at: { line: 0 } });
@@ -75,7 +75,7 @@ class PlaceholderTab {
   }
 
   showMessage(message: string): void {
-    if (!this.closed.isCancellationRequested) this.#panel.webview.html = page(message);
+    if (!this.closed.isCancellationRequested) this.#panel.webview.html = messageHtml(message);
   }
 
   close(): void {
@@ -113,7 +113,7 @@ const COMPRESSED_BINARY =
   /(?<![^/])([^/]*\.pcap(?:ng)?\d*|(?:log|snapshot)\.[0-9a-f]{1,16})\.(?:gz|zst|snappy)$/i;
 
 /** Returns the uri to decode. For a compressed file, that is the file inside it. */
-function sourceOf(uri: vscode.Uri): string {
+function uriToDecode(uri: vscode.Uri): string {
   const name = COMPRESSED_BINARY.exec(uri.path)?.[1];
   if (name === undefined) return uri.toString();
   const { file, inside } = bundleOf(uri.toString()) ?? { file: uri.toString(), inside: [] };
@@ -127,7 +127,7 @@ function isPreview(uri: vscode.Uri): boolean {
   return tab?.isPreview ?? true;
 }
 
-function page(message: string): string {
+function messageHtml(message: string): string {
   const escaped = visibleText(message).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
   return `<!DOCTYPE html><html><head><meta http-equiv="Content-Security-Policy" content="default-src 'none'"></head><body><p>${escaped}</p></body></html>`;
 }
