@@ -11,9 +11,11 @@ async function checkTroubles(log: string, expected: string): Promise<void> {
   const dated = await datedLogOf(log.trimStart());
   const { table } = await readOnce(dated.log, 'scanLog');
   const troubles = findTroubles(rowsOf(table, TROUBLE_KINDS).map((row) => messageOf(row, dated)));
-  const rows = troubles.map(({ is, of, ms, count, at }) => {
-    const more = [of && `server ${of}`, ms && `${ms} ms`, count > 1 && `${count} ×`].filter(Boolean);
-    return `${new Date(at).toISOString().slice(17, 23)}: ${is}${more.length > 0 ? ` (${more.join(', ')})` : ''}\n`;
+  const rows = troubles.map(({ category, learnerId, ms, count, at }) => {
+    const more = [learnerId && `server ${learnerId}`, ms && `${ms} ms`, count > 1 && `${count} ×`].filter(
+      Boolean,
+    );
+    return `${new Date(at).toISOString().slice(17, 23)}: ${category}${more.length > 0 ? ` (${more.join(', ')})` : ''}\n`;
   });
   assert.equal(`\n${rows.join('')}`, expected);
 }

@@ -51,8 +51,8 @@ async function rolesIn(...texts: string[]): Promise<string[]> {
   const periods = rolePeriods(await Promise.all(texts.map(roleHistory)));
   const second = (ms: number): number => (ms - MINUTE) / 1000;
   return periods.map(
-    ({ from, to, role, epoch, serves }) =>
-      `${role} ${second(from)}–${second(to)}${epoch === undefined ? '' : ` epoch ${epoch}`}${serves === undefined ? '' : ` serves ${second(serves)}`}`,
+    ({ from, to, role, epoch, servingFrom }) =>
+      `${role} ${second(from)}–${second(to)}${epoch === undefined ? '' : ` epoch ${epoch}`}${servingFrom === undefined ? '' : ` serves ${second(servingFrom)}`}`,
   );
 }
 

@@ -143,6 +143,6 @@ export interface DiagnosedOutage extends ServerOutage {
 export function firstAtFault(outages: readonly DiagnosedOutage[]): DiagnosedOutage {
   const faults = outages.filter(({ isOwnFault }) => isOwnFault);
   const [earliest = outages[0] as DiagnosedOutage] = faults;
-  const leader = faults.find(({ was }) => was.role === 'leading');
+  const leader = faults.find(({ lostRole }) => lostRole.role === 'leading');
   return leader && leader.from <= earliest.from + leader.server.timeoutMs ? leader : earliest;
 }

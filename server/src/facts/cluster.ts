@@ -46,7 +46,7 @@ export interface Server {
   /** The interval between pings, in ms. */
   readonly pingMs: number;
   /** For a server without a log: how other servers noticed each period in which it was unavailable. */
-  readonly noticed?: ReadonlyMap<RolePeriod, Noticed>;
+  readonly peerReports?: ReadonlyMap<RolePeriod, PeerReport>;
   /** The cluster's omissions. Absent only if the server has no logs to read. */
   readonly omissions?: Omissions;
 }
@@ -55,9 +55,9 @@ export interface Server {
  * How other servers noticed an outage: they timed out waiting for the server, lost their connection to it, saw its process end, or
  * received its election votes.
  */
-export interface Noticed {
+export interface PeerReport {
   readonly how: 'silence' | 'hung-up' | 'ended' | 'looking';
-  readonly by: Server;
+  readonly reporter: Server;
   readonly at: LineLocation;
 }
 
@@ -91,8 +91,8 @@ export interface Cluster {
   /** Servers with logs of their own. */
   readonly servers: readonly Server[];
   /** Servers without logs, inferred from the logs of their peers. */
-  readonly withoutLogs: readonly Server[];
-  /** Servers that have only excerpts. They may also be in `servers` or `withoutLogs`. */
+  readonly serversWithoutLogs: readonly Server[];
+  /** Servers that have only excerpts. They may also be in `servers` or `serversWithoutLogs`. */
   readonly excerptServers: readonly Server[];
   /** The leaders that servers followed, inferred from votes. Not needed if all servers have complete logs. */
   readonly followed: ReadonlyMap<RolePeriod, Followed>;
@@ -127,11 +127,11 @@ export function periodAt({ periods }: Server, at: Instant): RolePeriod | undefin
   return period && at <= period.to ? period : undefined;
 }
 
-/** Whether a server answers clients in a role, starting at {@link RolePeriod.serves}. */
-export const isServing = ({ role, serves, beganBefore, isSplitBrain }: RolePeriod): boolean =>
+/** Whether a server answers clients in a role, starting at {@link RolePeriod.servingFrom}. */
+export const isServing = ({ role, servingFrom, beganBefore, isSplitBrain }: RolePeriod): boolean =>
   (role === 'standalone' && !isSplitBrain) ||
   ((role === 'following' || role === 'leading' || role === 'observing') &&
-    (serves !== undefined || beganBefore === true));
+    (servingFrom !== undefined || beganBefore === true));
 
 /** Whether no log shows a server starting, so that the logs may be windows cut from longer ones. */
 export const mayBeCut = ({ servers }: Cluster): boolean =>

@@ -4,8 +4,8 @@ import { type Cluster, isVoter, type Server } from './cluster.ts';
 
 /** Returns a cluster's quorum rules: majority, weights and groups, oracle, observers and reconfiguration. */
 export const quorumsOf = cached(
-  ({ servers, withoutLogs, voters, ensemble }: Cluster): Quorums<QuorumMember> => {
-    const known = [...servers, ...withoutLogs];
+  ({ servers, serversWithoutLogs, voters, ensemble }: Cluster): Quorums<QuorumMember> => {
+    const known = [...servers, ...serversWithoutLogs];
     const unnamed = Math.max(0, voters - known.filter(isVoter).length);
     return new Quorums<QuorumMember>(
       [...known, ...Array.from({ length: unnamed }, () => ({ myid: undefined, periods: [] }))],

@@ -66,7 +66,7 @@ export async function readCluster(
           writersOf(ensemble.roster.factsByLog.get(datedLog.log.uri)?.facts ?? []).length > 1;
         // An excerpt may also hold what the leader wrote about this server.
         for (const trouble of isMixed ? [] : troubles)
-          if (trouble.of === undefined || trouble.of !== node.myid) read.push(trouble);
+          if (trouble.learnerId === undefined || trouble.learnerId !== node.myid) read.push(trouble);
       } catch (error) {
         control.signal?.throwIfAborted();
         omissions.add(t('{0}: cannot be read: {1}.', nameOf(datedLog.log.uri), readingProblem(error)));
@@ -91,7 +91,7 @@ export async function readCluster(
       hasOnlyExcerpts: hasOnlyExcerpts(member),
       gcLogs: byProcess(logs).own,
       troubles,
-      pauses: troubles.filter(({ is }) => is === 'paused'),
+      pauses: troubles.filter(({ category }) => category === 'paused'),
       timeoutMs: tick * (syncLimit?.value ?? USUAL.syncLimit),
       pingMs: tick / 2,
       omissions,
@@ -105,7 +105,7 @@ export async function readCluster(
     control,
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
   );
-  const withoutLogs = fromPeers.withoutLogs.map((server) => {
+  const serversWithoutLogs = fromPeers.serversWithoutLogs.map((server) => {
     const sparseServer = sparse.find(({ myid }) => myid === server.myid);
     return sparseServer
       ? {
@@ -119,15 +119,15 @@ export async function readCluster(
   });
   const size = Math.max(
     real.filter((member) => withLogs.length === 0 || isServer(member)).length,
-    servers.length + withoutLogs.length,
+    servers.length + serversWithoutLogs.length,
   );
   const complete: Cluster = {
     name: ensemble.name,
     ...fromPeers,
-    withoutLogs,
+    serversWithoutLogs,
     excerptServers: sparse,
     size,
-    voters: size - [...servers, ...withoutLogs].filter((server) => !isVoter(server)).length,
+    voters: size - [...servers, ...serversWithoutLogs].filter((server) => !isVoter(server)).length,
     span: spanOf([...servers, ...sparse], excerptLogs.excerpts, ensemble),
     omissions,
     ensemble,
@@ -137,7 +137,7 @@ export async function readCluster(
   if (sparse.length === 0) return { all: complete, complete };
   // The complete logs of others show more of a server's roles than its own excerpt does.
   const inferred = sparse.map((server) => {
-    const periods = withoutLogs.find(({ myid }) => myid === server.myid)?.periods ?? [];
+    const periods = serversWithoutLogs.find(({ myid }) => myid === server.myid)?.periods ?? [];
     return periods.length > 0 ? { ...server, periods } : server;
   });
   const all: Cluster = {
@@ -145,7 +145,7 @@ export async function readCluster(
     servers: [...fromPeers.servers, ...inferred].sort(
       (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
     ),
-    withoutLogs: withoutLogs.filter((server) => !server.hasOnlyExcerpts),
+    serversWithoutLogs: serversWithoutLogs.filter((server) => !server.hasOnlyExcerpts),
   };
   return { all, complete };
 }

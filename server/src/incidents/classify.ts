@@ -66,14 +66,14 @@ const isReportable = ({ outages }: OutageGroup): boolean =>
 function stillOutAt(group: OutageGroup, all: readonly DiagnosedOutage[]): DiagnosedOutage[] {
   // A log that ends with an exit may only be older than the others. A leader that then lacks followers confirms it.
   const hasLeaderLackedFollowers = group.outages.some(
-    ({ was, isOwnFault }) => was.role === 'leading' && !isOwnFault,
+    ({ lostRole, isOwnFault }) => lostRole.role === 'leading' && !isOwnFault,
   );
   return all.filter(
     (outage) =>
       outage.from < group.from &&
       (outage.to > group.from || (hasLeaderLackedFollowers && hasExited(outage))) &&
       outage.server.logs.length > 0 &&
-      !outage.by.isSilence &&
+      !outage.nextRole.startsAtLastRecord &&
       !outage.dropout &&
       !group.outages.some(({ server }) => server === outage.server),
   );
@@ -94,19 +94,21 @@ function incidentFrom(
   // Two servers, one of them without a log, are rarely the whole ensemble.
   const isPair = cluster.voters === 2 && cluster.servers.length < 2 && first.server.logs.length === 0;
   const isSizeUnknown = isPair
-    ? first.was.role !== 'leading'
-    : isShort && !quorumsOf(cluster).isSizeKnown && outages.every(({ was }) => was.role !== 'leading');
+    ? first.lostRole.role !== 'leading'
+    : isShort &&
+      !quorumsOf(cluster).isSizeKnown &&
+      outages.every(({ lostRole }) => lostRole.role !== 'leading');
   const isQuorumUnknown =
     isSizeUnknown ||
     outages.some(({ isEndUnknown, dropout }) => isEndUnknown ?? dropout) ||
     areOthersUnobserved(outages, cluster);
-  const isHeld = outages.every(({ was }) => cluster.followed.get(was)?.keptLeading === true);
+  const isHeld = outages.every(({ lostRole }) => cluster.followed.get(lostRole)?.keptLeading === true);
   const noWritesMs =
     isQuorumUnknown || isHeld ? 0 : timeWithoutWrites({ from, to }, [...outages, ...stillOut], cluster);
   const kind =
     isShort && !isSizeUnknown
       ? 'quorum-lost'
-      : first.was.role === 'leading'
+      : first.lostRole.role === 'leading'
         ? 'leader-lost'
         : 'follower-lost';
   return {
@@ -145,7 +147,7 @@ function commonSpan(outages: readonly Interval[]): Interval {
 export async function withCommits(incident: FoundIncident, cluster: Cluster): Promise<FoundIncident> {
   const { kind, outages, stillOut, isQuorumUnknown: _unknown, ...rest } = incident;
   const all = [...outages, ...stillOut];
-  if (kind !== 'quorum-lost' || all.some(({ was }) => was.role === 'leading')) return incident;
+  if (kind !== 'quorum-lost' || all.some(({ lostRole }) => lostRole.role === 'leading')) return incident;
   const { from, to } = quorumsOf(cluster).afterStepDown(commonSpan(all));
   // A server that is syncing may complete the quorum just before it logs that it is available.
   const span = { from, to: shift(to, -incident.first.server.pingMs) };
@@ -160,12 +162,14 @@ function areOthersUnobserved(
 ): boolean {
   const isAlone = servers.every((server) => periodsInRole(server, 'standalone').length > 0);
   if (servers.length >= size && (isAlone || voters > 1)) return false;
-  const isLeaderLossObserved = outages.some(({ was, by }) => was.role === 'leading' && by.role === 'looking');
+  const isLeaderLossObserved = outages.some(
+    ({ lostRole, nextRole }) => lostRole.role === 'leading' && nextRole.role === 'looking',
+  );
   return servers.every((server) =>
-    outages.some(({ server: out, by, was, cause }) => {
+    outages.some(({ server: out, nextRole, lostRole, cause }) => {
       if (out !== server) return false;
-      const { keptLeading } = followed.get(was) ?? {};
-      const couldObserve = by.role === 'looking' && cause.pause === undefined && isLeaderLossObserved;
+      const { keptLeading } = followed.get(lostRole) ?? {};
+      const couldObserve = nextRole.role === 'looking' && cause.pause === undefined && isLeaderLossObserved;
       return !couldObserve && keptLeading !== true;
     }),
   );

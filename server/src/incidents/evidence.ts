@@ -58,7 +58,7 @@ function byEventStart(lines: readonly IncidentLine[], { first, outages }: FoundI
   const starts = [first, ...outages].flatMap(({ cause: { pause }, server, from, to }) => [
     ...(pause?.at ? [{ place: pause.at, began: pause.from }] : []),
     ...troublesBetween(server, { from: shift(from, -server.timeoutMs), to: shift(to, server.timeoutMs) })
-      .filter(({ is }) => is === 'disk-slow' || is === 'paused')
+      .filter(({ category }) => category === 'disk-slow' || category === 'paused')
       .map((trouble) => ({ place: trouble, began: shift(trouble.at, -(trouble.ms ?? 0)) })),
   ]);
   return lines
@@ -167,9 +167,11 @@ function whereNoticed(server: Server, found: FoundIncident, cluster: Cluster): E
   const out = new Set(outages.map((outage) => outage.server.myid));
   // A running server learns a moment later that the leader dropped it.
   const span = { from: shift(found.from, -server.pingMs), to: found.to };
-  const signs = troublesBetween(server, span).filter(({ of }) => of !== undefined && out.has(of));
-  const isAboutFirst = ({ of }: TroubleMessage): boolean => of === first.server.myid;
-  const silences = signs.filter(({ is }) => is === 'learner-silence');
+  const signs = troublesBetween(server, span).filter(
+    ({ learnerId }) => learnerId !== undefined && out.has(learnerId),
+  );
+  const isAboutFirst = ({ learnerId }: TroubleMessage): boolean => learnerId === first.server.myid;
+  const silences = signs.filter(({ category }) => category === 'learner-silence');
   const silence = silences.find(isAboutFirst);
   // The connection of a process that ended shows when it did.
   const trouble = silence ?? (first.cause.restart && signs.find(isAboutFirst));
@@ -185,10 +187,10 @@ async function linesOfOthers({ first, outages }: FoundIncident, cluster: Cluster
   for (const outage of outages.filter((other) => other !== first)) {
     const { server, cause } = outage;
     const trouble = leaderLinkOf(outage, cluster).lost;
-    if (trouble?.is.startsWith('leader-') && isSameLine(trouble, cause.evidence[0])) {
-      const similar = losses.get(trouble.is) ?? [];
+    if (trouble?.category.startsWith('leader-') && isSameLine(trouble, cause.evidence[0])) {
+      const similar = losses.get(trouble.category) ?? [];
       if (!similar.some((loss) => loss.server === server))
-        losses.set(trouble.is, [...similar, { server, trouble }]);
+        losses.set(trouble.category, [...similar, { server, trouble }]);
     } else if (others.length < MAX_LINES) others.push(await firstLineOf(outage, cluster));
   }
   const folded = [...losses.values()].map((similar) =>
@@ -199,7 +201,7 @@ async function linesOfOthers({ first, outages }: FoundIncident, cluster: Cluster
 
 /** The deciding line of an outage; else the one with which its server lost its role. */
 async function firstLineOf(
-  { server, cause, by, was, stall }: DiagnosedOutage,
+  { server, cause, nextRole, lostRole, stall }: DiagnosedOutage,
   cluster: Cluster,
 ): Promise<Evidence | undefined> {
   const deciding = cause.evidence[0] ?? (await cause.moreEvidence?.())?.[0];
@@ -207,12 +209,12 @@ async function firstLineOf(
   if (deciding || stall) return deciding;
   const name = serverName(server);
   const title =
-    by.role === 'starting'
+    nextRole.role === 'starting'
       ? t('{0} started', name)
-      : was.role === 'leading'
+      : lostRole.role === 'leading'
         ? t('{0} stepped down as leader', name)
         : t('{0} started a leader election', name);
-  return asEvidence(await lineOfRole(by, cluster), title);
+  return asEvidence(await lineOfRole(nextRole, cluster), title);
 }
 
 const FOLLOWS: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);
@@ -221,7 +223,9 @@ const FOLLOWS: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observin
 async function roleLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
   const { first, outages, from, to } = found;
   // A change of leader after the loss of one follower belongs to another incident.
-  const hasElection = outages.some(({ server, was }) => server !== first.server || !FOLLOWS.has(was.role));
+  const hasElection = outages.some(
+    ({ server, lostRole }) => server !== first.server || !FOLLOWS.has(lostRole.role),
+  );
   const led = (hasElection ? allServers(cluster) : []).flatMap((server) =>
     periodsBegunIn(server, 'leading', { from, to }).map((period) => ({ server, period })),
   );

@@ -30,21 +30,21 @@ const REACTION_MS = 1_500;
  * outages into its group.
  */
 export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Cluster): OutageGroup[] {
-  const groups: { outages: DiagnosedOutage[]; from: Instant; to: Instant; noticedBy: number }[] = [];
+  const groups: { outages: DiagnosedOutage[]; from: Instant; to: Instant; peerReportOf: number }[] = [];
   const sorted = withoutPlanned(outages, cluster).sort((a, b) => a.from - b.from);
   const graceMs = 2 * sorted.reduce((longest, { server }) => Math.max(longest, server.pingMs), 0);
   let recent: typeof groups = [];
   for (const outage of sorted) {
     const to = lastSignOf(outage);
-    const noticedBy = outage.from + outage.server.timeoutMs + REACTION_MS;
-    recent = recent.filter((group) => outage.from <= Math.max(group.to, group.noticedBy + graceMs));
+    const peerReportOf = outage.from + outage.server.timeoutMs + REACTION_MS;
+    recent = recent.filter((group) => outage.from <= Math.max(group.to, group.peerReportOf + graceMs));
     const group = recent.findLast((candidate) => belongsTo(outage, candidate, cluster));
     if (group) {
       group.outages.push(outage);
       group.to = instant(Math.max(group.to, to));
-      if (outage.isOwnFault) group.noticedBy = Math.max(group.noticedBy, noticedBy);
+      if (outage.isOwnFault) group.peerReportOf = Math.max(group.peerReportOf, peerReportOf);
     } else {
-      const started = { outages: [outage], from: outage.from, to, noticedBy };
+      const started = { outages: [outage], from: outage.from, to, peerReportOf };
       groups.push(started);
       recent.push(started);
     }
@@ -62,23 +62,27 @@ const lastLineOf = cached((dropouts: readonly Dropout[]) =>
 
 function belongsTo(
   outage: DiagnosedOutage,
-  group: { readonly outages: readonly DiagnosedOutage[]; readonly to: Instant; readonly noticedBy: number },
+  group: {
+    readonly outages: readonly DiagnosedOutage[];
+    readonly to: Instant;
+    readonly peerReportOf: number;
+  },
   cluster: Cluster,
 ): boolean {
-  const { from, isOwnFault, server, was, cause, dropout } = outage;
+  const { from, isOwnFault, server, lostRole, cause, dropout } = outage;
   // Without an end, only outages that began together are known to overlap.
   if (dropout) return group.outages[0]?.dropout?.simultaneous === dropout.simultaneous;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;
   // A leader may notice that its followers left only after they have a new leader.
   const isLeft =
     (!isOwnFault || isNetworkFault(cause)) &&
-    was.role === 'leading' &&
-    from <= group.noticedBy + 2 * server.pingMs;
-  if (isLeft && group.outages.some((member) => isSameEpoch(member.was, was))) return true;
+    lostRole.role === 'leading' &&
+    from <= group.peerReportOf + 2 * server.pingMs;
+  if (isLeft && group.outages.some((member) => isSameEpoch(member.lostRole, lostRole))) return true;
   if (from > group.to) return false;
   if (group.outages.some((member) => member.server === server && member.to <= from) && isOwnFault)
     return false;
-  if (isLeft || from <= group.noticedBy) return true;
+  if (isLeft || from <= group.peerReportOf) return true;
   const out = group.outages.filter(({ to }) => to >= from).map((other) => other.server);
   if (!isOwnFault && !isQuorumWithout(out, from, cluster)) return true;
   // The followers of a paused leader may notice only when it resumes.
@@ -89,7 +93,7 @@ function belongsTo(
     return true;
   // An observer takes no part in elections, so it may go back to the deposed leader and lose it again.
   const isLeaderOut = group.outages.some(
-    (member) => member.was.role === 'leading' && member.cause.pause && member.to >= from,
+    (member) => member.lostRole.role === 'leading' && member.cause.pause && member.to >= from,
   );
   if (!isOwnFault && !isVoter(server) && isLeaderOut) return true;
   return !isOwnFault && !hasLeaderAt(cluster, from, group.outages);
@@ -103,7 +107,8 @@ export function timeWithoutWrites(
 ): number {
   const leaderless = outages
     .filter(
-      (lost) => lost.was.role === 'leading' && (lost.isOwnFault || !hasLeaderAt(cluster, lost.from, outages)),
+      (lost) =>
+        lost.lostRole.role === 'leading' && (lost.isOwnFault || !hasLeaderAt(cluster, lost.from, outages)),
     )
     .map((lost) => ({ from: lost.from, to: instant(Math.min(span.to, nextLeaderAt(cluster, lost.from))) }));
   const gaps = [...leaderless, ...spansWithoutQuorum(span, outages, cluster)];

@@ -69,7 +69,7 @@ export function recoveryImpact(found: FoundIncident, subject: string | undefined
     };
   if (open.length > 0) return stillOutImpact(open, subject);
   if (
-    first.server.noticed?.get(first.by)?.how === 'looking' &&
+    first.server.peerReports?.get(first.nextRole)?.how === 'looking' &&
     first.isOwnFault &&
     subject !== undefined &&
     !first.cause.pause
@@ -88,7 +88,7 @@ export function recoveryImpact(found: FoundIncident, subject: string | undefined
       sentence: t('{0} joined after {1}.', subject ?? t('All'), span),
     };
   // A standalone server has nothing to rejoin, and a GC log alone shows no rejoin.
-  if (found.stillOut.length > 0 || first.was === first.by || first.was.role === 'standalone')
+  if (found.stillOut.length > 0 || first.lostRole === first.nextRole || first.lostRole.role === 'standalone')
     return { short: t('over after {0}', span), sentence: t('The incident was over after {0}.', span) };
   if (to - from < MIN_NOTICEABLE_MS)
     return subject === undefined
@@ -175,7 +175,7 @@ function stateImpact(state: OutageState, who: string, isPlural: boolean): Impact
 /** A length of time from the start of an incident. It is an upper bound if a process died unnoticed, or lines are missing. */
 function lengthIn({ first }: FoundIncident, ms: number): string {
   if (first.isStartUnknown) return t('at least {0}', formatDuration(ms));
-  if (first.by.isSilence || first.dropout) return t('at most {0}', formatDuration(ms));
+  if (first.nextRole.startsAtLastRecord || first.dropout) return t('at most {0}', formatDuration(ms));
   return isStartInferred(first) ? about(ms) : formatDuration(ms);
 }
 
@@ -200,7 +200,9 @@ function areWritesStillStopped(found: FoundIncident, cluster: Cluster): boolean 
 /** How long writes had been impossible when the logs end. A process that died unnoticed is only known to be gone by its next start. */
 function lengthSoFar(found: FoundIncident, cluster: Cluster): string {
   const { outages, stillOut, noWritesMs } = found;
-  const certain = outages.map((outage) => (outage.by.isSilence ? { ...outage, from: outage.by.to } : outage));
+  const certain = outages.map((outage) =>
+    outage.nextRole.startsAtLastRecord ? { ...outage, from: outage.nextRole.to } : outage,
+  );
   const provenMs = Math.min(noWritesMs, timeWithoutWrites(found, [...certain, ...stillOut], cluster));
   return provenMs < MIN_NOTICEABLE_MS
     ? t('{0}, until the logs end', about(noWritesMs))

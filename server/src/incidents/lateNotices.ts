@@ -22,4 +22,5 @@ export function withoutLateNotices(
 }
 
 /** Two incidents with one pause as their cause both begin with it, so their first lines are compared. */
-const isBefore = (a: FoundIncident, b: FoundIncident): boolean => a.first.by.from < b.first.by.from;
+const isBefore = (a: FoundIncident, b: FoundIncident): boolean =>
+  a.first.nextRole.from < b.first.nextRole.from;

@@ -109,12 +109,12 @@ async function diagnoseWaits(
 }
 
 function isNotableWait(wait: Wait): boolean {
-  const { server, from, to, isOpen, isStartUnknown, shownBy, by } = wait;
+  const { server, from, to, isOpen, isStartUnknown, shownBy, nextRole } = wait;
   if (shownBy === 'nothing') return false;
   if (isOpen ? lastFailure(wait) : failedStarts(wait)[0]) return true;
   if ((isOpen ?? shownBy === 'messages') && failuresIn(server, wait).length > 0) return true;
   if (shownBy === 'messages' && isOpen) return true;
-  if (shownBy === 'roles' && isStartUnknown) return by.beganBefore ?? to - from >= server.timeoutMs;
+  if (shownBy === 'roles' && isStartUnknown) return nextRole.beganBefore ?? to - from >= server.timeoutMs;
   return to - from >= (isOpen ? 2 * server.timeoutMs : STARTING_MS);
 }
 

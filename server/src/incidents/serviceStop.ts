@@ -1,7 +1,7 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { type Cluster, troublesBetween } from '../facts/cluster.ts';
 import { silentSince } from '../facts/links/leaderLink.ts';
-import { noticedBy, type ServerOutage } from '../facts/outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../facts/outages/outages.ts';
 import { instant, shift } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
 
@@ -34,19 +34,23 @@ export function fromServiceStop(group: OutageGroup, cluster: Cluster): OutageGro
 }
 
 /** When a leader last heard from a quorum, if it stepped down after timeouts alone. A connection that was closed may have worked until then. */
-function lastHeardFromQuorum({ server, was, by }: ServerOutage): number | undefined {
-  if (was.role !== 'leading' || by.role !== 'looking') return undefined;
+function lastHeardFromQuorum({ server, lostRole, nextRole }: ServerOutage): number | undefined {
+  if (lostRole.role !== 'leading' || nextRole.role !== 'looking') return undefined;
   const { timeoutMs, pingMs } = server;
   const losses = troublesBetween(server, {
-    from: shift(by.from, -timeoutMs - 2 * pingMs),
-    to: by.from,
-  }).filter(({ is }) => is === 'learner-silence' || is === 'learner-hung-up');
+    from: shift(nextRole.from, -timeoutMs - 2 * pingMs),
+    to: nextRole.from,
+  }).filter(({ category }) => category === 'learner-silence' || category === 'learner-hung-up');
   const last = losses.at(-1);
-  if (!last || by.from - last.at > 2 * pingMs || losses.some(({ is }) => is === 'learner-hung-up'))
+  if (
+    !last ||
+    nextRole.from - last.at > 2 * pingMs ||
+    losses.some(({ category }) => category === 'learner-hung-up')
+  )
     return undefined;
-  return Math.max(last.at - timeoutMs, was.serves ?? was.from);
+  return Math.max(last.at - timeoutMs, lostRole.servingFrom ?? lostRole.from);
 }
 
 /** Whether the start of an outage was calculated from a timeout. It is then off by up to one ping interval. */
 export const isStartInferred = (outage: DiagnosedOutage): boolean =>
-  !outage.cause.pause && (outage.from < outage.by.from || noticedBy(outage)?.how === 'silence');
+  !outage.cause.pause && (outage.from < outage.nextRole.from || peerReportOf(outage)?.how === 'silence');

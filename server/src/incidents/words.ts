@@ -92,7 +92,7 @@ function leadSentences(found: FoundIncident, similar: readonly DiagnosedOutage[]
             stuck.servers.length === 1 &&
             similar.length === 0 &&
             cause.detail === undefined &&
-            first.was.role !== 'leading'
+            first.lostRole.role !== 'leading'
           ? t('Before that, it {0}.', verbPhrase)
           : t('Before that, {0} {1}.', uncapitalised(who), verbPhrase),
     ];
@@ -275,7 +275,7 @@ function otherServerSentences(
   const unlike = faults.filter((outage) => !similar.includes(outage) && kind !== 'flapping');
   const atFault = new Set([first, ...faults].map(({ server }) => server));
   const deposed = outages.find(
-    ({ was, server }) => kind === 'quorum-lost' && was.role === 'leading' && !atFault.has(server),
+    ({ lostRole, server }) => kind === 'quorum-lost' && lostRole.role === 'leading' && !atFault.has(server),
   )?.server;
   const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
   const causes = unlike.map((outage) => sentenceOf(capitalised(serverName(outage.server)), outage));
@@ -283,7 +283,7 @@ function otherServerSentences(
     deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
     affected.length === 0 || first.dropout
       ? undefined
-      : first.was.role === 'leading' || kind === 'quorum-lost'
+      : first.lostRole.role === 'leading' || kind === 'quorum-lost'
         ? t('{0} lost the leader.', capitalised(formatServerList(affected)))
         : t('{0} also dropped out.', capitalised(formatServerList(affected))),
     restartedText(
@@ -320,13 +320,13 @@ function stillOutText({ stillOut, from }: FoundIncident): string | undefined {
 }
 
 /** `Server 4 (leader) and servers 1 and 2`. */
-function subject({ server, was }: DiagnosedOutage, others: readonly Server[]): string {
-  if (was.role === 'leading') {
+function subject({ server, lostRole }: DiagnosedOutage, others: readonly Server[]): string {
+  if (lostRole.role === 'leading') {
     const leader = t('{0} (leader)', capitalised(serverName(server)));
     return others.length === 0 ? leader : t('{0} and {1}', leader, formatServerList(others));
   }
   const names = capitalised(formatServerList([server, ...others]));
-  return was.role === 'observing' && others.length === 0 ? t('{0} (observer)', names) : names;
+  return lostRole.role === 'observing' && others.length === 0 ? t('{0} (observer)', names) : names;
 }
 
 const distinctServers = (outages: readonly DiagnosedOutage[]): Server[] => [

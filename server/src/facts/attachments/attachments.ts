@@ -80,8 +80,8 @@ export function reportUnassigned({ label }: Pick<AttachedFile, 'label'>, cluster
     );
 }
 
-const everyServer = ({ servers, withoutLogs, excerptServers }: Cluster): Server[] =>
-  [...servers, ...excerptServers, ...withoutLogs].filter(
+const everyServer = ({ servers, serversWithoutLogs, excerptServers }: Cluster): Server[] =>
+  [...servers, ...excerptServers, ...serversWithoutLogs].filter(
     (server, index, all) => all.findIndex(({ node }) => node === server.node) === index,
   );
 

@@ -64,8 +64,12 @@ async function lastRecordTime({ logs }: Server): Promise<Instant | undefined> {
 }
 
 /** What a process printed into the server's log after its last record: `# java.lang.OutOfMemoryError`. */
-export const outputAtEnd = cached(({ server, by, from }: ServerOutage) =>
-  printedBetween(server, by.silentSince ?? from, by.role === 'down' && by.to > from ? by.to : from),
+export const outputAtEnd = cached(({ server, nextRole, from }: ServerOutage) =>
+  printedBetween(
+    server,
+    nextRole.silentSince ?? from,
+    nextRole.role === 'down' && nextRole.to > from ? nextRole.to : from,
+  ),
 );
 
 /** The console output of a server that is down when the logs end. One that is running got past whatever its start script printed. */

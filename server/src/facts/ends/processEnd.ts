@@ -8,7 +8,7 @@ import { lineEnd } from '../../reading/records/block.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { troublesAtStart } from '../outages/failures.ts';
-import { isInOwnLog, noticedBy, type ServerOutage } from '../outages/outages.ts';
+import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { pauseUntil } from '../pauses/serverPauses.ts';
 import { nextPeriod, periodsBegunIn } from '../roles/periods.ts';
 import { silentSinceFor, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
@@ -36,12 +36,12 @@ const TOGETHER_MS = 1_000;
 /** Finds out how the process ended; undefined if it kept running. */
 export const processEndOf = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<ProcessEnd | undefined> => {
-    const { server, by, from } = outage;
-    if (noticedBy(outage)) {
+    const { server, nextRole, from } = outage;
+    if (peerReportOf(outage)) {
       const down = nextPeriod(server, 'down', from);
       return down && down.from - from <= TOGETHER_MS ? { how: 'unclear' } : undefined;
     }
-    if (!isInOwnLog(outage) || (by.role !== 'down' && by.role !== 'starting')) return undefined;
+    if (!isInOwnLog(outage) || (nextRole.role !== 'down' && nextRole.role !== 'starting')) return undefined;
     // A second process that found its port taken ended only itself.
     const failure = troublesAtStart(outage, 'out-of-memory', 'failed', 'disk-failed', 'disk-full').find(
       ({ text }) => !text.includes('BindException'),
@@ -52,12 +52,17 @@ export const processEndOf = cached(
 );
 
 async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
-  const { server, was, by, from } = outage;
+  const { server, lostRole, nextRole, from } = outage;
   // A JVM that ends before this one was available, or after the next start, is another one.
-  const span = { from: instant(Math.max(was.from, from - 2_000)), to: by.role === 'down' ? by.to : from };
+  const span = {
+    from: instant(Math.max(lostRole.from, from - 2_000)),
+    to: nextRole.role === 'down' ? nextRole.to : from,
+  };
   const jvmEnd = await endInGcLog(
     server,
-    by.role === 'down' && by === server.periods.at(-1) ? { ...span, to: shift(outage.to, 2_000) } : span,
+    nextRole.role === 'down' && nextRole === server.periods.at(-1)
+      ? { ...span, to: shift(outage.to, 2_000) }
+      : span,
   );
   if (typeof jvmEnd === 'object') return { how: 'stopped', jvmEnd };
   if (jvmEnd === 'abrupt') return { how: 'killed' };
@@ -66,19 +71,20 @@ async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
 
 /** Finds out whether the others had timed out waiting for a process before it ended. */
 async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise<Partial<ProcessEnd>> {
-  const { server, by, from, was } = outage;
-  const lastGivenUp = witnessBefore(by.to, server, cluster)?.trouble.at ?? -Infinity;
-  if (lastGivenUp < was.from && !was.beganBefore) return {};
+  const { server, nextRole, from, lostRole } = outage;
+  const lastGivenUp = witnessBefore(nextRole.to, server, cluster)?.trouble.at ?? -Infinity;
+  if (lastGivenUp < lostRole.from && !lostRole.beganBefore) return {};
   const pause = await pauseUntil(from, server, cluster);
   const witness = witnessAfter(pause?.from ?? from, server, cluster);
-  if (!witness || witness.trouble.at > by.to) return {};
+  if (!witness || witness.trouble.at > nextRole.to) return {};
   if (pause && witness.trouble.at <= from) return { pause, timeout: witness.trouble };
-  return by.isSilence ? { silentSince: instant(Math.max(from, silentSinceFor(witness))) } : {};
+  return nextRole.startsAtLastRecord ? { silentSince: instant(Math.max(from, silentSinceFor(witness))) } : {};
 }
 
 /** Whether the log reports the end of its process. Otherwise only the next start shows it. */
-export const logsItsEnd = ({ server, by }: ServerOutage): boolean =>
-  by.role === 'down' && !periodsBegunIn(server, 'starting', by).some(({ at }) => at === by.at);
+export const logsItsEnd = ({ server, nextRole }: ServerOutage): boolean =>
+  nextRole.role === 'down' &&
+  !periodsBegunIn(server, 'starting', nextRole).some(({ at }) => at === nextRole.at);
 
 /**
  * Finds the heap summary that a JVM prints on exit. Returns `abrupt` if there is none, and undefined if no GC

@@ -55,7 +55,7 @@ export const reportedEndOf = cached(
     const downs = periodsInRole(server, 'down');
     const down = downs[bisect(downs.length, (index) => (downs[index]?.to ?? Infinity) >= from)];
     // Without connections that closed, the process ended somewhere between its last line and the next start.
-    const isGap = down?.isSilence === true && down.silentSince === undefined;
+    const isGap = down?.startsAtLastRecord === true && down.silentSince === undefined;
     const span = { from, to: isGap ? down.to : from };
     const loggedEnds = await endsInOwnLog(outage);
     const others: EndReport[] = [];

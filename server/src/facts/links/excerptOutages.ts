@@ -70,16 +70,18 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
   const span = { from: shift(first.at, -MAX_DROPOUT_GAP_MS), to: shift(first.at, LONG_OUTAGE_MS) };
   return only(
     cluster.excerptServers.filter((server) => {
-      const next = troublesBetween(server, span).find(({ is }) => /^(?:leader|learner)-/.test(is));
-      return next?.is === 'learner-hung-up' && isWarnLog(next.uri, cluster);
+      const next = troublesBetween(server, span).find(({ category }) =>
+        /^(?:leader|learner)-/.test(category),
+      );
+      return next?.category === 'learner-hung-up' && isWarnLog(next.uri, cluster);
     }),
   );
 }
 
-function accountsFor({ server, was, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
+function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
   const slackMs = server.timeoutMs + MAX_DROPOUT_GAP_MS;
   const isSame = myid !== undefined && myid === server.myid;
-  if (!isSame && was.role !== 'leading' && myid !== undefined && server.myid !== undefined) return false;
+  if (!isSame && lostRole.role !== 'leading' && myid !== undefined && server.myid !== undefined) return false;
   const end = isSame || to - from < LONG_OUTAGE_MS ? to : from;
   // The leader may time out after the server has already rejoined over a new connection.
   return at >= from - slackMs && at <= Math.max(end + MAX_DROPOUT_GAP_MS, from + slackMs);
@@ -160,9 +162,9 @@ const namedOnlyInExcerpts = cached((_cluster: Cluster) => new Map<number | strin
 const serverOf = (
   myid: number | undefined,
   node: string | undefined,
-  { servers, withoutLogs }: Cluster,
+  { servers, serversWithoutLogs }: Cluster,
 ): Server | undefined =>
-  [...servers, ...withoutLogs].find((server) =>
+  [...servers, ...serversWithoutLogs].find((server) =>
     myid === undefined ? server.node === node : server.myid === myid,
   );
 
@@ -184,8 +186,8 @@ function outageOf(
     server,
     from: at,
     to: end ?? at,
-    was: { role, from: at, to: at },
-    by: { role: 'looking', from: at, to: end ?? at },
+    lostRole: { role, from: at, to: at },
+    nextRole: { role: 'looking', from: at, to: end ?? at },
     dropout: {
       line: leaderLines[0] ?? learnerLines[0],
       isConnectFailed: learnerLines[0]?.is === 'connect-failed',

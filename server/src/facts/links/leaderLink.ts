@@ -19,10 +19,10 @@ export interface LeaderLink {
 }
 
 export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): LeaderLink => {
-  const leaderWentOn = cluster.followed.get(outage.was)?.keptLeading;
+  const leaderWentOn = cluster.followed.get(outage.lostRole)?.keptLeading;
   if (!isInOwnLog(outage)) return { leaderWentOn };
   // A diagnosed outage begins with its fault, before the lines that report it.
-  const logged = { ...outage, from: instant(Math.max(outage.from, outage.by.from)) };
+  const logged = { ...outage, from: instant(Math.max(outage.from, outage.nextRole.from)) };
   const leader = leaderOf(logged, cluster);
   const losses = troublesAtStart(
     logged,
@@ -31,18 +31,18 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
     'learner-silence',
     'learner-hung-up',
   );
-  const cut = losses.find(({ is }) => is !== 'learner-hung-up');
+  const cut = losses.find(({ category }) => category !== 'learner-hung-up');
   const leaderTimeout = cut && leader && givenUpBy(leader, outage, cut.at);
   return { leader, lost: leaderTimeout ? cut : losses[0], leaderTimeout, leaderWentOn };
 });
 
 /** When a learner and its leader stopped hearing each other, if a timeout on either side ended their connection. */
 export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | undefined {
-  const { server, was } = outage;
+  const { server, lostRole } = outage;
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
-  const servedFrom = was.beganBefore ? -Infinity : (was.serves ?? was.from);
+  const servedFrom = lostRole.beganBefore ? -Infinity : (lostRole.servingFrom ?? lostRole.from);
   // A timeout that is shorter than the leader's ping interval expires on a healthy link.
-  const hasMissedPings = lost?.is === 'leader-silence' && server.timeoutMs > (leader ?? server).pingMs;
+  const hasMissedPings = lost?.category === 'leader-silence' && server.timeoutMs > (leader ?? server).pingMs;
   const starts = [
     ...(hasMissedPings ? [lost.at - server.timeoutMs] : []),
     ...(leader && leaderTimeout ? [leaderTimeout.at - leader.timeoutMs] : []),
@@ -67,18 +67,18 @@ export const retransmissionsBefore = (
 /** A leader may log that it leads a little after its followers do, in ms. */
 const JOINING_MS = 2_000;
 
-function leaderOf({ was, from, server }: ServerOutage, { servers }: Cluster): Server | undefined {
-  if (was.role !== 'following' && was.role !== 'observing') return undefined;
+function leaderOf({ lostRole, from, server }: ServerOutage, { servers }: Cluster): Server | undefined {
+  if (lostRole.role !== 'following' && lostRole.role !== 'observing') return undefined;
   return servers.find(
     (other) =>
       other !== server &&
       other.periods.some(
         (period) =>
           period.role === 'leading' &&
-          period.from <= (was.serves ?? was.from) + JOINING_MS &&
+          period.from <= (lostRole.servingFrom ?? lostRole.from) + JOINING_MS &&
           (period.from <= from || period.beganBefore === true) &&
           period.to >= from - other.timeoutMs &&
-          (period.epoch === undefined || was.epoch === undefined || period.epoch === was.epoch),
+          (period.epoch === undefined || lostRole.epoch === undefined || period.epoch === lostRole.epoch),
       ),
   );
 }
@@ -86,14 +86,14 @@ function leaderOf({ was, from, server }: ServerOutage, { servers }: Cluster): Se
 /** The leader's nearest timeout on a server. One from before the server last joined was about an earlier connection. */
 const givenUpBy = (
   leader: Server,
-  { server: { myid }, was }: ServerOutage,
+  { server: { myid }, lostRole }: ServerOutage,
   at: Instant,
 ): TroubleMessage | undefined =>
   troublesBetween(leader, { from: shift(at, -2 * leader.timeoutMs), to: shift(at, 2 * leader.timeoutMs) })
     .filter(
       (trouble) =>
-        trouble.is === 'learner-silence' &&
-        trouble.of === myid &&
-        (was.beganBefore ?? trouble.at >= was.from),
+        trouble.category === 'learner-silence' &&
+        trouble.learnerId === myid &&
+        (lostRole.beganBefore ?? trouble.at >= lostRole.from),
     )
     .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at))[0];

@@ -45,13 +45,13 @@ export function withoutPortProbes(
   const { members, addresses } = ensemble;
   const knowsAllHosts =
     members.length > 1 && members.every(({ node }) => node.addresses.some((host) => /^[\d.]+$|:/.test(host)));
-  const strangerOf = ({ of, address }: TroubleMessage): string | undefined => {
-    if (of !== undefined || address === undefined || !knowsAllHosts) return undefined;
+  const strangerOf = ({ learnerId, address }: TroubleMessage): string | undefined => {
+    if (learnerId !== undefined || address === undefined || !knowsAllHosts) return undefined;
     const host = hostIn(address);
     return host === undefined || isLoopback(host) || addresses.serverAt(address) ? undefined : host;
   };
   const byHost = listsBy(
-    troubles.filter(({ is }) => is === 'learner-hung-up'),
+    troubles.filter(({ category }) => category === 'learner-hung-up'),
     strangerOf,
   );
   byHost.delete(undefined);
@@ -59,6 +59,7 @@ export function withoutPortProbes(
   const hasServerZero = ensemble.memberWithId(0) !== undefined;
   return troubles.filter(
     (trouble) =>
-      !probes.has(trouble) && (hasServerZero || trouble.of !== 0 || !trouble.is.startsWith('learner-')),
+      !probes.has(trouble) &&
+      (hasServerZero || trouble.learnerId !== 0 || !trouble.category.startsWith('learner-')),
   );
 }

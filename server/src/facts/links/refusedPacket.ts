@@ -16,8 +16,8 @@ export function refusedPacket(
   const { leader } = leaderLinkOf(outage, cluster);
   const around = { from: shift(from, -NEAR_MS), to: shift(from, NEAR_MS) };
   const refusal = [
-    ...troublesBetween(server, around).filter(({ is }) => is === 'leader-hung-up'),
-    ...(leader ? troublesBetween(leader, around).filter(({ of }) => of === server.myid) : []),
+    ...troublesBetween(server, around).filter(({ category }) => category === 'leader-hung-up'),
+    ...(leader ? troublesBetween(leader, around).filter(({ learnerId }) => learnerId === server.myid) : []),
   ].find(({ text }) => LENGTH.test(text));
   return refusal && { refusal, bytes: Number(LENGTH.exec(refusal.text)?.[1]) };
 }

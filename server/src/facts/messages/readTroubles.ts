@@ -41,9 +41,9 @@ export async function readTroubles(
   const troubles = withoutPortProbes(findTroubles(rows.map((row) => messageOf(row, dated))), ensemble);
   // A learner that connected before the log begins is identified by its address alone.
   return troubles.map((trouble) =>
-    trouble.of !== undefined || trouble.address === undefined
+    trouble.learnerId !== undefined || trouble.address === undefined
       ? trouble
-      : { ...trouble, of: ensemble.addresses.serverAt(trouble.address)?.myid },
+      : { ...trouble, learnerId: ensemble.addresses.serverAt(trouble.address)?.myid },
   );
 }
 

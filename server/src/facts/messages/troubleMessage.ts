@@ -4,7 +4,7 @@ import { type LogMessage, loggedText, type MessageKind, type ScannedKind } from 
  * What a message says about its server or a peer. `silence` is a timeout waiting for a learner or the leader;
  * `hung-up` is a closed connection to one of them; `paused` is a pause of the server's own process.
  */
-export type TroubleKind =
+export type TroubleCategory =
   | 'learner-silence'
   | 'learner-hung-up'
   | 'leader-silence'
@@ -21,9 +21,9 @@ export type TroubleKind =
 
 /** A message that reports a lost connection, a pause or a failure. Its `text` includes its exception. */
 export interface TroubleMessage extends LogMessage {
-  readonly is: TroubleKind;
+  readonly category: TroubleCategory;
   /** The id of the learner that it is about. */
-  readonly of: number | undefined;
+  readonly learnerId: number | undefined;
   /** The address of that learner, if its id is not logged. */
   readonly address: string | undefined;
   /** Set if that learner left a write unacknowledged. It may have answered pings meanwhile. */
@@ -37,7 +37,7 @@ export const DISK_FULL = /No space left on device|Disk quota exceeded|not enough
 const DISK_ERROR =
   /Input\/output error|Read-only file system|Stale (?:NFS )?file handle|Structure needs cleaning|SyncFailedException/;
 
-function kindOfFailure(message: LogMessage): TroubleKind {
+function failureCategory(message: LogMessage): TroubleCategory {
   const text = loggedText(message);
   if (DISK_FULL.test(text)) return 'disk-full';
   if (text.includes('OutOfMemoryError')) return 'out-of-memory';
@@ -46,17 +46,22 @@ function kindOfFailure(message: LogMessage): TroubleKind {
 
 const timedOut = ({ fields }: LogMessage): boolean => String(fields['exception']).includes('Read timed out');
 
-const FAILURES: ReadonlySet<TroubleKind> = new Set(['failed', 'disk-failed', 'disk-full', 'out-of-memory']);
+const FAILURES: ReadonlySet<TroubleCategory> = new Set([
+  'failed',
+  'disk-failed',
+  'disk-full',
+  'out-of-memory',
+]);
 /** A process exits within this time after a failure, in ms. */
 const EXITING_MS = 5_000;
 
 /** Whether the failure that leads to an exit was logged already. */
 function hasJustFailed({ at }: LogMessage, before: readonly TroubleMessage[]): boolean {
-  const last = before.findLast((trouble) => FAILURES.has(trouble.is) || at - trouble.at > EXITING_MS);
+  const last = before.findLast((trouble) => FAILURES.has(trouble.category) || at - trouble.at > EXITING_MS);
   return last !== undefined && Math.abs(at - last.at) <= EXITING_MS;
 }
 
-type TroubleMeaning = (message: LogMessage, before: readonly TroubleMessage[]) => TroubleKind | undefined;
+type TroubleMeaning = (message: LogMessage, before: readonly TroubleMessage[]) => TroubleCategory | undefined;
 
 const MEANINGS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind ? TroubleMeaning : never } = {
   'leader-lost-learner': (message) => (timedOut(message) ? 'learner-silence' : 'learner-hung-up'),
@@ -78,13 +83,13 @@ const MEANINGS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind ? Tr
   'too-many-connections': () => 'too-many-clients',
   'too-many-connections-of-client': () => 'too-many-clients',
   'session-expired': () => 'sessions-expired',
-  'commit-mismatch': kindOfFailure,
-  'critical-thread-died': kindOfFailure,
-  'database-unreadable': kindOfFailure,
-  'start-failed': kindOfFailure,
-  'truncating-failed': kindOfFailure,
-  'unexpected-packet-from-leader': kindOfFailure,
-  'unrecoverable-error': kindOfFailure,
+  'commit-mismatch': failureCategory,
+  'critical-thread-died': failureCategory,
+  'database-unreadable': failureCategory,
+  'start-failed': failureCategory,
+  'truncating-failed': failureCategory,
+  'unexpected-packet-from-leader': failureCategory,
+  'unrecoverable-error': failureCategory,
 };
 
 /** The kinds that show which learner a leader lost. */
@@ -112,16 +117,16 @@ export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] 
     if (kind === 'learner-connected' && typeof peerMyid === 'number' && thread !== undefined)
       learners.set(thread, peerMyid);
     if (kind === 'learner-socket-closing' || kind === 'learner-goodbye') nameLearner(troubles, message);
-    const is = kind && MEANINGS[kind]?.(message, troubles);
-    if (!is) continue;
+    const category = kind && MEANINGS[kind]?.(message, troubles);
+    if (!category) continue;
     // A log is searched in parts, which may split the expiries of one second.
-    const expiry = is === 'sessions-expired' ? troubles[lastExpiry] : undefined;
+    const expiry = category === 'sessions-expired' ? troubles[lastExpiry] : undefined;
     if (expiry && at >= expiry.at && at - expiry.at < 1_000) {
       troubles[lastExpiry] = { ...expiry, count: expiry.count + count };
       continue;
     }
-    if (is === 'sessions-expired') lastExpiry = troubles.length;
-    troubles.push(troubleOf(is, message, learners.get(thread)));
+    if (category === 'sessions-expired') lastExpiry = troubles.length;
+    troubles.push(troubleOf(category, message, learners.get(thread)));
   }
   return troubles;
 }
@@ -129,10 +134,14 @@ export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] 
 /** Longer than the warning about a slow fsync. */
 const MAX_TEXT = 240;
 
-function troubleOf(is: TroubleKind, message: LogMessage, learner: number | undefined): TroubleMessage {
+function troubleOf(
+  category: TroubleCategory,
+  message: LogMessage,
+  learner: number | undefined,
+): TroubleMessage {
   const { uri, line, byteOffset, at, kind, level, fields, exceptions, count } = message;
   const { address, durationMs, timeoutMs } = fields;
-  const isAboutLearner = is === 'learner-silence' || is === 'learner-hung-up';
+  const isAboutLearner = category === 'learner-silence' || category === 'learner-hung-up';
   const ms = durationMs ?? timeoutMs;
   const text = loggedText(message);
   return {
@@ -146,8 +155,8 @@ function troubleOf(is: TroubleKind, message: LogMessage, learner: number | undef
     fields,
     exceptions,
     count,
-    is,
-    of: isAboutLearner ? learner : undefined,
+    category,
+    learnerId: isAboutLearner ? learner : undefined,
     address: isAboutLearner && learner === undefined && typeof address === 'string' ? address : undefined,
     lacksAck: kind === 'learner-transaction-timeout' || undefined,
     ms: typeof ms === 'number' ? ms : undefined,
@@ -163,10 +172,11 @@ const MAX_AT_ONCE = 8;
 function nameLearner(troubles: TroubleMessage[], { at, fields: { peerMyid, address } }: LogMessage): void {
   for (let index = Math.max(0, troubles.length - MAX_AT_ONCE); index < troubles.length; index++) {
     const loss = troubles[index];
-    if (!loss?.is.startsWith('learner-') || loss.of !== undefined || at - loss.at > 1_000) continue;
+    if (!loss?.category.startsWith('learner-') || loss.learnerId !== undefined || at - loss.at > 1_000)
+      continue;
     if (loss.address !== undefined && address !== undefined && loss.address !== address) continue;
     troubles[index] =
-      typeof peerMyid === 'number' ? { ...loss, of: peerMyid } : { ...loss, address: String(address) };
+      typeof peerMyid === 'number' ? { ...loss, learnerId: peerMyid } : { ...loss, address: String(address) };
     return;
   }
 }

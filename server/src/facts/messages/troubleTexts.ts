@@ -27,7 +27,7 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
       !servers.includes(server) && periodAt(server, shift(first.trouble.at, -1))?.role === 'leading',
   );
   const leaderName = leader && serverName(leader);
-  switch (first.trouble.is) {
+  switch (first.trouble.category) {
     case 'learner-silence':
       return troubles.every(({ lacksAck }) => lacksAck)
         ? t('{0} (leader) timed out waiting for an ACK from {1}', serverList, learnersOf(troubles, cluster))
@@ -72,7 +72,7 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
 }
 
 function learnersOf(troubles: readonly TroubleMessage[], { servers }: Cluster): string {
-  const ids = new Set(troubles.map(({ of }) => of));
+  const ids = new Set(troubles.map(({ learnerId }) => learnerId));
   const known = servers.filter(({ myid }) => myid !== undefined && ids.has(myid));
   return known.length > 0
     ? formatServerList(known)

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cluster } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import { readCluster } from '../readCluster.ts';
-import { noticedBy, outagesOf, withoutTheEnd } from './outages.ts';
+import { peerReportOf, outagesOf, withoutTheEnd } from './outages.ts';
 
 const clusters = new WeakMap<Ensemble, Cluster>();
 
@@ -38,9 +38,9 @@ export async function findAbsences(
   const absences = new Map<number | undefined, Absence>();
   if (!cluster) return absences;
   for (const { server, isOpen } of withoutTheEnd(cluster.servers.flatMap(outagesOf), cluster)) {
-    const { myid, periods, noticed, timeoutMs } = server;
+    const { myid, periods, peerReports, timeoutMs } = server;
     const last = periods.at(-1);
-    const how = last && noticed?.get(last)?.how;
+    const how = last && peerReports?.get(last)?.how;
     if (last && isOpen && (how === 'ended' || how === 'silence'))
       absences.set(myid, {
         from: shift(last.from, how === 'ended' ? 0 : timeoutMs),
@@ -59,13 +59,13 @@ export async function withInferredRoles(
 ): Promise<Member> {
   const cluster = await clusterOf(snapshot, await snapshot.ensemble(control.signal), control);
   const server = cluster?.servers.find(({ node }) => node === member.node.name);
-  if (!cluster || !server || !withoutTheEnd(outagesOf(server), cluster).some(noticedBy)) return member;
+  if (!cluster || !server || !withoutTheEnd(outagesOf(server), cluster).some(peerReportOf)) return member;
   const periods = server.periods.map((period): RolePeriod => {
-    const { by, how } = server.noticed?.get(period) ?? {};
-    if (!by) return period;
+    const { reporter, how } = server.peerReports?.get(period) ?? {};
+    if (!reporter) return period;
     // A server that fell silent may never have looked for a leader.
     const role = how === 'silence' ? 'down' : period.role;
-    return { ...period, role, note: t('out of the quorum, as the log of {0} shows', serverName(by)) };
+    return { ...period, role, note: t('out of the quorum, as the log of {0} shows', serverName(reporter)) };
   });
   return { ...member, periods };
 }

@@ -22,14 +22,14 @@ const LOGGING_MS = 1_000;
 
 /** Restores the start of an outage whose first lines were lost, as in a rotation, from the logged length of the election that ended it. */
 export async function withUnloggedElection(outage: ServerOutage): Promise<ServerOutage> {
-  const { server, was, by, from } = outage;
-  if (!isInOwnLog(outage) || by.role === 'down' || by.role === 'starting') return outage;
+  const { server, lostRole, nextRole, from } = outage;
+  if (!isInOwnLog(outage) || nextRole.role === 'down' || nextRole.role === 'starting') return outage;
   const [result] = await messagesOf(server, ['election-won', 'election-decided'], outage);
   const tookMs = result?.fields['durationMs'];
   if (!result || typeof tookMs !== 'number') return outage;
   const began = shift(result.at, -tookMs);
-  if (began > from - LOGGING_MS || began < (was.serves ?? was.from)) return outage;
-  return { ...outage, from: began, by: { ...by, role: 'looking', from: began, to: result.at } };
+  if (began > from - LOGGING_MS || began < (lostRole.servingFrom ?? lostRole.from)) return outage;
+  return { ...outage, from: began, nextRole: { ...nextRole, role: 'looking', from: began, to: result.at } };
 }
 
 /** The first warning of an election: it usually names the address that was not reached. */

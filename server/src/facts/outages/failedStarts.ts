@@ -7,7 +7,7 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
 import type { ServerOutage } from './outages.ts';
 
-const FAILURES: ReadonlySet<TroubleMessage['is']> = new Set([
+const FAILURES: ReadonlySet<TroubleMessage['category']> = new Set([
   'failed',
   'disk-failed',
   'disk-full',
@@ -17,7 +17,7 @@ const FAILURES: ReadonlySet<TroubleMessage['is']> = new Set([
 /** The first failure of each failed start during an outage. */
 export const failedStarts = ({ server, from, to }: ServerOutage): TroubleMessage[] =>
   periodsBegunIn(server, 'starting', { from, to }).flatMap(
-    (start) => troublesBetween(server, start).find(({ is }) => FAILURES.has(is)) ?? [],
+    (start) => troublesBetween(server, start).find(({ category }) => FAILURES.has(category)) ?? [],
   );
 
 /** Whether a server is still out, and its last start failed. */
@@ -36,7 +36,8 @@ export function failedJoins({ server, from, to }: ServerOutage): TroubleMessage[
   const failures = periodsBegunIn(server, 'following', { from, to })
     .filter((period) => period.to <= to && isFailedFollowAttempt(period, server))
     .flatMap(
-      (period) => troublesBetween(server, period).findLast(({ is }) => is.startsWith('leader-')) ?? [],
+      (period) =>
+        troublesBetween(server, period).findLast(({ category }) => category.startsWith('leader-')) ?? [],
     );
   return failures.length < MIN_TRIES ? [] : failures;
 }
@@ -49,12 +50,12 @@ export const isFailedFollowAttempt = (period: RolePeriod, { timeoutMs }: Server)
 const ENDING_MS = 2_000;
 
 /** The failure with which a process exited, while its server was unavailable for another cause. */
-export function failureMeanwhile({ server, by, from, to }: ServerOutage): TroubleMessage | undefined {
-  if (by.role === 'down' || by.role === 'starting') return undefined;
+export function failureMeanwhile({ server, nextRole, from, to }: ServerOutage): TroubleMessage | undefined {
+  if (nextRole.role === 'down' || nextRole.role === 'starting') return undefined;
   const down = periodsBegunIn(server, 'down', { from, to }).find((period) => period.from > from);
-  if (!down || down.isSilence) return undefined;
+  if (!down || down.startsAtLastRecord) return undefined;
   const ending = { from: instant(Math.max(from + 1, down.from - ENDING_MS)), to: down.from };
-  return troublesBetween(server, ending).find(({ is }) => FAILURES.has(is));
+  return troublesBetween(server, ending).find(({ category }) => FAILURES.has(category));
 }
 
 /** The last failure that kept a server from coming back. */

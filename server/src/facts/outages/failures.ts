@@ -1,6 +1,6 @@
 import { instant, type Interval, shift } from '../../log/instant.ts';
 import { troublesBetween } from '../cluster.ts';
-import type { TroubleMessage, TroubleKind } from '../messages/troubleMessage.ts';
+import type { TroubleMessage, TroubleCategory } from '../messages/troubleMessage.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
 import { isInOwnLog, type ServerOutage } from './outages.ts';
 
@@ -9,29 +9,37 @@ export const NEAR_MS = 2_000;
 
 /** The time in which an error can be the cause of an outage. */
 export function onsetOf(outage: ServerOutage): Interval {
-  const { server, was, by, from, to } = outage;
+  const { server, lostRole, nextRole, from, to } = outage;
   const isOwn = isInOwnLog(outage);
   // An error after which the server became available again is not the cause.
-  const availableFrom = was.role === 'unknown' || was.beganBefore ? -Infinity : (was.serves ?? was.from);
+  const availableFrom =
+    lostRole.role === 'unknown' || lostRole.beganBefore ? -Infinity : (lostRole.servingFrom ?? lostRole.from);
   // Nor is the error of a second process.
-  const ownFrom = was.hasSecondStart && by.isSilence ? from : availableFrom;
+  const ownFrom = lostRole.hasSecondStart && nextRole.startsAtLastRecord ? from : availableFrom;
   return {
     from: instant(Math.max(ownFrom, from - NEAR_MS - (isOwn ? server.timeoutMs : 0))),
     // An error of the next process is not the cause.
-    to: instant(isOwn ? Math.min(to, from + 1_000, by.role === 'down' ? by.to : Infinity) : from + NEAR_MS),
+    to: instant(
+      isOwn ? Math.min(to, from + 1_000, nextRole.role === 'down' ? nextRole.to : Infinity) : from + NEAR_MS,
+    ),
   };
 }
 
 /** Finds the errors of some kinds that a server logged as its outage began, in time order. */
-export const troublesAtStart = (outage: ServerOutage, ...kinds: readonly TroubleKind[]): TroubleMessage[] =>
-  outage.stall ? [] : troublesBetween(outage.server, onsetOf(outage)).filter(({ is }) => kinds.includes(is));
+export const troublesAtStart = (
+  outage: ServerOutage,
+  ...kinds: readonly TroubleCategory[]
+): TroubleMessage[] =>
+  outage.stall
+    ? []
+    : troublesBetween(outage.server, onsetOf(outage)).filter(({ category }) => kinds.includes(category));
 
 /** Whether the outage began with silence on an open connection, so that more than one port was cut. */
-export function beganWithSilence({ server, from, to, was }: ServerOutage): boolean {
+export function beganWithSilence({ server, from, to, lostRole }: ServerOutage): boolean {
   const isRestart = periodsBegunIn(server, 'starting', { from, to }).length > 0;
   const span = { from: shift(from, -server.timeoutMs), to: shift(from, server.timeoutMs) };
   return (
-    (was.role === 'leading' && !isRestart) ||
-    troublesBetween(server, span).some(({ is }) => is.endsWith('-silence'))
+    (lostRole.role === 'leading' && !isRestart) ||
+    troublesBetween(server, span).some(({ category }) => category.endsWith('-silence'))
   );
 }

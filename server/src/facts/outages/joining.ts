@@ -32,20 +32,24 @@ function waitByRoles(server: Server): Wait | undefined {
   const periods = server.periods.slice(first?.role === 'unknown' ? 1 : 0);
   const serving = periods.find(isServing);
   const before = serving ? periods.slice(0, periods.indexOf(serving)) : periods;
-  const [by, last] = [before[0], before.at(-1)];
-  if (!first || !by || !last || before.some(({ role }) => role === 'unknown')) return undefined;
+  const [nextRole, last] = [before[0], before.at(-1)];
+  if (!first || !nextRole || !last || before.some(({ role }) => role === 'unknown')) return undefined;
   if (outagesOf(server).some(({ from }) => from <= last.to)) return undefined;
   // The lines just before the first role, or before the exit, often say what is wrong.
   const from =
-    by === second && by.from - first.from < timeoutMs && by.role !== 'starting' ? first.from : by.from;
+    nextRole === second && nextRole.from - first.from < timeoutMs && nextRole.role !== 'starting'
+      ? first.from
+      : nextRole.from;
   const wait: Wait = {
     server,
-    was: { role: 'unknown', from, to: from },
-    by,
+    lostRole: { role: 'unknown', from, to: from },
+    nextRole,
     from,
-    to: serving?.serves ?? last.to,
+    to: serving?.servingFrom ?? last.to,
     shownBy: 'roles',
-    ...(by.role !== 'starting' && by.role !== 'down' && from === first.from && { isStartUnknown: true }),
+    ...(nextRole.role !== 'starting' &&
+      nextRole.role !== 'down' &&
+      from === first.from && { isStartUnknown: true }),
   };
   // Some versions and log levels never say that a server is available in its role.
   const tries = before.filter(({ role }) => ACTIVE_ROLES.has(role));
@@ -165,8 +169,8 @@ async function waitsByMessages(server: Server, { span }: Cluster): Promise<Wait[
     return [
       {
         server,
-        was: { role: 'unknown', from, to: from },
-        by: { role: failures.length > 0 ? 'down' : 'looking', from, to },
+        lostRole: { role: 'unknown', from, to: from },
+        nextRole: { role: failures.length > 0 ? 'down' : 'looking', from, to },
         from,
         to,
         shownBy: isShown ? 'messages' : 'nothing',

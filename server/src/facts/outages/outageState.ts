@@ -5,10 +5,10 @@ import type { Server } from '../cluster.ts';
 export type OutageState = 'down' | 'outside' | 'read-only' | 'standalone';
 
 /** The state of a server in one period of an outage. */
-export function stateOf({ noticed }: Server, period: RolePeriod | undefined): OutageState {
+export function stateOf({ peerReports }: Server, period: RolePeriod | undefined): OutageState {
   if (!period || period.role === 'down' || period.role === 'starting') return 'down';
   if (period.isSplitBrain) return 'standalone';
   if (period.role === 'read-only') return 'read-only';
-  const how = noticed?.get(period)?.how;
+  const how = peerReports?.get(period)?.how;
   return how === 'ended' || how === 'silence' ? 'down' : 'outside';
 }

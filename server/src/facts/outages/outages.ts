@@ -5,7 +5,7 @@ import {
   type Cluster,
   isServing,
   mayBeCut,
-  type Noticed,
+  type PeerReport,
   type Server,
   type ServerPause,
   troublesBetween,
@@ -18,9 +18,9 @@ import { isQuorum } from '../quorum.ts';
 export interface ServerOutage extends Interval {
   readonly server: Server;
   /** The role it lost. */
-  readonly was: RolePeriod;
+  readonly lostRole: RolePeriod;
   /** The state that followed: `looking`, `down`. */
-  readonly by: RolePeriod;
+  readonly nextRole: RolePeriod;
   /** True if the logs end before it is available again. */
   readonly isOpen?: true;
   /**
@@ -46,42 +46,43 @@ export interface ServerOutage extends Interval {
 }
 
 /** How other servers noticed an outage that the server's own log does not show. */
-export const noticedBy = ({ server, by }: ServerOutage): Noticed | undefined => server.noticed?.get(by);
+export const peerReportOf = ({ server, nextRole }: ServerOutage): PeerReport | undefined =>
+  server.peerReports?.get(nextRole);
 
 /** Whether the server's own complete log shows that it lost its role. */
 export const isInOwnLog = (outage: ServerOutage): boolean =>
-  !noticedBy(outage) && !outage.dropout && !outage.stall;
+  !peerReportOf(outage) && !outage.dropout && !outage.stall;
 
 /** The periods in which a server was unavailable after it had been available. */
 export function outagesOf(server: Server): ServerOutage[] {
   const outages: ServerOutage[] = [];
-  let was: RolePeriod | undefined;
+  let lostRole: RolePeriod | undefined;
   let started: { readonly from: Instant; readonly by: RolePeriod } | undefined;
   for (const [index, period] of server.periods.entries()) {
     if (!isServing(period)) {
       // Nothing is known about a range that was not read.
       if (period.role === 'unknown')
-        [was, started] = [
+        [lostRole, started] = [
           ranUntilDown(period, server.periods[index + 1], server) ? period : undefined,
           undefined,
         ];
-      else if (was && !started) started = { from: period.from, by: period };
+      else if (lostRole && !started) started = { from: period.from, by: period };
       continue;
     }
-    const serves = period.serves ?? period.from;
-    if (was && (started || serves > period.from))
+    const serves = period.servingFrom ?? period.from;
+    if (lostRole && (started || serves > period.from))
       outages.push({
         server,
         from: started?.from ?? period.from,
         to: serves,
-        was,
-        by: started?.by ?? period,
+        lostRole,
+        nextRole: started?.by ?? period,
       });
-    [was, started] = [period, undefined];
+    [lostRole, started] = [period, undefined];
   }
   const last = server.periods.at(-1);
-  if (was && started && last)
-    outages.push({ server, from: started.from, to: last.to, was, by: started.by, isOpen: true });
+  if (lostRole && started && last)
+    outages.push({ server, from: started.from, to: last.to, lostRole, nextRole: started.by, isOpen: true });
   return outages;
 }
 
@@ -110,30 +111,31 @@ export function withoutTheEnd(outages: readonly ServerOutage[], cluster: Cluster
 }
 
 /** Whether a server's own log shows it running without a role for longer than it takes to stop an ensemble. */
-const keepsLogging = ({ server, by, from, to }: ServerOutage): boolean =>
-  !server.noticed?.has(by) && to - from > Math.max(server.timeoutMs, 2 * COLLECTING_MS);
+const keepsLogging = ({ server, nextRole, from, to }: ServerOutage): boolean =>
+  !server.peerReports?.has(nextRole) && to - from > Math.max(server.timeoutMs, 2 * COLLECTING_MS);
 
 /** The errors in a span that end a process, or its part in the ensemble. */
 export const failuresIn = (server: Server, span: Interval): TroubleMessage[] =>
-  troublesBetween(server, span).filter(({ is }) =>
-    /^(?:failed|disk-failed|disk-full|out-of-memory)$/.test(is),
+  troublesBetween(server, span).filter(({ category }) =>
+    /^(?:failed|disk-failed|disk-full|out-of-memory)$/.test(category),
   );
 
 /** Whether the only log is a window around the loss of the leader, with no sign of a shutdown. */
-const isInWindow = ({ server, was }: ServerOutage, cluster: Cluster): boolean =>
+const isInWindow = ({ server, lostRole }: ServerOutage, cluster: Cluster): boolean =>
   cluster.servers.length === 1 &&
   cluster.servers[0] === server &&
-  was.role !== 'leading' &&
+  lostRole.role !== 'leading' &&
   mayBeCut(cluster) &&
   server.periods.at(-1)?.role !== 'down';
 
 /** Marks the end of an outage as unknown if logs that may be cut end within one timeout of the line that shows the dropout. */
 export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, cluster: Cluster): Outage {
-  const { server, by, isOpen } = outage;
+  const { server, nextRole, isOpen } = outage;
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
   if (!mayBeCut(cluster)) return outage;
   // A server that was silent dropped out one timeout before others logged it.
-  const loggedAt = by.from + (server.noticed?.get(by)?.how === 'silence' ? server.timeoutMs : 0);
+  const loggedAt =
+    nextRole.from + (server.peerReports?.get(nextRole)?.how === 'silence' ? server.timeoutMs : 0);
   const end = cluster.span?.to ?? Infinity;
   return end - loggedAt < server.timeoutMs ? { ...outage, isEndUnknown: true } : outage;
 }
@@ -141,17 +143,20 @@ export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, clus
 /** Whether the leader's log ends soon after a server connected, and the leader had timed out on its earlier attempts. */
 function mayStillBeJoining(outage: ServerOutage, { servers, span }: Cluster): boolean {
   const { server, to } = outage;
-  if (!noticedBy(outage) || (span?.to ?? Infinity) - to > 2 * server.timeoutMs) return false;
+  if (!peerReportOf(outage) || (span?.to ?? Infinity) - to > 2 * server.timeoutMs) return false;
   const drops = servers.flatMap((leader) => troublesBetween(leader, outage));
-  return drops.filter(({ is, of }) => is === 'learner-silence' && of === server.myid).length > 1;
+  return (
+    drops.filter(({ category, learnerId }) => category === 'learner-silence' && learnerId === server.myid)
+      .length > 1
+  );
 }
 
 /** Whether another log continues for a while or, since quiet servers log nothing more, a majority was still available. */
 function othersContinue({ server, from }: ServerOutage, cluster: Cluster): boolean {
-  const { servers, withoutLogs } = cluster;
+  const { servers, serversWithoutLogs } = cluster;
   const others = servers.filter((other) => other !== server);
   if (others.some(({ periods }) => (periods.at(-1)?.to ?? -Infinity) > from + COLLECTING_MS)) return true;
-  const joined = withoutLogs.filter(({ periods }) => (periods.at(-1)?.from ?? -Infinity) > from);
+  const joined = serversWithoutLogs.filter(({ periods }) => (periods.at(-1)?.from ?? -Infinity) > from);
   const serving = [...others, ...joined].filter(({ periods }) => {
     const last = periods.at(-1);
     // A server whose log shows no role would have logged losing it.
@@ -163,7 +168,9 @@ function othersContinue({ server, from }: ServerOutage, cluster: Cluster): boole
 /** Whether any server timed out waiting for another around an outage. None does while all are stopped. */
 function hasTimedOut({ server: { timeoutMs, pingMs }, from }: ServerOutage, { servers }: Cluster): boolean {
   const span = { from: shift(from, -4 * pingMs), to: shift(from, timeoutMs + pingMs) };
-  return servers.some((server) => troublesBetween(server, span).some(({ is }) => is.endsWith('-silence')));
+  return servers.some((server) =>
+    troublesBetween(server, span).some(({ category }) => category.endsWith('-silence')),
+  );
 }
 
 /** Logs that are collected one after the other end at different moments. */

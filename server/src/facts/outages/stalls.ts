@@ -31,7 +31,7 @@ export async function findStalls(cluster: Cluster, known: readonly ServerOutage[
     if (to - from < server.timeoutMs || (hasServerLogs && server.myid === undefined)) continue;
     if ([...known, ...stalls].some((outage) => explainsOutage(pause, outage))) continue;
     const period = { from, to, role: 'unknown' } as const;
-    stalls.push({ server, from, to, was: period, by: period, stall: { pause } });
+    stalls.push({ server, from, to, lostRole: period, nextRole: period, stall: { pause } });
   }
   return stalls;
 }
@@ -39,10 +39,10 @@ export async function findStalls(cluster: Cluster, known: readonly ServerOutage[
 /** A leader that froze together with followers can keep its role: they are back before it counts them. */
 async function leadersFrozenToo(cluster: Cluster, known: readonly ServerOutage[]): Promise<ServerOutage[]> {
   const stalls: ServerOutage[] = [];
-  for (const { server: follower, from: at, was } of known) {
+  for (const { server: follower, from: at, lostRole } of known) {
     const leader = leadershipAt(cluster, at - follower.timeoutMs);
     // One that steps down has an outage of its own.
-    if (was.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;
+    if (lostRole.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;
     const { server } = leader;
     const before = { from: shift(at, -server.timeoutMs), to: shift(at, -server.pingMs) };
     if (
@@ -54,7 +54,14 @@ async function leadersFrozenToo(cluster: Cluster, known: readonly ServerOutage[]
     const period = pause && periodAt(server, pause.from);
     const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
     if (period && pause.to - pause.from > server.timeoutMs && period.to > pause.to + keptMs)
-      stalls.push({ server, from: pause.from, to: pause.to, was: period, by: period, stall: { pause } });
+      stalls.push({
+        server,
+        from: pause.from,
+        to: pause.to,
+        lostRole: period,
+        nextRole: period,
+        stall: { pause },
+      });
   }
   return stalls;
 }
@@ -75,11 +82,12 @@ async function stallsOfStandalone(server: Server): Promise<ServerOutage[]> {
     if (period?.role !== 'standalone' || to - from < 4 * pingMs) return;
     // Each monitor reports the same pause, and a pause prolongs the fsync that it interrupts.
     if (!stalls.some((other) => other.from < to && from < other.to))
-      stalls.push({ server, from, to, was: period, by: period, stall });
+      stalls.push({ server, from, to, lostRole: period, nextRole: period, stall });
   };
   for (const pause of await gcPausesOf(server)) add(pause, { pause });
   for (const pause of reportedPauses(server, { from: first.from, to: last.to })) add(pause, { pause });
   for (const fsync of troubles)
-    if (fsync.is === 'disk-slow') add({ from: shift(fsync.at, -(fsync.ms ?? 0)), to: fsync.at }, { fsync });
+    if (fsync.category === 'disk-slow')
+      add({ from: shift(fsync.at, -(fsync.ms ?? 0)), to: fsync.at }, { fsync });
   return stalls.sort((a, b) => a.from - b.from);
 }

@@ -12,7 +12,7 @@ export function isStuck(outage: ServerOutage, cluster: Cluster): boolean {
   if (!isOpen || isEndUnknown || isDown(server)) return false;
   // A server that was started again is not waiting for its own start. For any other, a peer without a log may be the one that is missing.
   return periodsBegunIn(server, 'starting', outage).length > 0
-    ? isQuorumWithout([...cluster.servers, ...cluster.withoutLogs].filter(isDown), to, cluster)
+    ? isQuorumWithout([...cluster.servers, ...cluster.serversWithoutLogs].filter(isDown), to, cluster)
     : isQuorum(
         cluster.servers.filter((other) => !isDown(other)),
         to,

@@ -31,8 +31,8 @@ const MAX_BLOCKS = 4;
 
 /** Finds whether the heap was full as an outage began. */
 export const findFullHeap = cached(async (outage: ServerOutage): Promise<FullHeap | undefined> => {
-  const { server, by, from, to } = outage;
-  const until = by.role === 'down' ? by.to : Math.min(to, from + NEAR_MS);
+  const { server, nextRole, from, to } = outage;
+  const until = nextRole.role === 'down' ? nextRole.to : Math.min(to, from + NEAR_MS);
   const heaps = await fullHeapsOf(server, instant(until));
   return heaps.find((heap) => heap.to >= from - server.timeoutMs - NEAR_MS);
 });

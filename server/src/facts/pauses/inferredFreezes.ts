@@ -111,26 +111,26 @@ function loggedWhileAwaited(
 /** A server that is cut off times out as well. A learner that froze finds the leader's pings in its socket instead. */
 function timedOutToo(server: Server, { to }: LogSilence, { other, trouble }: Witness): boolean {
   // On a lossy link, the leader's last packets still arrive after it gave up.
-  const maxLaterMs = trouble.is === 'learner-silence' ? 2 * server.timeoutMs : 2 * other.pingMs;
+  const maxLaterMs = trouble.category === 'learner-silence' ? 2 * server.timeoutMs : 2 * other.pingMs;
   return to - trouble.at <= maxLaterMs && timedOutAt(server, to);
 }
 
 /** A learner logs nothing while it receives a snapshot, and the leader gives up after initLimit. */
-function wasSyncing(server: Server, { from }: LogSilence, { is, at }: TroubleMessage): boolean {
+function wasSyncing(server: Server, { from }: LogSilence, { category, at }: TroubleMessage): boolean {
   const period = periodAt(server, shift(from, 1));
-  if (is !== 'learner-silence' || !period || period.role === 'leading') return false;
-  return !isServing(period) || (period.serves ?? period.from) > at;
+  if (category !== 'learner-silence' || !period || period.role === 'leading') return false;
+  return !isServing(period) || (period.servingFrom ?? period.from) > at;
 }
 
 /** A leader that froze for longer than the timeout loses all its learners. */
 function keptOtherLearners(
   server: Server,
   { to }: LogSilence,
-  { is, at }: TroubleMessage,
+  { category, at }: TroubleMessage,
   { servers }: Cluster,
 ): boolean {
   const until = at + 2 * server.pingMs;
-  if (is !== 'leader-silence' || to <= until) return false;
+  if (category !== 'leader-silence' || to <= until) return false;
   return servers.some((other) => {
     const period = other.hasOnlyExcerpts ? undefined : periodAt(other, shift(at, -server.timeoutMs));
     if (period?.role !== 'following' || !isServing(period)) return false;
@@ -154,7 +154,7 @@ function inferFromLateLoss(server: Server, silence: LogSilence, cluster: Cluster
   const lateMs = silence.to - loss.at - 4 * pingMs;
   // A leader that is silent for others may have kept pinging this one, unless that timed out as well.
   const isLate =
-    loss.is === 'leader-silence' ? lateMs > 0 && timedOutAt(server, silence.to) : lateMs > timeoutMs;
+    loss.category === 'leader-silence' ? lateMs > 0 && timedOutAt(server, silence.to) : lateMs > timeoutMs;
   const how = t('its log is silent, although it should have timed out waiting for the leader');
   return isLate ? { from: loss.at, how, isLowerBound: true } : undefined;
 }
@@ -169,7 +169,7 @@ function inferFromVotes(
   cluster: Cluster,
 ): Inference | undefined {
   if (to - from < server.timeoutMs || periodAt(server, from)?.role !== 'leading') return undefined;
-  const looking = cluster.withoutLogs.filter(({ periods }) =>
+  const looking = cluster.serversWithoutLogs.filter(({ periods }) =>
     periods.some((period) => period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS),
   );
   if (isQuorumWithout(looking, to, cluster)) return undefined;
@@ -189,19 +189,19 @@ const AT_ONCE_MS = 100;
 export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage): boolean =>
   lacksAck === true &&
   troublesBetween(server, { from: shift(at, -AT_ONCE_MS), to: shift(at, AT_ONCE_MS) }).some(
-    ({ is }) => is === 'leader-hung-up',
+    ({ category }) => category === 'leader-hung-up',
   );
 
 /** Whether a learner found its connection closed just as the leader timed out. A freeze would have had to end at that very moment. */
-const noticedTimeout = (server: Server, { is, at, lacksAck }: TroubleMessage): boolean =>
-  is === 'learner-silence' &&
+const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
+  category === 'learner-silence' &&
   lacksAck !== true &&
   troublesBetween(server, { from: shift(at, -AT_ONCE_MS), to: shift(at, RESUME_MS) }).some(
-    (trouble) => trouble.is === 'leader-hung-up',
+    (trouble) => trouble.category === 'leader-hung-up',
   );
 
 /** Whether a server itself timed out waiting for others when it logged again, or just after. */
 const timedOutAt = (server: Server, at: Instant): boolean =>
   troublesBetween(server, { from: shift(at, -SLACK_MS), to: shift(at, 3 * server.pingMs) }).some(
-    ({ is }) => is === 'leader-silence' || is === 'learner-silence',
+    ({ category }) => category === 'leader-silence' || category === 'learner-silence',
   );

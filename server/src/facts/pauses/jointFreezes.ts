@@ -69,7 +69,8 @@ function wasConnected(learner: SilentServer, leader: SilentServer): boolean {
   const dropped = troublesBetween(leader.server, { from: learner.from, to: shift(leader.to, -RESUME_MS) });
   const { myid } = learner.server;
   return (
-    since <= learner.from && !dropped.some(({ is, of = myid }) => is.startsWith('learner-') && of === myid)
+    since <= learner.from &&
+    !dropped.some(({ category, learnerId = myid }) => category.startsWith('learner-') && learnerId === myid)
   );
 }
 

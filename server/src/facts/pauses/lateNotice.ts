@@ -3,7 +3,7 @@ import { type Instant, instant, type Interval, shift } from '../../log/instant.t
 import { type Cluster, type Server, type ServerPause, troublesBetween } from '../cluster.ts';
 import { isWarnLog, wasJoiningAt } from '../links/warnLogs.ts';
 import { messagesOf } from '../messages/messages.ts';
-import { noticedBy, type ServerOutage } from '../outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { timingsOf } from '../setup/timings.ts';
 import { silencesIn } from './logSilences.ts';
 
@@ -34,11 +34,15 @@ export async function freezeByLateNotice(
   const silence = await warningGapAt(timedOut, server, cluster);
   if (!silence || silence.from > unheard + pingMs + SLACK_MS) return undefined;
   const lateMs = silence.to - timedOut;
-  const isLeader = outage.was.role === 'leading';
+  const isLeader = outage.lostRole.role === 'leading';
   // A running leader may also give up on its learners at its next ping, without an error.
   if (lateMs <= SLACK_MS + (isLeader ? pingMs : 0) || lateMs > MAX_FREEZE_MS) return undefined;
   const resumed = { from: silence.to, to: shift(silence.to, 2 * pingMs + SLACK_MS) };
-  if (troublesBetween(server, resumed).some(({ is }) => is.endsWith('-silence') || is === 'disk-slow'))
+  if (
+    troublesBetween(server, resumed).some(
+      ({ category }) => category.endsWith('-silence') || category === 'disk-slow',
+    )
+  )
     return undefined;
   const losses = await messagesOf(
     server,
@@ -59,11 +63,12 @@ export async function freezeByLateNotice(
 
 /** When the other end first timed out waiting for the server of an outage. */
 function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
-  const { server, was, by, dropout } = outage;
-  const noticed = noticedBy(outage);
-  if (noticed) return noticed.how === 'silence' ? shift(by.from, noticed.by.timeoutMs) : undefined;
+  const { server, lostRole, nextRole, dropout } = outage;
+  const noticed = peerReportOf(outage);
+  if (noticed)
+    return noticed.how === 'silence' ? shift(nextRole.from, noticed.reporter.timeoutMs) : undefined;
   const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) =>
-    was.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
+    lostRole.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
   );
   return lines?.find(({ is }) => is === 'timeout' || is === 'no-ack')?.at;
 }

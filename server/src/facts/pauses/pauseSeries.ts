@@ -39,7 +39,7 @@ function keptRole({ server, from, to }: ServerPause): boolean {
   const period = periodAt(server, from);
   // A log that shows no role shows no election either.
   if (period?.role === 'unknown' && server.periods.length === 1) return to - from < 4 * server.pingMs;
-  if (!period || !isServing(period) || (period.serves ?? period.from) > from) return false;
+  if (!period || !isServing(period) || (period.servingFrom ?? period.from) > from) return false;
   if (period.role === 'standalone') return to - from < 4 * server.pingMs;
   return period === server.periods.at(-1) || period.to > to + 4 * server.pingMs;
 }

@@ -149,14 +149,14 @@ export async function silencesOf(
 
 /** Whether something else explains why a log is silent: the server waits for its leader, or its freeze was found already. */
 function isExplained(
-  { servers, withoutLogs }: Cluster,
+  { servers, serversWithoutLogs }: Cluster,
   server: Server,
   silence: LogSilence,
   silent: ReadonlyMap<Server, readonly LogSilence[]>,
   found: readonly ServerPause[],
 ): boolean {
   const rolePeriod = periodAt(server, silence.from);
-  if (!rolePeriod || !isServing(rolePeriod) || (rolePeriod.serves ?? rolePeriod.from) >= silence.to)
+  if (!rolePeriod || !isServing(rolePeriod) || (rolePeriod.servingFrom ?? rolePeriod.from) >= silence.to)
     return true;
   if (found.some((pause) => pause.server === server && overlap(pause, silence) > 0)) return true;
   if (rolePeriod.role === 'leading' || rolePeriod.role === 'standalone') return false;
@@ -166,8 +166,8 @@ function isExplained(
     ...(leader ? (silent.get(leader) ?? []) : []),
     ...found.filter((pause) => pause.server === leader),
   ];
-  const isLost = withoutLogs.some(({ noticed }) =>
-    [...(noticed?.entries() ?? [])].some(
+  const isLost = serversWithoutLogs.some(({ peerReports }) =>
+    [...(peerReports?.entries() ?? [])].some(
       ([{ from }, { how }]) => how === 'silence' && Math.abs(from - silence.from) < server.timeoutMs,
     ),
   );

@@ -58,10 +58,10 @@ const CLOCK_TOLERANCE_MS = 1_000;
 const FAILING_MS = 200;
 
 export const joinLogOf = cached(async (outage: ServerOutage, cluster: Cluster): Promise<JoinLog> => {
-  const { server, was, from, to } = outage;
+  const { server, lostRole, from, to } = outage;
   // A log may begin with a failed attempt to follow, just before the role ends.
   const ownMessages = await messagesOf(server, KINDS, {
-    from: was.beganBefore ? shift(from, -FAILING_MS) : from,
+    from: lostRole.beganBefore ? shift(from, -FAILING_MS) : from,
     to,
   });
   const others: Message[][] = [];

@@ -28,7 +28,7 @@ export const stalledSyncs = cached(async (outage: ServerOutage, cluster: Cluster
     if (connects.some((next) => next.at > at && next.at < end.at - SENDING_MS)) continue;
     // A leader without a quorum makes its learners wait too.
     const period = periodAt(leader, at);
-    if (!period || !isServing(period) || (period.serves ?? at) > at || period.to < end.at - SENDING_MS)
+    if (!period || !isServing(period) || (period.servingFrom ?? at) > at || period.to < end.at - SENDING_MS)
       continue;
     const span = { from: at, to: shift(at, SENDING_MS) };
     const [sent] = await messagesOf(leader, ['sending-diff', 'sending-snapshot'], span);

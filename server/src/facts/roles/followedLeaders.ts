@@ -91,7 +91,8 @@ function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeri
   const [first] = periods;
   const period = periods.findLast(({ from }) => from < at - LATE_MS) ?? (first?.beganBefore && first);
   // A process may have ended, or fallen silent, just before others lost it.
-  const before = period?.role === 'down' && period.isSilence ? periods[periods.indexOf(period) - 1] : period;
+  const before =
+    period?.role === 'down' && period.startsAtLastRecord ? periods[periods.indexOf(period) - 1] : period;
   return before?.role ?? 'unknown';
 }
 

@@ -22,7 +22,7 @@ export async function inferFromPeers(
   logged: readonly Server[],
   control: TaskControl,
   reconfiguredAt: readonly number[] = [],
-): Promise<Pick<Cluster, 'servers' | 'withoutLogs' | 'followed'>> {
+): Promise<Pick<Cluster, 'servers' | 'serversWithoutLogs' | 'followed'>> {
   const servers = await mapConcurrently(logged, 1, (server) => untilDropped(server, logged, control));
   const unlogged = members.flatMap(({ node, periods }) =>
     node.myid !== undefined && periods.length === 0 ? [{ node: node.name, myid: node.myid }] : [],
@@ -37,7 +37,7 @@ export async function inferFromPeers(
     (server) =>
       beginsAfter(losses.first, server) || lostUnknownRole(server) || endsBefore(losses.last, server),
   );
-  if (haveAllLogs && partial.length === 0) return { servers, withoutLogs: [], followed: new Map() };
+  if (haveAllLogs && partial.length === 0) return { servers, serversWithoutLogs: [], followed: new Map() };
   const peers: Peer[] = [];
   const all = [...servers, ...unlogged.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
@@ -54,7 +54,7 @@ export async function inferFromPeers(
   const continued = await mapConcurrently(servers, 1, (server) =>
     partial.includes(server) ? withPeriodsOutsideLog(server, peers) : server,
   );
-  if (haveAllLogs) return { servers: continued, withoutLogs: [], followed: new Map() };
+  if (haveAllLogs) return { servers: continued, serversWithoutLogs: [], followed: new Map() };
   const known = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the port for elections seem to have ids as well, but never vote.
   const voting = new Set(
@@ -65,7 +65,7 @@ export async function inferFromPeers(
   const observers = new Set(members.filter(isObserver).map(({ node }) => node.myid));
   return {
     servers: continued,
-    withoutLogs: await mapConcurrently(unlogged, 1, ({ node, myid }) => ({
+    serversWithoutLogs: await mapConcurrently(unlogged, 1, ({ node, myid }) => ({
       ...inferServer(node, myid, peers),
       isObserver: observers.has(myid),
     })),
@@ -84,10 +84,12 @@ async function untilDropped(server: Server, all: readonly Server[], control: Tas
   if (!last || !isServing(last) || last.role === 'leading' || server.myid === undefined) return server;
   for (const leader of all) {
     const led = leader.periods.at(-1);
-    const drop = leader.troubles.findLast(({ is, of }) => is === 'learner-silence' && of === server.myid);
+    const drop = leader.troubles.findLast(
+      ({ category, learnerId }) => category === 'learner-silence' && learnerId === server.myid,
+    );
     if (led?.role !== 'leading' || !drop || drop.at < led.from) continue;
     const to = shift(drop.at, -leader.timeoutMs - 1);
-    if (to <= (last.serves ?? last.from) || last.to <= drop.at) continue;
+    if (to <= (last.servingFrom ?? last.from) || last.to <= drop.at) continue;
     const signs = await signsOf(leader, control);
     if (!signs.some(({ is, of, at }) => is === 'joined' && of === server.myid && at > to))
       return { ...server, periods: server.periods.with(-1, { ...last, to }) };
@@ -97,7 +99,7 @@ async function untilDropped(server: Server, all: readonly Server[], control: Tas
 
 /** When any server first and last lost its leader or a learner. */
 function lossesOf(servers: readonly Server[]): { readonly first: number; readonly last: number } {
-  const isLoss = ({ is }: TroubleMessage): boolean => /^(?:leader|learner)-/.test(is);
+  const isLoss = ({ category }: TroubleMessage): boolean => /^(?:leader|learner)-/.test(category);
   return {
     first: Math.min(...servers.flatMap(({ troubles }) => troubles.find(isLoss)?.at ?? [])),
     last: Math.max(...servers.flatMap(({ troubles }) => troubles.findLast(isLoss)?.at ?? [])),
@@ -179,7 +181,7 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
   return {
     ...server,
     periods: [...before.periods, ...withFirstRole(server, observations).slice(0, -1), ...after.periods],
-    noticed: new Map([...before.noticed, ...after.noticed]),
+    peerReports: new Map([...before.peerReports, ...after.peerReports]),
   };
 }
 
@@ -206,6 +208,17 @@ async function signsOf({ logs, omissions }: Server, control: TaskControl): Promi
 
 function inferServer(node: string, myid: number, peers: readonly Peer[]): Server {
   const { timeoutMs, pingMs } = peers[0]?.server ?? USUAL_TIMING;
-  const { periods, noticed } = periodsFrom(observationsOf(myid, peers), peers);
-  return { node, myid, periods, noticed, logs: [], gcLogs: [], troubles: [], pauses: [], timeoutMs, pingMs };
+  const { periods, peerReports } = periodsFrom(observationsOf(myid, peers), peers);
+  return {
+    node,
+    myid,
+    periods,
+    peerReports,
+    logs: [],
+    gcLogs: [],
+    troubles: [],
+    pauses: [],
+    timeoutMs,
+    pingMs,
+  };
 }

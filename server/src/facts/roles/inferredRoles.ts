@@ -6,7 +6,7 @@ import {
   type Followed,
   isSameEpoch,
   isServing,
-  type Noticed,
+  type PeerReport,
   periodAt,
   type Server,
   troublesBetween,
@@ -19,7 +19,7 @@ export interface PeerObservation {
   readonly role: 'leading' | 'following' | 'looking' | 'down';
   readonly by: Server;
   readonly place: LineLocation;
-  readonly noticed?: Noticed['how'];
+  readonly noticed?: PeerReport['how'];
 }
 
 /** A server that has a log, with what it logged about other servers. */
@@ -97,7 +97,7 @@ const SEARCH_MS = 7_000;
 function isNew({ periods }: Server, at: Instant): boolean {
   const startIndex = periods.findLastIndex(({ role, from }) => role === 'starting' && from <= at);
   const serving = startIndex < 0 ? undefined : periods.slice(startIndex).find(isServing);
-  return startIndex >= 0 && at < (serving?.serves ?? serving?.from ?? Infinity) + TOGETHER_MS;
+  return startIndex >= 0 && at < (serving?.servingFrom ?? serving?.from ?? Infinity) + TOGETHER_MS;
 }
 
 /** Whether a server missed the election of a new leader a while ago. It then reads old votes, and drops servers that already left it. */
@@ -109,7 +109,8 @@ function isBehind({ periods }: Server, at: Instant, peers: readonly Peer[]): boo
     rolePeriod !== undefined &&
     peers.some(({ server }) => {
       const other = periodAt(server, at);
-      if (other?.serves === undefined || other.serves > at || server.periods === periods) return false;
+      if (other?.servingFrom === undefined || other.servingFrom > at || server.periods === periods)
+        return false;
       if (other.role === 'leading' && other.from > rolePeriod.from + TOGETHER_MS) return true;
       return rolePeriod.epoch === undefined
         ? server.periods.some(
@@ -156,7 +157,7 @@ const staysInQuorum = (myid: number, at: Instant, peers: readonly Peer[]): boole
       join !== undefined &&
       join.at >= period.from &&
       !troublesBetween(server, { from: join.at, to: shift(at, TOGETHER_MS) }).some(
-        ({ is, of }) => is.startsWith('learner-') && (of ?? myid) === myid,
+        ({ category, learnerId }) => category.startsWith('learner-') && (learnerId ?? myid) === myid,
       )
     );
   });
@@ -172,16 +173,17 @@ const isEnding = ({ periods }: Server, at: Instant): boolean =>
 /** The first time, at or after a moment, at which a server was available, so that there was a leader to find. */
 function availableFrom({ periods }: Server, at: Instant): Instant | undefined {
   const serving = periods.find((period) => isServing(period) && period.to > at);
-  return serving && instant(Math.max(at, serving.serves ?? serving.from));
+  return serving && instant(Math.max(at, serving.servingFrom ?? serving.from));
 }
 
 /** What a leader logged about a server that followed it. */
 function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[]): PeerObservation[] {
-  return server.troubles.flatMap(({ is, of, at, uri, line }): PeerObservation[] => {
-    if (of !== myid || (is !== 'learner-silence' && is !== 'learner-hung-up')) return [];
+  return server.troubles.flatMap(({ category, learnerId, at, uri, line }): PeerObservation[] => {
+    if (learnerId !== myid || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
     if (isDeposed(server, at, peers)) return [];
     const base = { by: server, place: { uri, line }, role: 'looking' as const };
-    if (is === 'learner-silence') return [{ ...base, at: shift(at, -server.timeoutMs), noticed: 'silence' }];
+    if (category === 'learner-silence')
+      return [{ ...base, at: shift(at, -server.timeoutMs), noticed: 'silence' }];
     const now = periodAt(server, at);
     if (now?.role !== 'leading' || now.to - at < TOGETHER_MS + 2 * server.pingMs) return [];
     return [{ ...base, at, noticed: 'hung-up' }];
@@ -192,16 +194,16 @@ function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[])
 function inferFromFollower(myid: number, { server, followed }: Peer): PeerObservation[] {
   return followed.flatMap(({ period, leader, keptLeading }): PeerObservation[] => {
     if (leader !== myid) return [];
-    const { from, serves, to, at: began } = period;
+    const { from, servingFrom, to, at: began } = period;
     const around = { from: shift(to, -TOGETHER_MS), to: shift(to, TOGETHER_MS) };
-    const loss = troublesBetween(server, around).find(({ is }) => is.startsWith('leader-'));
+    const loss = troublesBetween(server, around).find(({ category }) => category.startsWith('leader-'));
     const place = { uri: began?.uri ?? '', line: began?.line ?? 0 };
     // A quiet log may begin only with the loss.
     const since =
       period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * TOGETHER_MS)) : from;
-    const all: PeerObservation[] = [{ at: serves ?? since, role: 'leading', by: server, place }];
+    const all: PeerObservation[] = [{ at: servingFrom ?? since, role: 'leading', by: server, place }];
     if (loss && keptLeading === false) {
-      const isSilent = loss.is === 'leader-silence';
+      const isSilent = loss.category === 'leader-silence';
       all.push({
         at: isSilent ? shift(loss.at, -server.timeoutMs) : loss.at,
         role: 'looking',
@@ -221,10 +223,10 @@ export function periodsFrom(
   before?: InferredPeriod,
 ): {
   periods: InferredPeriod[];
-  noticed: ReadonlyMap<RolePeriod, Noticed>;
+  peerReports: ReadonlyMap<RolePeriod, PeerReport>;
 } {
   const periods: InferredPeriod[] = [];
-  const noticed = new Map<RolePeriod, Noticed>();
+  const peerReports = new Map<RolePeriod, PeerReport>();
   const [first] = observations;
   if (before) periods.push(before);
   else if (first && wasAvailableBefore(first) && !hasNotJoined(first, peers)) {
@@ -237,26 +239,26 @@ export function periodsFrom(
     if (now) now.to = moment;
     if (now?.role === role || (now?.role === 'down' && role === 'looking')) continue;
     // A server that has just joined may need a second attempt.
-    const isJoining = now?.serves !== undefined && moment - now.from < TOGETHER_MS;
+    const isJoining = now?.servingFrom !== undefined && moment - now.from < TOGETHER_MS;
     if (isJoining && role === 'looking' && periods.length > 1) {
       periods.pop();
       continue;
     }
-    const serves = role === 'leading' || role === 'following' ? { serves: moment } : {};
+    const service = role === 'leading' || role === 'following' ? { servingFrom: moment } : {};
     const period: InferredPeriod = {
       role,
       from: moment,
       to: moment,
       at: { ...place, byteOffset: 0 },
-      ...serves,
+      ...service,
     };
     periods.push(period);
-    if (how) noticed.set(period, { how, by, at: place });
+    if (how) peerReports.set(period, { how, reporter: by, at: place });
   }
   const last = periods.at(-1);
   if (last && last !== before)
     last.to = instant(Math.max(...peers.map(({ server }) => server.periods.at(-1)?.to ?? 0)));
-  return { periods, noticed };
+  return { periods, peerReports };
 }
 
 type InferredPeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };

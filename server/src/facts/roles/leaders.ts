@@ -4,9 +4,9 @@ import type { Interval } from '../../log/instant.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 
 /** All servers, including those without logs. */
-export const allServers = ({ servers, withoutLogs }: Cluster): readonly Server[] => [
+export const allServers = ({ servers, serversWithoutLogs }: Cluster): readonly Server[] => [
   ...servers,
-  ...withoutLogs,
+  ...serversWithoutLogs,
 ];
 
 /** A period in which a server was the active leader. */
@@ -20,7 +20,7 @@ export const leadershipsOf = cached((cluster: Cluster): readonly Leadership[] =>
     .flatMap((server) =>
       server.periods
         .filter((period) => period.role === 'leading' && isServing(period))
-        .map(({ serves, from, to }) => ({ server, from: serves ?? from, to })),
+        .map(({ servingFrom, from, to }) => ({ server, from: servingFrom ?? from, to })),
     )
     .sort((a, b) => a.from - b.from),
 );

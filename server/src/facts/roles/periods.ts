@@ -47,11 +47,11 @@ export function lastPeriod(server: HasPeriods, role: PeriodRole, at: number): Ro
 }
 
 const withServiceStart = cached((periods: readonly RolePeriod[]) =>
-  periods.filter(({ serves }) => serves !== undefined),
+  periods.filter(({ servingFrom }) => servingFrom !== undefined),
 );
 
 /** The first period in which a server starts serving at a moment or later. */
 export function nextServing(server: HasPeriods, at: number): RolePeriod | undefined {
   const periods = withServiceStart(server.periods);
-  return periods[bisect(periods.length, (index) => (periods[index]?.serves ?? Infinity) >= at)];
+  return periods[bisect(periods.length, (index) => (periods[index]?.servingFrom ?? Infinity) >= at)];
 }

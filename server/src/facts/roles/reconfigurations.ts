@@ -98,8 +98,8 @@ export interface Handover {
 
 /** Finds out whether a reconfiguration ended a role, as it does when the leader, a port or a voting right changes. */
 export function handoverOf(outage: ServerOutage, cluster: Cluster): Handover | undefined {
-  const { from, by, server } = outage;
-  if (by.role === 'down' || outage.stall) return undefined;
+  const { from, nextRole, server } = outage;
+  if (nextRole.role === 'down' || outage.stall) return undefined;
   const losses = troublesAtStart(outage, 'leader-hung-up', 'leader-silence', 'learner-silence');
   const stated = losses.find(({ text }) =>
     /changes proposed in reconfig|learned about role change/.test(text),
@@ -108,6 +108,7 @@ export function handoverOf(outage: ServerOutage, cluster: Cluster): Handover | u
   const reconfiguration = reconfigurationsOf(cluster).findLast(
     ({ at }) => at - SLACK_MS <= from && from <= at + 4 * server.pingMs + SLACK_MS,
   );
-  if (!stated && (!reconfiguration || losses.some(({ is }) => is !== 'leader-hung-up'))) return undefined;
+  if (!stated && (!reconfiguration || losses.some(({ category }) => category !== 'leader-hung-up')))
+    return undefined;
   return { stated, reconfiguration };
 }

@@ -26,9 +26,9 @@ const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[
 });
 
 /** Whether a sign of trouble reports a timeout waiting for a server. */
-function isAbout(by: Server, { is, of, at }: TroubleMessage, server: Server): boolean {
-  if (is === 'learner-silence') return of !== undefined && of === server.myid;
-  if (is !== 'leader-silence') return false;
+function isAbout(by: Server, { category, learnerId, at }: TroubleMessage, server: Server): boolean {
+  if (category === 'learner-silence') return learnerId !== undefined && learnerId === server.myid;
+  if (category !== 'leader-silence') return false;
   const [led, followed] = [lastBefore(server, 'leading', at), lastBefore(by, 'following', at)];
   if (!led || !followed || (led.to < followed.from && !isSameEpoch(led, followed))) return false;
   return followed.epoch === undefined || led.epoch === undefined || followed.epoch === led.epoch;
@@ -72,8 +72,8 @@ export function lossOfSuccessor(followed: RolePeriod, { servers }: Cluster): Tro
   for (const server of servers) {
     const { to } = followedBeforeLeading(server).find((period) => isSameEpoch(period, followed)) ?? {};
     if (to !== undefined)
-      return troublesBetween(server, { from: shift(to, -MIN_WAIT_MS), to }).find(({ is }) =>
-        is.startsWith('leader-'),
+      return troublesBetween(server, { from: shift(to, -MIN_WAIT_MS), to }).find(({ category }) =>
+        category.startsWith('leader-'),
       );
   }
   return undefined;

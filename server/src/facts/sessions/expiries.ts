@@ -42,7 +42,7 @@ export function countExpired({ servers }: Cluster, { from, to }: Interval): numb
   let count = 0;
   for (const server of servers)
     for (const trouble of troublesBetween(server, { from, to: shift(to, GAP_MS) }))
-      if (trouble.is === 'sessions-expired') count += trouble.count;
+      if (trouble.category === 'sessions-expired') count += trouble.count;
   return count;
 }
 

@@ -25,7 +25,7 @@ const minuteOf = ({ at }: TroubleMessage): number => Math.floor(at / MINUTE_MS);
 
 /** Separates the expiries that go on all the time from the others. */
 export const expiriesOf = cached(({ troubles, logs }: Server): Expiries => {
-  const all = troubles.filter(({ is }) => is === 'sessions-expired');
+  const all = troubles.filter(({ category }) => category === 'sessions-expired');
   const counts = new Map<number, number>();
   for (const expiry of all) counts.set(minuteOf(expiry), (counts.get(minuteOf(expiry)) ?? 0) + expiry.count);
   const medianFrom = (first: number): number =>

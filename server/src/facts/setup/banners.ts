@@ -18,7 +18,7 @@ export const bannerOf = cached(async (run: RolePeriod, server: Server): Promise<
   const later = server.periods.filter(({ from }) => from > run.from);
   const end = later.find(({ role }) => role === 'starting')?.from ?? Infinity;
   const role = [run, ...later].find((period) => period.from < end && isServing(period));
-  const until = role ? shift(role.serves ?? role.from, ROLE_MS) : shift(run.from, BANNER_MS);
+  const until = role ? shift(role.servingFrom ?? role.from, ROLE_MS) : shift(run.from, BANNER_MS);
   const messages = await messagesOf(
     server,
     [

@@ -96,7 +96,7 @@ export function phaseOf(
   const isOwn = silent === 'leader';
   const learner = isOwn ? member : ensemble && learnerAt(ensemble, address);
   // Some versions never log when they begin to serve.
-  if (!learner?.periods.some(({ role, serves }) => LEARNING.has(role) && serves !== undefined))
+  if (!learner?.periods.some(({ role, servingFrom }) => LEARNING.has(role) && servingFrom !== undefined))
     return undefined;
   const slack = isOwn ? 0 : CLOCK_TOLERANCE_MS;
   const period = learner.periods.findLast(({ role, from }) => !AFTERWARDS.has(role) && from < at + slack);
@@ -104,8 +104,11 @@ export function phaseOf(
 }
 
 /** Finds the phase within a period. Without a record at its beginning, only "synchronised" is sure. */
-function phaseIn({ serves, at: begun, beganBefore }: RolePeriod, moment: number): QuorumTimeout['phase'] {
-  if (serves !== undefined) return serves <= moment ? 'synchronised' : 'joining';
+function phaseIn(
+  { servingFrom, at: begun, beganBefore }: RolePeriod,
+  moment: number,
+): QuorumTimeout['phase'] {
+  if (servingFrom !== undefined) return servingFrom <= moment ? 'synchronised' : 'joining';
   return begun === undefined || beganBefore ? undefined : 'joining';
 }
 

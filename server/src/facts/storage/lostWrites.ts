@@ -115,7 +115,7 @@ function isWinningVote({ kind, server, at }: Message): boolean {
   const others = (['looking', 'following', 'starting'] as const).map((role) =>
     nextPeriod(server, role, at + 1),
   );
-  return led?.serves !== undefined && others.every((other) => !other || other.from > led.from);
+  return led?.servingFrom !== undefined && others.every((other) => !other || other.from > led.from);
 }
 
 /** A transaction is on disk within this time after its log was created, in ms. */

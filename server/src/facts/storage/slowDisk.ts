@@ -11,9 +11,9 @@ const MAX_COMPARED = 20;
 
 /** Finds the fsyncs of a second or more that no pause of the process explains, in time order. */
 export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
-  const slow = server.troubles.filter(({ is, ms = 0 }) => is === 'disk-slow' && ms >= SLOW_MS);
+  const slow = server.troubles.filter(({ category, ms = 0 }) => category === 'disk-slow' && ms >= SLOW_MS);
   // The pause monitor reports a pause when it is over.
-  const reported = server.troubles.filter(({ is }) => is === 'paused').map(({ at }) => at);
+  const reported = server.troubles.filter(({ category }) => category === 'paused').map(({ at }) => at);
   const unexplained = slow.filter(
     ({ at, ms = 0 }) => (reported[countBelow(reported, at - ms)] ?? Infinity) > at + SLOW_MS,
   );

@@ -18,7 +18,7 @@ export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | u
   const within = (fsync: TroubleMessage): number =>
     Math.min(fsync.at, at) - Math.max(fsync.at - lengthOf(fsync), from);
   const fsyncs = troublesBetween(server, { from, to: shift(at, MAX_FSYNC_MS) }).filter(
-    (trouble) => trouble.is === 'disk-slow' && within(trouble) > 0,
+    (trouble) => trouble.category === 'disk-slow' && within(trouble) > 0,
   );
   if (fsyncs.reduce((sum, fsync) => sum + within(fsync), 0) < MIN_SHARE * server.timeoutMs) return undefined;
   return fsyncs.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
@@ -29,7 +29,7 @@ export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | u
  * never logged.
  */
 export function findCausingSlowFsync(outage: ServerOutage, cluster: Cluster): TroubleMessage | undefined {
-  const { server, from, was, stall, dropout } = outage;
+  const { server, from, lostRole, stall, dropout } = outage;
   if (stall) return stall.fsync;
   // Whatever stops several servers at once also prolongs a running fsync.
   if (dropout) return dropout.isOneOfSeveral ? undefined : slowFsyncBefore(from, server);
@@ -39,6 +39,6 @@ export function findCausingSlowFsync(outage: ServerOutage, cluster: Cluster): Tr
   const mayBeGivenUp =
     leaderTimeout !== undefined ||
     missedAt >= from - server.timeoutMs ||
-    (was.role === 'following' && !leader);
+    (lostRole.role === 'following' && !leader);
   return mayBeGivenUp ? slowFsyncBefore(from, server) : undefined;
 }

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type ServerPause, type Cluster, type Server, troublesBetween } from '../../facts/cluster.ts';
-import type { TroubleKind } from '../../facts/messages/troubleMessage.ts';
+import type { TroubleCategory } from '../../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../../facts/messages/troubleTexts.ts';
 import { serverName } from '../../facts/names.ts';
 import type { Interval } from '../../log/instant.ts';
@@ -9,7 +9,7 @@ import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 
 /** How much each kind of trouble explains; causes weigh most. */
-const WEIGHTS: Readonly<Record<TroubleKind, number>> = {
+const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {
   'disk-full': 100,
   'out-of-memory': 100,
   'disk-failed': 95,
@@ -33,7 +33,7 @@ const VERY_SLOW_MS = 1_000;
 
 /** Trouble of one kind that is shown as one entry: from one server, or from all that lost the same leader. */
 interface TroubleGroup {
-  readonly kind: TroubleKind;
+  readonly kind: TroubleCategory;
   readonly troubles: ServerTrouble[];
 }
 
@@ -59,11 +59,11 @@ export function rankHighlights(
   const groups = new Map<string, TroubleGroup>();
   for (const server of servers)
     for (const trouble of troublesBetween(server, span)) {
-      const { is, uri, line, ms = Infinity } = trouble;
+      const { category, uri, line, ms = Infinity } = trouble;
       if (pivot.at?.uri === uri && pivot.at.line === line) continue;
-      const isShortPause = is === 'paused' && ms < LONG_PAUSE_MS;
-      const key = is.startsWith('leader-') ? is : `${server.node} ${is} ${isShortPause}`;
-      const group = groups.get(key) ?? { kind: is, troubles: [] };
+      const isShortPause = category === 'paused' && ms < LONG_PAUSE_MS;
+      const key = category.startsWith('leader-') ? category : `${server.node} ${category} ${isShortPause}`;
+      const group = groups.get(key) ?? { kind: category, troubles: [] };
       groups.set(key, group);
       group.troubles.push({ server, trouble });
     }

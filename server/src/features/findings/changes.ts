@@ -153,4 +153,4 @@ function observationOf(
 
 /** A server that is down or outside the quorum cannot drop out, so that time proves nothing. */
 const servingTimes = ({ periods }: Server): Span[] =>
-  periods.filter(isServing).map(({ serves, from, to }) => ({ from: serves ?? from, to }));
+  periods.filter(isServing).map(({ servingFrom, from, to }) => ({ from: servingFrom ?? from, to }));

@@ -137,7 +137,7 @@ function fsyncText(
     occurrences.every(({ open, endUnknown, cause }) => !open && !endUnknown && !isFreeze(cause));
   const isSlow = occurrences.some(({ to }, index) =>
     troublesBetween(server, { from: spans[index]?.from ?? instant(to), to: instant(to) }).some(
-      ({ is }) => is === 'disk-slow',
+      ({ category }) => category === 'disk-slow',
     ),
   );
   return isLogged && !isSlow

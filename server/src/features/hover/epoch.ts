@@ -10,7 +10,7 @@ export interface EpochReading {
     readonly from: Instant;
     readonly to: Instant;
     /** When the leader became available, if a record shows it. */
-    readonly serves?: Instant;
+    readonly servingFrom?: Instant;
     /** True if the server was already leading when its log begins. */
     readonly beganBefore: boolean;
   }[];
@@ -28,17 +28,17 @@ export function epochIn({ members, pending }: Ensemble, epoch: number): EpochRea
   const epochPeriods = periods.filter(({ period }) => period.epoch === epoch);
   const led = epochPeriods
     .filter(({ period }) => period.role === 'leading')
-    .map(({ member, period: { from, to, serves, beganBefore } }) => ({
+    .map(({ member, period: { from, to, servingFrom, beganBefore } }) => ({
       member,
       beganBefore: beganBefore === true,
       from,
       to,
-      ...(serves === undefined ? {} : { serves }),
+      ...(servingFrom === undefined ? {} : { servingFrom }),
     }))
     .sort((a, b) => a.from - b.from);
   const followed = epochPeriods
     .filter(({ period }) => period.role === 'following' || period.role === 'observing')
-    .map(({ period }) => period.serves ?? period.from)
+    .map(({ period }) => period.servingFrom ?? period.from)
     .sort((a, b) => a - b)[0];
   const all = periods.flatMap(({ period }) => period.epoch ?? []);
   return {

@@ -45,14 +45,14 @@ function epochRows(epochFacts: EpochReading | 'reading', zone: string): [string,
   return [[t('Epoch started'), withPending(unknownText(epochFacts))]];
 }
 
-function startText({ from, serves, beganBefore }: EpochReading['led'][number], zone: string): string {
+function startText({ from, servingFrom, beganBefore }: EpochReading['led'][number], zone: string): string {
   if (beganBefore) return t("before {0}, when the leader's log begins", formatMoment(from, zone));
-  return serves === undefined
+  return servingFrom === undefined
     ? t('{0} (leader elected; the logs do not show when it became available)', formatMoment(from, zone))
     : t(
         '{0} (leader available, {1} after its election)',
-        formatMoment(serves, zone),
-        formatSpan(serves - from),
+        formatMoment(servingFrom, zone),
+        formatSpan(servingFrom - from),
       );
 }
 

@@ -101,7 +101,10 @@ const hasRole = (period: RolePeriod): boolean =>
 /** Returns the span from the first role in which a server was available to the end of its last role. */
 function availableSpan({ periods }: Server): TimeRange {
   const first = periods.find(isServing) ?? periods.find(hasRole);
-  return { from: first?.serves ?? first?.from ?? Infinity, to: periods.findLast(hasRole)?.to ?? -Infinity };
+  return {
+    from: first?.servingFrom ?? first?.from ?? Infinity,
+    to: periods.findLast(hasRole)?.to ?? -Infinity,
+  };
 }
 
 /** Says what the logs of clients can show without those of the servers. */
@@ -156,13 +159,15 @@ function noSpanNote({ ensemble }: Cluster, count: number): string {
 }
 
 /** Names the servers whose roles are not known from their own logs: those without a log, and those whose log shows no role. */
-function missingLogNotes({ servers, withoutLogs, size, ensemble }: Cluster): string[] {
+function missingLogNotes({ servers, serversWithoutLogs, size, ensemble }: Cluster): string[] {
   // Excerpts show neither the size of the ensemble nor whose lines are missing.
   if (size <= servers.length || servers.every(({ hasOnlyExcerpts }) => hasOnlyExcerpts)) return [];
   const withoutRole = ensemble.members
     .filter((member) => hasServerLog(member) && !servers.some(({ node }) => node === member.node.name))
     .map(({ node }) => ({ node: node.name, myid: node.myid }));
-  const missing = withoutLogs.filter((server) => !withoutRole.some(({ node }) => node === server.node));
+  const missing = serversWithoutLogs.filter(
+    (server) => !withoutRole.some(({ node }) => node === server.node),
+  );
   const missingCount = size - servers.length - withoutRole.length;
   const notes: string[] = [];
   if (missing.length > 0)

@@ -24,7 +24,7 @@ export async function lostConnections(
   const hasSocketStatistics = cluster.logs.some(({ log }) => log.dialect.connections?.reader);
   const verdicts: string[] = [];
   for (const server of cluster.servers) {
-    const lost = troublesBetween(server, span).find(({ is }) => is === 'leader-silence');
+    const lost = troublesBetween(server, span).find(({ category }) => category === 'leader-silence');
     if (!lost) continue;
     verdicts.push(
       hasSocketStatistics

@@ -12,13 +12,13 @@ export function rolesIn(server: Server, span: Interval, incidents: readonly Foun
       .flatMap(({ outages }) => outages)
       // A pause is drawn over the role that it interrupted.
       .filter((outage) => outage.server.node === server.node && !outage.cause.pause && isInOwnLog(outage))
-      .map(({ was, from }) => [was, from]),
+      .map(({ lostRole, from }) => [lostRole, from]),
   );
   return server.periods
     .flatMap((period): RoleSpan[] => {
       const { from, to, role, epoch } = period;
       const base = { role, ...(epoch === undefined ? {} : { epoch }) };
-      const serves = servingSince(period) ?? (isServing(period) ? (period.serves ?? from) : undefined);
+      const serves = servingSince(period) ?? (isServing(period) ? (period.servingFrom ?? from) : undefined);
       if (serves === undefined) return [{ ...base, from, to, serving: false }];
       const stop = Math.max(serves, Math.min(to, stops.get(period) ?? to));
       return [

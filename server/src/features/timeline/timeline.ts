@@ -132,7 +132,9 @@ const encodeTimes = (times: number[], { from, to }: Interval): PackedTimes =>
 const countedIn = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
   (['sessions-expired', 'disk-slow'] as const).flatMap((kind) => {
     const times = servers.flatMap(({ troubles }) =>
-      troubles.flatMap(({ is, at, count }) => (is === kind ? Array.from({ length: count }, () => at) : [])),
+      troubles.flatMap(({ category, at, count }) =>
+        category === kind ? Array.from({ length: count }, () => at) : [],
+      ),
     );
     return times.length === 0 ? [] : [{ is: kind, times: encodeTimes(times, span) }];
   });

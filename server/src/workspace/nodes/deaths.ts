@@ -25,14 +25,16 @@ export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonl
  * then, the last server had not lost the others.
  */
 export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): RolePeriod[][] {
-  const silent = histories.flatMap((periods) => periods.filter(({ isSilence }) => isSilence));
+  const silent = histories.flatMap((periods) =>
+    periods.filter(({ startsAtLastRecord }) => startsAtLastRecord),
+  );
   return histories.map((periods) =>
     downSince(periods, ({ from, to, note }) => {
       const last = Math.max(
         ...silent.filter((period) => period.from <= to && period.to >= from).map((period) => period.from),
       );
       return last > from
-        ? { from: instant(last), isSilence: true, ...(note !== undefined && { note }) }
+        ? { from: instant(last), startsAtLastRecord: true, ...(note !== undefined && { note }) }
         : undefined;
     }),
   );
@@ -41,15 +43,17 @@ export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): 
 /** Moves the start of each silent `down` period to the result of `begins`, unless that is undefined. */
 function downSince(
   periods: readonly RolePeriod[],
-  begins: (period: RolePeriod) => Pick<RolePeriod, 'from' | 'note' | 'isSilence' | 'silentSince'> | undefined,
+  begins: (
+    period: RolePeriod,
+  ) => Pick<RolePeriod, 'from' | 'note' | 'startsAtLastRecord' | 'silentSince'> | undefined,
 ): RolePeriod[] {
   const all = periods.map((period) => ({ ...period }));
   for (const [index, period] of all.entries()) {
     const before = all[index - 1];
-    const startedAt = period.isSilence && before ? begins(period) : undefined;
+    const startedAt = period.startsAtLastRecord && before ? begins(period) : undefined;
     if (!startedAt || !before) continue;
     before.to = startedAt.from;
-    delete period.isSilence;
+    delete period.startsAtLastRecord;
     Object.assign(period, startedAt);
   }
   return all;

@@ -197,7 +197,7 @@ function withEpochs(
 }
 
 function epochOfLeader(learner: RolePeriod, leading: readonly RolePeriod[]): number | undefined {
-  const at = learner.serves;
+  const at = learner.servingFrom;
   if (at === undefined) return undefined;
   const overlapMs = ({ from, to }: RolePeriod): number => Math.min(to, learner.to) - Math.max(from, at);
   const [leader] = leading

@@ -85,10 +85,10 @@ function loggedReconfigurations({ members, roster, clocks }: Ensemble): {
       (roster.factsByLog.get(uri)?.roleChanges ?? []).flatMap(({ change, stamp, at: place }) => {
         const at = change.is === 'reconfigured' ? clocks.get(uri)?.toInstant(stamp) : undefined;
         if (at === undefined || !Number.isFinite(at)) return [];
-        const { role, epoch, serves = -Infinity } = roleAt(member, at) ?? {};
+        const { role, epoch, servingFrom = -Infinity } = roleAt(member, at) ?? {};
         const isFirstHand =
           role === 'leading' ||
-          (serves <= at && !members.some((other) => roleAt(other, at)?.role === 'leading'));
+          (servingFrom <= at && !members.some((other) => roleAt(other, at)?.role === 'leading'));
         return isFirstHand ? { at, place, epoch } : [];
       }),
     ),

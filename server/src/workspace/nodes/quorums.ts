@@ -126,7 +126,7 @@ export class Quorums<Server extends QuorumMember> {
     const overlapping = others.flatMap(({ periods }) =>
       periods.filter(({ from, to }) => from < tenure.to && to > tenure.from),
     );
-    if (overlapping.some((period) => period.role === 'leading' && (period.serves ?? 0) > tenure.from))
+    if (overlapping.some((period) => period.role === 'leading' && (period.servingFrom ?? 0) > tenure.from))
       return -Infinity;
     const end = next?.silentSince ?? tenure.to;
     const isElecting = overlapping.some(({ role, to }) => role === 'looking' && to >= end);

@@ -11,7 +11,7 @@ export interface RolePeriod {
   readonly role: Role | 'unknown';
   readonly epoch?: number;
   /** When it began to serve clients in this role. */
-  readonly serves?: Instant;
+  readonly servingFrom?: Instant;
   /**
    * The record that began the role. For `down`, the start that ended it. For a role that began before the
    * log, a record that shows it.
@@ -22,7 +22,7 @@ export interface RolePeriod {
   /** An explanation for the user. */
   readonly note?: string;
   /** For `down`: set if it begins at the process's last record, which is earlier than its death. */
-  readonly isSilence?: true;
+  readonly startsAtLastRecord?: true;
   /** For a `down` that begins when others lost their connections: the time of the process's last record. */
   readonly silentSince?: Instant;
   /** For `down`: set if a process could not start because another one held its port. */
@@ -95,7 +95,7 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
   }
   return tracker.periods.filter(
     ({ from, to, role }, at, all) =>
-      to > from || role !== 'unknown' || (all[at + 1]?.isSilence ?? all[at + 1]?.isFailure),
+      to > from || role !== 'unknown' || (all[at + 1]?.startsAtLastRecord ?? all[at + 1]?.isFailure),
   );
 }
 
@@ -199,17 +199,17 @@ class RoleTracker {
         break;
       case 'syncs':
         // Observers log nothing here that shows their version.
-        if (current && (current === this.#terse || current.role === 'observing')) current.serves ??= at;
+        if (current && (current === this.#terse || current.role === 'observing')) current.servingFrom ??= at;
         break;
       case 'has-served':
         if (this.#terse && this.#terse === this.periods.at(-2) && this.#synced !== undefined)
-          this.#terse.serves ??= this.#synced;
+          this.#terse.servingFrom ??= this.#synced;
         break;
       case 'lost':
         // It may never have caught up, unless a proposal arrived or the next lines show it.
         if (current && current === this.#terse && current !== this.#loggedServing) {
-          this.#synced = current.serves;
-          if (current.epoch === undefined && at - current.from < LONGEST_SYNC_MS) delete current.serves;
+          this.#synced = current.servingFrom;
+          if (current.epoch === undefined && at - current.from < LONGEST_SYNC_MS) delete current.servingFrom;
         }
         if (current?.role === 'unknown' && change.was) {
           current.role = change.was;
@@ -221,7 +221,7 @@ class RoleTracker {
         break;
       case 'fails': {
         // Threads of the previous role may still die while the next one begins.
-        const wasServing = current?.beganBefore ?? at - (current?.serves ?? at) > FAILING_MS;
+        const wasServing = current?.beganBefore ?? at - (current?.servingFrom ?? at) > FAILING_MS;
         if (
           wasServing ||
           current?.role === 'standalone' ||
@@ -241,12 +241,13 @@ class RoleTracker {
         }
         break;
       case 'serves':
-        if (current && HAS_EPOCH.has(current.role) && current !== this.#loggedServing) current.serves = at;
+        if (current && HAS_EPOCH.has(current.role) && current !== this.#loggedServing)
+          current.servingFrom = at;
         this.#loggedServing = current;
         break;
       case 'epoch':
         if (current && HAS_EPOCH.has(current.role)) current.epoch ??= change.epoch;
-        if (current?.role === 'leading' && change.hasQuorum) current.serves ??= at;
+        if (current?.role === 'leading' && change.hasQuorum) current.servingFrom ??= at;
         break;
     }
   }
@@ -265,7 +266,13 @@ class RoleTracker {
     this.#begin('starting', at, place);
   }
 
-  #begin(role: RolePeriod['role'], at: Instant, place?: FileLocation, note?: string, isSilence?: true): void {
+  #begin(
+    role: RolePeriod['role'],
+    at: Instant,
+    place?: FileLocation,
+    note?: string,
+    startsAtLastRecord?: true,
+  ): void {
     const current = this.#current;
     const from = current && at < current.from ? current.from : at;
     if (current) current.to = from;
@@ -276,7 +283,7 @@ class RoleTracker {
       role,
       ...(place === undefined ? {} : { at: place }),
       ...(note === undefined ? {} : { note }),
-      ...(isSilence ? { isSilence } : {}),
+      ...(startsAtLastRecord ? { startsAtLastRecord } : {}),
     });
   }
 }

@@ -20,7 +20,7 @@ export function withoutSecondStarts(
         ? kept.findLastIndex((earlier) => !isFailedStart(earlier))
         : -1;
     const [running, silence] = [kept[since - 1], kept[since]];
-    const isSecond = silence?.isSilence;
+    const isSecond = silence?.startsAtLastRecord;
     if (!isSecond || !running || lostByOthers.some((at) => at > silence.from && at <= period.from)) {
       kept.push(period);
       continue;
@@ -41,5 +41,5 @@ export function withoutSecondStarts(
 }
 
 /** Earlier attempts may have failed for other reasons, before they got to the port. */
-const isFailedStart = ({ role, isSilence }: RolePeriod): boolean =>
-  role === 'starting' || (role === 'down' && !isSilence);
+const isFailedStart = ({ role, startsAtLastRecord }: RolePeriod): boolean =>
+  role === 'starting' || (role === 'down' && !startsAtLastRecord);

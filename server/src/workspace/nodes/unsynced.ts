@@ -2,7 +2,7 @@ import type { RolePeriod } from './roles.ts';
 
 const neverSynced = (period: RolePeriod | undefined): boolean =>
   (period?.role === 'following' || period?.role === 'observing') &&
-  period.serves === undefined &&
+  period.servingFrom === undefined &&
   !period.beganBefore;
 
 /** Whether a period is one of repeated attempts to sync with a leader. A single one may only lack the line that ends it. */

@@ -100,7 +100,7 @@ export class VoterHistory {
    * their timeout.
    */
   get vanishedAsLeader(): Instant | undefined {
-    return this.#now?.isSilence && this.#periods[this.#next - 2]?.role === 'leading'
+    return this.#now?.startsAtLastRecord && this.#periods[this.#next - 2]?.role === 'leading'
       ? this.#now.from
       : undefined;
   }
@@ -129,8 +129,14 @@ export class VoterHistory {
 }
 
 /** Returns when a server began to serve in a working cluster. Undefined if it never did in this role. */
-export function servingSince({ role, serves, beganBefore, epoch, from }: RolePeriod): Instant | undefined {
+export function servingSince({
+  role,
+  servingFrom,
+  beganBefore,
+  epoch,
+  from,
+}: RolePeriod): Instant | undefined {
   if (role !== 'leading' && role !== 'following') return undefined;
   // Leaders before 3.6 log only their epoch, not when they begin to serve.
-  return serves ?? (beganBefore || (role === 'leading' && epoch !== undefined) ? from : undefined);
+  return servingFrom ?? (beganBefore || (role === 'leading' && epoch !== undefined) ? from : undefined);
 }

@@ -39,7 +39,7 @@ export const overload: Rule = {
         // A write also waits for the disks of the other servers.
         const mayBeDisk =
           server.logs.length === 0 ||
-          cluster.servers.some(({ troubles }) => troubles.some(({ is }) => is === 'disk-slow'));
+          cluster.servers.some(({ troubles }) => troubles.some(({ category }) => category === 'disk-slow'));
         const values = [capitalised(name), outstanding.value, formatSpan(Math.round(latencyMs))];
         const text = mayBeDisk
           ? t(

@@ -13,7 +13,7 @@ export const zxidRollover: Rule = {
   },
   whyDown(outage, cluster) {
     const [rollover] = troublesAtStart(outage, 'zxids-used-up');
-    if (!rollover || outage.was.role === 'following') return undefined;
+    if (!rollover || outage.lostRole.role === 'following') return undefined;
     return {
       certainty: 'proven',
       servers: [outage.server],

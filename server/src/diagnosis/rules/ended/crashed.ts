@@ -25,12 +25,12 @@ export const crashed: Rule = {
   },
   async whyDown(outage, cluster) {
     const end = await processEndOf(outage, cluster);
-    const failure = end?.failure ?? (outage.by.isFailure && troublesAtStart(outage, 'failed').at(0));
-    return failure?.is === 'failed' ? describe(failure, outage, cluster, end !== undefined) : undefined;
+    const failure = end?.failure ?? (outage.nextRole.isFailure && troublesAtStart(outage, 'failed').at(0));
+    return failure?.category === 'failed' ? describe(failure, outage, cluster, end !== undefined) : undefined;
   },
   // A paste, or a log of warnings, shows the exit without the role that it ended.
   whyNotJoined(outage, cluster) {
-    const failure = outage.was.role === 'unknown' ? failuresIn(outage.server, outage).at(-1) : undefined;
+    const failure = outage.lostRole.role === 'unknown' ? failuresIn(outage.server, outage).at(-1) : undefined;
     return failure && OWN_EXIT.test(failure.text) ? describe(failure, outage, cluster, true) : undefined;
   },
 };

@@ -6,7 +6,7 @@ import { logsItsEnd, type ProcessEnd, processEndOf } from '../../../facts/ends/p
 import { reportedEndOf } from '../../../facts/ends/reportedEnds.ts';
 import { lastLineUpTo, lineOfRole, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { noticedBy, type ServerOutage } from '../../../facts/outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findFullHeap } from '../../../facts/pauses/fullHeap.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import type { Finding } from '../../rule.ts';
@@ -36,7 +36,7 @@ export async function endEvidence(
   { how, jvmEnd, silentSince, signal }: QuietEnd,
   cluster: Cluster,
 ): Promise<Pick<Finding, 'evidence' | 'moreEvidence'>> {
-  const { server, by, from } = outage;
+  const { server, nextRole, from } = outage;
   const name = serverName(server);
   const moreEvidence: Finding['moreEvidence'] = async () => [
     asEvidence(
@@ -45,9 +45,9 @@ export async function endEvidence(
     ),
   ];
   if (signal) return { evidence: [quotedLine(signal.line, t('{0} exited', name), signal)], moreEvidence };
-  const noticed = noticedBy(outage);
+  const noticed = peerReportOf(outage);
   if (noticed) {
-    const trouble = noticed.by.troubles.find(
+    const trouble = noticed.reporter.troubles.find(
       ({ uri, line }) => uri === noticed.at.uri && line === noticed.at.line,
     );
     const title = t('{server} {did}', { server: name, did: t('stopped or crashed') });
@@ -57,12 +57,12 @@ export async function endEvidence(
     ? t('{0} exited', name)
     : how === 'killed' && silentSince === undefined
       ? t('{0} restarted without a clean JVM shutdown', name)
-      : by.role === 'down'
+      : nextRole.role === 'down'
         ? t('{0} restarted', name)
         : t('{0} started', name);
   return {
     evidence: [
-      asEvidence(await lineOfRole(by, cluster), title),
+      asEvidence(await lineOfRole(nextRole, cluster), title),
       asEvidence(jvmEnd, t('the JVM of {0} shut down cleanly', name)),
     ],
     ...(!jvmEnd && !logsItsEnd(outage) && { moreEvidence }),

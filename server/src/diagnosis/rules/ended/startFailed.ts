@@ -18,7 +18,7 @@ export const startFailed: Rule = {
     const errors = (await errorsDuring(outage)).filter(({ kind }) => kind === 'start-failed');
     const starts = failedStarts(outage);
     // Without roles, as in an excerpt, only the error itself shows a start.
-    const failures = starts.length > 0 || outage.was.role !== 'unknown' ? starts : errors;
+    const failures = starts.length > 0 || outage.lostRole.role !== 'unknown' ? starts : errors;
     const last = failures.at(-1);
     if (!last) return undefined;
     const reason = errors.findLast(({ at }) => at >= last.at)?.reason ?? exceptionOf(last.text);

@@ -41,7 +41,7 @@ export const stopped: Rule = {
       ],
       restart: 'yes',
       // Only a second process logged anything before, so the log does not show how long this one ran.
-      ...(outage.was.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
+      ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
       ...(await endEvidence(outage, end, cluster)),
     };
   },

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { launcherLog } from '../../../advice/inspect.ts';
 import { startIfMeant } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
-import { noticedBy } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/outages/outages.ts';
 import type { Rule } from '../../rule.ts';
 import { endEvidence, quietEndOf } from './quietEnd.ts';
 
@@ -19,7 +19,7 @@ export const endedUnclear: Rule = {
   async whyDown(outage, cluster) {
     const end = await quietEndOf(outage, cluster);
     if (end?.how !== 'unclear' || end.silentSince !== undefined) return undefined;
-    const isInferred = noticedBy(outage) !== undefined;
+    const isInferred = peerReportOf(outage) !== undefined;
     return {
       certainty: isInferred ? 'likely' : 'proven',
       servers: [outage.server],

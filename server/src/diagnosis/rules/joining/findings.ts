@@ -57,11 +57,11 @@ export function errorSentence({ server, text, exceptions }: Message, reason?: st
 /** What all findings of an error at start have in common. */
 export const failedStart = (
   errors: readonly Message[],
-  { server, was }: ServerOutage,
+  { server, lostRole }: ServerOutage,
   config?: Evidence,
 ): Pick<Finding, 'kind' | 'certainty' | 'servers' | 'evidence'> => ({
   // A restart keeps the `kind` of earlier releases, whatever kept the server from coming back.
-  ...(was.role !== 'unknown' && errors[0]?.kind === 'start-failed' && { kind: 'ended' }),
+  ...(lostRole.role !== 'unknown' && errors[0]?.kind === 'start-failed' && { kind: 'ended' }),
   certainty: 'proven',
   servers: [server],
   evidence: [lastOf(errors, (name) => t('{0} failed to start', name)), config],

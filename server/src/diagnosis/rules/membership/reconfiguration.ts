@@ -45,7 +45,7 @@ export const reconfiguration: Rule = {
 };
 
 async function afterUnknownChange(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
-  const change = outage.was.role === 'leading' ? undefined : possibleRemoval(outage, cluster);
+  const change = outage.lostRole.role === 'leading' ? undefined : possibleRemoval(outage, cluster);
   return (
     change && {
       certainty: 'possible',

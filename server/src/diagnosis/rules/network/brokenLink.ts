@@ -3,7 +3,7 @@ import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { capturedSilences, namedLines, serverAt } from '../../../facts/links/capturedSilence.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
-import { noticedBy, type ServerOutage } from '../../../facts/outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
@@ -47,10 +47,10 @@ export async function capturedCut(outage: ServerOutage, cluster: Cluster): Promi
     const isLinkCut = silence.kind !== 'link-cut-or-host-gone' || wasRunning;
     const peer = silent === outage.server ? other : isLinkCut && other === outage.server ? silent : undefined;
     if (!peer) continue;
-    const noticed = noticedBy(outage);
+    const noticed = peerReportOf(outage);
     const timeout =
       lost ??
-      noticed?.by.troubles.find(({ uri, line }) => uri === noticed.at.uri && line === noticed.at.line);
+      noticed?.reporter.troubles.find(({ uri, line }) => uri === noticed.at.uri && line === noticed.at.line);
     return {
       peer,
       isLinkCut,

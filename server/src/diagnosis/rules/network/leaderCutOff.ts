@@ -3,7 +3,7 @@ import { capturePackets } from '../../../advice/collect.ts';
 import { isVoter, type Server } from '../../../facts/cluster.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { serverName } from '../../../facts/names.ts';
-import { noticedBy } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { silencesOf } from '../../../facts/pauses/serverPauses.ts';
 import { isQuorum } from '../../../facts/quorum.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
@@ -22,9 +22,9 @@ export const leaderCutOff: Rule = {
   },
   // At level WARN, a log without lines during the timeout does not rule out that all froze.
   async whyDown(outage, cluster) {
-    const { server, was } = outage;
+    const { server, lostRole } = outage;
     if (
-      was.role !== 'leading' ||
+      lostRole.role !== 'leading' ||
       !(await timedOutAtBothEnds(outage, cluster)) ||
       !(await keptRunning(outage, cluster))
     )
@@ -46,14 +46,15 @@ export const leaderCutOff: Rule = {
   },
   async sharedCause(outages, cluster) {
     const leader = outages.find(
-      ({ was, isOwnFault, cause }) => was.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
+      ({ lostRole, isOwnFault, cause }) =>
+        lostRole.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
     );
     const cut = outages.filter(
       ({ cause, server }) => cause.kind === 'network' && server !== leader?.server && isVoter(server),
     );
     // Only the leader's log shows followers that have no log.
     const unheard = outages.filter(
-      (outage) => isVoter(outage.server) && noticedBy(outage)?.how === 'silence',
+      (outage) => isVoter(outage.server) && peerReportOf(outage)?.how === 'silence',
     );
     const lost = [...cut, ...unheard].map(({ server }) => server);
     if (!leader || !cut[0] || !isQuorum(lost, cut[0].from, cluster)) return undefined;

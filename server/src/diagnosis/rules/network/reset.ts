@@ -52,16 +52,18 @@ function endsOf(outage: ServerOutage, cluster: Cluster): Ends {
   return {
     leader,
     lost,
-    other: troublesBetween(leader, span).find(({ of }) => of !== undefined && of === outage.server.myid),
+    other: troublesBetween(leader, span).find(
+      ({ learnerId }) => learnerId !== undefined && learnerId === outage.server.myid,
+    ),
   };
 }
 
-function endsInWarnLogs({ server, was, dropout }: ServerOutage, cluster: Cluster): Ends {
+function endsInWarnLogs({ server, lostRole, dropout }: ServerOutage, cluster: Cluster): Ends {
   const [own, leaders] = [
     dropout?.simultaneous[0]?.learnerLines[0],
     dropout?.simultaneous[0]?.leaderLines[0],
   ];
-  if (!own || !leaders || dropout?.isOneOfSeveral || was.role === 'leading') return {};
+  if (!own || !leaders || dropout?.isOneOfSeveral || lostRole.role === 'leading') return {};
   if (Math.abs(own.at - leaders.at) > NEAR_MS || ![own, leaders].every(({ uri }) => isWarnLog(uri, cluster)))
     return {};
   const errorOn = (writer: Server | undefined, line: LinkLine): TroubleMessage | undefined =>

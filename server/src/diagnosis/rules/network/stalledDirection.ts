@@ -61,20 +61,20 @@ function stallOf(outage: ServerOutage, cluster: Cluster): Stall | undefined {
   if (!leader || !lost) return undefined;
   // A leader that loses several learners at once may be stuck itself.
   const around = { from: shift(lost.at, -leader.timeoutMs), to: shift(lost.at, 4 * leader.pingMs) };
-  const losses = troublesBetween(leader, around).filter(({ is }) => is.startsWith('learner-'));
+  const losses = troublesBetween(leader, around).filter(({ category }) => category.startsWith('learner-'));
   if (
     periodAt(leader, shift(lost.at, -AT_ONCE_MS))?.role !== 'leading' ||
-    losses.some(({ of }) => of !== server.myid)
+    losses.some(({ learnerId }) => learnerId !== server.myid)
   )
     return undefined;
   const isAtOnce = (timeout: TroubleMessage, closed: TroubleMessage): boolean =>
-    closed.is.endsWith('-hung-up') && Math.abs(closed.at - timeout.at) <= AT_ONCE_MS;
+    closed.category.endsWith('-hung-up') && Math.abs(closed.at - timeout.at) <= AT_ONCE_MS;
   // A follower that leaves a write unacknowledged may only be waiting for its disk.
   if (leaderTimeout)
     return !leaderTimeout.lacksAck && isAtOnce(leaderTimeout, lost)
       ? { sender: server, receiver: leader, timeout: leaderTimeout, closed: lost }
       : undefined;
-  const hasMissedPings = lost.is === 'leader-silence' && server.timeoutMs > 2 * leader.pingMs;
+  const hasMissedPings = lost.category === 'leader-silence' && server.timeoutMs > 2 * leader.pingMs;
   const closed = hasMissedPings ? losses.find((loss) => isAtOnce(lost, loss)) : undefined;
   return closed && { sender: leader, receiver: server, timeout: lost, closed };
 }

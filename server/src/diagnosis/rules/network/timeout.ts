@@ -28,7 +28,7 @@ export const networkTimeout: Rule = {
     const { reply } = await votesAfterLoss(outage, link.leader);
     const isQuorumPortOnly =
       reply !== undefined && (await messagesOf(outage.server, ['leader-unreachable'], outage)).length > 0;
-    if (link.lost.is !== 'leader-silence' && !isQuorumPortOnly)
+    if (link.lost.category !== 'leader-silence' && !isQuorumPortOnly)
       return {
         certainty: 'possible',
         servers: [outage.server],
@@ -55,10 +55,10 @@ export const networkTimeout: Rule = {
 
 /** Logs at level WARN show both timeouts too. If several learners have them, the leader may be at fault. */
 async function inWarnLogs(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
-  const { server, was, dropout } = outage;
+  const { server, lostRole, dropout } = outage;
   const writer = dropout?.simultaneous[0]?.leaderLines[0]?.node;
   const leader = cluster.servers.find(({ node }) => node === writer);
-  if (!leader || dropout?.isOneOfSeveral || was.role === 'leading') return undefined;
+  if (!leader || dropout?.isOneOfSeveral || lostRole.role === 'leading') return undefined;
   const isCut = (await timedOutAtBothEnds(outage, cluster)) && (await keptRunning(outage, cluster));
   return isCut ? bothTimedOut(server, leader) : undefined;
 }

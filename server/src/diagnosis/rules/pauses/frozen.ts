@@ -30,12 +30,15 @@ export const frozen: ExcerptRule = {
     fix: 'Check the host for swapping, CPU throttling, a VM snapshot or live migration. If several servers froze together, check what they share, and move them apart. Without a GC log, a GC pause is also possible: add that log, or [turn it on](#collect-evidence).',
   },
   async whyDown(outage, cluster) {
-    const { server, by } = outage;
+    const { server, nextRole } = outage;
     const pause = await findCausingPause(outage, cluster);
     if (!pause || pause.cause === 'gc') return undefined;
     // A learner logs nothing while it receives a snapshot, and then that it has it.
     const resumed = { from: pause.to, to: shift(pause.to, SYNCED_MS) };
-    if (!pause.at && (await messagesOf(server, ['epoch-accepted'], resumed)).some(({ at }) => at < by.from))
+    if (
+      !pause.at &&
+      (await messagesOf(server, ['epoch-accepted'], resumed)).some(({ at }) => at < nextRole.from)
+    )
       return undefined;
     const finding = await describeFreeze(pause, server);
     const end = await processEndOf(outage, cluster);
@@ -43,7 +46,10 @@ export const frozen: ExcerptRule = {
     const moreEvidence: Finding['moreEvidence'] = async () => [
       end || outage.stall
         ? undefined
-        : asEvidence(await lineOfRole(by, cluster), t('{0} resumed and started a leader election', name)),
+        : asEvidence(
+            await lineOfRole(nextRole, cluster),
+            t('{0} resumed and started a leader election', name),
+          ),
       asEvidence(await lastLineUpTo(pause.from, server), t('last log line of {0} before it froze', name)),
     ];
     return {
@@ -52,7 +58,7 @@ export const frozen: ExcerptRule = {
       ...(end && {
         restart: 'no',
         verbPhrase:
-          pause.to === by.from
+          pause.to === nextRole.from
             ? t('stopped responding for {0}, then its process ended (it hung, or its host went down)', span)
             : t('froze for {0}, and then its process ended', span),
       }),

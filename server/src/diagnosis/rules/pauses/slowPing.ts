@@ -28,9 +28,9 @@ export const slowPing: Rule = {
     fix: 'Take thread dumps of the follower to see what its QuorumPeer thread does in `ping()`. Check the disk that it logs to, and the number of its sessions: ids with the same Java hash code slow down the session table.',
   },
   async whyDown(outage, cluster) {
-    const { server, was, from, dropout } = outage;
+    const { server, lostRole, from, dropout } = outage;
     // One follower's pings do not make others lose the leader at the same time.
-    if (was.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;
+    if (lostRole.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;
     const { lost, leaderTimeout, leader } = leaderLinkOf(outage, cluster);
     // A leader that has a log would have logged its timeout.
     if (leader && !leader.hasOnlyExcerpts && !leaderTimeout) return undefined;

@@ -3,7 +3,7 @@ import { threadDump } from '../../../advice/collect.ts';
 import { kernelLog } from '../../../advice/inspect.ts';
 import { isSameLine, lastLineUpTo, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { noticedBy } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
 import { instant } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
@@ -19,15 +19,15 @@ export const stillSilent: Rule = {
     fix: 'Check whether the host is up. If the process is still there, check its state and take a [thread dump](#collect-evidence) before you restart it.',
   },
   async whyDown(outage, cluster) {
-    const { server, by, isOpen } = outage;
-    const noticed = noticedBy(outage);
-    if (!isOpen || noticed?.how !== 'silence' || by !== server.periods.at(-1) || server.hasOnlyExcerpts)
+    const { server, nextRole, isOpen } = outage;
+    const noticed = peerReportOf(outage);
+    if (!isOpen || noticed?.how !== 'silence' || nextRole !== server.periods.at(-1) || server.hasOnlyExcerpts)
       return undefined;
     const last = lastRecordOf(server, cluster);
     // A log that ends at another time may only have been collected earlier.
-    if (Math.abs(by.from - last) > 2 * server.pingMs) return undefined;
+    if (Math.abs(nextRole.from - last) > 2 * server.pingMs) return undefined;
     const name = serverName(server);
-    const timeout = noticed.by.troubles.find((trouble) => isSameLine(trouble, noticed.at));
+    const timeout = noticed.reporter.troubles.find((trouble) => isSameLine(trouble, noticed.at));
     return {
       certainty: 'possible',
       servers: [server],

@@ -23,7 +23,7 @@ export const pingTooRare: Rule = {
   async whyDown(outage, cluster) {
     const { server } = outage;
     const { leader, lost } = leaderLinkOf(outage, cluster);
-    if (!leader || lost?.is !== 'leader-silence') return undefined;
+    if (!leader || lost?.category !== 'leader-silence') return undefined;
     const { at } = lost;
     const serverSyncLimit = await limitAt('syncLimit', { server, at }, cluster);
     const leaders = serverSyncLimit && (await limitAt('syncLimit', { server: leader, at }, cluster));

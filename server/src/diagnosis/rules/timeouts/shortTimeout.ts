@@ -76,6 +76,6 @@ type ServerTimeout = Pick<TroubleMessage, 'at'> & {
 /** The timeout with which an outage began, at either end of the link to the leader. */
 function timeoutOf(outage: DiagnosedOutage, cluster: Cluster): ServerTimeout | undefined {
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
-  if (lost?.is.endsWith('-silence')) return { server: outage.server, at: lost.at, trouble: lost };
+  if (lost?.category.endsWith('-silence')) return { server: outage.server, at: lost.at, trouble: lost };
   return leader && leaderTimeout && { server: leader, at: leaderTimeout.at, trouble: leaderTimeout };
 }

@@ -18,10 +18,10 @@ export const lostConnection: Rule = {
     fix: 'Add the complete server logs and the GC logs of both ends. [Collect evidence](#collect-evidence) for the next time: the pause monitor logs freezes, and a script records packets and kernel messages.',
   },
   whyDown(outage, cluster) {
-    const { server, was, dropout } = outage;
+    const { server, lostRole, dropout } = outage;
     const { lost, leader } = leaderLinkOf(outage, cluster);
-    const { leader: followed, keptLeading } = cluster.followed.get(was) ?? {};
-    const isLeader = was.role === 'leading';
+    const { leader: followed, keptLeading } = cluster.followed.get(lostRole) ?? {};
+    const isLeader = lostRole.role === 'leading';
     const reason = isLeader ? undefined : /java\.lang\.\w{0,60}Exception: (.+)/.exec(lost?.text ?? '')?.[1];
     const peers = allServers(cluster).filter((other) => other !== server);
     const isOtherEnd = (peer: Server): boolean =>

@@ -2,10 +2,10 @@ import { t } from '@vscode/l10n';
 import { recordNextTime } from '../../../advice/collect.ts';
 import { kernelLog } from '../../../advice/inspect.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
-import { isServing, type Noticed, periodAt, type Server } from '../../../facts/cluster.ts';
+import { isServing, type PeerReport, periodAt, type Server } from '../../../facts/cluster.ts';
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { noticedBy } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/outages/outages.ts';
 import type { Instant } from '../../../log/instant.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
@@ -20,18 +20,19 @@ export const missingLog: Rule = {
     fix: 'Add the server log and the GC log of that server. Check `zookeeper.out` and `dmesg` there. [Collect evidence](#collect-evidence) for the next time.',
   },
   whyDown(outage, cluster) {
-    const { server, from, was } = outage;
-    const noticed = noticedBy(outage);
+    const { server, from, lostRole } = outage;
+    const noticed = peerReportOf(outage);
     if (!noticed) return undefined;
     const name = serverName(server);
-    const isEffect = noticed.how === 'looking' && was.role !== 'leading' && !keepsServing(noticed.by, from);
+    const isEffect =
+      noticed.how === 'looking' && lostRole.role !== 'leading' && !keepsServing(noticed.reporter, from);
     const verbPhrase = isEffect ? t('lost the connection to the leader') : noticedText(noticed);
-    const trouble = noticed.by.troubles.find((other) => isSameLine(other, noticed.at));
+    const trouble = noticed.reporter.troubles.find((other) => isSameLine(other, noticed.at));
     return {
       certainty: 'possible',
       isSymptom: true,
       servers: [server],
-      label: was.role === 'leading' ? t('Leader lost') : t('Dropped out'),
+      label: lostRole.role === 'leading' ? t('Leader lost') : t('Dropped out'),
       verbPhrase,
       ...(isEffect ? { isEffect } : { text: withLogState(verbPhrase, server) }),
       fix: (deployment) => [
@@ -39,7 +40,7 @@ export const missingLog: Rule = {
         kernelLog(t('Check zookeeper.out and dmesg on {0} for a crash, a kill or a hung disk.', name), [
           server,
         ]),
-        recordNextTime(deployment, [server, noticed.by]),
+        recordNextTime(deployment, [server, noticed.reporter]),
       ],
       evidence: [
         troubleEvidence(trouble, cluster) ??
@@ -54,11 +55,15 @@ const withLogState = (verbPhrase: string, { logs, hasOnlyExcerpts }: Server): st
     ? t('{0}; its own log does not show why', verbPhrase)
     : t('{0}; its own log is missing', verbPhrase);
 
-function noticedText({ how, by }: Noticed): string {
-  const witness = serverName(by);
+function noticedText({ how, reporter }: PeerReport): string {
+  const witness = serverName(reporter);
   switch (how) {
     case 'silence':
-      return t('stopped responding to {0}, which timed out after {1}', witness, formatSpan(by.timeoutMs));
+      return t(
+        'stopped responding to {0}, which timed out after {1}',
+        witness,
+        formatSpan(reporter.timeoutMs),
+      );
     case 'looking':
       return t('dropped out at an unknown time and started looking for the leader');
     default:

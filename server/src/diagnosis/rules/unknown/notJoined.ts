@@ -46,7 +46,9 @@ export const notJoined: ExcerptRule = {
       return { ...finding, verbPhrase: t('could not sync with the leader') };
     const election = longestElection(outage);
     if (!election || election.to - election.from < server.timeoutMs)
-      return outage.was.role === 'unknown' ? { ...finding, ...(await withoutElection(outage)) } : undefined;
+      return outage.lostRole.role === 'unknown'
+        ? { ...finding, ...(await withoutElection(outage)) }
+        : undefined;
     const leader = leaderDuring(election, server.timeoutMs, cluster);
     // A log that cannot be read is named in the answer.
     const warning = await firstWarning(server, election).catch(() => undefined);
@@ -94,7 +96,7 @@ export const notJoined: ExcerptRule = {
 async function withoutElection(
   outage: ServerOutage,
 ): Promise<Pick<Finding, 'verbPhrase' | 'verbPhraseForAll' | 'evidence'> & Partial<Pick<Finding, 'fix'>>> {
-  const { server, by } = outage;
+  const { server, nextRole } = outage;
   const name = serverName(server);
   const failure = failuresIn(server, outage).at(-1);
   if (failure)
@@ -103,7 +105,7 @@ async function withoutElection(
       fix: () => t('Read the last "Caused by" of that error in the log of {0}.', name),
       evidence: [asEvidence(failure, t('{0} failed to join', name))],
     };
-  if (by.role !== 'looking') return { verbPhrase: t('was starting or down'), evidence: [] };
+  if (nextRole.role !== 'looking') return { verbPhrase: t('was starting or down'), evidence: [] };
   const [warning] = await messagesOf(server, 'warnings', outage);
   const wait = (await messagesOf(server, ['election-waiting'], outage)).find(
     ({ fields }) => Number(fields['durationMs']) >= server.timeoutMs,
