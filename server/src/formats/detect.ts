@@ -1,16 +1,16 @@
 import { t } from '@vscode/l10n';
 import type { FileHead, LogFormat, Recognition } from '../log/format.ts';
 import { formats } from './index.ts';
+import { recognisePasted } from './pasted.ts';
 import { isRecognised, MIN_CONFIDENCE, type Recognised } from './recognised.ts';
 import { recogniseShared } from './sharedWithBroker.ts';
 import { timed } from './timed/index.ts';
 import { asOtherPaste, asServerPaste } from './tolerant/index.ts';
-import { recognisePasted } from './pasted.ts';
 
 export { layoutText } from './layoutNames.ts';
 export { partsIn } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
-export { isChatter, hasSingleLogger, marksOf, SourceSampler } from './sample.ts';
+export { isChatter, hasSingleLogger, marksOf, SourceSampler } from './sourceSampler.ts';
 export { CONFIGURATION_FILES } from './layouts/configuration.ts';
 export { needsServerPrefixes, ServerOfLines, UNKNOWN_SERVER } from './layouts/mixedServers.ts';
 export { isMessageName } from './layouts/json.ts';

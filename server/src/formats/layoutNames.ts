@@ -78,9 +78,11 @@ function displayName(name: string): string {
  */
 export function layoutText(dialectName: string): string {
   const name = displayName(dialectName);
-  const whole = translated(name, LAYOUTS);
-  if (whole !== undefined) return whole;
-  const [, layout = '', rest = ''] = /^(.+), (.+?)$/.exec(name) ?? [];
-  const known = translated(layout, LAYOUTS);
-  return known === undefined ? name : [known, translated(rest, LAYOUTS) ?? rest].join(t(', '));
+  const translation = translated(name, LAYOUTS);
+  if (translation !== undefined) return translation;
+  const [, layout = '', suffix = ''] = /^(.+), (.+?)$/.exec(name) ?? [];
+  const layoutTranslation = translated(layout, LAYOUTS);
+  return layoutTranslation === undefined
+    ? name
+    : [layoutTranslation, translated(suffix, LAYOUTS) ?? suffix].join(t(', '));
 }

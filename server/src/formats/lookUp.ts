@@ -1,3 +1,3 @@
-/** Looks up a word from a log in a table. Inherited properties such as `constructor` do not count. */
-export const lookUp = <Value>(table: Readonly<Record<string, Value>>, word: string): Value | undefined =>
-  Object.hasOwn(table, word) ? table[word] : undefined;
+/** Looks up a text from a log in a table. Inherited properties such as `constructor` do not count. */
+export const lookUp = <Value>(table: Readonly<Record<string, Value>>, key: string): Value | undefined =>
+  Object.hasOwn(table, key) ? table[key] : undefined;

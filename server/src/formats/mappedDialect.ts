@@ -1,9 +1,11 @@
 import type { Dialect } from '../log/format.ts';
-import type { WrittenLine } from './pastedLine.ts';
+import type { RestoredLine } from './restoreLine.ts';
 
-/** Undoes changes that were made to lines after they were logged. */
+/**
+ * Undoes changes that were made to lines after they were logged, such as added colour codes or indentation.
+ */
 export interface LineMapping {
-  readonly mapLine: (line: string) => WrittenLine;
+  readonly mapLine: (line: string) => RestoredLine;
   /** The same for the line `bytes[start, end)`. Undefined if the line is unchanged. */
   readonly mapBytes: (bytes: Uint8Array, start: number, end: number) => Uint8Array | undefined;
 }
@@ -32,18 +34,18 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
     read: (section, memory, purpose) =>
       dialect.read({ ...section, lines: textsOf(section.lines.map(mapLine)) }, memory, purpose),
     tokens(lines, index, firstLine) {
-      const written = lines.map(mapLine);
-      return inColumns(written[index], dialect.tokens(textsOf(written), index, firstLine));
+      const original = lines.map(mapLine);
+      return toFileColumns(original[index], dialect.tokens(textsOf(original), index, firstLine));
     },
     ...(dialect.ids && {
-      ids: (line: string) => inColumns(mapLine(line), dialect.ids?.(mapLine(line).text)),
+      ids: (line: string) => toFileColumns(mapLine(line), dialect.ids?.(mapLine(line).text)),
     }),
     ...(dialect.colours && {
       coloursLevels: true as const,
       colours(lines: readonly string[]) {
-        const written = lines.map(mapLine);
-        const found = dialect.colours?.(textsOf(written)) ?? [];
-        return written.map((line, index) => inColumns(line, found[index]));
+        const original = lines.map(mapLine);
+        const colours = dialect.colours?.(textsOf(original)) ?? [];
+        return original.map((line, index) => toFileColumns(line, colours[index]));
       },
     }),
     clues: (lines) => dialect.clues?.(textsOf(lines.map(mapLine))) ?? [],
@@ -68,25 +70,25 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
   };
 }
 
-const textsOf = (lines: readonly WrittenLine[]): string[] => lines.map(({ text }) => text);
+const textsOf = (lines: readonly RestoredLine[]): string[] => lines.map(({ text }) => text);
 
-type LookAtBytes<Found> = (bytes: Uint8Array, start: number, end: number) => Found;
+type BytesReader<Result> = (bytes: Uint8Array, start: number, end: number) => Result;
 
-/** Wraps `look` so that it sees the original bytes of a line. */
+/** Wraps `read` so that it sees the original bytes of a line. */
 const onOriginalBytes =
-  (ofBytes: LineMapping['mapBytes']) =>
-  <Found>(look: LookAtBytes<Found>): LookAtBytes<Found> =>
+  (mapBytes: LineMapping['mapBytes']) =>
+  <Result>(read: BytesReader<Result>): BytesReader<Result> =>
   (bytes, start, end) => {
-    const written = ofBytes(bytes, start, end);
-    return written ? look(written, 0, written.length) : look(bytes, start, end);
+    const original = mapBytes(bytes, start, end);
+    return original ? read(original, 0, original.length) : read(bytes, start, end);
   };
 
 /** Maps spans of the original line to columns of the line in the file. */
-const inColumns = <Found extends { readonly start: number; readonly end: number }>(
-  line: WrittenLine | undefined,
-  found: readonly Found[] = [],
-): Found[] =>
-  found.map((span) => ({
+const toFileColumns = <Span extends { readonly start: number; readonly end: number }>(
+  line: RestoredLine | undefined,
+  spans: readonly Span[] = [],
+): Span[] =>
+  spans.map((span) => ({
     ...span,
     start: line?.columnOf(span.start) ?? span.start,
     end: line ? line.columnOf(span.end - 1) + 1 : span.end,

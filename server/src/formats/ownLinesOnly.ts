@@ -44,6 +44,7 @@ function readOwn(
   memory: object | undefined,
   purpose: Purpose | undefined,
 ): LogRecord[] {
+  // Parse the log's own lines as a section without gaps, then restore their line numbers.
   const ownIndices = lines.flatMap((line, index) => (isOwn(line) ? [index] : []));
   const section = {
     firstLine: 0,

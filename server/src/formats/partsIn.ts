@@ -1,9 +1,9 @@
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
-import { isRecognised, type Recognised } from './recognised.ts';
 import { formats } from './index.ts';
 import { sourceFilter } from './layouts/collector.ts';
-import { FRAME, LEVEL } from './layouts/ownStart.ts';
+import { FRAME, LEVEL } from './layouts/loggerTextStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
+import { isRecognised, type Recognised } from './recognised.ts';
 import { timed } from './timed/index.ts';
 
 /**
@@ -12,44 +12,50 @@ import { timed } from './timed/index.ts';
  * They are either sources that a collector merged, or logs in several formats, as when a server and its JVM
  * write to the same output.
  */
-export function partsIn(head: FileHead, found: Recognised, among = formats): readonly LogPart[] {
-  if (found.parts)
+export function partsIn(head: FileHead, detected: Recognised, candidates = formats): readonly LogPart[] {
+  if (detected.parts)
     return [
-      ...found.parts.flatMap((part) => partsOfSource(head, part, among)),
-      ...otherSources(head, found, among),
+      ...detected.parts.flatMap((part) => partsOfSource(head, part, candidates)),
+      ...otherSources(head, detected, candidates),
     ];
-  if (found.format.isGeneric) return [];
-  const finder = found.dialect.headerFinder();
-  // A line with a level is the logger's. That is quicker to check than whether it starts a record.
-  const lines = found.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
-  const unrecognised = lines.filter((line) => !FRAME.test(line) && !begins(finder, line));
-  const plain = unrecognised.filter((line) => MAY_BEGIN.test(line));
-  const others = plain.length > 0 ? plain : unrecognised.filter((line) => MAY_BEGIN_AFTER_PREFIX.test(line));
-  if (others.length === 0) return [];
-  const rest = among
-    .filter((format) => format !== found.format && !format.isBinary)
-    .map((format) => format.recognise({ name: head.name, lines: others }))
+  if (detected.format.isGeneric) return [];
+  const finder = detected.dialect.headerFinder();
+  // Lines with a level belong to the detected log. Testing for a level is quicker than finding a record's
+  // start.
+  const lines = detected.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
+  const unrecognised = lines.filter((line) => !FRAME.test(line) && !startsRecord(finder, line));
+  const unprefixed = unrecognised.filter((line) => MAY_START_RECORD.test(line));
+  const otherLines =
+    unprefixed.length > 0
+      ? unprefixed
+      : unrecognised.filter((line) => MAY_START_RECORD_AFTER_PREFIX.test(line));
+  if (otherLines.length === 0) return [];
+  const otherLogs = candidates
+    .filter((format) => format !== detected.format && !format.isBinary)
+    .map((format) => format.recognise({ name: head.name, lines: otherLines }))
     .filter(isRecognised);
-  if (rest.length === 0) return [];
-  const all = [found, ...rest].sort((a, b) => among.indexOf(a.format) - among.indexOf(b.format));
-  return all.map((recognition) => {
-    const neighbours = all.filter((other) => other !== recognition).map((other) => other.dialect);
+  if (otherLogs.length === 0) return [];
+  const logs = [detected, ...otherLogs].sort(
+    (a, b) => candidates.indexOf(a.format) - candidates.indexOf(b.format),
+  );
+  return logs.map((recognition) => {
+    const neighbours = logs.filter((other) => other !== recognition).map((other) => other.dialect);
     // Each line is judged alone, regardless of which lines were tested before.
     const isOwn = (line: string): boolean =>
-      // A GC log without timestamps would accept every line.
+      // A record with a level stays with its own log, even if a GC log without timestamps accepts every line.
       (recognition.dialect.levelAt !== undefined &&
         LEVEL.test(line) &&
-        begins(recognition.dialect.headerFinder(), line)) ||
-      !neighbours.some((other) => begins(other.headerFinder(), line));
-    const dialect = datedBetween(recognition.dialect, neighbours);
-    return partOf(recognition.format.id, { ...recognition, dialect }, isOwn);
+        startsRecord(recognition.dialect.headerFinder(), line)) ||
+      !neighbours.some((other) => startsRecord(other.headerFinder(), line));
+    const dialect = withAnchorsFrom(recognition.dialect, neighbours);
+    return createPart(recognition.format.id, { ...recognition, dialect }, isOwn);
   });
 }
 
 /**
  * Creates a log from some lines of a file. Its dialect gets a distinct name, which is the key of its index.
  */
-function partOf(name: string, recognition: Recognised, isOwn: LogPart['isOwn']): LogPart {
+function createPart(name: string, recognition: Recognised, isOwn: LogPart['isOwn']): LogPart {
   const dialect = {
     ...ownLinesOnly(recognition.dialect, isOwn),
     name: `${recognition.dialect.name}, ${name}`,
@@ -64,48 +70,50 @@ const MAX_OTHER_SOURCES = 8;
 function otherSources(
   { name, lines }: FileHead,
   { parts = [], sourceOf, format }: Recognised,
-  among: readonly LogFormat[],
+  candidates: readonly LogFormat[],
 ): LogPart[] {
   if (!sourceOf) return [];
   const isUnclaimed = (line: string): boolean => !parts.some(({ isOwn }) => isOwn(line));
-  const rest = lines.filter(isUnclaimed);
-  const sources = [...new Set(rest.map(sourceOf))];
+  const unclaimedLines = lines.filter(isUnclaimed);
+  const sources = [...new Set(unclaimedLines.map(sourceOf))];
   const groups =
     sources.length > MAX_OTHER_SOURCES
       ? [{ source: '', isOwn: isUnclaimed }]
       : sources.map((source) => ({ source, isOwn: sourceFilter(sourceOf, source) }));
   return groups.flatMap(({ source, isOwn }): LogPart[] => {
-    const partHead = { name, lines: rest.filter(isOwn) };
-    const found = [...among.filter((candidate) => candidate !== format && !candidate.isBinary), timed]
+    const partHead = { name, lines: unclaimedLines.filter(isOwn) };
+    const detected = [...candidates.filter((candidate) => candidate !== format && !candidate.isBinary), timed]
       .map((candidate) => candidate.recognise(partHead))
       .find(isRecognised);
-    return found ? [{ ...partOf(source || timed.id, found, isOwn), isFromOwnServer: true }] : [];
+    return detected ? [{ ...createPart(source || timed.id, detected, isOwn), isFromOwnServer: true }] : [];
   });
 }
 
 /** Splits one source into its logs. A server and its JVM may both write to the collected output. */
-function partsOfSource(head: FileHead, part: LogPart, among: readonly LogFormat[]): readonly LogPart[] {
+function partsOfSource(head: FileHead, part: LogPart, candidates: readonly LogFormat[]): readonly LogPart[] {
   const partHead = { name: head.name, lines: head.lines.filter(part.isOwn) };
-  const within = partsIn(partHead, part.recognition, among);
-  if (within.length === 0) return [part];
-  return within.map(({ name, recognition, isOwn }): LogPart => {
+  const innerParts = partsIn(partHead, part.recognition, candidates);
+  if (innerParts.length === 0) return [part];
+  return innerParts.map(({ name, recognition, isOwn }): LogPart => {
     const isMain = recognition.format === part.recognition.format;
-    const logPart = partOf(isMain ? part.name : `${part.name}/${name}`, recognition, part.isOwn);
+    const logPart = createPart(isMain ? part.name : `${part.name}/${name}`, recognition, part.isOwn);
     return { ...part, ...logPart, isOwn: (line) => part.isOwn(line) && isOwn(line) };
   });
 }
 
 /** Whether a record begins on a line. */
-function begins(finder: HeaderFinder, line: string): boolean {
+function startsRecord(finder: HeaderFinder, line: string): boolean {
   const bytes = Buffer.from(line);
   return !Number.isNaN(finder.stampAt(bytes, 0, bytes.length));
 }
 
-/** Dates an uptime-only log from the dated lines that the same process wrote to the same file. */
-function datedBetween(dialect: Dialect, others: readonly Dialect[]): Dialect {
-  const dated = others.filter(({ timeBase }) => timeBase === 'local' || timeBase === 'utc');
-  if (dialect.timeBase !== 'uptime' || dated.length === 0) return dialect;
-  const finders = dated.map((other) => ({
+/**
+ * Lets an uptime-only log take wall-clock times from the other logs that its process wrote to the same file.
+ */
+function withAnchorsFrom(dialect: Dialect, others: readonly Dialect[]): Dialect {
+  const withWallClock = others.filter(({ timeBase }) => timeBase === 'local' || timeBase === 'utc');
+  if (dialect.timeBase !== 'uptime' || withWallClock.length === 0) return dialect;
+  const finders = withWallClock.map((other) => ({
     finder: other.headerFinder(),
     timeBase: other.timeBase,
     resolution: other.resolution,
@@ -125,7 +133,7 @@ function datedBetween(dialect: Dialect, others: readonly Dialect[]): Dialect {
   };
 }
 
-/** Lines that may start a record: with a timestamp, or a bracket before it. */
-const MAY_BEGIN = /^[[\d]/;
-/** The same after a collector's prefix. */
-const MAY_BEGIN_AFTER_PREFIX = /^\S.{0,200}?[:|] {1,9}[[\d]/;
+/** Matches lines that may start a record: they begin with a digit or a bracket. */
+const MAY_START_RECORD = /^[[\d]/;
+/** Matches such lines after a collector's prefix. */
+const MAY_START_RECORD_AFTER_PREFIX = /^\S.{0,200}?[:|] {1,9}[[\d]/;

@@ -11,45 +11,47 @@ export interface Refusal {
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/;
 const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}\b|^\W?1\d{12}\b|\b\d{6} \d{6}\b/;
-const EITHER_ORDER = /^\W{0,2}((?:(?:0?\d|1[0-2])[/-]){2}\d{4}),? \d/;
-const KEEPER =
+/** A date such as `05/06/2023`, in which either the day or the month may come first. */
+const AMBIGUOUS_DATE = /^\W{0,2}((?:(?:0?\d|1[0-2])[/-]){2}\d{4}),? \d/;
+const CLICKHOUSE_KEEPER =
   /> (?:RaftInstance|Keeper(?:Server|StateMachine|Dispatcher|TCPHandler|LogStore|StateManager)): /;
-const TIME_FIRST = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
+const LEADING_TIME = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
 
-/**
- * Explains why no format accepted a file. It describes the problem with the file, not the look of one line.
- */
+/** Explains why no format accepted a file. The reason is about the whole file, not about a single line. */
 export function refusalOf(head: FileHead, refusals: readonly Recognition[]): Refusal {
   const lines = nonBlankLines(head);
   return (
-    causeIn(lines) ?? {
-      reason: refusals.find(({ isPartialMatch }) => isPartialMatch)?.reason ?? noneOf(refusals),
+    findSpecificRefusal(lines) ?? {
+      reason: refusals.find(({ isPartialMatch }) => isPartialMatch)?.reason ?? genericReason(refusals),
       isLog: lines.filter((line) => TIME.test(line)).length >= lines.length / 2 || undefined,
     }
   );
 }
 
-/** Returns only the specific problem. Undefined if the file is simply not a supported log. */
-export const causeOf = (head: FileHead): string | undefined => causeIn(nonBlankLines(head))?.reason;
+/**
+ * Names a specific obstacle, such as missing timestamps. Undefined if the file is simply not a supported log.
+ */
+export const causeOf = (head: FileHead): string | undefined =>
+  findSpecificRefusal(nonBlankLines(head))?.reason;
 
-const SOME_DATE = /^\W{0,2}(?:1\d{9}(?:\d{3})?|\d{1,2}[/.-]\d{1,2}[/.-]\d{4})\b/;
+const LEADING_DATE = /^\W{0,2}(?:1\d{9}(?:\d{3})?|\d{1,2}[/.-]\d{1,2}[/.-]\d{4})\b/;
 
 /**
  * Whether the records of a rejected file start with dates, which means that the dates were not understood.
  */
 export function hasUnreadDates({ lines }: FileHead): boolean {
   const records = lines.filter((line) => LEVEL.test(line));
-  return records.length > 0 && records.filter((line) => SOME_DATE.test(line)).length * 2 >= records.length;
+  return records.length > 0 && records.filter((line) => LEADING_DATE.test(line)).length * 2 >= records.length;
 }
 
 const nonBlankLines = ({ lines }: FileHead): string[] =>
   lines.map((line) => line.replaceAll('\0', '')).filter((line) => line.trim() !== '');
 
-function causeIn(lines: readonly string[]): Refusal | undefined {
+function findSpecificRefusal(lines: readonly string[]): Refusal | undefined {
   if (lines.length === 0) return { reason: t('the file is empty'), isLog: false };
   if (lines.slice(0, 5).some((line) => line.includes('<verbosegc')))
     return { reason: t('OpenJ9 GC logs (XML) are not supported'), isLog: true };
-  if (lines.some((line) => KEEPER.test(line)))
+  if (lines.some((line) => CLICKHOUSE_KEEPER.test(line)))
     return {
       reason: t("this is ClickHouse Keeper's log. Keeper is not ZooKeeper, and its logs are not supported"),
       isLog: true,
@@ -64,22 +66,22 @@ function causeIn(lines: readonly string[]): Refusal | undefined {
   const withLevel = lines.filter((line) => LEVEL.test(line)).length;
   if (!lines.some((line) => TIME.test(line)) && withLevel > 1 && withLevel >= lines.length / 4)
     return { reason: t('the lines have no timestamps'), isLog: true };
-  const unclear = lines.flatMap((line) => EITHER_ORDER.exec(line)?.[1] ?? []);
-  if (unclear.length > 1 && unclear.length >= lines.length / 2)
+  const ambiguousDates = lines.flatMap((line) => AMBIGUOUS_DATE.exec(line)?.[1] ?? []);
+  if (ambiguousDates.length > 1 && ambiguousDates.length >= lines.length / 2)
     return {
       reason: t(
         'the date format ({0}) is ambiguous, because either the day or the month could come first',
-        unclear[0] ?? '',
+        ambiguousDates[0] ?? '',
       ),
       isLog: true,
     };
-  const timesOfDay = lines.flatMap((line) => TIME_FIRST.exec(line)?.[1] ?? []);
+  const timesOfDay = lines.flatMap((line) => LEADING_TIME.exec(line)?.[1] ?? []);
   if (timesOfDay.length > 1 && timesOfDay.length >= lines.length / 2)
     return { reason: t('the timestamps ({0}) have no date', timesOfDay[0] ?? ''), isLog: true };
   return undefined;
 }
 
-function noneOf(refusals: readonly Recognition[]): string {
+function genericReason(refusals: readonly Recognition[]): string {
   const titles = refusals
     .filter(({ format }) => !format.isBinary)
     .map(({ format }) => format.title)

@@ -4,7 +4,8 @@ import { isRecognised, type Recognised } from './recognised.ts';
 import { timed } from './timed/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
 
-// Kafka's scripts give the broker and ZooKeeper the same logging configuration, so both write to one server.log.
+// Kafka's scripts give the broker and ZooKeeper the same logging configuration, so both write to one
+// server.log.
 
 /** How Kafka's layout ends the lines of a ZooKeeper server. */
 export const SERVER_MARK = '(org.apache.zookeeper.server.';
@@ -24,32 +25,32 @@ export function recogniseShared(head: FileHead): Recognised | undefined {
   const server = zookeeper.recognise({ name: head.name, lines: serverLines });
   const broker = timed.recognise(head);
   if (!isRecognised(server) || !isRecognised(broker)) return undefined;
-  const serverPart = partOf('zookeeper', server, (line) => SERVER_LOGGER.test(line));
-  const brokerPart = partOf('kafka', broker, (line) => !SERVER_LOGGER.test(line));
+  const serverPart = createPart('zookeeper', server, (line) => SERVER_LOGGER.test(line));
+  const brokerPart = createPart('kafka', broker, (line) => !SERVER_LOGGER.test(line));
   return { ...serverPart.recognition, parts: [serverPart, brokerPart] };
 }
 
 const decoder = new TextDecoder();
 
 /** Creates a log of the records whose head passes `isOwnHead`. A stack trace stays with the line above it. */
-function partOf(name: string, recognition: Recognised, isOwnHead: (line: string) => boolean): LogPart {
-  const { dialect: whole } = recognition;
-  const { hasUniformHeaders: _headsAlike, sessions, ...base } = whole;
+function createPart(name: string, recognition: Recognised, isOwnHead: (line: string) => boolean): LogPart {
+  const { dialect: fileDialect } = recognition;
+  const { hasUniformHeaders: _headsAlike, sessions, ...base } = fileDialect;
   const isOwn = (line: string): boolean => !KAFKA_HEAD.test(line) || isOwnHead(line);
   const isFromOtherLog = (bytes: Uint8Array, start: number, end: number): boolean =>
     !isOwn(decoder.decode(bytes.subarray(start, end)));
   const dialect: Dialect = {
     ...base,
-    name: `${whole.name}, ${name}`,
+    name: `${fileDialect.name}, ${name}`,
     headerFinder(firstLine): HeaderFinder {
-      const finder = whole.headerFinder(firstLine);
+      const finder = fileDialect.headerFinder(firstLine);
       return {
         stampAt: (...line) => (isFromOtherLog(...line) ? NO_STAMP : finder.stampAt(...line)),
         isFromOtherLog,
       };
     },
     read: ({ firstLine, lines, offsets }, memory, purpose) =>
-      whole
+      fileDialect
         .read({ firstLine, lines, offsets }, memory, purpose)
         .filter(({ line }) => isOwnHead(lines[line - firstLine] ?? '')),
     ...(sessions && {

@@ -1,5 +1,5 @@
 import type { LogPart, Recognition } from '../log/format.ts';
-import { allOf } from './allOf.ts';
+import { combinedDialect } from './combinedDialect.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 
 /**
@@ -28,6 +28,7 @@ export function recogniseSources(
   });
   const dialects = parts.map(({ recognition }) => recognition.dialect);
   // A reader of the whole file sees all sources as one log.
-  const dialect = others.length > 0 ? { ...allOf(dialects), name: recognition.dialect.name } : dialects[0];
+  const dialect =
+    others.length > 0 ? { ...combinedDialect(dialects), name: recognition.dialect.name } : dialects[0];
   return { ...recognition, ...(dialect && { dialect }), parts };
 }

@@ -1,9 +1,9 @@
 import type { Anchor, Dialect } from '../../log/format.ts';
 import { stamp } from '../../log/instant.ts';
-import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import type { Collector } from '../layouts/collector.ts';
 import { learnCollector } from '../layouts/learnCollector.ts';
-import { jsonStart } from '../layouts/ownStart.ts';
+import { jsonStart } from '../layouts/loggerTextStart.ts';
+import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import { FOREIGN } from './evidence.ts';
 import { prefixBefore } from './legacy/prefix.ts';
 

@@ -1,7 +1,7 @@
 import type { Colour } from '../../log/colour.ts';
 import type { Recognition } from '../../log/format.ts';
 import { cluesIn } from './clues.ts';
-import { type ColourRule, layOver, paint, colouredPart, rule } from '../colourRules.ts';
+import { type ColourRule, overlay, paint, colouredPart, rule } from '../colourRules.ts';
 
 const DECORATOR = [
   rule(/\[(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}) *\]/dg, 'timestamp'),
@@ -108,7 +108,7 @@ const SEVERE_MS = 2000;
 export function gcColours(written: string): Colour[] {
   const line = colouredPart(written);
   const colours = paint(line, RULES);
-  return layOver(
+  return overlay(
     colours,
     colours.flatMap((colour, index) => tooLong(line, colour, colours[index + 1])),
   );

@@ -1,5 +1,5 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { type Collector, sourceFilter, sourceBy } from '../layouts/collector.ts';
+import { type Collector, sourceFilter, sourceReader } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { collectedDialect, collectorOf, gcStart } from './collected.ts';
@@ -35,7 +35,7 @@ function recogniseCollected(collector: Collector, { name, lines }: FileHead): Re
   // Some other kind of text that only quotes a few GC lines.
   if (nonBlank.filter(({ source }) => marks.includes(source)).length * 2 < nonBlank.length) return undefined;
   const names = marks.length > 1 ? distinctNames(marks) : [''];
-  const sourceOf = sourceBy(collector);
+  const sourceOf = sourceReader(collector);
   return recogniseSources(
     marks.flatMap((mark, index): SourceLog[] => {
       const sourceLines = all.filter(({ source }) => source === mark).map(({ text }) => text);

@@ -10,33 +10,36 @@ export interface UnwrappedLine {
   readonly collectedAt?: number | undefined;
 }
 
-/** Removes a log collector's wrapping from a line. */
+/** Removes from a line what a log collector added, such as the prefix of Docker, syslog or `grep -H`. */
 export type Collector = (line: string) => UnwrappedLine;
 
 /** Removes leading NULs and a byte order mark. */
 export const plainLine: Collector = (line) => {
-  let lead = 0;
-  for (let code = line.charCodeAt(0); code === 0 || code === 0xfeff; code = line.charCodeAt(lead)) lead++;
-  return { text: lead > 0 ? line.slice(lead) : line, columnOf: (index) => lead + index, source: '' };
+  let skipped = 0;
+  for (let code = line.charCodeAt(0); code === 0 || code === 0xfeff; code = line.charCodeAt(skipped))
+    skipped++;
+  return { text: skipped > 0 ? line.slice(skipped) : line, columnOf: (index) => skipped + index, source: '' };
 };
 
 /** Applies `outer`, then `inner` to its result. */
-export const nested =
+export const chainCollectors =
   (outer: Collector, inner: Collector): Collector =>
   (line) => {
-    const out = outer(line);
-    const unwrapped = inner(out.text);
+    const outerLine = outer(line);
+    const unwrapped = inner(outerLine.text);
     return {
       text: unwrapped.text,
-      columnOf: (index) => out.columnOf(unwrapped.columnOf(index)),
+      columnOf: (index) => outerLine.columnOf(unwrapped.columnOf(index)),
       source:
-        out.source && unwrapped.source ? `${out.source} ${unwrapped.source}` : out.source || unwrapped.source,
-      collectedAt: unwrapped.collectedAt ?? out.collectedAt,
+        outerLine.source && unwrapped.source
+          ? `${outerLine.source} ${unwrapped.source}`
+          : outerLine.source || unwrapped.source,
+      collectedAt: unwrapped.collectedAt ?? outerLine.collectedAt,
     };
   };
 
 /** Makes a function that names the source of a line. */
-export const sourceBy =
+export const sourceReader =
   (collector: Collector) =>
   (line: string): string =>
     collector(line).source;

@@ -1,5 +1,5 @@
 import { datePattern } from './datePattern.ts';
-import { type Expression, type Layout, MatchedLayout } from './layout.ts';
+import { type LayoutExpression, type Layout, RegExpLayout } from './layout.ts';
 
 /** The configuration files of log4j, log4j 2 and logback. */
 export const CONFIGURATION_FILES = ['log4j.properties', 'log4j2.properties', 'log4j2.xml', 'logback.xml'];
@@ -14,7 +14,7 @@ const MAX_PATTERNS = 16;
 export function layoutsIn(configuration: string): Layout[] {
   const values = [...configuration.matchAll(PATTERNS)].map(([, property, attribute, text]) =>
     Object.entries(ENTITIES).reduce(
-      (all, [entity, mark]) => all.replaceAll(entity, mark),
+      (all, [entity, character]) => all.replaceAll(entity, character),
       property ?? attribute ?? text ?? '',
     ),
   );
@@ -22,7 +22,7 @@ export function layoutsIn(configuration: string): Layout[] {
     .slice(0, MAX_PATTERNS)
     .flatMap((pattern) => {
       const expression = expressionOf(pattern.trim());
-      return expression ? [new MatchedLayout(expression)] : [];
+      return expression ? [new RegExpLayout(expression)] : [];
     });
 }
 
@@ -31,7 +31,10 @@ const CONVERSION = /(\[myid:%X\{myid\}\]|%[-.\d]{0,9}[a-zA-Z]{1,20}(?:\{[^{}]{0,
 
 const CLASS = String.raw`[\w.$?]{1,200}`;
 
-/** For each conversion: its names, the record part that it prints, and a pattern for that part. */
+/**
+ * For each conversion: its names, the part of a record that it prints, and a regular expression for that
+ * part.
+ */
 const CONVERSIONS: readonly (readonly [names: RegExp, part: string, source?: string])[] = [
   [/^(?:p|le|level)$/, 'level', '[A-Z]{4,7}'],
   [/^(?:[cC]|lo|logger|class)$/, 'className', CLASS],
@@ -42,31 +45,31 @@ const CONVERSIONS: readonly (readonly [names: RegExp, part: string, source?: str
 ];
 
 /** Builds a regular expression for the first line that a layout pattern prints. */
-function expressionOf(pattern: string): Expression | undefined {
+function expressionOf(pattern: string): LayoutExpression | undefined {
   const [firstLine = ''] = pattern.replaceAll('\\t', '\t').split(/%(?:n|ex|xEx|throwable)/);
-  const [opening = '', ...rest] = firstLine.split(CONVERSION);
+  const [leadingText = '', ...rest] = firstLine.split(CONVERSION);
   const names: string[] = [];
-  let source = literal(opening);
+  let source = escapeRegExp(leadingText);
   let date: ReturnType<typeof datePattern>;
   for (let at = 0; at < rest.length; at += 2) {
     const [conversion = '', after = ''] = rest.slice(at);
-    const word = /[a-zA-Z]+/.exec(conversion)?.[0] ?? '';
-    const isDate = !date && /^d(?:ate)?$/.test(word);
+    const conversionName = /[a-zA-Z]+/.exec(conversion)?.[0] ?? '';
+    const isDate = !date && /^d(?:ate)?$/.test(conversionName);
     if (isDate) date = datePattern(conversion.split(/[{}]+/).slice(1, -1));
-    const [, part = 'other', own] = isDate
-      ? [word, 'date', date?.source]
-      : (CONVERSIONS.find(([aliases]) => aliases.test(word)) ?? []);
+    const [, part = 'other', partPattern] = isDate
+      ? [conversionName, 'date', date?.source]
+      : (CONVERSIONS.find(([aliases]) => aliases.test(conversionName)) ?? []);
     const isLast = at + 2 === rest.length;
     const isMessage = part === 'message';
     if (isMessage && isLast && after === '')
       return date && { source, names, date, needsWholeLines: names[1] !== 'date' || !date.endsWithSeconds };
     const padding = /^%-?\d/.test(conversion) ? ' {0,80}' : '';
-    const follows = isLast
+    const lookahead = isLast
       ? '$'
       : /^%[cC]/.test(rest[at + 2] ?? '')
-        ? `(?=${CLASS} {0,80}${literal(rest[at + 3] ?? '')})`
+        ? `(?=${CLASS} {0,80}${escapeRegExp(rest[at + 3] ?? '')})`
         : '';
-    const step = `${padding}(${own ?? (isMessage ? '.{0,4000}' : '.{0,200}?')})${padding}${literal(after)}${follows}`;
+    const step = `${padding}(${partPattern ?? (isMessage ? '.{0,4000}' : '.{0,200}?')})${padding}${escapeRegExp(after)}${lookahead}`;
     // Each step is atomic (no backtracking into it), so that no pattern can make matching slow.
     source += `(?=(${step}))\\${names.length + 1}(?:)`;
     names.push('step', part);
@@ -74,5 +77,5 @@ function expressionOf(pattern: string): Expression | undefined {
   return date && names.includes('message') ? { source, names, date, needsWholeLines: true } : undefined;
 }
 
-const literal = (text: string): string =>
+const escapeRegExp = (text: string): string =>
   text.replace(/\\([()])/g, '$1').replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');

@@ -1,9 +1,9 @@
 import { dsvFormat } from 'd3-dsv';
 import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
-import { type JsonFieldName, valueOf } from './json.ts';
+import { type JsonFieldName, findField } from './json.ts';
 import { field, type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { LEVEL, ownStart } from './ownStart.ts';
+import { LEVEL, loggerTextStart } from './loggerTextStart.ts';
 
 // Splunk, Kibana, Grafana and CloudWatch export logs as CSV (RFC 4180) with a header row. A stack trace is
 // one cell of several lines.
@@ -23,21 +23,25 @@ const MAX_TITLE_LINES = 12;
 const COLUMN_NAME = /^[^\s\d:{}][^:{}]{0,120}$/;
 const TIME = /\d:\d\d:\d\d/;
 /** The share of the first rows that must match the header. */
-const MIN_MATCHING = 0.8;
-/** A column with more different values does not name servers. */
+const MIN_MATCHING_SHARE = 0.8;
+/** A column with more distinct values than this is not a column of host names. */
 const MAX_SOURCES = 16;
 const STACK_TRACE =
   /^(?:(?:Caused by: )?[\w.$]{1,200}(?:Exception|Error)\b|at [\w$.<>/@]+\(|\.\.\. \d+ more)/;
 
 /** Finds the table in a CSV file that has a header row and log records; undefined for any other file. */
 export function csvTableIn({ lines }: FileHead): CsvTable | undefined {
-  const top = lines.slice(0, MAX_TITLE_LINES);
-  const firstRecord = top.findIndex((line) => LEVEL.test(line) && TIME.test(line));
+  const firstLines = lines.slice(0, MAX_TITLE_LINES);
+  const firstRecord = firstLines.findIndex((line) => LEVEL.test(line) && TIME.test(line));
   // The header is the last row of names, because a title may have the same number of cells.
-  for (let headerLine = (firstRecord < 0 ? top.length : firstRecord) - 1; headerLine >= 0; headerLine--) {
+  for (
+    let headerLine = (firstRecord < 0 ? firstLines.length : firstRecord) - 1;
+    headerLine >= 0;
+    headerLine--
+  ) {
     for (const delimiter of DELIMITERS) {
       const format = dsvFormat(delimiter);
-      const header = format.parseRows(top[headerLine] ?? '')[0]?.map((name) => name.trim()) ?? [];
+      const header = format.parseRows(firstLines[headerLine] ?? '')[0]?.map((name) => name.trim()) ?? [];
       if (!isHeader(header)) continue;
       const rows = format.parseRows(lines.slice(headerLine + 1).join('\n'));
       const names = fieldNames(
@@ -57,7 +61,7 @@ function isHeader(cells: readonly string[]): boolean {
 }
 
 const hasName = (name: string, ...kinds: JsonFieldName[]): boolean =>
-  kinds.some((kind) => valueOf([field(name, '')], kind));
+  kinds.some((kind) => findField([field(name, '')], kind));
 
 const isBlank = (row: readonly string[]): boolean => row.every((cell) => cell.trim() === '');
 
@@ -68,39 +72,45 @@ function continuesRecord(row: readonly string[]): boolean {
 }
 
 const isLogLine = (cell: string): boolean =>
-  LEVEL.test(cell) && TIME.test(cell) && ownStart(cell) !== undefined;
+  LEVEL.test(cell) && TIME.test(cell) && loggerTextStart(cell) !== undefined;
 
 /** Names the columns from their headers and first rows. Undefined if the rows are not log records. */
-function fieldNames(header: readonly string[], all: readonly string[][]): string[] | undefined {
-  const rows = all.filter((row) => row.length >= header.length);
+function fieldNames(header: readonly string[], allRows: readonly string[][]): string[] | undefined {
+  const rows = allRows.filter((row) => row.length >= header.length);
   // The last row may be cut off.
-  if (rows.length === 0 || rows.length < MIN_MATCHING * (all.length - 1)) return undefined;
+  if (rows.length === 0 || rows.length < MIN_MATCHING_SHARE * (allRows.length - 1)) return undefined;
   const columns = header.map((_, column) => rows.map((row) => row[column]?.trim() ?? ''));
   // `TimeGenerated [UTC]`, `Pod Name`
   const names = header.map((name) => name.replace(/ ?[[(].*|\s/g, ''));
-  const counts = columns.map((cells) => cells.filter(isLogLine).length);
-  const maxCount = Math.max(...counts);
-  const named = names.findIndex((name, at) => hasName(name, 'message') && counts[at] === maxCount);
-  const message = named < 0 && maxCount > 0 ? counts.indexOf(maxCount) : named;
+  const logLineCounts = columns.map((cells) => cells.filter(isLogLine).length);
+  const maxCount = Math.max(...logLineCounts);
+  const namedColumn = names.findIndex(
+    (name, at) => hasName(name, 'message') && logLineCounts[at] === maxCount,
+  );
+  const messageColumn = namedColumn < 0 && maxCount > 0 ? logLineCounts.indexOf(maxCount) : namedColumn;
   // An unquoted comma splits the date of each line.
-  const exact = rows.filter((row) => isBlank(row.slice(header.length)));
-  if (message < 0 || (maxCount === 0 && exact.length < MIN_MATCHING * rows.length)) return undefined;
+  const exactRows = rows.filter((row) => isBlank(row.slice(header.length)));
+  if (messageColumn < 0 || (maxCount === 0 && exactRows.length < MIN_MATCHING_SHARE * rows.length))
+    return undefined;
   for (const [at, name] of names.entries()) {
     // A whole log line has its own level, which the platform may only have guessed.
     const isRepeated = maxCount > 0 && hasName(name, 'level', 'className', 'thread');
-    if (at === message) names[at] = 'message';
+    if (at === messageColumn) names[at] = 'message';
     else if (isRepeated || hasName(name, 'message')) names[at] = '';
   }
-  const source = columns.findIndex((cells, at) => at < message && names[at] !== '' && namesServers(cells));
+  const sourceColumn = columns.findIndex(
+    (cells, at) => at < messageColumn && names[at] !== '' && looksLikeHostNames(cells),
+  );
   const messages = rows.map((row) => messageOfFields(fieldsOf(row, names)));
-  if (maxCount > 0 && source >= 0 && !messages.some((candidate) => candidate?.source)) names[source] = 'host';
+  if (maxCount > 0 && sourceColumn >= 0 && !messages.some((candidate) => candidate?.source))
+    names[sourceColumn] = 'host';
   const isRecord = (candidate?: ExportedMessage): boolean =>
     !!candidate && LEVEL.test(candidate.text) && !Number.isNaN(candidate.time);
   return maxCount > 0 || messages.filter(isRecord).length > rows.length / 4 ? names : undefined;
 }
 
 /** Whether the cells of a column with an unknown name are a few host names. */
-function namesServers(cells: readonly string[]): boolean {
+function looksLikeHostNames(cells: readonly string[]): boolean {
   const values = [...new Set(cells)];
   const isName = (cell: string): boolean =>
     /^[\w.-]+$/.test(cell) &&
@@ -127,7 +137,7 @@ function fieldsOf(row: readonly string[], names: readonly string[]): JsonValue[]
 /** A sentinel row. The parser returns it only if the text before it has no open quotation mark. */
 const END = '\0';
 
-/** Collects the messages of a table, piece by piece. */
+/** Collects the messages of a table, chunk by chunk. */
 export class CsvMessages {
   readonly messages: ExportedMessage[] = [];
   /** The 0-based lines of rows that do not match the header. */
@@ -142,7 +152,7 @@ export class CsvMessages {
 
   /**
    * Adds the next whole lines below the header. Returns false if they end inside a cell. In that case it adds
-   * nothing, except the complete rows of the last piece.
+   * nothing, except the complete rows of the last chunk.
    */
   add(text: string, isLast: boolean): boolean {
     const rows = dsvFormat(this.#table.delimiter).parseRows(text + (text.endsWith('\n') ? '' : '\n') + END);
@@ -163,10 +173,10 @@ export class CsvMessages {
       this.messages[this.messages.length - 1] = { ...previous, text: `${previous.text}\n${text}` };
       return;
     }
-    const isLong = !isBlank(row.slice(names.length));
+    const hasExtraCells = !isBlank(row.slice(names.length));
     // A message in the last column may contain the delimiter without quotation marks.
-    if (isLong && column === names.length - 1) row[column] = row.slice(column).join(delimiter);
-    const fits = row.length >= names.length && (!isLong || column === names.length - 1);
+    if (hasExtraCells && column === names.length - 1) row[column] = row.slice(column).join(delimiter);
+    const fits = row.length >= names.length && (!hasExtraCells || column === names.length - 1);
     const message = fits ? messageOfFields(fieldsOf(row, names)) : undefined;
     if (message) this.messages.push({ ...message, line });
     else this.skipped.push(line);

@@ -6,11 +6,11 @@ export interface DateStyle {
   /**
    * Parses a date that {@link source} matched. The result is NaN for an invalid date, such as February 30.
    */
-  read(text: string): WrittenDate;
+  read(text: string): ParsedDate;
 }
 
-/** A date as written in a log. */
-export interface WrittenDate {
+/** A date parsed from a log, before any time zone is applied. */
+export interface ParsedDate {
   /** The wall-clock time, in milliseconds as if it were UTC. */
   readonly wall: number;
   /** The UTC offset in minutes, if one is written. */
@@ -23,80 +23,84 @@ const LETTER = `[${LETTERS}]`;
 const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
 const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b|[+-][01]\d(?![\w:.-])| (?:UTC|GMT)(?![\w+-]))?`;
 const TIME_AND_OFFSET = TIME + OFFSET;
-const CLOCK =
+const TIME_FIELDS =
   /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
 
 /** English month names. The JVM also prints numerals of other scripts, and names that start like these. */
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
-const CHINESE = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
+const CHINESE_MONTHS = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
 
 /** Returns the number of a month from its name or digits, or 0 if it is unknown. */
 export function monthOf(text: string): number {
-  const chinese = CHINESE.indexOf(text);
+  const chinese = CHINESE_MONTHS.indexOf(text);
   if (chinese >= 0) return chinese + 1;
   const number = /^(\d{1,2})月?$/.exec(text);
   return number ? Number(number[1]) : MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1;
 }
 
 /** Creates a style in which the time follows year, month and day, in the order given by `parts`. */
-function style(date: string, parts: 'ymd' | 'dmy' | 'mdy', between = '[T ]'): DateStyle {
-  const split = new RegExp(`^${date}${between}`, 'u');
-  const source = `${date.replaceAll(/\((?!\?)/g, '(?:')}${between}${TIME_AND_OFFSET}`;
+function style(date: string, parts: 'ymd' | 'dmy' | 'mdy', separator = '[T ]'): DateStyle {
+  const capturing = new RegExp(`^${date}${separator}`, 'u');
+  const source = `${date.replaceAll(/\((?!\?)/g, '(?:')}${separator}${TIME_AND_OFFSET}`;
   const anchored = new RegExp(`^(?:${source})$`, 'u');
-  const dayIn = (text: string): WrittenDay | undefined => {
-    const found = split.exec(text);
-    if (!found) return undefined;
-    const value = (part: string): string => found[parts.indexOf(part) + 1] ?? '';
-    return { text: found[0], wall: dayOf(Number(value('y')), monthOf(value('m')), Number(value('d'))) };
+  const dayIn = (text: string): ParsedDay | undefined => {
+    const match = capturing.exec(text);
+    if (!match) return undefined;
+    const value = (part: string): string => match[parts.indexOf(part) + 1] ?? '';
+    return { text: match[0], wall: midnightOf(Number(value('y')), monthOf(value('m')), Number(value('d'))) };
   };
   // Most lines have the same day as the previous one. Two are cached, because a collector and a logger may
   // format it differently.
-  let last: WrittenDay | undefined;
-  let other: WrittenDay | undefined;
+  let last: ParsedDay | undefined;
+  let secondLast: ParsedDay | undefined;
   return {
     source,
     isStyleOf: (text) => anchored.test(text),
     read(text) {
-      const day = startsWithDay(text, last) ? last : startsWithDay(text, other) ? other : dayIn(text);
-      if (day !== last) other = last;
+      const day = startsWithDay(text, last)
+        ? last
+        : startsWithDay(text, secondLast)
+          ? secondLast
+          : dayIn(text);
+      if (day !== last) secondLast = last;
       last = day;
-      return day ? timeOf(day.wall, text.slice(day.text.length)) : NO_DATE;
+      return day ? parseTime(day.wall, text.slice(day.text.length)) : NO_DATE;
     },
   };
 }
 
 /** A day as written, including the separator before the time. */
-interface WrittenDay {
+interface ParsedDay {
   readonly text: string;
   /** The wall-clock time of its midnight, in ms. NaN if the day does not exist. */
   readonly wall: number;
 }
 
-const startsWithDay = (text: string, day: WrittenDay | undefined): boolean =>
+const startsWithDay = (text: string, day: ParsedDay | undefined): boolean =>
   day !== undefined && text.startsWith(day.text);
 
-const NO_DATE: WrittenDate = { wall: NaN };
+const NO_DATE: ParsedDate = { wall: NaN };
 
 /** Parses a time on the given day. */
-export const dateAt = (year: number, month: number, day: number, timeText: string): WrittenDate =>
-  timeOf(dayOf(year, month, day), timeText);
+export const dateAt = (year: number, month: number, day: number, timeText: string): ParsedDate =>
+  parseTime(midnightOf(year, month, day), timeText);
 
 /** Returns the wall-clock time of a day's midnight, or NaN if the day does not exist. */
-function dayOf(year: number, month: number, day: number): number {
+function midnightOf(year: number, month: number, day: number): number {
   if (!(month >= 1 && month <= 12 && day >= 1)) return NaN;
   const wall = Date.UTC(year < 100 ? 2000 + year : year, month - 1, day);
   return new Date(wall).getUTCDate() === day ? wall : NaN;
 }
 
 /** Parses a time of day, with its UTC offset if one is written. */
-function timeOf(day: number, timeText: string): WrittenDate {
-  const found = CLOCK.exec(timeText);
-  if (!found || Number.isNaN(day)) return NO_DATE;
-  const hour = Number(found[1]);
-  const minute = Number(found[2]);
-  const second = Number(found[3]);
+function parseTime(day: number, timeText: string): ParsedDate {
+  const match = TIME_FIELDS.exec(timeText);
+  if (!match || Number.isNaN(day)) return NO_DATE;
+  const hour = Number(match[1]);
+  const minute = Number(match[2]);
+  const second = Number(match[3]);
   if (hour > 23 || minute > 59 || second > 60) return NO_DATE;
-  const { 4: fraction = '', 5: meridiem, 6: utc, 7: sign, 8: hours, 9: minutes = '0' } = found;
+  const { 4: fraction = '', 5: meridiem, 6: utc, 7: sign, 8: hours, 9: minutes = '0' } = match;
   const hourOfDay = meridiem === undefined ? hour : (hour % 12) + (meridiem === 'P' ? 12 : 0);
   const wall =
     day + (hourOfDay * 3600 + minute * 60 + second) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
@@ -119,45 +123,47 @@ const YEAR_LAST =
   /^(?:[A-Z][a-z]{2} )?([A-Z][a-z]{2}) {1,2}(\d{1,2}) ([\d:.]+)( [+-]\d{4}| UTC)?(?: [A-Z]{3,4})? (\d{4})$/;
 
 /** The placeholder for a missing year. It is a leap year, so that February 29 is valid. */
-export const NO_YEAR = 2000;
+export const PLACEHOLDER_YEAR = 2000;
 
 /**
- * Styles without a year, parsed as {@link NO_YEAR}: syslog's `Oct 24 10:32:31`, and `1024 10:32:31.123456`
- * after a level letter.
+ * Styles without a year, parsed as {@link PLACEHOLDER_YEAR}: syslog's `Oct 24 10:32:31`, and
+ * `1024 10:32:31.123456` after a level letter.
  */
 export const YEARLESS_STYLES: readonly DateStyle[] = [
   yearless(String.raw`[A-Z][a-z]{2} [ \d]\d ${TIME}`, /^([A-Z][a-z]{2}) ([ \d]\d) (.*)$/),
   yearless(String.raw`(?<=\b[IWEFD])\d{4} ${TIME}`, /^(\d\d)(\d\d) (.*)$/),
 ];
 
-function yearless(source: string, split: RegExp): DateStyle {
+function yearless(source: string, capturing: RegExp): DateStyle {
   const anchored = new RegExp(`^${source.replace(/\(\?<=.*?\)/, '')}$`);
   return {
     source,
     isStyleOf: (text) => anchored.test(text),
     read(text) {
-      const [, month = '', day, timeText = ''] = split.exec(text) ?? [];
-      return dateAt(NO_YEAR, monthOf(month), Number(day), timeText);
+      const [, month = '', day, timeText = ''] = capturing.exec(text) ?? [];
+      return dateAt(PLACEHOLDER_YEAR, monthOf(month), Number(day), timeText);
     },
   };
 }
 
 const YEAR_THIRD = String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4})`;
-const ORDERS = [style(YEAR_THIRD, 'mdy', ',? '), style(YEAR_THIRD, 'dmy', ',? ')] as const;
+const DAY_MONTH_ORDERS = [style(YEAR_THIRD, 'mdy', ',? '), style(YEAR_THIRD, 'dmy', ',? ')] as const;
 
 /** `05/06/2023`, before it is known whether the day or the month comes first. */
-const EITHER_ORDER: DateStyle = { ...ORDERS[0], read: () => NO_DATE };
+const AMBIGUOUS_ORDER: DateStyle = { ...DAY_MONTH_ORDERS[0], read: () => NO_DATE };
 
 /**
  * Decides from a log's dates whether the day or the month comes first, if the style is ambiguous. Undefined
  * if both orders fit equally.
  */
-export function decideOrder(found: DateStyle, texts: readonly string[]): DateStyle | undefined {
-  if (found !== EITHER_ORDER) return found;
-  const [first = 0, second = 0] = ORDERS.map(
+export function resolveDayMonthOrder(detected: DateStyle, texts: readonly string[]): DateStyle | undefined {
+  if (detected !== AMBIGUOUS_ORDER) return detected;
+  const [monthFirstCount = 0, dayFirstCount = 0] = DAY_MONTH_ORDERS.map(
     (candidate) => texts.filter((text) => !Number.isNaN(candidate.read(text).wall)).length,
   );
-  return first === second ? undefined : ORDERS[first > second ? 0 : 1];
+  return monthFirstCount === dayFirstCount
+    ? undefined
+    : DAY_MONTH_ORDERS[monthFirstCount > dayFirstCount ? 0 : 1];
 }
 
 /**
@@ -177,7 +183,7 @@ const TIME_LAST: readonly DateStyle[] = [
   style(String.raw`(\d\d)\.(\d\d)\.(\d{4})`, 'dmy', ',? '),
   // 20230517 03:14:02.118, 2023.05.17 03:14:02
   style(String.raw`(20\d\d)\.?(\d\d)\.?(\d\d)`, 'ymd', '[T _-]'),
-  EITHER_ORDER,
+  AMBIGUOUS_ORDER,
 ];
 
 const DATE_STYLES = [...TIME_LAST, yearLast];
@@ -205,7 +211,7 @@ export function firstTimeIn(line: string): number {
 }
 
 /** Returns the first date on a line as written. Its wall-clock time is NaN if there is none. */
-export function firstDateIn(line: string): WrittenDate {
-  const written = FIRST_DATE.exec(line.slice(0, MAX_DATE_COLUMN))?.[0];
-  return (written === undefined ? undefined : styleOf(written)?.read(written)) ?? NO_DATE;
+export function firstDateIn(line: string): ParsedDate {
+  const text = FIRST_DATE.exec(line.slice(0, MAX_DATE_COLUMN))?.[0];
+  return (text === undefined ? undefined : styleOf(text)?.read(text)) ?? NO_DATE;
 }

@@ -1,6 +1,6 @@
 import { listsBy } from '../../log/listsBy.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
-import { lineOfFields, valueOf } from './json.ts';
+import { lineOfFields, findField } from './json.ts';
 import type { JsonValue } from './jsonLine.ts';
 import { mixesServers, ServerOfLines, UNKNOWN_SERVER } from './mixedServers.ts';
 
@@ -24,22 +24,24 @@ const OTHER_SOURCES = ['instance', 'computer', 'server', 'node', 'container_name
 
 /** Reads the message in the fields of one record; undefined if it has none. */
 export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage | undefined {
-  const written = valueOf(fields, 'time');
-  const { wall, offset } = firstDateIn(written?.text ?? '');
+  const timeField = findField(fields, 'time');
+  const { wall, offset } = firstDateIn(timeField?.text ?? '');
   // Kibana and Grafana write the browser's time, without its time zone.
   const isLocal = !Number.isNaN(wall) && offset === undefined;
   const iso = Number.isNaN(wall) ? undefined : new Date(wall - (offset ?? 0) * 60_000).toISOString();
-  const needsRewriting = iso !== undefined && (isLocal || !/^\d{4}-/.test(written?.text ?? ''));
+  const needsRewriting = iso !== undefined && (isLocal || !/^\d{4}-/.test(timeField?.text ?? ''));
   const text = isLocal ? iso?.slice(0, -1) : iso;
-  const own = lineOfFields(
-    needsRewriting && text ? fields.map((value) => (value === written ? { ...value, text } : value)) : fields,
+  const unwrapped = lineOfFields(
+    needsRewriting && text
+      ? fields.map((value) => (value === timeField ? { ...value, text } : value))
+      : fields,
   );
-  if (!own) return undefined;
-  const source = own.source || otherSourceIn(fields);
-  if (own.collectedAt === undefined)
-    return { text: own.text, source, timestamp: '', time: firstTimeIn(own.text) };
-  const timestamp = text ?? new Date(own.collectedAt).toISOString();
-  return { text: own.text, source, timestamp, time: isLocal ? wall : own.collectedAt };
+  if (!unwrapped) return undefined;
+  const source = unwrapped.source || otherSourceIn(fields);
+  if (unwrapped.collectedAt === undefined)
+    return { text: unwrapped.text, source, timestamp: '', time: firstTimeIn(unwrapped.text) };
+  const timestamp = text ?? new Date(unwrapped.collectedAt).toISOString();
+  return { text: unwrapped.text, source, timestamp, time: isLocal ? wall : unwrapped.collectedAt };
 }
 
 function otherSourceIn(fields: readonly JsonValue[]): string {
@@ -62,7 +64,7 @@ export function* exportedLines(
   const ordered = withServersAsSources(oldestFirst(messages));
   const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
   for (const { text, source, timestamp, line = NaN } of ordered) {
-    const from =
+    const sourcePrefix =
       source === undefined
         ? UNKNOWN_SERVER
         : hasSources
@@ -70,7 +72,7 @@ export function* exportedLines(
           : '';
     const time = timestamp && `${timestamp} `;
     for (const [index, textLine] of text.split(/\r\n?|\n/).entries())
-      if (textLine !== '') yield { text: `${from}${time}${textLine}\n`, origin: line + index };
+      if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, origin: line + index };
   }
 }
 
@@ -84,11 +86,11 @@ const MAX_SAMPLED = 2_000;
 function withServersAsSources(messages: readonly ExportedMessage[]): readonly SeparatedMessage[] {
   const separated = new Map<ExportedMessage, SeparatedMessage>();
   const sources = listsBy(messages, ({ source }) => source);
-  for (const [source, sourceEntries] of sources) {
-    if (!mixesServers(sourceEntries.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
+  for (const [source, sourceMessages] of sources) {
+    if (!mixesServers(sourceMessages.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
     const servers = new ServerOfLines();
-    for (const { text } of sourceEntries) servers.add(text);
-    for (const [index, message] of sourceEntries.entries()) {
+    for (const { text } of sourceMessages) servers.add(text);
+    for (const [index, message] of sourceMessages.entries()) {
       const server = servers.names[index];
       separated.set(message, {
         ...message,

@@ -6,15 +6,15 @@ import {
   sourceFilter,
   type UnwrappedLine,
   plainLine,
-  sourceBy,
+  sourceReader,
 } from './collector.ts';
+import { withCollectorDates } from './collectorDates.ts';
 import { layoutsIn } from './configuration.ts';
 import type { Layout } from './layout.ts';
 import { firstMatching, learnCollector } from './learnCollector.ts';
 import { learnLayout } from './learnLayout.ts';
-import { dateStart, jsonStart, LEVEL, ownStart } from './ownStart.ts';
-import { offsetBetween, type LineRestater, createRestater, type UsualLevel } from './restate.ts';
-import { withCollectorDates } from './takenDates.ts';
+import { dateStart, jsonStart, LEVEL, loggerTextStart } from './loggerTextStart.ts';
+import { offsetBetween, type LineNormaliser, createNormaliser, type UsualLevel } from './normalise.ts';
 
 /** How many head lines are used to learn a layout. */
 const MAX_HEADS = 40;
@@ -27,7 +27,7 @@ const MAX_TEXTS = 100;
 export interface Source {
   /** The name that distinguishes it from others in the file: `zoo2_1`. Empty if it needs none. */
   readonly name: string;
-  readonly lines: LineRestater;
+  readonly normaliser: LineNormaliser;
   /** Its first lines in that layout. */
   readonly texts: readonly string[];
   readonly isOwn: (line: string) => boolean;
@@ -39,7 +39,7 @@ export interface Interpretation {
   readonly sourceOf: Recognition['sourceOf'];
 }
 
-/** The assumptions of one reading. */
+/** One assumption about how a file's lines are wrapped and laid out. */
 interface Guess {
   readonly collector: Collector;
   readonly isHead: (text: string) => boolean;
@@ -47,29 +47,29 @@ interface Guess {
   readonly needsWholeLines?: true;
 }
 
-/** Yields the possible readings of a file, the most trustworthy first. */
-export function* readingsOf(head: FileHead, usualLevel: UsualLevel): Generator<Interpretation> {
-  for (const guess of guessesAt(head)) {
-    const reading = readingBy(guess, head.lines, usualLevel);
-    if (reading) yield reading;
+/** Yields the possible interpretations of a file, the most trustworthy first. */
+export function* interpretationsOf(head: FileHead, usualLevel: UsualLevel): Generator<Interpretation> {
+  for (const guess of guessesFor(head)) {
+    const interpretation = interpret(guess, head.lines, usualLevel);
+    if (interpretation) yield interpretation;
   }
 }
 
-function* guessesAt({ lines, configurations = [] }: FileHead): Generator<Guess> {
+function* guessesFor({ lines, configurations = [] }: FileHead): Generator<Guess> {
   const collector = learnCollector(lines);
   const collectors = collector ? [collector, plainLine] : [plainLine];
   const datedLines =
-    configurations.length > 0 ? lines.filter((line) => ownStart(line) !== undefined).length : 0;
+    configurations.length > 0 ? lines.filter((line) => loggerTextStart(line) !== undefined).length : 0;
   for (const layout of configurations.flatMap(layoutsIn)) {
     const isHead = (text: string): boolean => layout.dateOn(text) !== undefined;
     // A configuration also has patterns for other logs, and may be newer than this log.
-    const fitting = collectors.find(
+    const matchingCollector = collectors.find(
       (candidate) => lines.filter((line) => isHead(candidate(line).text)).length >= Math.max(1, datedLines),
     );
-    if (fitting) yield { collector: fitting, isHead, layoutOf: () => layout };
+    if (matchingCollector) yield { collector: matchingCollector, isHead, layoutOf: () => layout };
   }
   if (!collector) return;
-  const inferred = { isHead: (text: string) => ownStart(text) === 0, layoutOf: learnLayout };
+  const inferred = { isHead: (text: string) => loggerTextStart(text) === 0, layoutOf: learnLayout };
   yield { ...inferred, collector };
   if (lines.slice(0, MAX_HEADS).some((line) => collector(line).collectedAt !== undefined))
     yield { ...inferred, collector: withCollectorDates(collector), needsWholeLines: true };
@@ -78,25 +78,26 @@ function* guessesAt({ lines, configurations = [] }: FileHead): Generator<Guess> 
   if (withoutLevels) yield { ...inferred, collector: withoutLevels, isHead: (text) => dateStart(text) === 0 };
 }
 
-function readingBy(
+function interpret(
   guess: Guess,
   lines: readonly string[],
   usualLevel: UsualLevel,
 ): Interpretation | undefined {
   const { collector, layoutOf } = guess;
   const isHead = ({ text }: UnwrappedLine): boolean => guess.isHead(text);
-  const all = lines.map(collector);
-  const first = all.findIndex(isHead);
+  const unwrapped = lines.map(collector);
+  const first = unwrapped.findIndex(isHead);
   if (first < 0) return undefined;
-  const nonBlank = all.slice(first).filter(({ text }) => hasContent(text));
+  const nonBlank = unwrapped.slice(first).filter(({ text }) => hasContent(text));
   const headsBySource = [...new Set(nonBlank.map(({ source }) => source))]
-    .map((mark) => ({
-      mark,
-      heads: firstMatching(nonBlank, MAX_HEADS, (line) => line.source === mark && isHead(line)),
+    .map((sourceId) => ({
+      sourceId,
+      heads: firstMatching(nonBlank, MAX_HEADS, (line) => line.source === sourceId && isHead(line)),
     }))
     .filter(({ heads }) => heads.length > 0);
-  const marks = headsBySource.map(({ mark }) => mark);
-  const unattributed = nonBlank.filter(({ source }) => !marks.includes(source));
+  const sourceIds = headsBySource.map(({ sourceId }) => sourceId);
+  const unattributed = nonBlank.filter(({ source }) => !sourceIds.includes(source));
+  // True if the subset has more than half as many lines as there are header lines.
   const areMany = (subset: readonly UnwrappedLine[]): boolean =>
     firstMatching(nonBlank, 2 * subset.length, isHead).length < 2 * subset.length;
   const isShared = areMany(unattributed);
@@ -105,24 +106,24 @@ function readingBy(
   // Many lines without a source mean that the text only quotes the log, or that another kind of record
   // encloses it.
   if (areMany(unattributed.filter(({ source }) => source === ''))) return undefined;
-  const names = marks.length > 1 || isShared ? distinctNames(marks) : [];
+  const names = sourceIds.length > 1 || isShared ? distinctNames(sourceIds) : [];
   const needsWholeLines = guess.needsWholeLines ?? lines.some((line) => jsonStart(line) !== undefined);
-  const sourceOf = sourceBy(collector);
-  const sources = headsBySource.flatMap(({ mark, heads }, index): Source[] => {
+  const sourceOf = sourceReader(collector);
+  const sources = headsBySource.flatMap(({ sourceId, heads }, index): Source[] => {
     const layout = layoutOf(heads.map(({ text }) => text));
     if (!layout) return [];
-    const restated = createRestater(collector, layout, usualOffset(heads, layout), {
+    const normaliser = createNormaliser(collector, layout, usualOffset(heads, layout), {
       needsWholeLines,
       usualLevel,
     });
-    const from = all.findIndex((line) => line === heads[0]);
+    const from = unwrapped.findIndex((line) => line === heads[0]);
     const sourceLines = lines
-      .filter((_, line) => line >= from && all[line]?.source === mark)
+      .filter((_, line) => line >= from && unwrapped[line]?.source === sourceId)
       .slice(0, MAX_TEXTS);
-    const texts = sourceLines.map((line) => restated.restate(line).text);
-    return [{ name: names[index] ?? '', lines: restated, texts, isOwn: sourceFilter(sourceOf, mark) }];
+    const texts = sourceLines.map((line) => normaliser.normalise(line).text);
+    return [{ name: names[index] ?? '', normaliser, texts, isOwn: sourceFilter(sourceOf, sourceId) }];
   });
-  return { sources, sourceOf: marks.some(Boolean) ? sourceOf : undefined };
+  return { sources, sourceOf: sourceIds.some(Boolean) ? sourceOf : undefined };
 }
 
 /**
@@ -140,8 +141,8 @@ function usualOffset(heads: readonly UnwrappedLine[], layout: Layout): number | 
 }
 
 /** Reduces names to the words that differ: `zk-1` and `zk-2` for `pod/zk-1/server` and `pod/zk-2/server`. */
-export function distinctNames(marks: readonly string[]): string[] {
-  const words = marks.map((mark) => mark.split(/[\s/]+/).filter(Boolean));
+export function distinctNames(sourceIds: readonly string[]): string[] {
+  const words = sourceIds.map((sourceId) => sourceId.split(/[\s/]+/).filter(Boolean));
   const differs = (index: number): boolean => new Set(words.map((parts) => parts[index])).size > 1;
   return words.map((parts) => parts.filter((_, index) => differs(index)).join(' ') || parts.join(' '));
 }

@@ -1,12 +1,12 @@
 import type { Collector, UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { ownStart } from './ownStart.ts';
+import { loggerTextStart } from './loggerTextStart.ts';
 
 /**
  * The field names that loggers and collectors use for the parts of a record, with or without a leading `_`.
  * The end of a nested name also matches.
  */
-const NAMES = {
+const FIELD_NAMES = {
   time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|timegenerated|_realtime_timestamp)$/i,
   level: /^(?:(?:log)?_?level|_?levelname|severity|lvl)$/i,
   className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
@@ -19,16 +19,16 @@ const NAMES = {
   trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
 } as const;
 
-export const isMessageName = (name: string): boolean => NAMES.message.test(name);
+export const isMessageName = (name: string): boolean => FIELD_NAMES.message.test(name);
 
 /** The syslog levels by number, as used by GELF. */
 const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
 
-export type JsonFieldName = keyof typeof NAMES;
+export type JsonFieldName = keyof typeof FIELD_NAMES;
 
 /** Finds the value for one of the names above. A whole name wins over the end of a nested one. */
-export function valueOf(values: readonly JsonValue[], name: JsonFieldName): JsonValue | undefined {
-  const pattern = NAMES[name];
+export function findField(values: readonly JsonValue[], name: JsonFieldName): JsonValue | undefined {
+  const pattern = FIELD_NAMES[name];
   const hasMatchingEnd = (path: string): boolean => {
     const last = path.lastIndexOf('.');
     return (
@@ -44,24 +44,24 @@ export function valueOf(values: readonly JsonValue[], name: JsonFieldName): Json
  * Extracts a log line from JSON: either the text that a collector wrapped, or the separate fields that a
  * logger wrote.
  */
-export const jsonLine: Collector = (line) => {
+export const unwrapJsonLine: Collector = (line) => {
   const values = jsonValuesIn(line);
   return (values && lineOfFields(values)) ?? { text: line, columnOf: (index) => index, source: '' };
 };
 
 /** The log line in the fields of a record; undefined if none of them is a message. */
 export function lineOfFields(values: readonly JsonValue[]): UnwrappedLine | undefined {
-  const message = valueOf(values, 'message');
+  const message = findField(values, 'message');
   if (!message) return undefined;
-  const level = valueOf(values, 'level');
-  const time = valueOf(values, 'time');
-  const date = time && dateOf(time.text, Number(valueOf(values, 'nanos')?.text ?? 0));
-  const className = valueOf(values, 'className');
+  const level = findField(values, 'level');
+  const time = findField(values, 'time');
+  const date = time && dateOf(time.text, Number(findField(values, 'nanos')?.text ?? 0));
+  const className = findField(values, 'className');
   // A host may run several pods, or be the collector's own.
   const source =
-    (valueOf(values, 'pod') ?? valueOf(values, 'source') ?? valueOf(values, 'instance'))?.text ?? '';
+    (findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance'))?.text ?? '';
   // A collector may add a level of its own to every line.
-  const isWrapped = !className && (message.name === 'textPayload' || ownStart(message.text) === 0);
+  const isWrapped = !className && (message.name === 'textPayload' || loggerTextStart(message.text) === 0);
   if (!level || date === undefined || isWrapped) {
     const collectedAt = date === undefined ? NaN : Date.parse(date);
     const text = message.text.replace(/\r?\n$/, '');
@@ -72,7 +72,7 @@ export function lineOfFields(values: readonly JsonValue[]): UnwrappedLine | unde
       ...(Number.isNaN(collectedAt) ? {} : { collectedAt }),
     };
   }
-  const [thread, trace] = [valueOf(values, 'thread'), valueOf(values, 'trace')];
+  const [thread, trace] = [findField(values, 'thread'), findField(values, 'trace')];
   return assembleLine(source, [
     { text: date, value: time },
     { text: ' ' },

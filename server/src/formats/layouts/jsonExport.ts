@@ -2,8 +2,8 @@ import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
 import { field, jsonValuesIn } from './jsonLine.ts';
 
-// Cloud consoles and CLIs export logs as one JSON document, with many lines per message and often the newest
-// first.
+// Cloud consoles and CLIs export logs as one JSON document, with many lines per message. The newest message
+// often comes first.
 
 /** A message field. Elasticsearch's `fields` wraps the value in a list. */
 const MESSAGE = /"(?:textPayload|@?message|MESSAGE|msg|log|line|_raw)" ?: ?(?:\[\s{0,80})?"/g;
@@ -13,7 +13,7 @@ const LISTED_MESSAGE = /"field" ?: ?"@?(?:message|log)"|\[\s{0,80}"\d{19}",\s{0,
 const LOG_LINE = /"[^"\n]{0,40}\d\d:\d\d:\d\d[^"\n]{0,60}\b(?:DEBUG|INFO|WARN|ERROR)\b/g;
 const TIME = /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3}){0,3}\b/;
 const MIN_MESSAGES = 3;
-/** How many lines show how a file starts: `[`, `{`, and a name. */
+/** How many lines are needed to see how a JSON document starts: `[`, `{`, and a property name. */
 const FIRST_LINES = 3;
 
 /** Whether a text starts like a JSON object or a list of objects. */
@@ -45,15 +45,15 @@ const hasSeveral = (pattern: RegExp, lines: readonly string[]): boolean =>
  * unrecognised message is undefined.
  */
 export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
-  if (json.startsWith('[')) return [insightsMessage(listOf(tryParse(json)))];
-  const { stream, values } = objectOf(/"values" ?: ?\[\s*\[/.test(json) && tryParse(json));
+  if (json.startsWith('[')) return [insightsMessage(asArray(tryParse(json)))];
+  const { stream, values } = asObject(/"values" ?: ?\[\s*\[/.test(json) && tryParse(json));
   if (values === undefined) return [messageOfFields(jsonValuesIn(json) ?? [])];
   // Loki only guesses the level.
-  const labels = Object.entries(objectOf(stream)).flatMap(([name, text]) =>
+  const labels = Object.entries(asObject(stream)).flatMap(([name, text]) =>
     typeof text === 'string' && !/level|severity/i.test(name) ? field(name, text) : [],
   );
-  return listOf(values).map((pair) => {
-    const [time, line] = listOf(pair);
+  return asArray(values).map((pair) => {
+    const [time, line] = asArray(pair);
     if (typeof time !== 'string' || typeof line !== 'string') return undefined;
     return messageOfFields([field('time', time), field('message', line), ...labels]);
   });
@@ -61,7 +61,7 @@ export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
 
 /** Reads `[{"field": "@message", "value": "…"}, …]`. Its `@timestamp` is implicitly in UTC. */
 function insightsMessage(list: readonly unknown[]): ExportedMessage | undefined {
-  const fields = list.map(objectOf).flatMap(({ field: name, value }) => {
+  const fields = list.map(asObject).flatMap(({ field: name, value }) => {
     if (typeof name !== 'string' || typeof value !== 'string') return [];
     return field(name, name === '@timestamp' && /^[\d-]{10} [\d:.]{12}$/.test(value) ? `${value}Z` : value);
   });
@@ -76,7 +76,7 @@ function tryParse(json: string): unknown {
   }
 }
 
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const asArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-const objectOf = (value: unknown): Readonly<Record<string, unknown>> =>
+const asObject = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' ? { ...value } : {};

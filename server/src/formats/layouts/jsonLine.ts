@@ -11,7 +11,7 @@ export interface JsonValue {
 
 const TOKEN = /\s*(?:"((?:[^"\\]|\\.)*)"|(-?\d[\d.eE+-]*|true|false|null)|([{}[\]:,]))/y;
 const ESCAPE = /\\(?:u([0-9a-fA-F]{4})|(.))/g;
-const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
+const ESCAPED_CHARACTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
 /** Limits on the number and nesting of values in a line. Loggers write a few dozen. */
 const MAX_VALUES = 5_000;
@@ -23,40 +23,42 @@ const MAX_DEPTH = 64;
  */
 export function jsonValuesIn(line: string): readonly JsonValue[] | undefined {
   // The same line is parsed repeatedly, for its source, its timestamp and its parts.
-  if (line !== last.line) last = { line, values: valuesIn(line) };
-  return last.values;
+  if (line !== lastParsed.line) lastParsed = { line, values: parseValues(line) };
+  return lastParsed.values;
 }
 
-let last: { readonly line: string; readonly values: readonly JsonValue[] | undefined } = {
+let lastParsed: { readonly line: string; readonly values: readonly JsonValue[] | undefined } = {
   line: '',
   values: undefined,
 };
 
-function valuesIn(line: string): JsonValue[] | undefined {
-  if (!/^\s*\{\s*"/.test(line) || !/\}\s*$/.test(line)) return pairsIn(line);
+function parseValues(line: string): JsonValue[] | undefined {
+  if (!/^\s*\{\s*"/.test(line) || !/\}\s*$/.test(line)) return parseLogfmt(line);
   const values: JsonValue[] = [];
   const names: string[] = [];
   let name = '';
-  let word: string | undefined;
+  let lastScalar: string | undefined;
   TOKEN.lastIndex = 0;
   for (let match; (match = TOKEN.exec(line));) {
     if (names.length > MAX_DEPTH) return undefined;
     if (values.length === MAX_VALUES) return values;
-    const [whole, quoted, bare, mark] = match;
+    const [whole, quoted, bare, punctuation] = match;
     const end = match.index + whole.length;
-    if (mark === '{' || mark === '[') {
+    if (punctuation === '{' || punctuation === '[') {
       names.push(name);
       name = '';
-    } else if (mark === '}' || mark === ']') {
+    } else if (punctuation === '}' || punctuation === ']') {
       names.pop();
-    } else if (mark === ':') {
-      name = word ?? '';
-    } else if (mark === undefined) {
-      word = quoted ?? bare;
+    } else if (punctuation === ':') {
+      name = lastScalar ?? '';
+    } else if (punctuation === undefined) {
+      lastScalar = quoted ?? bare;
       const isName = quoted !== undefined && /^\s*:/.test(line.slice(end, end + 4));
       const path = [...names, name].filter(Boolean).join('.');
       if (isName) continue;
-      values.push(quoted === undefined ? plain(path, bare ?? '', end) : decoded(path, quoted, end - 1));
+      values.push(
+        quoted === undefined ? plainValue(path, bare ?? '', end) : unescapedValue(path, quoted, end - 1),
+      );
     }
   }
   return names.length === 0 && values.length > 0 ? values : undefined;
@@ -65,7 +67,7 @@ function valuesIn(line: string): JsonValue[] | undefined {
 const PAIR = /([\w.@]+)=(?:"((?:[^"\\]|\\.)*)"|([^\s"]*))(?: |$)/y;
 
 /** Reads a line in logfmt: `level=INFO msg="Shutting down"`. */
-function pairsIn(line: string): JsonValue[] | undefined {
+function parseLogfmt(line: string): JsonValue[] | undefined {
   const values: JsonValue[] = [];
   for (PAIR.lastIndex = 0; PAIR.lastIndex < line.length;) {
     const match = PAIR.exec(line);
@@ -74,43 +76,45 @@ function pairsIn(line: string): JsonValue[] | undefined {
     const start = match.index + name.length + 1;
     values.push(
       quoted === undefined
-        ? plain(name, bare, start + bare.length)
-        : decoded(name, quoted, start + 1 + quoted.length),
+        ? plainValue(name, bare, start + bare.length)
+        : unescapedValue(name, quoted, start + 1 + quoted.length),
     );
   }
   return values.some(({ name }) => name === 'msg' || name === 'message') ? values : undefined;
 }
 
-/** A value that is not in a line of JSON, such as a cell of a table. */
-export const field = (name: string, text: string): JsonValue => plain(name, text, text.length);
+/** Creates a value that does not come from a line of JSON, such as a cell of a table. */
+export const field = (name: string, text: string): JsonValue => plainValue(name, text, text.length);
 
-const plain = (name: string, text: string, end: number): JsonValue => ({
+const plainValue = (name: string, text: string, end: number): JsonValue => ({
   name,
   text,
   columnOf: (index) => end - text.length + index,
 });
 
 /** Unescapes a string. `end` is the column of its closing quotation mark. */
-function decoded(name: string, quoted: string, end: number): JsonValue {
-  if (!quoted.includes('\\')) return plain(name, quoted, end);
+function unescapedValue(name: string, quoted: string, end: number): JsonValue {
+  if (!quoted.includes('\\')) return plainValue(name, quoted, end);
   const start = end - quoted.length;
   /** The text index after each escape, and the extra columns that the escapes up to there take. */
-  const places: number[] = [];
+  const escapeEnds: number[] = [];
   const shifts = [0];
   let extra = 0;
   const text = quoted.replace(
     ESCAPE,
-    (written: string, code: string | undefined, letter: string, at: number) => {
-      const place = at - extra + 1;
-      extra += written.length - 1;
-      places.push(place);
+    (escape: string, code: string | undefined, letter: string, at: number) => {
+      const escapeEnd = at - extra + 1;
+      extra += escape.length - 1;
+      escapeEnds.push(escapeEnd);
       shifts.push(extra);
-      return code === undefined ? (LETTERS[letter] ?? letter) : String.fromCharCode(parseInt(code, 16));
+      return code === undefined
+        ? (ESCAPED_CHARACTERS[letter] ?? letter)
+        : String.fromCharCode(parseInt(code, 16));
     },
   );
   return {
     name,
     text,
-    columnOf: (index) => start + index + (shifts[countBelow(places, index + 1)] ?? 0),
+    columnOf: (index) => start + index + (shifts[countBelow(escapeEnds, index + 1)] ?? 0),
   };
 }

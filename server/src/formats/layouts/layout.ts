@@ -1,4 +1,4 @@
-import type { DateStyle, WrittenDate } from './dates.ts';
+import type { DateStyle, ParsedDate } from './dates.ts';
 
 /** Columns of one part of a line, `end` excluded. */
 export interface PartColumns {
@@ -7,8 +7,8 @@ export interface PartColumns {
 }
 
 /** The parts of a head line, as a logger wrote them. */
-export interface Parts {
-  /** As in {@link WrittenDate}. */
+export interface LineParts {
+  /** The wall-clock time and UTC offset of the line, as in {@link ParsedDate}. */
   readonly wall: number;
   readonly offset?: number | undefined;
   readonly date: PartColumns;
@@ -16,30 +16,30 @@ export interface Parts {
   readonly thread: PartColumns | undefined;
   readonly className: PartColumns | undefined;
   readonly sourceLine: PartColumns | undefined;
-  /** With its brackets: `[myid:2]`. */
+  /** Includes the brackets: `[myid:2]`. */
   readonly myid: PartColumns | undefined;
   readonly message: PartColumns;
 }
 
 /** The order in which a logger writes date, level, class, thread and message. */
 export interface Layout {
-  /** The order in words, for a person: `date, level, message, class`. */
-  readonly words: string;
+  /** The order of the parts, for display: `date, level, message, class`. */
+  readonly description: string;
   /** Set if the whole line is needed to decide whether it starts a record, and to read its time. */
   readonly needsWholeLines: boolean;
   /** Splits a line into its parts. Undefined if it does not start a record. */
-  partsOf(line: string): Parts | undefined;
+  partsOf(line: string): LineParts | undefined;
   /** Reads only the date of a line. Undefined if it does not start a record. */
-  dateOn(line: string): WrittenDate | undefined;
+  dateOn(line: string): ParsedDate | undefined;
   /** Reads only the level, as written. Undefined if the layout has none. */
   levelOn(line: string): string | undefined;
 }
 
 /** A layout as a regular expression. */
-export interface Expression {
+export interface LayoutExpression {
   /** Matches from the start of a line up to its message, or to its end if there is a `message` group. */
   readonly source: string;
-  /** For each group, the member of {@link Parts} that it captures. */
+  /** For each group, the member of {@link LineParts} that it captures. */
   readonly names: readonly string[];
   readonly date: Pick<DateStyle, 'read'>;
   /** Matches the class, source line and thread after the message, on lines that have them. */
@@ -47,23 +47,24 @@ export interface Expression {
   readonly needsWholeLines?: boolean;
 }
 
-const SHOWN = ['date', 'level', 'thread', 'className', 'myid', 'message'];
+/** The parts that a layout's description lists. */
+const DESCRIBED_PARTS = ['date', 'level', 'thread', 'className', 'myid', 'message'];
 
 /** A layout that parses lines with a regular expression. */
-export class MatchedLayout implements Layout {
-  readonly words: string;
+export class RegExpLayout implements Layout {
+  readonly description: string;
   readonly needsWholeLines: boolean;
   readonly #pattern: RegExp;
   /** The same pattern without match indices, which take most of the time. */
-  readonly #plain: RegExp;
+  readonly #patternWithoutIndices: RegExp;
   readonly #names: readonly string[];
-  readonly #date: Expression['date'];
+  readonly #date: LayoutExpression['date'];
   readonly #tail: RegExp | undefined;
 
-  constructor({ source, names, date, tail, needsWholeLines = false }: Expression) {
+  constructor({ source, names, date, tail, needsWholeLines = false }: LayoutExpression) {
     const trailing = tail ? ['message', 'className'] : ['message'];
-    this.words = [...new Set([...names, ...trailing])]
-      .filter((name) => SHOWN.includes(name))
+    this.description = [...new Set([...names, ...trailing])]
+      .filter((name) => DESCRIBED_PARTS.includes(name))
       .map((name) => (name === 'className' ? 'class' : name))
       .join(', ');
     this.needsWholeLines = needsWholeLines;
@@ -71,11 +72,11 @@ export class MatchedLayout implements Layout {
     this.#date = date;
     this.#tail = tail;
     this.#pattern = new RegExp(`^${source}`, 'du');
-    this.#plain = new RegExp(`^${source}`, 'u');
+    this.#patternWithoutIndices = new RegExp(`^${source}`, 'u');
   }
 
-  dateOn(line: string): WrittenDate | undefined {
-    const text = this.#plain.exec(line)?.[this.#names.indexOf('date') + 1];
+  dateOn(line: string): ParsedDate | undefined {
+    const text = this.#patternWithoutIndices.exec(line)?.[this.#names.indexOf('date') + 1];
     if (text === undefined) return undefined;
     const date = this.#date.read(text);
     return Number.isNaN(date.wall) ? undefined : date;
@@ -83,21 +84,21 @@ export class MatchedLayout implements Layout {
 
   levelOn(line: string): string | undefined {
     const group = this.#names.indexOf('level') + 1;
-    return group === 0 ? undefined : this.#plain.exec(line)?.[group];
+    return group === 0 ? undefined : this.#patternWithoutIndices.exec(line)?.[group];
   }
 
-  partsOf(line: string): Parts | undefined {
-    const found = this.#pattern.exec(line);
-    if (!found) return undefined;
-    const spanOf = (name: keyof Parts): PartColumns | undefined => {
+  partsOf(line: string): LineParts | undefined {
+    const match = this.#pattern.exec(line);
+    if (!match) return undefined;
+    const spanOf = (name: keyof LineParts): PartColumns | undefined => {
       const group = this.#names.indexOf(name) + 1;
-      return group === 0 ? undefined : spanIn(found, group);
+      return group === 0 ? undefined : spanIn(match, group);
     };
     const date = spanOf('date');
     if (!date) return undefined;
     const { wall, offset } = this.#date.read(line.slice(date.start, date.end));
     if (Number.isNaN(wall)) return undefined;
-    const start = found[0].length;
+    const start = match[0].length;
     const tail = this.#tail?.exec(line.slice(start));
     return {
       wall,
@@ -115,6 +116,6 @@ export class MatchedLayout implements Layout {
 
 /** Returns the columns of a group, in a match that was searched from column `from`. */
 function spanIn(match: RegExpExecArray | null | undefined, group: number, from = 0): PartColumns | undefined {
-  const place = match?.indices?.[group];
-  return place && { start: from + place[0], end: from + place[1] };
+  const range = match?.indices?.[group];
+  return range && { start: from + range[0], end: from + range[1] };
 }

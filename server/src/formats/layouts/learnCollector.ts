@@ -1,9 +1,9 @@
 import { countBelow } from '../../log/bisect.ts';
-import { asWritten } from '../pastedLine.ts';
-import { type Collector, hasContent, nested, plainLine } from './collector.ts';
-import { jsonLine } from './json.ts';
+import { restoreLine } from '../restoreLine.ts';
+import { type Collector, hasContent, chainCollectors, plainLine } from './collector.ts';
+import { unwrapJsonLine } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
-import { ownStart } from './ownStart.ts';
+import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
 
 /** How many head lines are used to learn a prefix. */
@@ -15,36 +15,40 @@ const MAX_COLLECTORS = 4;
  * Learns the wrapping that collectors added to the lines, layer by layer. Undefined for a text that only
  * quotes lines. `startOf` finds the column at which the logger's own part of a head line starts.
  */
-export function learnCollector(lines: readonly string[], startOf = ownStart): Collector | undefined {
+export function learnCollector(lines: readonly string[], startOf = loggerTextStart): Collector | undefined {
   let collector = plainLine;
   let texts = lines.map((line) => plainLine(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
-    const heads = firstMatching(spread(texts), MAX_HEADS, (line) => startOf(line) !== undefined);
+    const heads = firstMatching(spreadOut(texts), MAX_HEADS, (line) => startOf(line) !== undefined);
     const isJson = heads.length > 0 && heads.filter((line) => jsonValuesIn(line)).length * 2 > heads.length;
     const prefix = isJson ? undefined : learnPrefix(heads, startOf, texts);
     if (prefix && isQuoted(texts, prefix)) return undefined;
-    const next = isJson ? jsonLine : prefix?.opensCell ? nested(prefix.strip, restOfCell) : prefix?.strip;
+    const next = isJson
+      ? unwrapJsonLine
+      : prefix?.opensCell
+        ? chainCollectors(prefix.strip, restOfCell)
+        : prefix?.strip;
     if (!next) break;
-    collector = nested(collector, next);
+    collector = chainCollectors(collector, next);
     texts = texts.map((line) => next(line).text);
   }
-  return nested(collector, withoutColours);
+  return chainCollectors(collector, withoutColours);
 }
 
 /** Removes terminal colour codes from a line. */
 const withoutColours: Collector = (line) =>
   line.includes('\x1b')
-    ? { ...asWritten(line), source: '' }
+    ? { ...restoreLine(line), source: '' }
     : { text: line, columnOf: (index) => index, source: '' };
 
 /** Extracts the text of a CSV cell from a line that starts just after the opening quotation mark. */
 const restOfCell: Collector = (line) => {
-  const doubled: number[] = [];
+  const doubledQuotes: number[] = [];
   let end = line.indexOf('"');
   for (; end >= 0 && line[end + 1] === '"'; end = line.indexOf('"', end + 2))
-    doubled.push(end - doubled.length);
+    doubledQuotes.push(end - doubledQuotes.length);
   const text = (end < 0 ? line : line.slice(0, end)).replaceAll('""', '"');
-  return { text, columnOf: (index) => index + countBelow(doubled, index), source: '' };
+  return { text, columnOf: (index) => index + countBelow(doubledQuotes, index), source: '' };
 };
 
 /** Whether the prefixed lines are mixed with many others, as in a text that quotes them. */
@@ -56,21 +60,21 @@ function isQuoted(lines: readonly string[], prefix: Prefix): boolean {
 }
 
 /** Puts every seventh line first, so that a sample covers the whole head. */
-const spread = (lines: readonly string[]): string[] => [
+const spreadOut = (lines: readonly string[]): string[] => [
   ...lines.filter((_, at) => at % 7 === 0),
   ...lines.filter((_, at) => at % 7 !== 0),
 ];
 
 /** Returns the first items that pass a test, without testing the rest. */
 export function firstMatching<Item>(
-  all: readonly Item[],
+  items: readonly Item[],
   limit: number,
-  passes: (item: Item) => boolean,
+  predicate: (item: Item) => boolean,
 ): Item[] {
-  const found: Item[] = [];
-  for (const item of all) {
-    if (found.length === limit) break;
-    if (passes(item)) found.push(item);
+  const matches: Item[] = [];
+  for (const item of items) {
+    if (matches.length === limit) break;
+    if (predicate(item)) matches.push(item);
   }
-  return found;
+  return matches;
 }

@@ -1,11 +1,12 @@
-import { ANY_DATE, type DateStyle, decideOrder, styleOf } from './dates.ts';
-import { type Expression, type Layout, MatchedLayout } from './layout.ts';
+import { ANY_DATE, type DateStyle, resolveDayMonthOrder, styleOf } from './dates.ts';
+import { type LayoutExpression, type Layout, RegExpLayout } from './layout.ts';
 
 /**
  * The kinds of part that can precede the message. `origin` combines thread and class: `main:QuorumPeer@1281`.
  */
 type PartKind = 'date' | 'level' | 'class' | 'origin' | 'bracket' | 'word';
 
+/** One part of a line before its message, such as the date or the level. */
 interface Element {
   readonly kind: PartKind;
   /** The delimiters around it, such as brackets. */
@@ -22,24 +23,25 @@ const LEVEL = String.raw`(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE|(?<
 const PACKAGE = String.raw`(?:[a-z][\w-]*[./])`;
 const CLASS = String.raw`(?:${PACKAGE}*[A-Z][\w$]*|\?)`;
 /** A class name whose start may be cut off by a fixed-width column. */
-const CUT_CLASS = String.raw`${CLASS}|\.${CLASS}|[a-z$][\w$]*`;
+const TRUNCATED_CLASS = String.raw`${CLASS}|\.${CLASS}|[a-z$][\w$]*`;
 /** The method and line after a class, as in `Follower.followLeader:96`, `Follower@96` or `Follower(96)`. */
-const PLACE = String.raw`(?:\.(?:[a-z][\w$]*|<\w+>))?(?:[:@(](?:[\w$]+\.java:)?(\d+|\?)\)?)?`;
+const SOURCE_LOCATION = String.raw`(?:\.(?:[a-z][\w$]*|<\w+>))?(?:[:@(](?:[\w$]+\.java:)?(\d+|\?)\)?)?`;
 
-const AS_LEVEL = new RegExp(`^${LEVEL}$`);
-const AS_CLASS = new RegExp(`^${CLASS}${PLACE}$`);
-const AS_ORIGIN = new RegExp(String.raw`^.*:[\w.$/?]+@(?:\d+|\?)$`);
+// These test whether a whole text is a level, a class or an origin.
+const WHOLE_LEVEL = new RegExp(`^${LEVEL}$`);
+const WHOLE_CLASS = new RegExp(`^${CLASS}${SOURCE_LOCATION}$`);
+const WHOLE_ORIGIN = new RegExp(String.raw`^.*:[\w.$/?]+@(?:\d+|\?)$`);
 const BRACKETS: Readonly<Record<string, string>> = { '[': ']', '(': ')', '<': '>', '{': '}' };
 
 const NEXT_LEVEL = new RegExp(`${LEVEL}(?![\\w-])`, 'y');
 /** A class without brackets is recognised by its package, or by what follows it. */
 const NEXT_CLASS = new RegExp(
-  String.raw`(?:${PACKAGE}+[A-Z][\w$]*|[A-Z][\w$]*(?=(?:\.\w+)?[@:(](?:[\w$]+\.java:)?\d| *: | +- |@\?)|\?(?= ))${PLACE}`,
+  String.raw`(?:${PACKAGE}+[A-Z][\w$]*|[A-Z][\w$]*(?=(?:\.\w+)?[@:(](?:[\w$]+\.java:)?\d| *: | +- |@\?)|\?(?= ))${SOURCE_LOCATION}`,
   'y',
 );
 const SEPARATOR = /[\s|,;:–—-]{0,100}/y;
 /** A part without delimiters, which ends at a level, a qualified class name or a bracket. */
-const BARE = new RegExp(
+const UNDELIMITED_PART = new RegExp(
   String.raw`^([^\s[(|][^|]*?)(?:\s{0,80}\||\s)[\s|-]{0,80}(?=${LEVEL}(?![\w-])|${PACKAGE}+[A-Z][\w$]*[\s:@(|]|\[)`,
 );
 /** The text between two bars or tabs. */
@@ -52,7 +54,7 @@ const MAX_PARTS = 8;
 function elementsOf(line: string): Element[] {
   const elements: Element[] = [];
   let at = 0;
-  const take = (kind: PartKind, end: number, open = '', close = ''): void => {
+  const addElement = (kind: PartKind, end: number, open = '', close = ''): void => {
     SEPARATOR.lastIndex = end;
     const separator = SEPARATOR.exec(line)?.[0] ?? '';
     elements.push({
@@ -71,27 +73,28 @@ function elementsOf(line: string): Element[] {
     if (last) elements.push({ ...last, isBeforeMyid: true });
   };
   while (at < line.length && elements.length < MAX_PARTS) {
-    const mark = line[at] ?? '';
-    const close = BRACKETS[mark];
+    const character = line[at] ?? '';
+    const close = BRACKETS[character];
     if (close !== undefined) {
-      const end = closingOf(line, at, mark, close);
+      const end = closingBracketOf(line, at, character, close);
       if (end < 0) break;
       if (line.startsWith('myid:', at + 1) && elements.length > 0) skipMyid(end + 1);
-      else take(kindOf(line.slice(at + 1, end)), end + 1, mark, close);
+      else addElement(kindOf(line.slice(at + 1, end)), end + 1, character, close);
       continue;
     }
     const date = dateAt(line, at);
-    const found = date ?? wordAt(NEXT_LEVEL, line, at) ?? wordAt(NEXT_CLASS, line, at);
-    if (found === undefined) {
+    const matched = date ?? matchAt(NEXT_LEVEL, line, at) ?? matchAt(NEXT_CLASS, line, at);
+    if (matched === undefined) {
       // A thread without brackets, or a number, counts only if another part follows.
       const rest = line.slice(at, at + MAX_LOOKAHEAD);
-      const bare =
-        (/[|\t]/.test(elements.at(-1)?.separator ?? '') ? COLUMN.exec(rest) : null) ?? BARE.exec(rest);
-      if (!bare) break;
-      take('word', at + (bare[1] ?? '').length);
+      const undelimited =
+        (/[|\t]/.test(elements.at(-1)?.separator ?? '') ? COLUMN.exec(rest) : null) ??
+        UNDELIMITED_PART.exec(rest);
+      if (!undelimited) break;
+      addElement('word', at + (undelimited[1] ?? '').length);
       continue;
     }
-    take(date ? 'date' : AS_LEVEL.test(found) ? 'level' : 'class', at + found.length);
+    addElement(date ? 'date' : WHOLE_LEVEL.test(matched) ? 'level' : 'class', at + matched.length);
   }
   return elements;
 }
@@ -99,7 +102,7 @@ function elementsOf(line: string): Element[] {
 /**
  * Returns the column of the bracket that closes the one at `at`, allowing for nesting. -1 if there is none.
  */
-function closingOf(line: string, at: number, open: string, close: string): number {
+function closingBracketOf(line: string, at: number, open: string, close: string): number {
   let depth = 0;
   for (let index = at; index < line.length; index++) {
     if (line[index] === open) depth++;
@@ -110,29 +113,29 @@ function closingOf(line: string, at: number, open: string, close: string): numbe
 
 function kindOf(text: string): PartKind {
   if (dateAt(text, 0) === text) return 'date';
-  if (AS_LEVEL.test(text.trim())) return 'level';
-  if (AS_ORIGIN.test(text)) return 'origin';
-  return AS_CLASS.test(text.trim()) && /[.@:]/.test(text) ? 'class' : 'bracket';
+  if (WHOLE_LEVEL.test(text.trim())) return 'level';
+  if (WHOLE_ORIGIN.test(text)) return 'origin';
+  return WHOLE_CLASS.test(text.trim()) && /[.@:]/.test(text) ? 'class' : 'bracket';
 }
 
 function dateAt(line: string, at: number): string | undefined {
-  return wordAt(NEXT_DATE, line, at);
+  return matchAt(NEXT_DATE, line, at);
 }
 
 const NEXT_DATE = new RegExp(ANY_DATE.source, 'uy');
 
-function wordAt(pattern: RegExp, line: string, at: number): string | undefined {
+function matchAt(pattern: RegExp, line: string, at: number): string | undefined {
   pattern.lastIndex = at;
   return pattern.exec(line)?.[0];
 }
 
 /** The share of head lines that must have a part for it to belong to the layout. */
-const SHARE = 0.8;
+const MIN_SHARE = 0.8;
 
 /** Learns the layout of lines that start with a date or a level. Undefined if they have no common layout. */
 export function learnLayout(lines: readonly string[]): Layout | undefined {
-  const tail = TAILS.find(
-    (pattern) => lines.filter((line) => pattern.test(line)).length > SHARE * lines.length,
+  const tail = TAIL_PATTERNS.find(
+    (pattern) => lines.filter((line) => pattern.test(line)).length > MIN_SHARE * lines.length,
   );
   let candidates = lines
     // A line without a message may have lost its trailing space.
@@ -149,14 +152,15 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
     }
     const [key = '', commonest = []] = [...byKind].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
     const typical = commonest[0]?.[index];
-    if (key === '' || !typical || commonest.length < SHARE * heads) break;
-    parts.push(commonOf(commonest.map((elements) => elements[index] ?? typical)));
+    if (key === '' || !typical || commonest.length < MIN_SHARE * heads) break;
+    parts.push(commonFormOf(commonest.map((elements) => elements[index] ?? typical)));
     candidates = commonest;
   }
+  // The texts that the remaining lines have in one part.
   const textsAt = (index: number): string[] => candidates.map((elements) => elements[index]?.text ?? '');
   const dates = textsAt(parts.findIndex(({ kind }) => kind === 'date'));
-  const written = styleOf(dates[0] ?? '');
-  const date = written && decideOrder(written, dates);
+  const dateStyle = styleOf(dates[0] ?? '');
+  const date = dateStyle && resolveDayMonthOrder(dateStyle, dates);
   if (!date) return undefined;
   // An unqualified class looks like a thread, but every log has some threads whose names do not look like
   // classes.
@@ -165,10 +169,12 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
     ({ kind }, index) =>
       !hasClass &&
       (kind === 'bracket' || kind === 'word') &&
-      textsAt(index).every((text) => AS_CLASS.test(text.trim())),
+      textsAt(index).every((text) => WHOLE_CLASS.test(text.trim())),
   );
-  const known = parts.map((part, index): Element => (index === classAt ? { ...part, kind: 'class' } : part));
-  return new MatchedLayout({ ...expressionOf(known, date), date, tail });
+  const resolvedParts = parts.map((part, index): Element =>
+    index === classAt ? { ...part, kind: 'class' } : part,
+  );
+  return new RegExpLayout({ ...expressionOf(resolvedParts, date), date, tail });
 }
 
 /**
@@ -182,10 +188,10 @@ const keyOf = ({ kind, open }: Element): string =>
  * Returns the form that a part has on nearly all lines. It takes the shortest separator, because levels are
  * padded.
  */
-function commonOf(elements: readonly Element[]): Element {
+function commonFormOf(elements: readonly Element[]): Element {
   const classes = elements.filter(({ kind }) => kind === 'class');
   const majority =
-    classes.length >= SHARE * elements.length
+    classes.length >= MIN_SHARE * elements.length
       ? classes
       : elements.filter((element) => !classes.includes(element));
   const [first] = majority;
@@ -201,31 +207,35 @@ function commonOf(elements: readonly Element[]): Element {
  * Patterns for a class and thread after the message: `(org.apache.zookeeper.server.quorum.Follower) [main]`,
  * or a class after a delimiter.
  */
-const TAILS = [
-  String.raw` \((${CLASS})${PLACE}\)(?: \[(.{0,300})\])?\s{0,80}$`,
-  String.raw` (?:[|-] |\[)(${CLASS})${PLACE}\]?(?: \[(.{0,300})\])?\s{0,80}$`,
+const TAIL_PATTERNS = [
+  String.raw` \((${CLASS})${SOURCE_LOCATION}\)(?: \[(.{0,300})\])?\s{0,80}$`,
+  String.raw` (?:[|-] |\[)(${CLASS})${SOURCE_LOCATION}\]?(?: \[(.{0,300})\])?\s{0,80}$`,
 ].map((source) => new RegExp(source, 'd'));
 
 /** Builds the regular expression for these parts, and names its groups. */
-function expressionOf(parts: readonly Element[], date: DateStyle): Pick<Expression, 'source' | 'names'> {
+function expressionOf(
+  parts: readonly Element[],
+  date: DateStyle,
+): Pick<LayoutExpression, 'source' | 'names'> {
   const names: string[] = [];
   const hasOrigin = parts.some(({ kind }) => kind === 'origin');
-  const thread = hasOrigin ? undefined : parts.find((part) => isFree(part) && /[a-z]/.test(part.text));
+  const thread = hasOrigin ? undefined : parts.find((part) => isFreeText(part) && /[a-z]/.test(part.text));
   const sources = parts.map((part, index) => {
     const next = parts[index + 1];
     const source =
       sourceOf(part, date) + (part.isBeforeMyid ? MYID : separator(part.separator, next === undefined));
-    const own = [
+    const groupNames = [
       ...(part === thread ? ['thread'] : GROUPS[part.kind]),
       ...(part.isBeforeMyid ? ['myid'] : []),
     ];
-    const group = isFree(part) ? names.push('step') : undefined;
-    names.push(...own);
+    const group = isFreeText(part) ? names.push('step') : undefined;
+    names.push(...groupNames);
     if (group === undefined) return source;
     // Free text ends where the next part starts, and is matched atomically. Otherwise several such parts
     // would backtrack against each other.
-    const follows = !next || isFree(next) ? literal(next?.open ?? '') : withoutGroups(sourceOf(next, date));
-    return `(?=(${source})${follows})\\${group}`;
+    const lookahead =
+      !next || isFreeText(next) ? escapeBrackets(next?.open ?? '') : withoutGroups(sourceOf(next, date));
+    return `(?=(${source})${lookahead})\\${group}`;
   });
   const last = parts.at(-1);
   const method = last?.kind === 'class' && last.close + last.separator === ' ' ? METHOD : '';
@@ -235,7 +245,8 @@ function expressionOf(parts: readonly Element[], date: DateStyle): Pick<Expressi
 /** The method between class and message, as in `%c %M - %m`. */
 const METHOD = String.raw`(?:[a-z<][\w$>]{0,80} - )?`;
 
-const isFree = ({ kind }: Element): boolean => kind === 'bracket' || kind === 'word' || kind === 'origin';
+/** Whether a part may contain arbitrary text, such as a thread name. */
+const isFreeText = ({ kind }: Element): boolean => kind === 'bracket' || kind === 'word' || kind === 'origin';
 
 /** The names of the groups in {@link sourceOf}. */
 const GROUPS: Readonly<Record<PartKind, readonly string[]>> = {
@@ -252,12 +263,12 @@ function sourceOf({ kind, open, close }: Element, date: DateStyle): string {
   const inner = {
     date: `(${date.source})`,
     level: `(${LEVEL}) {0,9}`,
-    class: `(${CUT_CLASS})${PLACE}`,
+    class: `(${TRUNCATED_CLASS})${SOURCE_LOCATION}`,
     origin: String.raw`(.{0,300}?):([\w.$/]{1,200}|\?)@(\d{1,9}|\?)`,
     bracket: '(.{0,300}?)',
     word: '(.{0,300}?)',
   }[kind];
-  return `${literal(open)}${PADDING}${inner}${close === '' ? '' : PADDING}${literal(close)}`;
+  return `${escapeBrackets(open)}${PADDING}${inner}${close === '' ? '' : PADDING}${escapeBrackets(close)}`;
 }
 
 const PADDING = ' {0,80}(?! )';
@@ -266,7 +277,7 @@ const BLANKS = String.raw`\s{1,80}(?!\s)`;
 const withoutGroups = (source: string): string =>
   source.replace(/\\.|\[[^\]]{0,40}\]|\((?!\?)/g, (token) => (token === '(' ? '(?:' : token));
 
-const literal = (text: string): string => text.replace(/[[\](){}]/g, '\\$&');
+const escapeBrackets = (text: string): string => text.replace(/[[\](){}]/g, '\\$&');
 
 /** `[myid:2]` and its surrounding separators. Some lines of a log may lack it. */
 const MYID = String.raw`[\s|:–—-]{0,9}(?:(\[myid:[^\]]{0,120}\])[\s|:–—-]{0,9})?(?![\s|:–—-])`;

@@ -1,5 +1,5 @@
 import { learnCollector } from './learnCollector.ts';
-import { LEVEL } from './ownStart.ts';
+import { LEVEL } from './loggerTextStart.ts';
 
 // A collector may put the lines of several servers into one file without naming their source. `[myid:N]`
 // still identifies each.
@@ -9,13 +9,14 @@ const MYID =
   /\[(?:myid[:=]|(?:SyncThread|CommitProcessor|FollowerRequestProcessor):|ProcessThread\(sid:)([1-9]\d{0,18})\b/;
 /** Precedes a line whose server is unknown, so that it is not attributed to any server. */
 export const UNKNOWN_SERVER = '(server unknown) ';
-/** Fewer lines are an excerpt, whose lines are attributed one by one. */
+/** With fewer lines than this, the text is an excerpt, and its lines are attributed one by one. */
 const MIN_LINES = 60;
 /** The share of records that must have a myid, startup lines aside. Logback omits it on many threads. */
 const MIN_SHARE = 0.98;
 /** How often the log of a single server may return to an earlier myid. */
 const MAX_RETURNS = 3;
-const QUICK_STEP = 8;
+/** A quick first check looks only at every eighth line. */
+const SAMPLE_INTERVAL = 8;
 
 const myidOn = (line: string): string | undefined => MYID.exec(line)?.[1];
 
@@ -24,14 +25,16 @@ const myidOn = (line: string): string | undefined => MYID.exec(line)?.[1];
  * changed at a restart still counts as one server.
  */
 export function mixesServers(lines: readonly string[]): boolean {
-  const sampled = new Set(lines.flatMap((line, at) => (at % QUICK_STEP === 0 && myidOn(line)) || []));
+  const sampled = new Set(lines.flatMap((line, at) => (at % SAMPLE_INTERVAL === 0 && myidOn(line)) || []));
   if (sampled.size < 2) return false;
   const ids = lines
     .filter((line) => LEVEL.test(line) && (myidOn(line) !== undefined || !line.includes('[main:')))
     .map(myidOn);
-  const known = ids.filter((id) => id !== undefined);
-  if (known.length < Math.max(MIN_LINES, MIN_SHARE * ids.length)) return false;
-  return known.filter((id, at) => id !== known[at - 1]).length > new Set(known).size + MAX_RETURNS;
+  const presentIds = ids.filter((id) => id !== undefined);
+  if (presentIds.length < Math.max(MIN_LINES, MIN_SHARE * ids.length)) return false;
+  return (
+    presentIds.filter((id, at) => id !== presentIds[at - 1]).length > new Set(presentIds).size + MAX_RETURNS
+  );
 }
 
 /** Whether a file mixes servers, and no collector names the source of its lines. */
@@ -65,12 +68,15 @@ export class ServerOfLines {
     }
     const name = `server-${myid}`;
     this.names.push(name);
-    if (line.includes('Starting quorum peer')) this.#claimStart(name);
+    if (line.includes('Starting quorum peer')) this.#claimStartupLines(name);
     else if (!line.includes('[main:')) this.#lastRunning.set(name, at);
   }
 
-  /** Assigns to a server the first of each kind of line that a process logs before it has read its myid. */
-  #claimStart(name: string): void {
+  /**
+   * Assigns startup lines to a server. A process logs them before it has read its myid. Of each logging call,
+   * the server gets the first unclaimed line since it was last seen running.
+   */
+  #claimStartupLines(name: string): void {
     const since = this.#lastRunning.get(name) ?? -1;
     for (const lines of this.#unclaimed.values()) {
       const first = lines.findIndex((line) => line > since);

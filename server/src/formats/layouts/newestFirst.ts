@@ -2,7 +2,7 @@ import type { Dialect, FileHead } from '../../log/format.ts';
 import { firstTimeIn } from './dates.ts';
 import { messageOfFields } from './exportedMessages.ts';
 import { jsonValuesIn } from './jsonLine.ts';
-import { FRAME } from './ownStart.ts';
+import { FRAME } from './loggerTextStart.ts';
 
 // Splunk, Kibana, Grafana and similar tools export a log with its newest record first.
 
@@ -28,19 +28,23 @@ export function lastIsOlderThanFirst({ lines }: FileHead, dialect: Dialect): boo
 export function isNewestFirst({ lines }: FileHead): boolean {
   const times = lines.map(parseLineTime).filter((time) => !Number.isNaN(time));
   const steps = times.map((time, at) => time - (times[at - 1] ?? time));
-  const back = steps.filter((ms) => ms < 0).length;
-  return back >= MIN_STEPS_BACK && back >= MIN_BACKWARD_RATIO * steps.filter((ms) => ms > 0).length;
+  const backwardSteps = steps.filter((ms) => ms < 0).length;
+  return (
+    backwardSteps >= MIN_STEPS_BACK &&
+    backwardSteps >= MIN_BACKWARD_RATIO * steps.filter((ms) => ms > 0).length
+  );
 }
 
 /**
  * A line's role in reordering: the head of a warning or error, any other head, a stack frame, or another
  * continuation line.
  */
-export type LineKind = 'warning' | 'record' | 'frame' | 'more';
+export type LineKind = 'warning' | 'record' | 'frame' | 'continuation';
 
 /** Classifies a line by its start. */
 export function kindOfLine(line: string): LineKind {
-  if (!line.startsWith('{') && Number.isNaN(firstTimeIn(line))) return FRAME.test(line) ? 'frame' : 'more';
+  if (!line.startsWith('{') && Number.isNaN(firstTimeIn(line)))
+    return FRAME.test(line) ? 'frame' : 'continuation';
   return /WARN|ERROR|FATAL/.test(line) ? 'warning' : 'record';
 }
 
@@ -52,7 +56,7 @@ const isHead = (kind: LineKind | undefined): boolean => kind === 'record' || kin
  * reversed.
  */
 export function oldestFirstOrder(kinds: readonly LineKind[]): number[] {
-  if (hasExceptionsUpsideDown(kinds)) return kinds.map((_, line) => kinds.length - 1 - line);
+  if (areExceptionsReversed(kinds)) return kinds.map((_, line) => kinds.length - 1 - line);
   const first = kinds.findIndex(isHead);
   const order = Array.from({ length: first < 0 ? kinds.length : first }, (_, line) => line);
   for (let start = kinds.length - 1, end = kinds.length; start >= 0; start--) {
@@ -67,11 +71,11 @@ export function oldestFirstOrder(kinds: readonly LineKind[]): number[] {
  * Whether exceptions appear above their records. In normal order, a frame precedes the next head, and an
  * exception's name follows a warning.
  */
-function hasExceptionsUpsideDown(kinds: readonly LineKind[]): boolean {
+function areExceptionsReversed(kinds: readonly LineKind[]): boolean {
   const count = (upper: LineKind, lower: LineKind): number =>
     kinds.filter((kind, line) => kind === lower && kinds[line - 1] === upper).length;
   /** How much more often `kind` appears directly below `other` than directly above it. */
-  const below = (kind: LineKind, other: LineKind): number => count(other, kind) - count(kind, other);
-  const byFrames = below('frame', 'record') + below('frame', 'warning');
-  return (byFrames === 0 ? below('warning', 'more') : byFrames) > 0;
+  const excessBelow = (kind: LineKind, other: LineKind): number => count(other, kind) - count(kind, other);
+  const byFrames = excessBelow('frame', 'record') + excessBelow('frame', 'warning');
+  return (byFrames === 0 ? excessBelow('warning', 'continuation') : byFrames) > 0;
 }

@@ -1,52 +1,52 @@
 import type { Collector } from './collector.ts';
 import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
-import { ownStart } from './ownStart.ts';
+import { loggerTextStart } from './loggerTextStart.ts';
 
-type PrefixPart = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'mark';
+type PieceKind = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'punctuation';
 
 /** A terminal colour code. */
 const COLOUR = '(?:\x1b\\[[\\d;]*m)';
-const PART = new RegExp(
+const PIECE = new RegExp(
   String.raw`(${COLOUR})|([ \t]+)|(\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
   'uy',
 );
 
 interface PrefixPiece {
-  readonly part: PrefixPart;
+  readonly kind: PieceKind;
   readonly text: string;
 }
 
-/** The kind of each group of {@link PART}. */
-const KINDS = ['colour', 'blank', 'number', 'word', 'mark'] as const;
+/** The kind of each group of {@link PIECE}. */
+const KINDS = ['colour', 'blank', 'number', 'word', 'punctuation'] as const;
 
-/** Splits a prefix into its parts. */
-function partsOf(prefix: string): PrefixPiece[] {
+/** Splits a prefix into words, numbers, dates and separators. */
+function splitPrefix(prefix: string): PrefixPiece[] {
   const pieces: PrefixPiece[] = [];
   let at = 0;
-  const cut = (to: number): void => {
+  const splitUpTo = (to: number): void => {
     while (at < to) {
-      PART.lastIndex = at;
-      const [whole = '', ...groups] = PART.exec(prefix) ?? [];
-      const part = KINDS[groups.findIndex((group?: string) => group !== undefined)] ?? 'mark';
+      PIECE.lastIndex = at;
+      const [whole = '', ...groups] = PIECE.exec(prefix) ?? [];
+      const kind = KINDS[groups.findIndex((group?: string) => group !== undefined)] ?? 'punctuation';
       const text = whole.slice(0, to - at) || prefix.slice(at, to);
-      pieces.push({ part, text });
+      pieces.push({ kind, text });
       at += text.length;
     }
   };
-  for (const date of [...prefix.matchAll(ANY_DATE), ...prefix.matchAll(SYSLOG)].slice(0, 1)) {
-    cut(date.index);
-    pieces.push({ part: 'date', text: date[0] });
+  for (const date of [...prefix.matchAll(ANY_DATE), ...prefix.matchAll(SYSLOG_DATE)].slice(0, 1)) {
+    splitUpTo(date.index);
+    pieces.push({ kind: 'date', text: date[0] });
     at = date.index + date[0].length;
   }
-  cut(prefix.length);
+  splitUpTo(prefix.length);
   return pieces;
 }
 
 /** A date without its year, as syslog writes it. */
-const SYSLOG = /(?<!\w)[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9})?/g;
+const SYSLOG_DATE = /(?<!\w)[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9})?/g;
 
-/** Words that name a stream or mark a partial line, and do not identify a source. */
-const NO_SOURCE = /^(?:stdout|stderr|[FP])$/;
+/** Words that name a stream or mark a partial line (`F`, `P`), and do not identify a source. */
+const NOT_A_SOURCE = /^(?:stdout|stderr|[FP])$/;
 
 /** A matching line of `grep -Hn`: `FILE:LINE:`. */
 const GREP_MATCH = /^([^\s:]{1,300}):\d{1,12}:/;
@@ -68,7 +68,7 @@ function asGrepMatch(prefix: string, matchedFiles: ReadonlySet<string>): string 
  */
 export function learnPrefix(
   lines: readonly string[],
-  startOf = ownStart,
+  startOf = loggerTextStart,
   allLines = lines,
 ): Prefix | undefined {
   const matchedFiles = new Set(allLines.flatMap((line) => GREP_MATCH.exec(line)?.[1] ?? []));
@@ -78,16 +78,16 @@ export function learnPrefix(
     const start = startOf(line);
     if (start === undefined) continue;
     heads++;
-    const pieces = partsOf(asGrepMatch(line.slice(0, start), matchedFiles));
+    const pieces = splitPrefix(asGrepMatch(line.slice(0, start), matchedFiles));
     const shape = pieces
-      .filter(({ part }) => part !== 'colour')
-      .map(({ part }) => part)
+      .filter(({ kind }) => kind !== 'colour')
+      .map(({ kind }) => kind)
       .join(' ');
     if (!shapes.get(shape)?.push(pieces)) shapes.set(shape, [pieces]);
   }
   const [shape = '', examples = []] = [...shapes].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
   if (shape === '' || examples.length * 2 < heads) return undefined;
-  return new Prefix(examples.map((pieces) => pieces.filter(({ part }) => part !== 'colour')));
+  return new Prefix(examples.map((pieces) => pieces.filter(({ kind }) => kind !== 'colour')));
 }
 
 /**
@@ -105,27 +105,27 @@ export class Prefix {
   constructor(examples: readonly (readonly PrefixPiece[])[]) {
     const [first = []] = examples;
     const groups: (DateStyle | 'syslog' | undefined)[] = [];
-    const sources = first.map(({ part, text }, index) => {
+    const sources = first.map(({ kind, text }, index) => {
       const texts = new Set(examples.map((pieces) => pieces[index]?.text ?? ''));
-      switch (part) {
+      switch (kind) {
         case 'blank': {
           // Any further whitespace is the log's own indentation.
           const minLength = Math.min(...[...texts].map(({ length }) => length));
           return index === first.length - 1 ? `[ \\t]{${minLength}}` : '[ \\t]+';
         }
-        case 'mark':
+        case 'punctuation':
           // grep uses different separators for context lines.
-          return [...texts].every((mark) => ':-'.includes(mark))
+          return [...texts].every((character) => ':-'.includes(character))
             ? '[:-]'
-            : `[${[...texts].map(escaped).join('')}]`;
+            : `[${[...texts].map(escapeInClass).join('')}]`;
         case 'number':
           return '\\d+(?!\\d)';
         case 'date':
           groups.push(styleOf(text) ?? 'syslog');
-          return `(${styleOf(text)?.source ?? SYSLOG.source})`;
+          return `(${styleOf(text)?.source ?? SYSLOG_DATE.source})`;
         default:
           groups.push(undefined);
-          return first[index + 1]?.part === 'blank' ? '(\\S+)' : `(${wordSource(texts)})`;
+          return first[index + 1]?.kind === 'blank' ? '(\\S+)' : `(${sourceNamePattern(texts)})`;
       }
     });
     this.#groups = groups;
@@ -133,7 +133,7 @@ export class Prefix {
     const steps = sources.map((source) => `${source}${COLOUR}*`);
     // In a system log, some programs have no process id.
     const pid = first.findIndex(
-      ({ text }, at) => text === '[' && first[at + 1]?.part === 'number' && first[at + 2]?.text === ']',
+      ({ text }, at) => text === '[' && first[at + 1]?.kind === 'number' && first[at + 2]?.text === ']',
     );
     if (pid > 0) steps.splice(pid, 3, `(?:${steps.slice(pid, pid + 3).join('')})?`);
     this.#pattern = new RegExp(`^${COLOUR}*${steps.join('')}`, 'u');
@@ -145,17 +145,17 @@ export class Prefix {
 
   /** Removes the prefix from a line. A line without it is unchanged. */
   readonly strip: Collector = (line) => {
-    const found = this.#pattern.exec(line);
-    if (!found) return { text: line, columnOf: (index) => index, source: '' };
+    const match = this.#pattern.exec(line);
+    if (!match) return { text: line, columnOf: (index) => index, source: '' };
     const words: string[] = [];
     let collectedAt: number | undefined;
     this.#groups.forEach((style, index) => {
-      const text = found[index + 1] ?? '';
-      if (style === undefined && !NO_SOURCE.test(text)) words.push(text);
+      const text = match[index + 1] ?? '';
+      if (style === undefined && !NOT_A_SOURCE.test(text)) words.push(text);
       const date = typeof style === 'object' ? style.read(text) : undefined;
       if (date?.offset !== undefined) collectedAt = date.wall - date.offset * 60_000;
     });
-    const { length } = found[0];
+    const { length } = match[0];
     return {
       text: line.slice(length),
       columnOf: (index) => length + index,
@@ -169,12 +169,14 @@ export class Prefix {
  * Builds the pattern for a source name directly before punctuation. It matches the names seen, paths with the
  * same last part, and any word up to a colon.
  */
-function wordSource(texts: ReadonlySet<string>): string {
-  const known = [...texts].slice(0, MAX_SOURCES).map(literal);
-  const ends = new Set([...texts].slice(0, MAX_SOURCES).map((text) => literal(text.replace(/^.*[/]/, ''))));
+function sourceNamePattern(texts: ReadonlySet<string>): string {
+  const names = [...texts].slice(0, MAX_SOURCES).map(escapeRegExp);
+  const baseNames = new Set(
+    [...texts].slice(0, MAX_SOURCES).map((text) => escapeRegExp(text.replace(/^.*[/]/, ''))),
+  );
   return [
-    ...known,
-    ...[...ends].map((end) => String.raw`[^\s:]*?/${end}`),
+    ...names,
+    ...[...baseNames].map((end) => String.raw`[^\s:]*?/${end}`),
     String.raw`[^\s:|[]+(?=[:|\]])`,
     String.raw`[^\s:]+?`,
   ].join('|');
@@ -182,6 +184,6 @@ function wordSource(texts: ReadonlySet<string>): string {
 
 const MAX_SOURCES = 50;
 
-const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
-const escaped = (text: string): string => text.replace(/[\\\]^-]/g, '\\$&');
+const escapeInClass = (text: string): string => text.replace(/[\\\]^-]/g, '\\$&');

@@ -68,10 +68,15 @@ function closingFence(lines: readonly string[], from: number, fence: string): nu
   return lines.length;
 }
 
-/** A prompt stays with its own line, so that ids in the command can be hovered. */
-function splitBlock(block: readonly string[], hostAbove: string | undefined): Omit<Excerpt, 'indent'>[] {
-  let shellHost = hostAbove;
-  let current = { firstLine: 0, lines: [] as string[], host: hostAbove };
+/**
+ * Splits a block into excerpts. Each keeps the line of its prompt, so that ids in the command can be hovered.
+ */
+function splitBlock(
+  block: readonly string[],
+  hostBeforeBlock: string | undefined,
+): Omit<Excerpt, 'indent'>[] {
+  let shellHost = hostBeforeBlock;
+  let current = { firstLine: 0, lines: [] as string[], host: hostBeforeBlock };
   const excerpts = [current];
   block.forEach((line, index) => {
     const prompt = promptOn(line);

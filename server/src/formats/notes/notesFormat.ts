@@ -35,21 +35,21 @@ export const notesRecognition: Recognised = {
 };
 
 /** A line of only Base64, such as a ping payload that was copied alone. */
-const BARE_PAYLOAD = /^[\s>]*([A-Za-z0-9+/]{16,})\s*$/d;
+const PAYLOAD_LINE = /^[\s>]*([A-Za-z0-9+/]{16,})\s*$/d;
 /** Lines on which a hex number of 9 to 12 digits is a zxid. Elsewhere it may be a memory address. */
-const NAMES_ROLE = /\b(?:leader|follower|observer)\b/i;
+const ROLE_NAME = /\b(?:leader|follower|observer)\b/i;
 const BARE_ZXID = /\b0x[1-9a-f][0-9a-f]{8,11}\b/g;
-/** No client requests a longer session timeout, whereas other Base64 can decode to any number. */
+/** No client requests a longer session timeout. A larger value means that the Base64 text is not a ping. */
 const MAX_TIMEOUT_MS = 3_600_000;
 
 function bareIdsOn(line: string): Token[] {
-  const payload = BARE_PAYLOAD.exec(line);
+  const payload = PAYLOAD_LINE.exec(line);
   const touches = payload?.[1] === undefined ? undefined : decodeLearnerPing(payload[1]);
   const [start = 0, end = 0] = payload?.indices?.[1] ?? [];
   if (touches?.every(({ timeoutMs }) => timeoutMs > 0 && timeoutMs <= MAX_TIMEOUT_MS))
     return [{ kind: 'touches', touches, start, end }];
   const values = valuesIn(line);
-  if (values.length > 0 || !NAMES_ROLE.test(line)) return values;
+  if (values.length > 0 || !ROLE_NAME.test(line)) return values;
   return [...line.matchAll(BARE_ZXID)].flatMap(({ 0: text, index }): Token[] => {
     const zxid = parseZxid(text, 16);
     return zxid === undefined ? [] : [{ kind: 'zxid', zxid, start: index, end: index + text.length }];
@@ -63,7 +63,7 @@ export function excerptDialect(dialect: Dialect, indent: string): Dialect {
     [valuesIn(line), dialect.ids?.(line) ?? []].find(({ length }) => length > 0) ?? [];
   const withIds = { ids: valuesIn, ...dialect, ...(dialect.clients && { ids: anyIds }) };
   const quotedDialect = ownLinesOnly(
-    indent === '' ? withIds : mappedDialect(withIds, without(indent)),
+    indent === '' ? withIds : mappedDialect(withIds, indentRemover(indent)),
     (line) => line !== '',
   );
   // People quote lines in any order.
@@ -72,7 +72,7 @@ export function excerptDialect(dialect: Dialect, indent: string): Dialect {
   return inAnyOrder;
 }
 
-const without = (indent: string): LineMapping => ({
+const indentRemover = (indent: string): LineMapping => ({
   mapLine(line) {
     const length = indentOf(line, indent);
     return { text: line.slice(length), columnOf: (index) => index + length };

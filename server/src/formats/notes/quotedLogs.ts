@@ -14,14 +14,15 @@ export interface QuotedLog {
   readonly lineNumbers: readonly number[];
 }
 
-/** What the fenced blocks of a Markdown document hold. */
+/** The contents of the fenced blocks of a Markdown document. */
 export interface Quotations {
   readonly logs: readonly QuotedLog[];
-  /** All fenced lines, read for the ids on them. */
+  /** All fenced lines as one log, which is used only to find ids. */
   readonly fenced: QuotedLog;
 }
 
-interface Collected extends QuotedLog {
+/** A quoted log that is still being assembled from excerpts. */
+interface LogInProgress extends QuotedLog {
   readonly indent: string;
   readonly lineNumbers: number[];
 }
@@ -31,12 +32,14 @@ interface Collected extends QuotedLog {
  */
 export function quotationsIn(lines: readonly string[]): Quotations | undefined {
   const excerpts = excerptsIn(lines);
-  const logs: Collected[] = [];
-  for (const excerpt of excerpts) collect(excerpt, logs);
-  const hasOwnLog = logs.some(({ recognition }) => recognition.standIn ?? !recognition.format.isGeneric);
+  const logs: LogInProgress[] = [];
+  for (const excerpt of excerpts) addExcerpt(excerpt, logs);
+  const hasSupportedLog = logs.some(
+    ({ recognition }) => recognition.standIn ?? !recognition.format.isGeneric,
+  );
   const hasId = (line: string): boolean => (notesRecognition.dialect.ids?.(line) ?? []).length > 0;
   if (
-    !hasOwnLog &&
+    !hasSupportedLog &&
     !excerpts.some(({ lines: excerptLines }) => excerptLines.some(hasId) || excerptLines.some(isClientLine))
   )
     return undefined;
@@ -58,8 +61,8 @@ export function quotationsIn(lines: readonly string[]): Quotations | undefined {
 export function onlyQuotedLog(lines: readonly string[]): string | undefined {
   const excerpts = excerptsIn(lines);
   const withLogs = excerpts.filter((excerpt) => {
-    const logs: Collected[] = [];
-    collect(excerpt, logs);
+    const logs: LogInProgress[] = [];
+    addExcerpt(excerpt, logs);
     return logs.length > 0;
   });
   if (withLogs.length > 1) return undefined;
@@ -77,10 +80,11 @@ function isClientLine(line: string): boolean {
 const MYID = /\bmyid[:=](\d+)/;
 
 /**
- * Adds the records of an excerpt to the logs that they come from. The excerpts of a known server join into one log. Other excerpts stay apart: a GC log
- * that spanned the gap between two of them would claim that there was no pause in it.
+ * Adds the records of an excerpt to the logs that they come from. The excerpts of a known server join into
+ * one log. Other excerpts stay apart: a GC log that spanned the gap between two of them would claim that
+ * there was no pause in it.
  */
-function collect({ firstLine, lines, indent, host }: Excerpt, logs: Collected[]): void {
+function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProgress[]): void {
   const readers = recognitionsOf(lines).map((recognition) => ({
     recognition,
     isHead: headTest(recognition.dialect),
@@ -88,17 +92,17 @@ function collect({ firstLine, lines, indent, host }: Excerpt, logs: Collected[])
   const pasted = readers.length === 0 ? recogniseByMessages(lines, firstLine) : undefined;
   if (pasted)
     logs.push({ host, recognition: pasted, indent, lineNumbers: lines.map((_, at) => firstLine + at) });
-  let current: Collected | undefined;
+  let current: LogInProgress | undefined;
   lines.forEach((line, at) => {
     const recognition = readers.filter(({ isHead }) => isHead(line))[0]?.recognition;
     if (recognition) {
       const myid = MYID.exec(line)?.[1];
       const owner = host ?? (myid === undefined ? undefined : `myid-${myid}`);
-      const fits = (log: Collected): boolean =>
+      const isSameLog = (log: LogInProgress): boolean =>
         log.host === owner &&
         log.indent === indent &&
-        (log.recognition === recognition || (owner !== undefined && continues(log, recognition, line)));
-      current = logs.find(fits);
+        (log.recognition === recognition || (owner !== undefined && continuesLog(log, recognition, line)));
+      current = logs.find(isSameLog);
       if (!current) logs.push((current = { host: owner, recognition, indent, lineNumbers: [] }));
     }
     current?.lineNumbers.push(firstLine + at);
@@ -107,15 +111,15 @@ function collect({ firstLine, lines, indent, host }: Excerpt, logs: Collected[])
 
 /** Recognises an excerpt that no layout fits, such as one without dates. */
 function recogniseByMessages(lines: readonly string[], firstLine: number): Recognised | undefined {
-  const found = detectAny({ name: '', lines, isWhole: true });
-  if (!found?.standIn) return found?.format === zookeeper ? found : undefined;
-  const inNotes = found.standIn.lines.map((entry) => ({ ...entry, line: firstLine + entry.line }));
-  return { ...found, standIn: { ...found.standIn, lines: inNotes } };
+  const detected = detectAny({ name: '', lines, isWhole: true });
+  if (!detected?.standIn) return detected?.format === zookeeper ? detected : undefined;
+  const inNotes = detected.standIn.lines.map((entry) => ({ ...entry, line: firstLine + entry.line }));
+  return { ...detected, standIn: { ...detected.standIn, lines: inNotes } };
 }
 
 /** Whether a line of a later excerpt belongs to the same server log. */
-const continues = (
-  { recognition: earlier }: Collected,
+const continuesLog = (
+  { recognition: earlier }: LogInProgress,
   { format, dialect }: Recognised,
   line: string,
 ): boolean =>
@@ -142,7 +146,7 @@ const MAX_HEAD_LINES = 200;
 
 /** Detects the formats of an excerpt's lines. People paste lines from several logs one after another. */
 function recognitionsOf(lines: readonly string[]): Recognised[] {
-  const found: Recognised[] = [];
+  const recognitions: Recognised[] = [];
   let rest = lines.slice(
     Math.max(
       0,
@@ -152,23 +156,23 @@ function recognitionsOf(lines: readonly string[]): Recognised[] {
   for (let round = 0; round < MAX_FORMATS && rest.some((line) => MAY_BEGIN_RECORD.test(line)); round++) {
     const added = recognise(rest.slice(0, MAX_HEAD_LINES));
     if (added.length === 0) break;
-    found.push(...added);
+    recognitions.push(...added);
     const tests = added.map(({ dialect }) => headTest(dialect));
     rest = rest.filter(
       (line) => !tests.map((isHead) => isHead(line)).includes(true) && MAY_BEGIN_RECORD.test(line),
     );
   }
-  return found;
+  return recognitions;
 }
 
 function recognise(lines: readonly string[]): Recognised[] {
   const marks = marksOf();
   const marked = lines.filter((line) => marks.some((mark) => line.includes(mark)));
   const head: FileHead = { name: '', lines };
-  const whole = detect(head);
-  const parts = whole ? partsIn(head, whole).map(({ recognition }) => recognition) : [];
+  const detected = detect(head);
+  const parts = detected ? partsIn(head, detected).map(({ recognition }) => recognition) : [];
   if (parts.length > 0) return parts;
   const single =
-    whole ?? (marked.length > 0 ? detect({ name: '', lines: marked }) : undefined) ?? datedLog(head);
+    detected ?? (marked.length > 0 ? detect({ name: '', lines: marked }) : undefined) ?? datedLog(head);
   return single ? [single] : [];
 }

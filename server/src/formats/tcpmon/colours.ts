@@ -1,5 +1,5 @@
 import type { Colour } from '../../log/colour.ts';
-import { layOver, paint, colouredPart, rule } from '../colourRules.ts';
+import { overlay, paint, colouredPart, rule } from '../colourRules.ts';
 import type { Parser } from './form.ts';
 import { trackedValue } from './series.ts';
 
@@ -100,7 +100,7 @@ export function coloursOf(lines: readonly string[], parse: Parser): Colour[][] {
   return lines.map((written) => {
     const line = colouredPart(written);
     const colours = paint(line.endsWith('\r') ? line.slice(0, -1) : line, RULES);
-    return layOver(colours, line === written ? highlightIncrease(line, parse, last) : []);
+    return overlay(colours, line === written ? highlightIncrease(line, parse, last) : []);
   });
 }
 

@@ -7,14 +7,14 @@ import { formatOffset, isOffset } from '../../log/zone.ts';
 import { clientIdsOn, clientSessionReader } from '../clients/ids.ts';
 import { clientReader } from '../clients/reader.ts';
 import { clientTokens } from '../clients/tokens.ts';
-import { NO_YEAR } from '../layouts/dates.ts';
-import { type DatePlace, learnDatePlace } from './datePlace.ts';
-import { learnEpochPlace } from './epochPlace.ts';
-import { readJournalEntry, readLineBelow, readTimedLine } from './timedLine.ts';
+import { PLACEHOLDER_YEAR } from '../layouts/dates.ts';
+import { type DatePosition, learnDatePosition } from './datePosition.ts';
+import { learnEpochPosition } from './epochPosition.ts';
+import { readJournalEntry, readJavaLoggingRecord, readTimedLine } from './timedLine.ts';
 
 /**
- * The log of any program with dated lines, which shows what happened around the servers. Tried if no other
- * format fits.
+ * The log of any other program with timestamped lines. It shows what happened around the servers, and is
+ * tried if no other format fits.
  */
 export const timed: LogFormat = {
   id: 'other',
@@ -22,35 +22,35 @@ export const timed: LogFormat = {
   title: 'log of another program',
   isGeneric: true,
   recognise({ lines }: FileHead) {
-    const place = learnEpochPlace(lines) ?? learnDatePlace(lines);
-    if (!place) return { format: timed, confidence: 0, reason: t('too few lines have a timestamp') };
+    const position = learnEpochPosition(lines) ?? learnDatePosition(lines);
+    if (!position) return { format: timed, confidence: 0, reason: t('too few lines have a timestamp') };
     return {
       format: timed,
       confidence: 0.5,
-      reason: t('the lines have timestamps such as {0}', place.example),
-      dialect: dialectOf(place),
+      reason: t('the lines have timestamps such as {0}', position.example),
+      dialect: dialectOf(position),
     };
   },
 };
 
-function dialectOf(place: DatePlace): Dialect {
-  const { offset, isYearless, isEpoch, hasFractions } = place;
+function dialectOf(position: DatePosition): Dialect {
+  const { offset, isYearless, isEpoch, hasFractions } = position;
   return {
     name: 'lines with dates',
     timeBase: offset === undefined ? 'local' : 'utc',
     ...(offset === undefined || isEpoch || !isOffset(offset) ? {} : { writtenOffset: formatOffset(offset) }),
-    ...(isYearless ? { placeholderYear: NO_YEAR } : {}),
+    ...(isYearless ? { placeholderYear: PLACEHOLDER_YEAR } : {}),
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
     ...(isEpoch ? {} : { hasUniformHeaders: true }),
-    headerFinder: () => headsOf(place),
-    read: (section) => recordsOf(section, place),
+    headerFinder: () => headsOf(position),
+    read: (section) => recordsOf(section, position),
     tokens(lines, index): Token[] {
       const line = lines[index] ?? '';
-      const date = place.find(line);
-      const foundTokens = clientTokens(lines, index);
-      if (!date) return foundTokens;
-      const outsideDate = foundTokens.filter(({ start, end }) => end <= date.start || start >= date.end);
+      const date = position.find(line);
+      const tokens = clientTokens(lines, index);
+      if (!date) return tokens;
+      const outsideDate = tokens.filter(({ start, end }) => end <= date.start || start >= date.end);
       return [{ kind: 'timestamp' as const, ...date }, ...outsideDate].sort((a, b) => a.start - b.start);
     },
     ids: clientIdsOn,
@@ -63,26 +63,26 @@ function dialectOf(place: DatePlace): Dialect {
 const HEAD_BYTES = 1_400;
 const decoder = new TextDecoder();
 
-const headsOf = (place: DatePlace): HeaderFinder => ({
+const headsOf = (position: DatePosition): HeaderFinder => ({
   stampAt(bytes, start, end) {
     const line = decoder.decode(
-      bytes.subarray(start, place.isEpoch ? end : Math.min(end, start + HEAD_BYTES)),
+      bytes.subarray(start, position.isEpoch ? end : Math.min(end, start + HEAD_BYTES)),
     );
-    return place.find(line)?.stamp ?? NO_STAMP;
+    return position.find(line)?.stamp ?? NO_STAMP;
   },
 });
 
 /** A record is a dated line plus the lines up to the next one. */
-function recordsOf({ firstLine, lines, offsets }: Section, place: DatePlace): LogRecord[] {
+function recordsOf({ firstLine, lines, offsets }: Section, position: DatePosition): LogRecord[] {
   const records: LogRecord[] = [];
   let end = lines.length - 1;
   for (let index = end; index >= 0; index--) {
     const line = lines[index] ?? '';
-    const date = place.find(line);
+    const date = position.find(line);
     if (!date) continue;
     const { level, message } = line.startsWith('__REALTIME_TIMESTAMP=')
       ? readJournalEntry(lines.slice(index, end + 1))
-      : (readLineBelow(line, index < end ? lines[index + 1] : undefined) ??
+      : (readJavaLoggingRecord(line, index < end ? lines[index + 1] : undefined) ??
         readTimedLine(line, date.start, date.end));
     records.push({
       line: firstLine + index,

@@ -33,78 +33,84 @@ const LEVELS: Readonly<Record<string, Level>> = {
   panic: 'FATAL',
 };
 
-const WORDS = Object.keys(LEVELS).join('|');
+const LEVEL_NAMES = Object.keys(LEVELS).join('|');
 /**
  * A level matches in capitals anywhere in the head. In any other case it must be in brackets or a field's
  * value.
  */
-const IN_CAPITALS = new RegExp(String.raw`(?<![\w.-])(${WORDS.toUpperCase()})(?![\w.=-])`);
-const MARKED = new RegExp(
-  String.raw`[[<:](${WORDS})[\]>]|\b(?:level|lvl|severity)["']?[=:]\s*["']?(${WORDS})\b`,
+const UPPERCASE_LEVEL = new RegExp(String.raw`(?<![\w.-])(${LEVEL_NAMES.toUpperCase()})(?![\w.=-])`);
+const DELIMITED_LEVEL = new RegExp(
+  String.raw`[[<:](${LEVEL_NAMES})[\]>]|\b(?:level|lvl|severity)["']?[=:]\s*["']?(${LEVEL_NAMES})\b`,
   'i',
 );
 /** The letter before the date of klog: `I1024 10:32:31`. */
-const LETTERS: Readonly<Record<string, Level>> = { I: 'INFO', W: 'WARN', E: 'ERROR', F: 'FATAL', D: 'DEBUG' };
+const KLOG_LEVELS: Readonly<Record<string, Level>> = {
+  I: 'INFO',
+  W: 'WARN',
+  E: 'ERROR',
+  F: 'FATAL',
+  D: 'DEBUG',
+};
 
 /** The level must appear within this many characters after the date. */
 const HEAD = 120;
 
 /** Reads a line whose date is in the columns from `start` to `end`. */
 export function readTimedLine(line: string, start: number, end: number): TimedLine {
-  const ahead = line.slice(0, start);
-  const rest = line.slice(end);
-  const fields = fieldsOf(line);
+  const beforeDate = line.slice(0, start);
+  const afterDate = line.slice(end);
+  const fields = readJsonLine(line);
   return {
-    level: fields?.level ?? levelIn(ahead, rest),
-    message: fields?.message ?? (messageAround(ahead, rest) || line),
+    level: fields?.level ?? levelIn(beforeDate, afterDate),
+    message: fields?.message ?? (messageAround(beforeDate, afterDate) || line),
   };
 }
 
 /** Levels by syslog priority, and by the multiples of ten that pino and bunyan use. */
-const PRIORITIES: readonly Level[] = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
-const TENS: readonly Level[] = ['TRACE', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];
+const SYSLOG_LEVELS: readonly Level[] = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
+const PINO_LEVELS: readonly Level[] = ['TRACE', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];
 
 /** Reads an entry of `journalctl -o export`, which has a line for each field. */
 export function readJournalEntry(lines: readonly string[]): TimedLine {
   const field = (name: string): string | undefined =>
     lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1);
-  return { level: PRIORITIES[Number(field('PRIORITY'))], message: field('MESSAGE') ?? '' };
+  return { level: SYSLOG_LEVELS[Number(field('PRIORITY'))], message: field('MESSAGE') ?? '' };
 }
 
-const BELOW = /^(SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): (.*)$/;
+const JAVA_LOGGING_LINE = /^(SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): (.*)$/;
 
 /**
  * Reads a `java.util.logging` record, whose level and message are on the line below its date and class.
  * Undefined for other records.
  */
-export function readLineBelow(head: string, below = ''): TimedLine | undefined {
-  const [, word, message] = BELOW.exec(below) ?? [];
-  if (word === undefined || message === undefined || IN_CAPITALS.test(head)) return undefined;
+export function readJavaLoggingRecord(head: string, below = ''): TimedLine | undefined {
+  const [, word, message] = JAVA_LOGGING_LINE.exec(below) ?? [];
+  if (word === undefined || message === undefined || UPPERCASE_LEVEL.test(head)) return undefined;
   return { level: lookUp(LEVELS, word.toLowerCase()) ?? 'DEBUG', message };
 }
 
-function levelIn(ahead: string, rest: string): Level | undefined {
-  const letter = /(?:^|\s)([IWEFD])$/.exec(ahead)?.[1];
-  if (letter !== undefined) return LETTERS[letter];
-  const head = `${ahead} ${rest.slice(0, HEAD)}`;
-  const [, inBrackets, inField] = MARKED.exec(head) ?? [];
-  const word = inBrackets ?? inField ?? IN_CAPITALS.exec(head)?.[1];
+function levelIn(beforeDate: string, afterDate: string): Level | undefined {
+  const letter = /(?:^|\s)([IWEFD])$/.exec(beforeDate)?.[1];
+  if (letter !== undefined) return KLOG_LEVELS[letter];
+  const head = `${beforeDate} ${afterDate.slice(0, HEAD)}`;
+  const [, inBrackets, inField] = DELIMITED_LEVEL.exec(head) ?? [];
+  const word = inBrackets ?? inField ?? UPPERCASE_LEVEL.exec(head)?.[1];
   return word === undefined ? undefined : lookUp(LEVELS, word.toLowerCase());
 }
 
 /** Reads a line that is one JSON object. Without a message field, the whole line is the message. */
-function fieldsOf(line: string): TimedLine | undefined {
+function readJsonLine(line: string): TimedLine | undefined {
   if (!line.startsWith('{')) return undefined;
   try {
-    const all = JSON.parse(line) as Record<string, unknown>;
-    const message = all['message'] ?? all['msg'] ?? all['log'] ?? all['MESSAGE'];
-    const { level, PRIORITY: priority } = all;
+    const json = JSON.parse(line) as Record<string, unknown>;
+    const message = json['message'] ?? json['msg'] ?? json['log'] ?? json['MESSAGE'];
+    const { level, PRIORITY: priority } = json;
     return {
       level:
         typeof priority === 'string'
-          ? PRIORITIES[Number(priority)]
+          ? SYSLOG_LEVELS[Number(priority)]
           : typeof level === 'number'
-            ? TENS[level / 10]
+            ? PINO_LEVELS[level / 10]
             : undefined,
       message: typeof message === 'string' && message !== '' ? message.trimEnd() : line,
     };
@@ -113,15 +119,15 @@ function fieldsOf(line: string): TimedLine | undefined {
   }
 }
 
-const LEVEL_FIRST = new RegExp(String.raw`^[\])"'>,:|\s[<-]*(?:${WORDS.toUpperCase()})\b[\]>:\s|-]*`);
+const LEVEL_FIRST = new RegExp(String.raw`^[\])"'>,:|\s[<-]*(?:${LEVEL_NAMES.toUpperCase()})\b[\]>:\s|-]*`);
 
 /** Returns the text around the date, without the date's delimiters and a leading level. */
-function messageAround(ahead: string, rest: string): string {
-  const before = ahead
+function messageAround(beforeDate: string, afterDate: string): string {
+  const before = beforeDate
     .replace(LEVEL_FIRST, '')
     .replace(/(?<![[("'<])[[("'<]+$|(?:^|\s)[IWEFD]$/, '')
     .trim();
-  const after = rest
+  const after = afterDate
     .replace(LEVEL_FIRST, '')
     .replace(/^[\])"'>,:|\s-]+/, '')
     .trimEnd();

@@ -7,26 +7,26 @@ import type { Token } from '../../log/token.ts';
 import { clientIdsOn, clientSessionReader } from '../clients/ids.ts';
 import { clientReader } from '../clients/reader.ts';
 import { clientTokens } from '../clients/tokens.ts';
-import { FRAME } from '../layouts/ownStart.ts';
-import type { LineRestater } from '../layouts/restate.ts';
-import { restatedDialect } from '../layouts/restatedDialect.ts';
+import { FRAME } from '../layouts/loggerTextStart.ts';
+import type { LineNormaliser } from '../layouts/normalise.ts';
+import { normalisedDialect } from '../layouts/normalisedDialect.ts';
 import { partsIn } from '../partsIn.ts';
 import type { Recognised } from '../recognised.ts';
 import { timed } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { type Paste, readPaste } from './paste.ts';
-import { repairedText, pasteRestater, stampsOf, standInStamps, standInText } from './restate.ts';
+import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
 
 // The fallback for short texts that no layout fits: it finds known messages wherever they are on a line.
 
-const NAME = 'pasted lines';
-/** Longer texts are logs, and have a layout. */
+const DIALECT_NAME = 'pasted lines';
+/** A longer text is treated as a log file, which must have a layout. */
 const MAX_LINES = 1_000;
 const MAX_LINE_LENGTH = 16 << 10;
 
 const cachedPaste = cached((lines: readonly string[], name: string): Paste | undefined => {
   const paste = readPaste(lines);
-  return paste && !isOtherEvidence(name, lines, paste) ? paste : undefined;
+  return paste && !isPartOfAttachment(name, lines, paste) ? paste : undefined;
 });
 
 function pasteIn({ name, lines, isWhole }: FileHead): Paste | undefined {
@@ -36,58 +36,61 @@ function pasteIn({ name, lines, isWhole }: FileHead): Paste | undefined {
 }
 
 /**
- * Whether a few lines of a server are only part of a system log or a thread dump, which are read in their own
- * way.
+ * Whether the server's lines are a minority in a system log or a thread dump. Those files have their own
+ * readers.
  */
-function isOtherEvidence(name: string, lines: readonly string[], { records, writer }: Paste): boolean {
-  const isMostlyOwn = records.filter(({ head }) => head.writer === writer).length * 2 > records.length;
-  return !isMostlyOwn && (recogniseAttachment(name, lines)?.kind ?? 'output') !== 'output';
+function isPartOfAttachment(name: string, lines: readonly string[], { records, writer }: Paste): boolean {
+  const isMostlyLog = records.filter(({ head }) => head.writer === writer).length * 2 > records.length;
+  return !isMostlyLog && (recogniseAttachment(name, lines)?.kind ?? 'output') !== 'output';
 }
 
 const hasDates = ({ records }: Paste): boolean => records.some(({ head }) => head.date && head.writer);
 
 /**
- * Reads a short text as a server's log with dates, if that finds more in it than `found` does. Otherwise
- * returns `found`.
+ * Reads a short text as a server log with dates. Returns `detected` instead, unless this finds more in the
+ * text.
  */
-export function asServerPaste(head: FileHead, found: Recognised | undefined): Recognised | undefined {
-  if (found && (found.format !== zookeeper || found.parts || !found.dialect.catalogue)) return found;
-  if (found && (found.dialect.clients || isIntact(head, found.dialect))) return found;
+export function asServerPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
+  if (detected && (detected.format !== zookeeper || detected.parts || !detected.dialect.catalogue))
+    return detected;
+  if (detected && (detected.dialect.clients || isIntact(head, detected.dialect))) return detected;
   const paste = pasteIn(head);
-  if (paste?.writer !== 'server' || !hasDates(paste)) return found;
-  if (found && partsIn(head, found).length > 0) return found;
+  if (paste?.writer !== 'server' || !hasDates(paste)) return detected;
+  if (detected && partsIn(head, detected).length > 0) return detected;
   const dated = datedPaste(paste, head);
   const serverLines = new Set(
     paste.records.flatMap(({ head: { writer }, first }) => (writer === 'server' ? first.line : [])),
   );
-  const count = ({ dialect, repaired }: Recognised): number =>
+  // A point for each server record that is read, for its kind, and for its exception.
+  const score = ({ dialect, repaired }: Recognised): number =>
     recordsIn(repaired?.split('\n') ?? head.lines, dialect)
       .filter(({ line }) => serverLines.has(line))
       .reduce(
         (sum, { kind, fields }) => sum + 1 + Number(kind !== undefined) + Number('exception' in fields),
         0,
       );
-  const isBetter = !found || count(dated) + Number(paste.joins > 2 || isSpaced(paste)) > count(found);
-  return { ...(isBetter ? dated : found), ...standInOf(paste) };
+  const isBetter =
+    !detected || score(dated) + Number(paste.joinCount > 2 || isDoubleSpaced(paste)) > score(detected);
+  return { ...(isBetter ? dated : detected), ...standInOf(paste) };
 }
 
 /**
- * Reads a short text as a client's log, or as lines without dates, if that finds more in it than `found`
- * does. Otherwise returns `found`.
+ * Reads a short text as a client's log, or as lines without dates. Returns `detected` instead, unless this
+ * finds more in the text.
  */
-export function asOtherPaste(head: FileHead, found: Recognised | undefined): Recognised | undefined {
+export function asOtherPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
   const paste = pasteIn(head);
-  if (!paste || (found && paste.writer === 'server' && hasDates(paste))) return found;
+  if (!paste || (detected && paste.writer === 'server' && hasDates(paste))) return detected;
   const isDated = paste.records.some(({ head: recordHead }) => recordHead.date);
-  if (paste.writer === 'server' || !(found ?? isDated))
+  if (paste.writer === 'server' || !(detected ?? isDated))
     return { ...undatedPaste(paste, head), ...standInOf(paste) };
-  // Another program's log may have dates of a kind that only `found` reads.
-  if (found && !isDated) return found;
+  // Another program's log may have dates of a kind that only `detected` reads.
+  if (detected && !isDated) return detected;
   const isBetter =
-    !found ||
-    isRepaired(paste) ||
-    paste.records.some((record) => isMissedHead(record.first.line, record.head.date, head, found));
-  return { ...(isBetter ? datedPaste(paste, head) : found), ...standInOf(paste) };
+    !detected ||
+    needsRepair(paste) ||
+    paste.records.some((record) => isMissedHead(record.first.line, record.head.date, head, detected));
+  return { ...(isBetter ? datedPaste(paste, head) : detected), ...standInOf(paste) };
 }
 
 const isMissedHead = (
@@ -120,32 +123,34 @@ function isIntact({ lines, isWhole }: FileHead, dialect: Dialect): boolean {
   );
 }
 
-/** Whether a blank line follows every line. */
-const isSpaced = ({ lines }: Paste): boolean =>
+/** Whether the paste is double-spaced: a blank line follows every line. */
+const isDoubleSpaced = ({ lines }: Paste): boolean =>
   lines.length > 1 && lines.every(({ line }, index) => line > (lines[index - 1]?.line ?? -Infinity) + 1);
 
 /** Whether lines were wrapped, or blank lines were put into a record. */
-const isRepaired = ({ joins, records }: Paste): boolean =>
-  joins > 0 || records.some(({ first, rest }) => (rest[0]?.line ?? 0) > first.line + 1);
+const needsRepair = ({ joinCount, records }: Paste): boolean =>
+  joinCount > 0 || records.some(({ first, rest }) => (rest[0]?.line ?? 0) > first.line + 1);
 
 function datedPaste(paste: Paste, { lines }: FileHead): Recognised {
   const { stamps, offset } = stampsOf(paste);
-  const restating = pasteRestater(paste, lines, stamps, offset);
-  const dialect = restatedDialect(serverDialect(NAME), NAME, restating);
-  const hovers = hoversOf(paste, lines);
+  const normaliser = pasteNormaliser(paste, lines, stamps, offset);
+  const dialect = normalisedDialect(serverDialect(DIALECT_NAME), DIALECT_NAME, normaliser);
+  const hoverDialect = hoverDialectOf(paste, lines);
   const tokens: Dialect['tokens'] = (record, index, firstLine) => {
     const recordTokens = dialect.tokens(record, index, firstLine);
     const times = recordTokens.filter(({ kind }) => kind === 'timestamp');
     return paste.writer === 'server' && recordTokens.length > 0
       ? recordTokens
-      : [...times, ...hovers.tokens(record, index)];
+      : [...times, ...hoverDialect.tokens(record, index)];
   };
   return {
     ...recognitionOf(
-      paste.writer === 'server' ? { ...dialect, tokens } : { ...asClient(dialect, restating), tokens },
+      paste.writer === 'server'
+        ? { ...dialect, tokens }
+        : { ...asClientDialect(dialect, normaliser), tokens },
     ),
     ...(paste.writer === 'server' && { format: zookeeper, isInferred: true }),
-    ...(isRepaired(paste) && { repaired: repairedText(paste) }),
+    ...(needsRepair(paste) && { repaired: repairedText(paste) }),
   };
 }
 
@@ -170,26 +175,26 @@ const essentialsOf = (dialect: Dialect): Dialect => {
   };
 };
 
-function asClient(dialect: Dialect, restating?: LineRestater): Dialect {
-  const restateFollowing = (lines: string): string =>
+function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect {
+  const normaliseFollowing = (lines: string): string =>
     lines
       .split('\n')
-      .map((line) => restating?.restate(line).text ?? line)
+      .map((line) => normaliser?.normalise(line).text ?? line)
       .join('\n');
   return {
     ...essentialsOf(dialect),
     ids: clientIdsOn,
     sessions: clientSessionReader,
-    clients: { ...clientReader, on: (line, next) => clientReader.on(line, restateFollowing(next)) },
+    clients: { ...clientReader, on: (line, next) => clientReader.on(line, normaliseFollowing(next)) },
   };
 }
 
-/** Explains all lines of a paste, without any time. */
-function hoversOf(paste: Paste, lines: readonly string[]): Dialect {
-  const dialect = restatedDialect(
-    serverDialect(NAME),
-    NAME,
-    pasteRestater(paste, lines, standInStamps(paste)),
+/** Creates a dialect whose hovers explain every line of a paste, but show no times. */
+function hoverDialectOf(paste: Paste, lines: readonly string[]): Dialect {
+  const dialect = normalisedDialect(
+    serverDialect(DIALECT_NAME),
+    DIALECT_NAME,
+    pasteNormaliser(paste, lines, standInStamps(paste)),
   );
   if (paste.writer === 'client') return { ...dialect, tokens: clientTokens, ids: clientIdsOn };
   const withoutTimes = (token: Token): Token[] => {
@@ -201,29 +206,31 @@ function hoversOf(paste: Paste, lines: readonly string[]): Dialect {
 }
 
 function undatedPaste(paste: Paste, { lines }: FileHead): Recognised {
-  const hovers = hoversOf(paste, lines);
-  const finder = hovers.headerFinder();
+  const hoverDialect = hoverDialectOf(paste, lines);
+  const finder = hoverDialect.headerFinder();
   return recognitionOf({
-    ...essentialsOf(hovers),
+    ...essentialsOf(hoverDialect),
     timeBase: 'none',
     headerFinder: () => ({
       stampAt: (...line) => (Number.isNaN(finder.stampAt(...line)) ? finder.stampAt(...line) : UNDATED),
     }),
     read: (section) =>
-      hovers.read(section).map(({ eventPeriod: _eventPeriod, ...record }) => ({ ...record, stamp: UNDATED })),
-    ids: (line) => hovers.ids?.(line) ?? [],
+      hoverDialect
+        .read(section)
+        .map(({ eventPeriod: _eventPeriod, ...record }) => ({ ...record, stamp: UNDATED })),
+    ids: (line) => hoverDialect.ids?.(line) ?? [],
   });
 }
 
 /** The stand-in for a paste in which a record has no date. */
 function standInOf(paste: Paste): { readonly standIn?: StandIn } {
-  const isWanted = ({ head, rest }: Paste['records'][number]): boolean =>
+  const lacksDate = ({ head, rest }: Paste['records'][number]): boolean =>
     !head.date && (head.writer !== undefined || rest.length > 0 || paste.writer === 'client');
-  if (!paste.records.some(isWanted)) return {};
-  const dialect = serverDialect(NAME);
+  if (!paste.records.some(lacksDate)) return {};
+  const dialect = serverDialect(DIALECT_NAME);
   const recognition =
     paste.writer === 'server'
       ? { ...recognitionOf(dialect), format: zookeeper }
-      : recognitionOf(asClient(dialect));
+      : recognitionOf(asClientDialect(dialect));
   return { standIn: { ...standInText(paste), recognition } };
 }

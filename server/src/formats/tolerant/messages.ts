@@ -2,9 +2,9 @@ import { catalogue } from '../zookeeper/catalogue/index.ts';
 import type { CatalogueRow } from '../zookeeper/catalogue/row.ts';
 import { type Classified, classify } from '../zookeeper/classify.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
-import { classIn, isPrefix, levelIn, MAX_PREFIX } from './prefix.ts';
+import { classIn, isPrefix, levelIn, MAX_PREFIX_LENGTH } from './prefix.ts';
 
-/** A message of the catalogue on a line. */
+/** A catalogue message that was found on a line, and the column at which it starts. */
 export interface KnownMessage {
   readonly start: number;
   readonly classified: Classified;
@@ -12,9 +12,9 @@ export interface KnownMessage {
 
 const WORD_START = /(?<=^|[\s|\]]|\d:)[A-Za-z*]/g;
 
-/** Finds a known message that ends with `text`, after any prefix. `suffix` may name its class. */
+/** Finds a known message that runs to the end of `text`, after any prefix. `suffix` may name its class. */
 export function knownMessageIn(text: string, suffix: string): KnownMessage | undefined {
-  for (const { index: start } of text.slice(0, MAX_PREFIX).matchAll(WORD_START)) {
+  for (const { index: start } of text.slice(0, MAX_PREFIX_LENGTH).matchAll(WORD_START)) {
     const [prefix, message] = [text.slice(0, start), text.slice(start)];
     if (!isPrefix(prefix)) continue;
     const className = classIn(prefix + suffix) ?? NO_CLASS;
@@ -26,23 +26,25 @@ export function knownMessageIn(text: string, suffix: string): KnownMessage | und
 }
 
 /** The length of fixed text that no other program would log by chance. */
-const MIN_FIXED = 24;
+const MIN_FIXED_LENGTH = 24;
 
 /** Whether a message identifies ZooKeeper without the name of its class. */
 export const isUnmistakable = ({ row, template }: Classified): boolean =>
-  row.distinctive ?? template.source.replace(/\{[^{}]*\}|…/g, '').length >= MIN_FIXED;
+  row.distinctive ?? template.source.replace(/\{[^{}]*\}|…/g, '').length >= MIN_FIXED_LENGTH;
 
-/** How many characters of a message's first words must remain. */
-const MIN_LEFT = 16;
+/** How many characters of a message's fixed text are needed to identify it. */
+const MIN_FRAGMENT_LENGTH = 16;
 
 /**
  * Restores the first words of a message that a selection cut off. Undefined unless the result is a known
  * message.
  */
 export function missingBeginning(text: string): string | undefined {
-  const left = text.slice(0, MIN_LEFT);
-  for (const template of left.length === MIN_LEFT ? catalogue.flatMap(({ templates }) => templates) : []) {
-    const missing = template.slice(0, Math.max(0, template.indexOf(left)));
+  const fragment = text.slice(0, MIN_FRAGMENT_LENGTH);
+  for (const template of fragment.length === MIN_FRAGMENT_LENGTH
+    ? catalogue.flatMap(({ templates }) => templates)
+    : []) {
+    const missing = template.slice(0, Math.max(0, template.indexOf(fragment)));
     const classified = missing !== '' && !/[{…]/.test(missing) && classify(NO_CLASS, missing + text);
     if (classified && isUnmistakable(classified)) return missing;
   }
@@ -59,11 +61,13 @@ export function classByBeginning(text: string): string | undefined {
     .flatMap(({ templates, classes }: CatalogueRow) =>
       templates.map((template) => [template.split(/[{…]/, 1)[0] ?? '', classes[0]] as const),
     )
-    .filter(([fixed]) => fixed.length >= MIN_LEFT);
+    .filter(([fixed]) => fixed.length >= MIN_FRAGMENT_LENGTH);
   return beginnings.find(([fixed]) => text.startsWith(fixed))?.[1];
 }
 
-/** What a server logs above a stack trace, keyed by a frame unique to that trace. The first match wins. */
+/**
+ * The messages that a server logs above a stack trace, by a frame unique to that trace. The first match wins.
+ */
 const MESSAGES_BY_FRAME: readonly (readonly [frame: RegExp, className: string, message: string])[] = [
   [/\.Follower\.followLeader\(/, 'Follower', 'Exception when following the leader'],
   [/\.Observer\.observeLeader\(/, 'Observer', 'Exception when observing the leader'],
@@ -111,8 +115,8 @@ export function messageAbove(
 ): { readonly className: string; readonly message: string } | undefined {
   const frames = trace.filter((line) => line.includes('zookeeper.server.')).join('\n');
   const implied = FRAMES_BY_EXCEPTION.find(([text]) => trace.some((line) => text.test(line)))?.[1] ?? '';
-  const [found] = [frames, implied].flatMap((text) =>
+  const [entry] = [frames, implied].flatMap((text) =>
     MESSAGES_BY_FRAME.filter(([frame]) => frame.test(text)),
   );
-  return found && { className: found[1], message: found[2] };
+  return entry && { className: entry[1], message: entry[2] };
 }

@@ -5,48 +5,53 @@ import { type Head, type PastedLine, readLine, startsLine, traceStart } from './
 import { nonBlankLines, type JoinedLine, unwrap } from './unwrap.ts';
 
 /** A classified line of a paste, with its line number and full text. */
-export type PlacedLine = PastedLine & { readonly line: number; readonly whole: string };
+export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
 
 export interface PastedRecord {
   readonly head: Head;
-  /** Its first line, which is part of `rest` if the message was not copied. */
-  readonly first: PlacedLine;
-  /** The beginning of its message, if that was not copied. */
-  readonly missing: string;
-  readonly rest: PlacedLine[];
+  /** The record's first line. If only a stack trace was copied, this line is also the first of `rest`. */
+  readonly first: NumberedLine;
+  /** The restored start of the message, if the selection cut it off. */
+  readonly missingStart: string;
+  /** The continuation lines, such as a stack trace. */
+  readonly rest: NumberedLine[];
 }
 
 /** A short text, read as records of a log. */
 export interface Paste {
   readonly records: readonly PastedRecord[];
   /** Every line that is not blank. */
-  readonly lines: readonly PlacedLine[];
+  readonly lines: readonly NumberedLine[];
   /** How many wrapped lines were joined to the one above. */
-  readonly joins: number;
+  readonly joinCount: number;
+  /** Who logged the lines. */
   readonly writer: 'server' | 'client';
 }
 
-/** A line of `mntr`, `cons`, `conf` or `zoo.cfg`. A folder may have many such files, and searching their lines for messages is slow. */
+/**
+ * A line of `mntr`, `cons`, `conf` or `zoo.cfg`. A folder may have many such files, and searching their lines
+ * for messages is slow.
+ */
 const STATUS_LINE = /^(?:zk_\S{1,200}\t| ?\/\S{1,80}\(queued=|[\w.]{1,200}=\S*$|membership: ?$)/;
 
 /** Reads a text as lines of a ZooKeeper server or client. Undefined if it is anything else. */
 export function readPaste(rawLines: readonly string[]): Paste | undefined {
   const nonBlank = nonBlankLines(rawLines);
   if (nonBlank.every(({ text }) => STATUS_LINE.test(text))) return undefined;
-  const plain = pasteOf(nonBlank, 0);
+  const asPasted = pasteOf(nonBlank, 0);
   const joined = unwrap(nonBlank, startsLine);
-  const joins = nonBlank.length - joined.length;
-  const unwrapped = joins > 0 ? pasteOf(joined, joins) : undefined;
-  if (!plain || !unwrapped) return plain ?? unwrapped;
-  const gain = countUnderstood(unwrapped) - countUnderstood(plain);
+  const joinCount = nonBlank.length - joined.length;
+  const unwrapped = joinCount > 0 ? pasteOf(joined, joinCount) : undefined;
+  if (!asPasted || !unwrapped) return asPasted ?? unwrapped;
+  const gain = countUnderstood(unwrapped) - countUnderstood(asPasted);
   // A single join proves nothing: the line after the longest may be a separate line.
-  return gain > 0 || (gain === 0 && joins > 1) ? unwrapped : plain;
+  return gain > 0 || (gain === 0 && joinCount > 1) ? unwrapped : asPasted;
 }
 
 const countUnderstood = ({ records }: Paste): number =>
   records.filter(({ head }) => head.isKnown || head.writer === 'client').length;
 
-/** The share of the records that a server must have logged, and of the lines that must belong to a log. */
+/** The minimum share of records from a server, and the minimum share of lines that belong to any record. */
 const MIN_SERVER_SHARE = 0.3;
 const MIN_LOG_SHARE = 0.5;
 /** A single line may be copied with a prompt or a sentence above it and below it. */
@@ -60,20 +65,23 @@ function isClientFailure(exception: string): boolean {
   return parsed !== undefined && !parsed.isAmbiguous;
 }
 
-/** The lines of clients' stack traces that are not Java's: those below a dated message, and the frames of Python and .NET. */
+/**
+ * The lines of clients' stack traces that are not Java's: those below a dated message, and the frames of
+ * Python and .NET.
+ */
 const foreignTraceLines = (
   records: readonly PastedRecord[],
-  lines: readonly PlacedLine[],
-): ReadonlySet<PlacedLine> =>
+  lines: readonly NumberedLine[],
+): ReadonlySet<NumberedLine> =>
   new Set([
     ...records.flatMap(({ head, rest }) => (head.writer === 'client' && head.date ? rest : [])),
-    ...lines.flatMap(({ whole }, index) =>
-      /File "[^"]{1,300}", line \d|^ {1,9}at [A-Z]/.test(whole) ? lines.slice(index, index + 2) : [],
+    ...lines.flatMap(({ fullText }, index) =>
+      /File "[^"]{1,300}", line \d|^ {1,9}at [A-Z]/.test(fullText) ? lines.slice(index, index + 2) : [],
     ),
   ]);
 
-function pasteOf(joined: readonly JoinedLine[], joins: number): Paste | undefined {
-  const lines = joined.map(({ line, text }): PlacedLine => ({ ...readLine(text), line, whole: text }));
+function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | undefined {
+  const lines = joined.map(({ line, text }): NumberedLine => ({ ...readLine(text), line, fullText: text }));
   const records = recordsOf(lines);
   const serverRecords = records.filter(({ head }) => head.writer === 'server').length;
   const hasClient =
@@ -91,40 +99,45 @@ function pasteOf(joined: readonly JoinedLine[], joins: number): Paste | undefine
   if (unrecognised.length > Math.max(MAX_SURROUNDING_LINES, lines.length * (1 - MIN_LOG_SHARE)))
     return undefined;
   // A script or a sidecar in the same output writes no level.
-  const logged = records.filter(({ head }) => head.hasLevel || head.writer).length;
-  if (serverRecords > 0 && serverRecords >= logged * MIN_SERVER_SHARE)
-    return { records, lines, joins, writer: 'server' };
-  return hasClient ? { records, lines, joins, writer: 'client' } : undefined;
+  const loggedCount = records.filter(({ head }) => head.hasLevel || head.writer).length;
+  if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
+    return { records, lines, joinCount, writer: 'server' };
+  return hasClient ? { records, lines, joinCount, writer: 'client' } : undefined;
 }
 
-function recordsOf(lines: readonly PlacedLine[]): PastedRecord[] {
+function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
   const records: PastedRecord[] = [];
-  const orphans: PlacedLine[] = [];
+  const orphans: NumberedLine[] = [];
   for (const [index, line] of lines.entries()) {
     const last = records.at(-1);
     const truncated = index === 0 && line.is === 'text' ? truncatedRecord(line) : undefined;
     if (truncated) records.push(truncated);
     else if (line.is === 'head' && beginsRecord(line.head, last))
-      records.push({ head: line.head, first: line, missing: '', rest: [] });
+      records.push({ head: line.head, first: line, missingStart: '', rest: [] });
     else (last?.rest ?? orphans).push(line);
   }
   const headless = headlessRecord(orphans);
   return headless ? [headless, ...records] : records;
 }
 
-/** A bare message below a full line is what the server also prints to the console. */
+/**
+ * Whether a line starts a record. A bare message below a prefixed line does not, because the server also
+ * prints some messages to the console.
+ */
 const beginsRecord = ({ hasPrefix, writer }: Head, above: PastedRecord | undefined): boolean =>
   hasPrefix || (writer !== undefined && above?.head.hasPrefix !== true);
 
 /** The record of a first line whose message lacks its beginning. */
-function truncatedRecord(first: PlacedLine): PastedRecord | undefined {
+function truncatedRecord(first: NumberedLine): PastedRecord | undefined {
   const missing = missingBeginning(first.text);
   const whole = missing === undefined ? undefined : readLine(missing + first.text);
-  return whole?.is === 'head' ? { head: whole.head, first, missing: missing ?? '', rest: [] } : undefined;
+  return whole?.is === 'head'
+    ? { head: whole.head, first, missingStart: missing ?? '', rest: [] }
+    : undefined;
 }
 
 /** The record of a stack trace that was copied without the line above it. */
-function headlessRecord(lines: readonly PlacedLine[]): PastedRecord | undefined {
+function headlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefined {
   const rest = lines.slice(lines.findIndex(({ is }) => is === 'exception'));
   const [first] = rest;
   if (first?.is !== 'exception') return undefined;
@@ -144,13 +157,16 @@ function headlessRecord(lines: readonly PlacedLine[]): PastedRecord | undefined 
         ? 'server'
         : undefined,
   };
-  return { head, first, missing: above?.message ?? '', rest };
+  return { head, first, missingStart: above?.message ?? '', rest };
 }
 
+/** Matches the space before each frame of a stack trace that lost its line breaks. */
 const BEFORE_FRAME =
   / (?=at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} more)/;
 
-/** The lines of a stack trace as Java prints them, from a line that may have lost its indent or hold several. */
+/**
+ * The lines of a stack trace as Java prints them, from a line that may have lost its indent or hold several.
+ */
 export function traceLines({ is, text }: Pick<PastedLine, 'is' | 'text'>): string[] {
   if (is !== 'exception' && is !== 'frame') return [text];
   const whole = is === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
@@ -160,9 +176,9 @@ export function traceLines({ is, text }: Pick<PastedLine, 'is' | 'text'>): strin
 }
 
 /** The message of a record, and the lines of a stack trace that was on the same line. */
-export function messageLines({ first, missing, rest }: PastedRecord): string[] {
-  if (rest[0] === first) return [missing];
-  const text = missing + first.text;
+export function messageLines({ first, missingStart, rest }: PastedRecord): string[] {
+  if (rest[0] === first) return [missingStart];
+  const text = missingStart + first.text;
   const end = traceStart(text);
   const [message, trace] = [text.slice(0, end).trimEnd(), text.slice(end)];
   // Some messages end with an exception of their own.

@@ -1,5 +1,5 @@
 import type { Level } from '../../log/record.ts';
-import { FIRST_DATE, styleOf, type WrittenDate } from '../layouts/dates.ts';
+import { FIRST_DATE, styleOf, type ParsedDate } from '../layouts/dates.ts';
 import type { PartColumns } from '../layouts/layout.ts';
 import { levelOf } from '../zookeeper/header.ts';
 import { isZooKeeperClass } from '../zookeeper/ownLines.ts';
@@ -7,7 +7,7 @@ import { isZooKeeperClass } from '../zookeeper/ownLines.ts';
 // Finds what a logger wrote around a message, in any order. Any part may be missing.
 
 /** A message must start within this many columns. */
-export const MAX_PREFIX = 400;
+export const MAX_PREFIX_LENGTH = 400;
 
 const spanOf = (match: RegExpExecArray): PartColumns => ({
   start: match.index,
@@ -18,7 +18,7 @@ const LEVEL =
   /(?<![\w-])(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE)(?![\w-])|(?<=- |\[|level=)(?:[Ee]rror|[Ww]arn(?:ing)?|[Ii]nfo|[Dd]ebug)(?=\]| +\[| \w+=)/;
 
 export function levelIn(text: string): (PartColumns & { readonly level: Level }) | undefined {
-  const match = LEVEL.exec(text.slice(0, MAX_PREFIX));
+  const match = LEVEL.exec(text.slice(0, MAX_PREFIX_LENGTH));
   const word = match?.[0].toUpperCase().replace('WARNING', 'WARN').replace('SEVERE', 'ERROR') ?? '';
   return match ? { ...spanOf(match), level: levelOf(word) } : undefined;
 }
@@ -26,7 +26,7 @@ export function levelIn(text: string): (PartColumns & { readonly level: Level })
 const DATES = new RegExp(FIRST_DATE.source, 'gu');
 
 /** The last full date in a prefix: a collector puts its own before the logger's. */
-export function dateIn(prefix: string): (PartColumns & WrittenDate) | undefined {
+export function dateIn(prefix: string): (PartColumns & ParsedDate) | undefined {
   const match = [...prefix.matchAll(DATES)].at(-1);
   const date = match && styleOf(match[0])?.read(match[0]);
   return date && !Number.isNaN(date.wall) ? { ...spanOf(match), ...date } : undefined;
@@ -36,7 +36,7 @@ const TIME = /(?<![\d:.])([01]?\d|2[0-3]):([0-5]\d):([0-5]\d)(?:[.,:](\d{1,9}))?
 
 /** The first time of day in a prefix, in ms since midnight. */
 export function timeIn(prefix: string): (PartColumns & { readonly ms: number }) | undefined {
-  const match = TIME.exec(prefix.slice(0, MAX_PREFIX));
+  const match = TIME.exec(prefix.slice(0, MAX_PREFIX_LENGTH));
   if (!match) return undefined;
   const [, hours, minutes, seconds, fraction = '0'] = match;
   const wholeSeconds = (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
@@ -53,19 +53,19 @@ export const threadIn = (prefix: string): string =>
   )?.[0] ??
   '';
 
-const NAME = /(?<![\w.$])(?:[a-z]\w{0,40}\.){0,12}[A-Z][\w$]{2,120}(@\d)?/g;
+const CLASS_NAME = /(?<![\w.$])(?:[a-z]\w{0,40}\.){0,12}[A-Z][\w$]{2,120}(@\d)?/g;
 
 /** The class that logged a message: a name before `@`, one with a package, or one of ZooKeeper's. */
 export function classIn(text: string): string | undefined {
-  const names = [...text.matchAll(NAME)];
-  const found =
+  const names = [...text.matchAll(CLASS_NAME)];
+  const best =
     names.findLast(([, line]) => line !== undefined) ??
     names.findLast(([name]) => name.includes('.')) ??
     // Threads are named after classes.
     names.findLast(
       ({ 0: name, index }) => isZooKeeperClass(name) && !/^[[-]/.test(text.slice(index + name.length)),
     );
-  return found?.[0].replace(/@\d$/, '');
+  return best?.[0].replace(/@\d$/, '');
 }
 
 /** The class that Kafka's and other layouts put after the message. Strimzi's adds the thread. */
@@ -74,15 +74,19 @@ const SUFFIX =
 
 export const suffixStart = (text: string): number => SUFFIX.exec(text)?.index ?? text.length;
 
+/** Matches three words in a row, as in a sentence. */
 const PROSE = /(?:^| )[A-Za-z][a-z']{0,20},? [a-z']{1,20}[,:]? [a-z']{1,20}[,:]?(?: |$)/;
-const CODE = /^\s*(?:\/\/|\/?\*|#|[+"'`])|\w\("/;
-const MARGIN = /^[\s>*-]*$|[|\]:>-]\s*$/;
+const SOURCE_CODE = /^\s*(?:\/\/|\/?\*|#|[+"'`])|\w\("/;
+const QUOTE_OR_SEPARATOR = /^[\s>*-]*$|[|\]:>-]\s*$/;
 
-/** Whether what precedes a message may come from a logger or a collector, and not from a sentence or a program. */
+/**
+ * Whether what precedes a message may come from a logger or a collector, and not from a sentence or a
+ * program.
+ */
 export const isPrefix = (prefix: string): boolean =>
   !PROSE.test(prefix) &&
   (timeIn(prefix) !== undefined ||
-    (!CODE.test(prefix) &&
+    (!SOURCE_CODE.test(prefix) &&
       (levelIn(prefix) !== undefined ||
-        MARGIN.test(prefix) ||
+        QUOTE_OR_SEPARATOR.test(prefix) ||
         (/^\S{1,80} $/.test(prefix) && /\W/.test(prefix.trim())))));

@@ -1,6 +1,6 @@
 import type { Level } from '../../log/record.ts';
 import { clientReader } from '../clients/reader.ts';
-import type { WrittenDate } from '../layouts/dates.ts';
+import type { ParsedDate } from '../layouts/dates.ts';
 import type { PartColumns } from '../layouts/layout.ts';
 import { classify } from '../zookeeper/classify.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
@@ -10,8 +10,8 @@ import { classIn, dateIn, isPrefix, levelIn, myidIn, suffixStart, threadIn, time
 
 /** The first line of a record. */
 export interface Head {
-  readonly date: (PartColumns & WrittenDate) | undefined;
-  /** Since midnight, in ms. */
+  readonly date: (PartColumns & ParsedDate) | undefined;
+  /** The time of day, in ms since midnight. */
   readonly timeOfDay: number | undefined;
   readonly level: Level;
   readonly myid: string | undefined;
@@ -39,7 +39,7 @@ const EXCEPTION =
 const UNCAUGHT = /Exception in thread "[^"]{1,200}" $/;
 
 /** Finds an exception or stack frame on a line, unless a message precedes it. */
-function traceOn(line: string): PastedLine | undefined {
+function readTraceLine(line: string): PastedLine | undefined {
   const [exception, frame] = [EXCEPTION.exec(line), FRAME.exec(line)];
   const isException = exception !== null && exception.index < (frame?.index ?? Infinity);
   const start = (isException ? exception : frame)?.index;
@@ -50,33 +50,34 @@ function traceOn(line: string): PastedLine | undefined {
 }
 
 export function readLine(line: string): PastedLine {
-  return traceOn(line) ?? headOn(line) ?? { is: 'text', start: 0, text: line };
+  return readTraceLine(line) ?? headOn(line) ?? { is: 'text', start: 0, text: line };
 }
 
 /** Finds the start of a stack trace that lost the line break before it. */
 export const traceStart = (message: string): number => EXCEPTION.exec(message)?.index ?? message.length;
 
-/** The end of ZooKeeper's own prefix, and of most others. */
+/** Matches the separator before a message, in ZooKeeper's own layout and in most others. */
 const BEFORE_MESSAGE = /@\d{1,5}\] - |^[\s\]:|-]{0,9}/g;
 
 function headOn(line: string): PastedLine | undefined {
   const end = suffixStart(line);
   const [text, suffix] = [line.slice(0, end), line.slice(end)];
-  const known = knownMessageIn(text, suffix) ?? knownBeforeTrace(text, suffix);
-  const start = known?.start ?? unknownMessageStart(text);
+  const knownMessage = knownMessageIn(text, suffix) ?? knownBeforeTrace(text, suffix);
+  const start = knownMessage?.start ?? unknownMessageStart(text);
   const [prefix, message] = [text.slice(0, start ?? 0), text.slice(start)];
-  const written = classIn(prefix + suffix);
+  const loggedClass = classIn(prefix + suffix);
   const level = levelIn(prefix)?.level;
-  const classified = known?.classified ?? classify(written ?? NO_CLASS, message, level);
-  const implied = classified
+  const classified = knownMessage?.classified ?? classify(loggedClass ?? NO_CLASS, message, level);
+  const impliedClass = classified
     ? isUnmistakable(classified) && classified.row.classes[0]
     : classByBeginning(message);
-  const className = written ?? (implied || NO_CLASS);
+  const className = loggedClass ?? (impliedClass || NO_CLASS);
   const isFromClient = isClientLine(line);
-  if (start === undefined && !isFromClient && (classified ?? !implied)) return undefined;
+  if (start === undefined && !isFromClient && (classified ?? !impliedClass)) return undefined;
   const [myid, thread, timeOfDay] = [myidIn(prefix), threadIn(prefix + suffix), timeIn(prefix)?.ms];
   const isFromServer =
-    ownerOf({ className, thread, myid }) === 'server' || (implied && SERVER_ROLE.test(className));
+    ownerOf({ className, thread, myid }) === 'server' ||
+    (impliedClass && COMMONLY_NAMED_CLASS.test(className));
   const head: Head = {
     date: dateIn(prefix),
     timeOfDay,
@@ -92,8 +93,8 @@ function headOn(line: string): PastedLine | undefined {
   return { is: 'head', head, start: start ?? 0, text: message };
 }
 
-/** Other programs have classes of these names too, but not with ZooKeeper's messages. */
-const SERVER_ROLE = /(?:^|\.)(?:Leader|Follower|Observer|DataTree|Util)(?:\$|$)/;
+/** ZooKeeper's classes with common names. They identify a server only together with one of its messages. */
+const COMMONLY_NAMED_CLASS = /(?:^|\.)(?:Leader|Follower|Observer|DataTree|Util)(?:\$|$)/;
 
 function isClientLine(line: string): boolean {
   const parsed = clientReader.on(line, '');
@@ -126,7 +127,7 @@ function unknownMessageStart(text: string): number | undefined {
   return from + (separator ? separator.index + separator[0].length : 0);
 }
 
-/** Whether a text can only be the beginning of a line. */
+/** Whether a text must be the start of a line, and cannot be the wrapped rest of another. */
 export function startsLine(text: string): boolean {
   const line = readLine(text);
   if (line.is !== 'head')

@@ -1,6 +1,6 @@
 import type { Colour } from '../../log/colour.ts';
 import type { Token } from '../../log/token.ts';
-import { layOver, paint, colouredPart, rule } from '../colourRules.ts';
+import { overlay, paint, colouredPart, rule } from '../colourRules.ts';
 import { gcColours } from '../gc/colours.ts';
 import { idsOn } from './ids.ts';
 
@@ -136,14 +136,14 @@ const GC_LINE =
 const RULES = [...HEADS, ...LINES, ...MESSAGE];
 
 /**
- * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and the ids that only the message can show, such as a
- * session in decimal.
+ * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and the ids that only the message can show,
+ * such as a session in decimal.
  */
 export const coloursOf = (lines: readonly string[]): Colour[][] =>
   lines.map((written) => {
     const line = colouredPart(written);
     if (GC_LINE.test(line)) return gcColours(line);
-    return layOver(paint(line, RULES), coloured(idsOn(line)));
+    return overlay(paint(line, RULES), coloured(idsOn(line)));
   });
 
 const coloured = (ids: readonly Token[]): Colour[] =>

@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
 import { clientReader } from '../clients/reader.ts';
-import { readingsOf } from '../layouts/index.ts';
-import type { LineRestater, UsualLevel } from '../layouts/restate.ts';
-import { restatedDialect } from '../layouts/restatedDialect.ts';
+import { interpretationsOf } from '../layouts/index.ts';
+import type { LineNormaliser, UsualLevel } from '../layouts/normalise.ts';
+import { normalisedDialect } from '../layouts/normalisedDialect.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { auditDialect, auditShare } from './audit.ts';
 import { classify } from './classify.ts';
@@ -68,9 +68,9 @@ const MAY_BE_LOGGED =
 /** Recognises a log with a custom layout or a collector's prefix. Each source is recognised separately. */
 function inOtherLayout(head: FileHead): Recognition | undefined {
   if (!head.lines.some((line) => MAY_BE_LOGGED.test(line))) return undefined;
-  for (const { sources, sourceOf } of readingsOf(head, usualLevel)) {
-    const logs = sources.flatMap(({ name, lines, texts, isOwn }): SourceLog[] => {
-      const recognition = recogniseRestated(texts, lines);
+  for (const { sources, sourceOf } of interpretationsOf(head, usualLevel)) {
+    const logs = sources.flatMap(({ name, normaliser, texts, isOwn }): SourceLog[] => {
+      const recognition = recogniseNormalised(texts, normaliser);
       return recognition ? [{ name, recognition, isOwn }] : [];
     });
     const found = recogniseSources(logs, sourceOf);
@@ -98,17 +98,17 @@ function notUnderstood({ lines }: FileHead): Recognition | undefined {
 
 const MIN_MARKED = 3;
 
-function recogniseRestated(
+function recogniseNormalised(
   texts: readonly string[],
-  lines: LineRestater,
+  lines: LineNormaliser,
 ): (Recognition & { readonly dialect: Dialect }) | undefined {
   const { confidence, name } = recogniseLayout({ name: '', lines: texts });
   if (name === undefined || !isMostlyServer(texts)) return undefined;
   return {
     format: zookeeper,
     confidence,
-    reason: t('most lines were logged by ZooKeeper server classes: {0}', lines.words),
-    dialect: restatedDialect(serverDialect(name), `layout of ${lines.words}`, lines),
+    reason: t('most lines were logged by ZooKeeper server classes: {0}', lines.description),
+    dialect: normalisedDialect(serverDialect(name), `layout of ${lines.description}`, lines),
   };
 }
 

@@ -15,12 +15,12 @@ const DATE_AFTER_LEVEL = new RegExp(
   'u',
 );
 /**
- * What a logger may write before its level: an opening bracket and a thread. `kubectl --prefix` writes a pod
- * in the same form, so that is excluded.
+ * Matches what a logger may write before its level: an opening bracket and a thread. `kubectl --prefix`
+ * writes a pod in the same form, so that is excluded.
  */
 const BEFORE_LEVEL = /(?:\[(?!pod\/)[^\s\]]\S{0,120}\] {1,2})?[[(]?$/;
 /** A collector's date and what it adds after it: nanoseconds and a stream, or a host and a program. */
-const COLLECTED =
+const COLLECTOR_PREFIX =
   /^\S{19}(?:\.\d{7,9}\S{1,6} (?:std(?:out|err) [FP] )?|\S{0,13} [\w.-]{1,99} [\w./-]{1,99}\[\d{1,9}\]: )/;
 
 /** Returns the column at which JSON or `name=value` pairs start, if they extend to the end of the line. */
@@ -33,7 +33,7 @@ export function jsonStart(line: string): number | undefined {
  * Returns the column at which the logger's own part of a head line starts: its date, or what directly
  * precedes that.
  */
-export function ownStart(line: string): number | undefined {
+export function loggerTextStart(line: string): number | undefined {
   const json = jsonStart(line);
   if (json !== undefined) return json;
   const beginning = line.slice(0, MAX_PREFIX_LENGTH);
@@ -45,28 +45,28 @@ export function ownStart(line: string): number | undefined {
   const date = lastDateIn(before);
   if (date === undefined || level.index - date > MAX_LEVEL_DISTANCE) return undefined;
   // The logger wrote no date and relied on the collector's.
-  const collected = COLLECTED.exec(before.slice(date));
-  return collected ? date + collected[0].length : withBracket(line, date);
+  const collectorPrefix = COLLECTOR_PREFIX.exec(before.slice(date));
+  return collectorPrefix ? date + collectorPrefix[0].length : startBeforeDate(line, date);
 }
 
-/** Works like {@link ownStart}, for a log without levels. */
+/** Works like {@link loggerTextStart}, for a log without levels. */
 export function dateStart(line: string): number | undefined {
   const date = lastDateIn(line.slice(0, MAX_LEVEL_DISTANCE));
-  return date === undefined ? undefined : withBracket(line, date);
+  return date === undefined ? undefined : startBeforeDate(line, date);
 }
 
 const DATES = new RegExp(ANY_DATE);
 
 function lastDateIn(text: string): number | undefined {
   let last: number | undefined;
-  for (let found; (found = DATES.exec(text));) last = found.index;
+  for (let match; (match = DATES.exec(text));) last = match.index;
   return last;
 }
 
 /**
- * What a logger may write before its date: an opening bracket, and a thread whose name does not look like a
- * container's.
+ * Matches what a logger may write before its date: an opening bracket, and a thread whose name does not look
+ * like a container's.
  */
 const BEFORE_DATE = /(?:\[(?:main|[A-Z]\w{1,40}[A-Z][a-z]\S{0,120})\] )?[[(<]?$/;
 
-const withBracket = (line: string, date: number): number => line.slice(0, date).search(BEFORE_DATE);
+const startBeforeDate = (line: string, date: number): number => line.slice(0, date).search(BEFORE_DATE);

@@ -1,14 +1,14 @@
 import { stamp } from '../../log/instant.ts';
-import type { DatePlace } from './datePlace.ts';
+import type { DatePosition } from './datePosition.ts';
 
 /** Seconds since 1970, with a fraction or in smaller units. */
-const NUMBER = String.raw`((1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?)\b`;
+const EPOCH_TIME = String.raw`((1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?)\b`;
 
 /**
  * Patterns that precede such a number if it is the record's time, each with the share of lines that must
  * match.
  */
-const PLACES = (
+const POSITIONS = (
   [
     // `journalctl -o export` writes a line for each field.
     ['^__REALTIME_TIMESTAMP=', 0.01],
@@ -16,28 +16,28 @@ const PLACES = (
     [String.raw`\b(?:ts=|time=|audit\()`, 0.5],
     [String.raw`^\[?(?=[\d.]{10,20}[\]:]? )`, 0.5],
   ] as const
-).map(([before, share]) => ({ pattern: new RegExp(before + NUMBER), share }));
+).map(([before, share]) => ({ pattern: new RegExp(before + EPOCH_TIME), share }));
 
 /**
  * Learns where a log has epoch timestamps, as the journal, auditd and many JSON loggers do. Undefined if it
  * has none.
  */
-export function learnEpochPlace(lines: readonly string[]): DatePlace | undefined {
-  for (const { pattern, share } of PLACES) {
-    const seen = lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
-    if (seen.length < Math.max(2, share * lines.length)) continue;
+export function learnEpochPosition(lines: readonly string[]): DatePosition | undefined {
+  for (const { pattern, share } of POSITIONS) {
+    const numbers = lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
+    if (numbers.length < Math.max(2, share * lines.length)) continue;
     return {
-      example: seen[0] ?? '',
+      example: numbers[0] ?? '',
       isYearless: false,
       isEpoch: true,
       offset: 0,
-      hasFractions: seen.some(({ length }) => length > 10),
+      hasFractions: numbers.some(({ length }) => length > 10),
       find(line) {
-        const found = pattern.exec(line);
-        if (!found) return undefined;
-        const [whole, text = '', seconds, fraction, smaller] = found;
-        const ms = (fraction ?? smaller ?? '').padEnd(3, '0').slice(0, 3);
-        const end = found.index + whole.length;
+        const match = pattern.exec(line);
+        if (!match) return undefined;
+        const [whole, text = '', seconds, fraction, subseconds] = match;
+        const ms = (fraction ?? subseconds ?? '').padEnd(3, '0').slice(0, 3);
+        const end = match.index + whole.length;
         return { start: end - text.length, end, stamp: stamp(Number(seconds) * 1000 + Number(ms)) };
       },
     };

@@ -4,39 +4,36 @@ import { NO_STAMP } from '../log/instant.ts';
 /**
  * Combines the dialects of logs that share a file. Each line is read by the first dialect that recognises it.
  */
-export function allOf(dialects: readonly Dialect[]): Dialect {
+export function combinedDialect(dialects: readonly Dialect[]): Dialect {
   const [first] = dialects;
   if (!first) throw new RangeError('allOf: there is no dialect');
   const base = { ...first };
   delete base.levelAt;
   return {
     ...base,
-    headerFinder: (firstLine) => firstOf(dialects.map((dialect) => dialect.headerFinder(firstLine))),
+    headerFinder: (firstLine) => combinedFinder(dialects.map((dialect) => dialect.headerFinder(firstLine))),
     read: (section, memory, purpose) =>
       dialects.flatMap((dialect) => dialect.read(section, memory, purpose)).sort((a, b) => a.line - b.line),
     tokens: (lines, index, firstLine) =>
       firstNonEmpty(dialects, (dialect) => dialect.tokens(lines, index, firstLine)),
     ids: (line) => firstNonEmpty(dialects, (dialect) => dialect.ids?.(line) ?? []),
     colours: (lines) => {
-      const all = dialects.map((dialect) => dialect.colours?.(lines) ?? []);
-      return lines.map((_, index) => firstNonEmpty(all, (colours) => colours[index] ?? []));
+      const coloursByDialect = dialects.map((dialect) => dialect.colours?.(lines) ?? []);
+      return lines.map((_, index) => firstNonEmpty(coloursByDialect, (colours) => colours[index] ?? []));
     },
   };
 }
 
 /** Returns the first non-empty result among the readers. */
-function firstNonEmpty<Reader, Found>(
-  readers: readonly Reader[],
-  find: (reader: Reader) => Found[],
-): Found[] {
+function firstNonEmpty<Reader, Item>(readers: readonly Reader[], find: (reader: Reader) => Item[]): Item[] {
   for (const reader of readers) {
-    const all = find(reader);
-    if (all.length > 0) return all;
+    const items = find(reader);
+    if (items.length > 0) return items;
   }
   return [];
 }
 
-const firstOf = (finders: readonly HeaderFinder[]): HeaderFinder => ({
+const combinedFinder = (finders: readonly HeaderFinder[]): HeaderFinder => ({
   stampAt(bytes, start, end) {
     for (const finder of finders) {
       const stamp = finder.stampAt(bytes, start, end);

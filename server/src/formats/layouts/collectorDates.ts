@@ -1,7 +1,7 @@
 import type { Collector } from './collector.ts';
-import { LEVEL } from './ownStart.ts';
+import { LEVEL } from './loggerTextStart.ts';
 
-const TIME_FIRST = /^\[?(\d\d:\d\d:\d\d)(?:[.,](\d{3})\d{0,6})?\]?/;
+const LEADING_TIME = /^\[?(\d\d:\d\d:\d\d)(?:[.,](\d{3})\d{0,6})?\]?/;
 /** A head line has its level within this many columns. */
 const LEVEL_COLUMNS = 120;
 const HOUR_MS = 3_600_000;
@@ -15,15 +15,15 @@ export const withCollectorDates =
     const { text, collectedAt } = unwrapped;
     if (collectedAt === undefined || /^\s{2}|^\t/.test(text) || !LEVEL.test(text.slice(0, LEVEL_COLUMNS)))
       return unwrapped;
-    const [written = '', time, ms = '000'] = TIME_FIRST.exec(text) ?? [];
+    const [timeText = '', time, ms = '000'] = LEADING_TIME.exec(text) ?? [];
     const date =
       time === undefined
         ? `${new Date(collectedAt).toISOString()} `
         : `${dayOf(time, collectedAt)} ${time}.${ms}`;
     return {
       ...unwrapped,
-      text: date + text.slice(written.length),
-      columnOf: (index) => unwrapped.columnOf(Math.max(0, index - date.length + written.length)),
+      text: date + text.slice(timeText.length),
+      columnOf: (index) => unwrapped.columnOf(Math.max(0, index - date.length + timeText.length)),
     };
   };
 

@@ -1,7 +1,7 @@
 import type { FileHead, LogFormat } from '../log/format.ts';
 import { formats } from './index.ts';
 import { firstMatching } from './layouts/learnCollector.ts';
-import { jsonStart, LEVEL, ownStart } from './layouts/ownStart.ts';
+import { jsonStart, LEVEL, loggerTextStart } from './layouts/loggerTextStart.ts';
 
 /**
  * Returns the texts that identify supported logs further into a file, optionally without those of one format.
@@ -18,12 +18,15 @@ const CHECKED_LINES = 10;
 
 /** Whether one logger wrote a head, without any prefix. No other log starts later in such a file. */
 export function hasSingleLogger(head: FileHead): boolean {
-  const logged = firstMatching(head.lines, CHECKED_LINES, (line) => LEVEL.test(line));
-  return !isChatter(head) && logged.every((line) => jsonStart(line) === undefined && ownStart(line) === 0);
+  const withLevel = firstMatching(head.lines, CHECKED_LINES, (line) => LEVEL.test(line));
+  return (
+    !isChatter(head) &&
+    withLevel.every((line) => jsonStart(line) === undefined && loggerTextStart(line) === 0)
+  );
 }
 
-/** How many lines are kept per source: with another format's mark, with a level, and all others. */
-const MAX_LINES = { marked: 30, logged: 100, other: 20 } as const;
+/** How many lines of each kind are kept per source. `marked` lines have one of another format's `marks`. */
+const MAX_LINES = { marked: 30, withLevel: 100, other: 20 } as const;
 const MAX_SOURCES = 256;
 
 type SampleKind = keyof typeof MAX_LINES;
@@ -41,28 +44,28 @@ export class SourceSampler {
 
   /** Keeps the lines that are still needed, and returns the sources that they name. */
   add(lines: readonly string[]): ReadonlySet<string> {
-    const named = new Set<string>();
+    const sourceNames = new Set<string>();
     for (const line of lines) {
       const source = this.#sourceOf(line);
-      if (source !== '') named.add(source);
+      if (source !== '') sourceNames.add(source);
       if (!this.#sources.has(source) && this.#sources.size < MAX_SOURCES)
-        this.#sources.set(source, { marked: 0, logged: 0, other: 0, lines: [] });
-      const kept = this.#sources.get(source);
+        this.#sources.set(source, { marked: 0, withLevel: 0, other: 0, lines: [] });
+      const sample = this.#sources.get(source);
       const kind = this.#kindOf(line);
-      if (kept && kept[kind]++ < MAX_LINES[kind]) kept.lines.push(line);
+      if (sample && sample[kind]++ < MAX_LINES[kind]) sample.lines.push(line);
     }
-    return named;
+    return sourceNames;
   }
 
   #kindOf(line: string): SampleKind {
-    if (LEVEL.test(line)) return 'logged';
+    if (LEVEL.test(line)) return 'withLevel';
     return this.#marks.some((mark) => line.includes(mark)) ? 'marked' : 'other';
   }
 
   /** The lines of all sources interleaved, so that the first lines show every prefix. */
   get lines(): string[] {
-    const all = [...this.#sources.values()].map(({ lines }) => lines);
-    const length = Math.max(0, ...all.map((lines) => lines.length));
-    return Array.from({ length }, (_, at) => all.flatMap((lines) => lines[at] ?? [])).flat();
+    const linesBySource = [...this.#sources.values()].map(({ lines }) => lines);
+    const length = Math.max(0, ...linesBySource.map((lines) => lines.length));
+    return Array.from({ length }, (_, at) => linesBySource.flatMap((lines) => lines[at] ?? [])).flat();
   }
 }

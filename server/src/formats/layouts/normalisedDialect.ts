@@ -2,16 +2,16 @@ import type { Colour } from '../../log/colour.ts';
 import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { type RestatedLine, type LineRestater, writtenAt } from './restate.ts';
+import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './normalise.ts';
 
 /** The head of a line is within this many bytes. */
 const HEAD_BYTES = 600;
 const LF = 0x0a;
 
 /** Adapts `dialect` to read lines in another layout. Columns refer to the original lines. */
-export function restatedDialect(dialect: Dialect, name: string, lines: LineRestater): Dialect {
-  const restate = (line: string): RestatedLine => lines.restate(line);
-  const { writtenOffset } = lines;
+export function normalisedDialect(dialect: Dialect, name: string, normaliser: LineNormaliser): Dialect {
+  const normalise = (line: string): NormalisedLine => normaliser.normalise(line);
+  const { writtenOffset } = normaliser;
   const base = { ...dialect };
   delete base.headerShape;
   const { sessions, catalogue } = dialect;
@@ -19,40 +19,44 @@ export function restatedDialect(dialect: Dialect, name: string, lines: LineResta
     ...base,
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
-    headerFinder: () => headsOf(lines),
-    ...(lines.needsWholeLines ? {} : { hasUniformHeaders: true }),
+    headerFinder: () => headsOf(normaliser),
+    ...(normaliser.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {
       const lineFeed = bytes.indexOf(LF, start);
-      const line = textOf(bytes, start, Math.min(lineFeed < 0 ? end : lineFeed, start + headBytes(lines)));
-      return lines.levelOn(line.endsWith('\r') ? line.slice(0, -1) : line);
+      const line = textOf(
+        bytes,
+        start,
+        Math.min(lineFeed < 0 ? end : lineFeed, start + headBytes(normaliser)),
+      );
+      return normaliser.levelOn(line.endsWith('\r') ? line.slice(0, -1) : line);
     },
-    read: (section, memory, purpose) => readRestated(dialect, restate, section, memory, purpose),
-    tokens: (written, index, firstLine) => {
-      const all = written.map(restate);
-      const line = all[index];
-      return line ? toWritten(line, dialect.tokens(textsOf(all), index, firstLine)) : [];
+    read: (section, memory, purpose) => readNormalised(dialect, normalise, section, memory, purpose),
+    tokens: (original, index, firstLine) => {
+      const normalised = original.map(normalise);
+      const line = normalised[index];
+      return line ? toOriginalSpans(line, dialect.tokens(textsOf(normalised), index, firstLine)) : [];
     },
     coloursLevels: true,
-    ids: (written) => {
-      const line = restate(written);
-      return toWritten(line, dialect.ids?.(line.text) ?? []);
+    ids: (original) => {
+      const line = normalise(original);
+      return toOriginalSpans(line, dialect.ids?.(line.text) ?? []);
     },
-    colours: (written) => {
-      const all = written.map(restate);
-      const found = dialect.colours?.(textsOf(all)) ?? [];
-      return all.map((line, index): Colour[] => toWritten(line, found[index] ?? []));
+    colours: (original) => {
+      const normalised = original.map(normalise);
+      const colours = dialect.colours?.(textsOf(normalised)) ?? [];
+      return normalised.map((line, index): Colour[] => toOriginalSpans(line, colours[index] ?? []));
     },
-    clues: (written) => dialect.clues?.(textsOf(written.map(restate))) ?? [],
+    clues: (original) => dialect.clues?.(textsOf(original.map(normalise))) ?? [],
     ...(sessions && {
       sessions: {
-        texts: sessions.texts.map((search) => ({ ...search, text: bare(search.text) })),
-        on: (line) => sessions.on(restate(line).text),
+        texts: sessions.texts.map((search) => ({ ...search, text: withoutSeparator(search.text) })),
+        on: (line) => sessions.on(normalise(line).text),
       },
     }),
     ...(catalogue && { catalogue: { ...catalogue, beforeMessage: '' } }),
     stepAt: (bytes, start, end) => {
       const line = encoder.encode(
-        restate(textOf(bytes, start, Math.min(end, start + headBytes(lines)))).text,
+        normalise(textOf(bytes, start, Math.min(end, start + headBytes(normaliser)))).text,
       );
       return dialect.stepAt?.(line, 0, line.length) ?? 0;
     },
@@ -60,35 +64,35 @@ export function restatedDialect(dialect: Dialect, name: string, lines: LineResta
 }
 
 /** Removes the end of ZooKeeper's default head from the start of a search text. */
-const bare = (text: string): string => text.replace(/^(?:\] )?- /, '');
+const withoutSeparator = (text: string): string => text.replace(/^(?:\] )?- /, '');
 
-const textsOf = (lines: readonly RestatedLine[]): string[] => lines.map(({ text }) => text);
+const textsOf = (lines: readonly NormalisedLine[]): string[] => lines.map(({ text }) => text);
 
-/** Maps spans of a restated line to the original line, whose parts may be in a different order. */
-function toWritten<Found extends { readonly start: number; readonly end: number }>(
-  line: RestatedLine,
-  found: readonly Found[],
-): Found[] {
-  const moved = found
+/** Maps spans of a normalised line to the original line, whose parts may be in a different order. */
+function toOriginalSpans<Span extends { readonly start: number; readonly end: number }>(
+  line: NormalisedLine,
+  spans: readonly Span[],
+): Span[] {
+  const mapped = spans
     .flatMap((item) => {
-      const span = writtenAt(line, item.start, item.end);
+      const span = toOriginalColumns(line, item.start, item.end);
       return span ? [{ ...item, ...span }] : [];
     })
     .sort((a, b) => a.start - b.start);
   // In a damaged line, a span over several parts may enclose other spans after mapping.
-  return moved.filter(({ end }, index) => end <= (moved[index + 1]?.start ?? Infinity));
+  return mapped.filter(({ end }, index) => end <= (mapped[index + 1]?.start ?? Infinity));
 }
 
-function readRestated(
+function readNormalised(
   dialect: Dialect,
-  restate: (line: string) => RestatedLine,
+  normalise: (line: string) => NormalisedLine,
   { firstLine, lines, offsets }: Section,
   memory: object | undefined,
   purpose: Purpose | undefined,
 ): LogRecord[] {
-  const all = lines.map(restate);
-  const stamps = all.map((line) => line.stamp);
-  const texts = textsOf(all);
+  const normalised = lines.map(normalise);
+  const stamps = normalised.map((line) => line.stamp);
+  const texts = textsOf(normalised);
   if (!texts.some((text) => text.includes('\n')))
     return dialect.read({ firstLine, lines: texts, offsets, stamps }, memory, purpose);
   // A collector joined several lines into one.
@@ -107,9 +111,9 @@ function readRestated(
     .map((record) => ({ ...record, line: lineOf(record.line), endLine: lineOf(record.endLine) }));
 }
 
-const headBytes = ({ needsWholeLines }: LineRestater): number => (needsWholeLines ? Infinity : HEAD_BYTES);
+const headBytes = ({ needsWholeLines }: LineNormaliser): number => (needsWholeLines ? Infinity : HEAD_BYTES);
 
-function headsOf(lines: LineRestater): HeaderFinder {
+function headsOf(lines: LineNormaliser): HeaderFinder {
   const maxBytes = headBytes(lines);
   return {
     stampAt(bytes, start, end): Stamp {

@@ -2,32 +2,32 @@ import type { Level } from '../../log/record.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { lookUp } from '../lookUp.ts';
 import type { Collector, UnwrappedLine } from './collector.ts';
-import type { WrittenDate } from './dates.ts';
-import type { Layout, Parts, PartColumns } from './layout.ts';
+import type { ParsedDate } from './dates.ts';
+import type { Layout, LineParts, PartColumns } from './layout.ts';
 
-/** A part of a restated line, and its position in the original line. */
-interface RestatedPiece {
+/** A part of a normalised line, and its position in the original line. */
+interface NormalisedPiece {
   readonly start: number;
   readonly end: number;
-  /** Maps a range within it to columns of the original line. */
-  readonly written: (start: number, end: number) => PartColumns;
+  /** Maps a range within this piece to columns of the original line. */
+  readonly originalColumns: (start: number, end: number) => PartColumns;
 }
 
-/** A line converted ("restated") to ZooKeeper's default layout, with the original positions of its parts. */
-export interface RestatedLine {
+/** A line converted to ZooKeeper's default layout, with the original positions of its parts. */
+export interface NormalisedLine {
   readonly text: string;
-  /** In ms. NaN if the line does not start a record. */
+  /** The timestamp in ms. NaN if the line does not start a record. */
   readonly stamp: number;
-  readonly pieces: readonly RestatedPiece[];
+  readonly pieces: readonly NormalisedPiece[];
   /** The source of the line, if a collector's prefix names it. */
   readonly source: string;
 }
 
 /** Converts the lines of one log to ZooKeeper's default layout. */
-export interface LineRestater {
+export interface LineNormaliser {
   /** A description of the original layout, for display. */
-  readonly words: string;
-  readonly restate: (line: string) => RestatedLine;
+  readonly description: string;
+  readonly normalise: (line: string) => NormalisedLine;
   /** Reads only the timestamp of a line. */
   readonly stampOn: (line: string) => number;
   /** Reads only the level of a head line. */
@@ -44,33 +44,33 @@ export interface LineRestater {
 /** Finds the level at which a class prints a message, for layouts that leave it out. */
 export type UsualLevel = (className: string, message: string) => Level;
 
-export const createRestater = (
+export const createNormaliser = (
   collector: Collector,
   layout: Layout,
   usualOffset: number | undefined,
   { needsWholeLines, usualLevel }: { readonly needsWholeLines: boolean; readonly usualLevel: UsualLevel },
-): LineRestater => {
-  const stampOf = ({ wall, offset }: WrittenDate, collectedAt: number | undefined): number =>
+): LineNormaliser => {
+  const stampOf = ({ wall, offset }: ParsedDate, collectedAt: number | undefined): number =>
     usualOffset === undefined
       ? wall
-      : wall - (offset ?? offsetNear(wall, collectedAt, usualOffset) ?? 0) * 60_000;
+      : wall - (offset ?? offsetOfLine(wall, collectedAt, usualOffset) ?? 0) * 60_000;
   return {
-    words: layout.words,
+    description: layout.description,
     needsWholeLines: needsWholeLines || layout.needsWholeLines,
     writtenOffset: usualOffset === undefined ? undefined : formatOffset(usualOffset),
-    restate(line) {
+    normalise(line) {
       const unwrapped = collector(line);
       const { text, source, collectedAt } = unwrapped;
       const parts = layout.partsOf(text);
       if (!parts)
         return { text, stamp: NaN, pieces: [pieceOf(unwrapped, { start: 0, end: text.length }, 0)], source };
       const stamp = stampOf(parts, collectedAt);
-      return restateHead(unwrapped, parts, stamp, usualLevel);
+      return normaliseHead(unwrapped, parts, stamp, usualLevel);
     },
     levelOn(line) {
       const { text } = collector(line);
       const word = layout.levelOn(text);
-      return word === undefined ? levelOf(text, layout.partsOf(text), usualLevel) : levelIn(word);
+      return word === undefined ? levelOf(text, layout.partsOf(text), usualLevel) : parseLevel(word);
     },
     stampOn(line) {
       const { text, collectedAt } = collector(line);
@@ -80,20 +80,22 @@ export const createRestater = (
   };
 };
 
-/** Creates the piece for a span that is copied unchanged to column `at` of the restated line. */
-const pieceOf = ({ columnOf }: UnwrappedLine, { start, end }: PartColumns, at: number): RestatedPiece => ({
+/** Creates the piece for a span that is copied unchanged to column `at` of the normalised line. */
+const pieceOf = ({ columnOf }: UnwrappedLine, { start, end }: PartColumns, at: number): NormalisedPiece => ({
   start: at,
   end: at + end - start,
-  written: (from, to) => ({ start: columnOf(start + from - at), end: columnOf(start + to - at) }),
+  originalColumns: (from, to) => ({ start: columnOf(start + from - at), end: columnOf(start + to - at) }),
 });
 
-const QUARTER_MINUTES = 15;
+const QUARTER_HOUR_MINUTES = 15;
 
 /** Returns the UTC offset of a wall clock in minutes, rounded to a quarter of an hour as time zones are. */
 export const offsetBetween = (wall: number, collectedAt: number): number =>
-  Math.round((wall - collectedAt) / 60_000 / QUARTER_MINUTES) * QUARTER_MINUTES;
+  Math.round((wall - collectedAt) / 60_000 / QUARTER_HOUR_MINUTES) * QUARTER_HOUR_MINUTES;
 
-/** A line collected within this delay proves an offset by itself, as after a daylight saving change. */
+/**
+ * If a line was collected within this delay, it alone proves a UTC offset, as after a daylight saving change.
+ */
 const MAX_DELAY_MS = 5_000;
 const HOUR_MINUTES = 60;
 
@@ -101,7 +103,7 @@ const HOUR_MINUTES = 60;
  * Returns the UTC offset of a line collected at `collectedAt`. It is the usual offset, unless the line proves
  * one that differs by an hour.
  */
-function offsetNear(
+function offsetOfLine(
   wall: number,
   collectedAt: number | undefined,
   usual: number | undefined,
@@ -116,25 +118,25 @@ function offsetNear(
  * Rewrites a head line in the default layout: `2023-05-17 03:14:02,118 [myid:2] - INFO [main:QuorumPeer@1281]
  * - LOOKING`.
  */
-function restateHead(
+function normaliseHead(
   unwrapped: UnwrappedLine,
-  parts: Parts,
+  parts: LineParts,
   stamp: number,
   usualLevel: UsualLevel,
-): RestatedLine {
+): NormalisedLine {
   const line = unwrapped.text;
-  const pieces: RestatedPiece[] = [];
+  const pieces: NormalisedPiece[] = [];
   let text = '';
-  const add = (span: PartColumns | undefined, words?: string): void => {
+  const add = (span: PartColumns | undefined, replacement?: string): void => {
     const start = text.length;
-    text += words ?? (span ? line.slice(span.start, span.end) : '');
+    text += replacement ?? (span ? line.slice(span.start, span.end) : '');
     if (!span) return;
     const piece = pieceOf(unwrapped, span, start);
     // Replacement text of a different length maps to the whole original span.
     pieces.push(
       piece.end === text.length
         ? piece
-        : { start, end: text.length, written: () => piece.written(start, piece.end) },
+        : { start, end: text.length, originalColumns: () => piece.originalColumns(start, piece.end) },
     );
   };
   const { date, myid, level, thread, className, sourceLine, message } = parts;
@@ -157,10 +159,10 @@ function restateHead(
 }
 
 /** Returns the line's level, or else the usual level of its message. */
-function levelOf(line: string, parts: Parts | undefined, usualLevel: UsualLevel): Level {
+function levelOf(line: string, parts: LineParts | undefined, usualLevel: UsualLevel): Level {
   const textOf = (span: PartColumns | undefined): string => (span ? line.slice(span.start, span.end) : '?');
   return parts?.level
-    ? levelIn(textOf(parts.level))
+    ? parseLevel(textOf(parts.level))
     : usualLevel(textOf(parts?.className), textOf(parts?.message));
 }
 
@@ -174,16 +176,20 @@ const LEVELS: Readonly<Record<string, Level>> = {
   TRACE: 'TRACE',
 };
 
-const levelIn = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? 'INFO';
+const parseLevel = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? 'INFO';
 
 /**
- * Maps a range of a restated line to the original line. Undefined for text that only the restated line has.
+ * Maps a range of a normalised line to the original line. Undefined for text that only the normalised line has.
  */
-export function writtenAt({ pieces }: RestatedLine, start: number, end: number): PartColumns | undefined {
+export function toOriginalColumns(
+  { pieces }: NormalisedLine,
+  start: number,
+  end: number,
+): PartColumns | undefined {
   const first = pieces.find((piece) => start >= piece.start && start < piece.end);
   const last = pieces.find((piece) => end > piece.start && end <= piece.end);
   if (!first || !last) return undefined;
-  const from = first.written(start, first.end).start;
-  const to = last.written(last.start, end).end;
+  const from = first.originalColumns(start, first.end).start;
+  const to = last.originalColumns(last.start, end).end;
   return from < to ? { start: from, end: to } : undefined;
 }

@@ -1,31 +1,31 @@
 /** A line restored to its original form. */
-export interface WrittenLine {
+export interface RestoredLine {
   readonly text: string;
   /** Maps an index in {@link text}, up to its length, to a column of the line in the file. */
   columnOf(index: number): number;
 }
 
 /** A terminal escape code that sets a colour or clears the rest of the line. */
-const CODE = '\x1b\\[[\\d;]*[mK]';
-const CODES = new RegExp(CODE, 'g');
+const ESCAPE_CODE = '\x1b\\[[\\d;]*[mK]';
+const ESCAPE_CODES = new RegExp(ESCAPE_CODE, 'g');
 const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
 const LONG_DASHES = /[\u2010-\u2015\u2212]/g;
-const BLANKS_AT_END = /(?<![ \t])[ \t]+$/;
+const TRAILING_BLANKS = /(?<![ \t])[ \t]+$/;
 
-/** A quick test that nearly all lines fail. */
-export const mayBeChanged = (line: string): boolean =>
+/** Whether a line has trailing whitespace, control or non-ASCII characters. Few lines do. */
+export const mayBeAltered = (line: string): boolean =>
   line.endsWith(' ') || line.endsWith('\t') || /[^\t -~]/.test(line);
 
 /**
  * Undoes changes by chats, word processors and terminals: no-break spaces, long dashes, colours and trailing
  * spaces.
  */
-export function asWritten(line: string): WrittenLine {
-  const text = !mayBeChanged(line)
+export function restoreLine(line: string): RestoredLine {
+  const text = !mayBeAltered(line)
     ? line
     : line
-        .replace(BLANKS_AT_END, '')
-        .replace(CODES, '')
+        .replace(TRAILING_BLANKS, '')
+        .replace(ESCAPE_CODES, '')
         .replace(NO_BREAK_SPACES, ' ')
         .replace(LONG_DASHES, '-');
   if (text === line) return { text, columnOf: (index) => index };
@@ -37,7 +37,7 @@ export function asWritten(line: string): WrittenLine {
 function columnsWithoutCodes(line: string): number[] {
   const columns: number[] = [];
   let column = 0;
-  for (const { index, 0: code } of line.matchAll(CODES)) {
+  for (const { index, 0: code } of line.matchAll(ESCAPE_CODES)) {
     for (; column < index; column++) columns.push(column);
     column += code.length;
   }
@@ -49,9 +49,11 @@ const ESCAPE = 0x1b;
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 const encoder = new TextEncoder();
 
-/** Applies {@link asWritten} to the line `bytes[start, end)`. Undefined if the line is unchanged. */
-export function bytesAsWritten(bytes: Uint8Array, start: number, end: number): Uint8Array | undefined {
+/** Applies {@link restoreLine} to the line `bytes[start, end)`. Undefined if the line is unchanged. */
+export function restoreLineBytes(bytes: Uint8Array, start: number, end: number): Uint8Array | undefined {
   let at = start;
   while (at < end && (bytes[at] ?? 0) < 0x80 && bytes[at] !== ESCAPE) at++;
-  return at === end ? undefined : encoder.encode(asWritten(decoder.decode(bytes.subarray(start, end))).text);
+  return at === end
+    ? undefined
+    : encoder.encode(restoreLine(decoder.decode(bytes.subarray(start, end))).text);
 }

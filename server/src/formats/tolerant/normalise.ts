@@ -1,0 +1,169 @@
+import type { StandIn } from '../../log/format.ts';
+import { formatOffset } from '../../log/zone.ts';
+import type { NormalisedLine, LineNormaliser } from '../layouts/normalise.ts';
+import { restoreLine } from '../restoreLine.ts';
+import { parseHeaderLeniently } from '../zookeeper/header.ts';
+import { messageLines, type Paste, type PastedRecord, type NumberedLine, traceLines } from './paste.ts';
+import { readLine } from './readLine.ts';
+
+// Converts a paste to ZooKeeper's default layout.
+
+const DAY_MS = 86_400_000;
+/** The day that stands in for a missing date. It is never shown. */
+const STAND_IN_DAY = Date.UTC(2000, 0, 2);
+
+/** Returns the timestamp of each record that has a date, and the UTC offset if all dates have one. */
+export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; offset: number | undefined } {
+  const dates = records.flatMap(({ head }) => head.date ?? []);
+  const offset = dates.some((date) => date.offset === undefined) ? undefined : dates[0]?.offset;
+  const stamps = records.map(
+    ({ head: { date } }) => date && date.wall - (offset === undefined ? 0 : (date.offset ?? 0)) * 60_000,
+  );
+  return { stamps, offset };
+}
+
+/**
+ * Creates timestamps for all records. They keep the order, and also the intervals if the lines have a time of
+ * day.
+ */
+export function standInStamps({ records }: Paste): number[] {
+  const first = records.findIndex(({ head }) => head.timeOfDay !== undefined);
+  let last = STAND_IN_DAY + (records[first]?.head.timeOfDay ?? 0) - Math.max(0, first) - 1;
+  return records.map(({ head: { timeOfDay } }) => {
+    if (timeOfDay === undefined) return ++last;
+    last = timeOfDay + Math.round((last - timeOfDay) / DAY_MS) * DAY_MS;
+    return last;
+  });
+}
+
+const dateText = (stamp: number): string =>
+  new Date(stamp).toISOString().slice(0, 23).replace('T', ' ').replace('.', ',');
+
+function prefixOf({ head: { myid, level, thread, className } }: PastedRecord, stamp: number): string {
+  return `${dateText(stamp)}${myid === undefined ? '' : ` [myid:${myid}]`} - ${level} [${thread}:${className}@?] - `;
+}
+
+/**
+ * Writes the whole paste with stand-in timestamps. A client's lines keep their prefix, which may name the
+ * session.
+ */
+export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
+  const stamps = standInStamps(paste);
+  const lines = paste.records.flatMap((record, index) => {
+    const { first, head, rest } = record;
+    const [message = '', ...trace] = messageLines(record);
+    const isHeadless = rest[0] === first;
+    const body = paste.writer === 'server' ? message : isHeadless ? first.text : first.fullText;
+    const isUndated = head.date === undefined;
+    const origin = {
+      line: first.line,
+      isUndated,
+      ...(record.missingStart !== '' && { written: first.text }),
+    };
+    return [
+      { ...origin, text: prefixOf(record, stamps[index] ?? 0) + body },
+      ...(paste.writer === 'server' ? trace : []).map((text) => ({ ...origin, text })),
+      ...rest.flatMap((entry) => {
+        // If the copy starts at a "Caused by" line, that line becomes the record's exception.
+        const traceLine =
+          entry === first ? { ...entry, text: entry.text.replace(/^Caused by: /, '') } : entry;
+        return traceLines(traceLine).map((text) => ({ line: entry.line, isUndated, text }));
+      }),
+    ];
+  });
+  return {
+    text: lines.map(({ text }) => `${text}\n`).join(''),
+    lines: lines.map(({ text: _text, ...origin }) => origin),
+  };
+}
+
+/**
+ * Returns the paste with wrapped lines joined, and each stack trace directly below its message. Records keep
+ * their line numbers.
+ */
+export function repairedText({ records }: Paste): string {
+  const lines: string[] = [];
+  for (const { first, rest } of records) {
+    while (lines.length < first.line) lines.push('');
+    lines.push(first.fullText, ...rest.filter((entry) => entry !== first).map(({ fullText }) => fullText));
+  }
+  return `${lines.join('\n')}\n`;
+}
+
+/** Creates the piece for a range that is copied from column `from` of the original line to column `start`. */
+function pieceOf(
+  original: string,
+  from: number,
+  start: number,
+  length: number,
+): NormalisedLine['pieces'][number] {
+  const line = restoreLine(original);
+  const columnOf = (at: number): number =>
+    line.columnOf(Math.min(line.text.length, Math.max(0, from + at - start)));
+  return {
+    start,
+    end: start + length,
+    originalColumns: (a, b) => ({ start: columnOf(a), end: columnOf(b) }),
+  };
+}
+
+function normaliseHead(record: PastedRecord, stamp: number, original: string): NormalisedLine {
+  const { first, head, missingStart } = record;
+  const prefix = prefixOf(record, stamp);
+  const pieces = [pieceOf(original, first.start, prefix.length + missingStart.length, first.text.length)];
+  if (head.date) {
+    const date = pieceOf(original, head.date.start, 0, head.date.end - head.date.start);
+    pieces.unshift({
+      start: 0,
+      end: dateText(stamp).length,
+      originalColumns: () => date.originalColumns(0, date.end),
+    });
+  }
+  return { text: prefix + messageLines(record).join('\n'), stamp, pieces, source: '' };
+}
+
+function normaliseContinuation(
+  line: Pick<NumberedLine, 'is' | 'start' | 'text'>,
+  original: string,
+): NormalisedLine {
+  const text = traceLines(line).join('\n');
+  const start = Math.max(0, text.indexOf(line.text.slice(0, 20)));
+  return { text, stamp: NaN, pieces: [pieceOf(original, line.start, start, line.text.length)], source: '' };
+}
+
+/**
+ * Normalises the lines of a paste, as they are written or as {@link repairedText} has them. Records without one
+ * of the `stamps` are left out. Lines are looked up by their text.
+ */
+export function pasteNormaliser(
+  paste: Paste,
+  original: readonly string[],
+  stamps: readonly (number | undefined)[],
+  offset?: number,
+): LineNormaliser {
+  const linesByText = new Map<string, NormalisedLine>();
+  const add = ({ line, fullText }: NumberedLine, normalise: (text: string) => NormalisedLine): void => {
+    for (const text of [original[line] ?? '', fullText])
+      if (!linesByText.has(text)) linesByText.set(text, normalise(text));
+  };
+  const blank: NormalisedLine = { text: '', stamp: NaN, pieces: [], source: '' };
+  for (const [index, record] of paste.records.entries()) {
+    const stamp = stamps[index];
+    if (stamp !== undefined && record.rest[0] !== record.first)
+      add(record.first, (text) => normaliseHead(record, stamp, text));
+  }
+  for (const [index, { first, rest }] of paste.records.entries())
+    if (stamps[index] !== undefined)
+      for (const entry of rest) add(entry, (text) => normaliseContinuation(entry, text));
+    else add(first, () => blank);
+  const normalise = (text: string): NormalisedLine =>
+    linesByText.get(text) ?? normaliseContinuation(readLine(restoreLine(text).text), text);
+  return {
+    description: '',
+    normalise,
+    stampOn: (text) => linesByText.get(text.replace(/\r$/, ''))?.stamp ?? NaN,
+    levelOn: (text) => parseHeaderLeniently(normalise(text).text)?.level ?? 'INFO',
+    writtenOffset: offset === undefined ? undefined : formatOffset(offset),
+    needsWholeLines: true,
+  };
+}
