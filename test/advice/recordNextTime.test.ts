@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { diagnose, ensemble, type Files, follows } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { clock, dropsOut, logsWith } from '../support/recurringDropouts.ts';
+import { timeAt, dropsOut, logsWith } from '../support/recurringDropouts.ts';
 import { lens } from '../support/terminal.ts';
 
 const DROPS_OUT = `10:01:00.050 WARN Follower: Exception when following the leader
@@ -55,7 +55,7 @@ describe('the script that records the next dropout', () => {
 describe('the place of the recording script', () => {
   const TIMES = [410, 1_130, 1_420];
   const freezes = (seconds: number): string =>
-    `${clock(seconds)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1
+    `${timeAt(seconds)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1
 No GCs detected
 ${dropsOut(seconds)}`;
 

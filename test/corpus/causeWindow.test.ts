@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { askAt, workspaceOn } from '../support/answering.ts';
+import { correlateAt, createWorkspace } from '../support/workspace.ts';
 import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/ensemble-a');
@@ -15,13 +15,13 @@ describe('the read timeouts of five real servers', () => {
       .map((line) => JSON.parse(line) as { kind: string; t: number; t_end: number })
       .filter(({ kind }) => /^sigstop_(?:leader|follower)$/.test(kind));
     const folder = { uri: (name = '') => pathToFileURL(join(CORPUS, name)).href };
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     let found = 0;
     for (const name of [2, 3, 7, 8, 9].map((id) => `node${id}/log/zookeeper.log`)) {
       const lines = readFileSync(join(CORPUS, name), 'latin1').split('\n');
       for (const [line, text] of lines.entries()) {
         if (!text.includes('SocketTimeoutException: Read timed out')) continue;
-        const { window } = await askAt(folder, name, line, {}, workspace);
+        const { window } = await correlateAt(folder, name, line, {}, workspace);
         assert.equal(window.reason, '2 s before: tickTime 400 × syncLimit 5', `${name}:${line + 1}`);
         assert.ok(
           stalls.some(({ t, t_end }) => t <= window.to && t_end >= window.from),

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import type { Node, NodesAnswer } from '../../server/src/protocol/nodes.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
-import { PackedFolder, tarGz } from '../support/packedFolder.ts';
+import { ArchiveFolder, tarGz } from '../support/archiveFolder.ts';
 import { dataPath } from './dataFolder.ts';
 
 const corpus = dataPath('corpus/ensemble-a');
@@ -57,7 +57,7 @@ function truthOf(lines: readonly TruthEvent[]): { t: number; what: string; id: n
   return roles;
 }
 
-async function answerOf(folder: PackedFolder): Promise<NodesAnswer> {
+async function answerOf(folder: ArchiveFolder): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
   return nodes(await workspace.snapshot());
@@ -82,9 +82,10 @@ const filesOf = (id: number): Record<string, Buffer> => ({
 
 describe('the real ensemble, without any settings', () => {
   it('has its servers and roles identified from logs in meaningless folders', async (t) => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     for (const [index, id] of IDS.entries())
-      for (const [name, bytes] of Object.entries(logsOf(id))) folder.put(`${'abcde'[index]}/${name}`, bytes);
+      for (const [name, bytes] of Object.entries(logsOf(id)))
+        folder.write(`${'abcde'[index]}/${name}`, bytes);
     const { nodes: all, others } = await answerOf(folder);
     assert.deepEqual(
       all.map(({ myid, addresses: [first] }) => [myid, first]),
@@ -115,8 +116,8 @@ describe('the real ensemble, without any settings', () => {
   });
 
   it('has its servers identified from one archive per server', async () => {
-    const folder = new PackedFolder();
-    for (const id of IDS) folder.put(`zookeeper-log-zk-bj-0${id}.tar.gz`, await tarGz(filesOf(id)));
+    const folder = new ArchiveFolder();
+    for (const id of IDS) folder.write(`zookeeper-log-zk-bj-0${id}.tar.gz`, await tarGz(filesOf(id)));
     const { nodes: all, others } = await answerOf(folder);
     assert.deepEqual(
       all.map(({ myid, name, addresses: [first], logs }) => [myid, name, first, logs.length]),

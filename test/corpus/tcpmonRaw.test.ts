@@ -5,7 +5,7 @@ import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { NET, NIC } from '../../server/src/tcpmon/counters.ts';
 import { SOCKET_FIELDS } from '../../server/src/tcpmon/socketFields.ts';
-import { allOf } from '../support/memorySource.ts';
+import { readAll } from '../support/memorySource.ts';
 import { dataUrl } from './dataFolder.ts';
 
 const SHARED = dataUrl('');
@@ -18,7 +18,7 @@ async function log(path: string): Promise<LogFile> {
   return found;
 }
 
-const textOf = async (path: string): Promise<Buffer> => (await log(path)).read((source) => allOf(source));
+const textOf = async (path: string): Promise<Buffer> => (await log(path)).read((source) => readAll(source));
 const notesOf = async (path: string): Promise<readonly string[] | undefined> =>
   (await log(path)).decoded?.notes();
 const exported = (host: string): Buffer => readFileSync(new URL(`exports/${host}.txt`, CORPUS));

@@ -9,7 +9,7 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shifted } from '../support/shiftedLog.ts';
+import { shiftTimestamps } from '../support/shiftedLog.ts';
 import { dataPath } from './dataFolder.ts';
 
 const SHANGHAI = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
@@ -29,7 +29,10 @@ describe('the clocks of a real ensemble', () => {
     const folder = new LogFolder();
     for (const node of ['zk-1', 'zk-2', 'zk-3']) {
       const log = readFileSync(join(CORPUS, node, 'zookeeper.log'), 'utf8');
-      folder.write(`${node}/zookeeper.log`, shifted(log, { aheadMs: node === 'zk-1' ? AHEAD_MS : 0 }));
+      folder.write(
+        `${node}/zookeeper.log`,
+        shiftTimestamps(log, { aheadMs: node === 'zk-1' ? AHEAD_MS : 0 }),
+      );
       for (const name of readdirSync(join(CORPUS, node, 'version-2')))
         folder.write(`${node}/version-2/${name}`, readFileSync(join(CORPUS, node, 'version-2', name)));
     }

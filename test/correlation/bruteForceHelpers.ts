@@ -7,7 +7,7 @@ import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { discover } from '../../server/src/files/discover.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
-import { scopeOf } from '../support/answering.ts';
+import { scopeOf } from '../support/workspace.ts';
 
 /** One log read naively: the instant of every line that begins with a date. */
 interface PlainLog {

@@ -7,9 +7,9 @@ import {
   type CorrelateParams,
   type Correlation,
 } from '../../server/src/protocol/correlation.ts';
-import { askAt } from '../support/answering.ts';
 import { ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { correlateAt } from '../support/workspace.ts';
 
 const CONFIG = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n';
 const TRACE =
@@ -39,7 +39,7 @@ async function windowOf(
   line: number,
   more: Partial<CorrelateParams> = {},
 ): Promise<{ back: number; ahead: number } & Pick<Correlation['window'], 'reason' | 'notes'>> {
-  const { pivot, window } = await askAt(new LogFolder(files), name, line, more);
+  const { pivot, window } = await correlateAt(new LogFolder(files), name, line, more);
   const { reason, notes } = window;
   return {
     back: pivot.instant - window.from,

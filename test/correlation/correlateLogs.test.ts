@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { rmSync, truncateSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { around, checkAround } from '../support/around.ts';
+import { correlateAround, checkAround } from '../support/checkAround.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
 const everywhere = (value: string): { settings: { zones: { pattern: string; value: string }[] } } => ({
@@ -14,7 +14,11 @@ describe('a correlation', () => {
 2023-10-24 10:32:31,666 [myid:9] - INFO  [SessionTracker:ZooKeeperServer@637] - Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded
 `;
     const kindsOf = async (options: { kinds?: boolean }): Promise<unknown[]> => {
-      const { answer } = await around(text, { time: '2023-10-24T10:32:31Z', options, ...everywhere('UTC') });
+      const { answer } = await correlateAround(text, {
+        time: '2023-10-24T10:32:31Z',
+        options,
+        ...everywhere('UTC'),
+      });
       return answer.logs.flatMap(({ hits }) => hits.map(({ kind }) => kind));
     };
     assert.deepEqual(await kindsOf({ kinds: true }), ['session-expired']);
@@ -267,7 +271,7 @@ b/zookeeper.log before: 0.1 s before
     ));
 
   it('is described in words', async () => {
-    const { answer } = await around(busy, { ...everywhere('UTC'), options: { windowMs: 90_000 } });
+    const { answer } = await correlateAround(busy, { ...everywhere('UTC'), options: { windowMs: 90_000 } });
     const { from, to, reason } = answer.window;
     assert.deepEqual([to - from, answer.pivot.instant - from, reason], [180_000, 90_000, '±1 min 30 s']);
     assert.equal(answer.scope.reason, 'the logs of this test');
@@ -282,7 +286,7 @@ ${zookeeperLine('10:00:10,000', 'only')}`;
 
   for (const time of ['10:00:00+08:00', '2023-13-24T10:00:00Z', 'yesterday', '']) {
     it(`rejects "${time}" and shows a valid example`, () =>
-      assert.rejects(around(log, { time }), {
+      assert.rejects(correlateAround(log, { time }), {
         name: 'CannotAnswer',
         message: `"${time}" is not a valid time. Enter a time with its time zone, such as 2023-10-24T10:32:31.666+08:00.`,
       }));
@@ -290,7 +294,7 @@ ${zookeeperLine('10:00:10,000', 'only')}`;
 
   it('rejects a line that has only an uptime, and says what to do instead', () =>
     assert.rejects(
-      around(
+      correlateAround(
         '// gc: a/gc.log\n[5.000s][info][gc] GC(1) Pause<|> Young (Allocation Failure) 10M->2M(30M) 1.0ms\n',
       ),
       { name: 'CannotAnswer', message: /only an uptime.*Correlate around a time instead\./ },

@@ -7,8 +7,8 @@ import type { LogHits } from '../../server/src/protocol/correlation.ts';
 import { parseSettings } from '../../server/src/workspace/settings.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { type GeneratedLog, generateLog, type Traits } from '../reading/generatedLog.ts';
-import { scopeOf } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { scopeOf } from '../support/workspace.ts';
 
 const INSTANTS = 1_500;
 const WINDOW = 300;

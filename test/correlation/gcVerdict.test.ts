@@ -6,7 +6,7 @@ import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { alreadyRead } from '../../server/src/files/perLog.ts';
 import type { GcVerdict } from '../../server/src/protocol/correlation.ts';
-import { around } from '../support/around.ts';
+import { correlateAround } from '../support/checkAround.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
 const PIVOT = `
@@ -22,7 +22,7 @@ async function verdicts(
   nodes: Readonly<Record<string, string>> = {},
 ): Promise<GcVerdict[]> {
   const options = windowMs === undefined ? {} : { options: { windowMs } };
-  const { answer } = await around(PIVOT + logs, { settings: SETTINGS, nodes, ...options });
+  const { answer } = await correlateAround(PIVOT + logs, { settings: SETTINGS, nodes, ...options });
   return answer.gc ?? assert.fail('no verdicts');
 }
 
@@ -206,7 +206,7 @@ node9 unknown: no GC log found for this server
     const names = ['zookeeper.log.2', 'zookeeper.log.1', 'zookeeper.log'];
     const [before, next, later] = names.map((name) => `// zookeeper: host4/${name}\n`);
     let logs: readonly LogFile[] = [];
-    const { answer } = await around(
+    const { answer } = await correlateAround(
       PIVOT + before! + server + next! + paused('10:33:10,000') + later! + paused('10:50:00,000'),
       {
         settings: { zones: [{ pattern: '*', value: '+08:00' }] },

@@ -4,7 +4,7 @@ import { land } from '../../server/src/correlation/landing.ts';
 import { instant } from '../../server/src/log/instant.ts';
 import { parseIso } from '../../server/src/log/zone.ts';
 import { formatDelta, formatSpan } from '../../server/src/protocol/spans.ts';
-import { checkAround } from '../support/around.ts';
+import { checkAround } from '../support/checkAround.ts';
 
 interface Distances {
   before?: number;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Correlation, PacketVerdict } from '../../server/src/protocol/correlation.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
 import { lens } from '../support/terminal.ts';
 
 async function verdictsAt(time: string, ...paths: readonly string[]): Promise<PacketVerdict[]> {
@@ -13,9 +13,9 @@ async function verdictsAt(time: string, ...paths: readonly string[]): Promise<Pa
 
 /** The verdicts for 00:50:15 from the captures of some hosts. */
 async function words(captures: Readonly<Record<string, string>>): Promise<string[]> {
-  const folder = new PackedFolder();
+  const folder = new ArchiveFolder();
   for (const [host, packets] of Object.entries(captures))
-    folder.put(`${host}/trace.pcap`, captureOf(packets));
+    folder.write(`${host}/trace.pcap`, captureOf(packets));
   return (await verdictsAt('2026-12-18T00:50:15Z', folder.path)).map((verdict) => verdict.words);
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { askAt } from '../support/answering.ts';
+import { correlateAt } from '../support/workspace.ts';
 import {
   LEADER,
   LEARNER,
@@ -38,7 +38,7 @@ describe('the incident of the notes, from the timeout at 10:32:31.666', () => {
       (_, two: string) => ` ${1698114700 + Number(two) - 100}`,
     );
     folder.write(`${LEADER}/tcpmon.txt`, early);
-    const { window } = await askAt(folder, `${LEADER}/zookeeper.log`, 3);
+    const { window } = await correlateAt(folder, `${LEADER}/zookeeper.log`, 3);
     assert.equal(window.reason, '10 s before: tickTime 2000 × syncLimit 5');
   });
 
@@ -53,7 +53,7 @@ describe('the incident of the notes, from the timeout at 10:32:31.666', () => {
       '2023-10-24T10:32:31,690 [myid:] - WARN  [QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled):Follower@100] - Exception when following the leader\n' +
         'java.net.SocketException: Connection reset\n',
     );
-    const { window } = await askAt(folder, `${LEARNER}/zookeeper.log`, 0);
+    const { window } = await correlateAt(folder, `${LEARNER}/zookeeper.log`, 0);
     assert.match(
       window.reason,
       /^10 s before: .* syncLimit 5, assuming a timeout closed the connection; extended to 42\.7 s for TCP retransmissions on …:2888 → …:41168$/,

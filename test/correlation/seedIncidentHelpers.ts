@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Correlation, Hit } from '../../server/src/protocol/correlation.ts';
-import { askAt } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { correlateAt } from '../support/workspace.ts';
 
 export const LEADER = 'dogfood-idc-elf-19-43';
 export const LEARNER = 'dogfood-idc-elf-19-41';
@@ -39,7 +39,7 @@ export function incident(): LogFolder {
 
 /** Correlates from the incident's second timeout. */
 export async function answerOf(folder: LogFolder): Promise<Correlation> {
-  const answer = await askAt(folder, `${LEADER}/zookeeper.log`, 3);
+  const answer = await correlateAt(folder, `${LEADER}/zookeeper.log`, 3);
   assert.equal(answer.pivot.instant, Date.parse('2023-10-24T02:32:31.666Z'));
   assert.equal(
     answer.window.reason,

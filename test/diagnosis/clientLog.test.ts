@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { FIRST, goLog, javaConnects, kafkaLog, laidOut, serversWithSessions } from '../support/clientLogs.ts';
+import {
+  FIRST_SESSION,
+  goLog,
+  javaConnects,
+  kafkaLog,
+  logWriter,
+  serversWithSessions,
+} from '../support/clientLogs.ts';
 import { checkDiagnosis, diagnose, type Files } from '../support/diagnosis.ts';
 
 const app = (...lines: readonly string[]): Files => ({
@@ -13,7 +20,7 @@ const tries = (time: string, server = 'zk1/10.0.0.1:2181'): string =>
 const fails = (time: string, exception: string, id = '0x0'): string =>
   `${time} Session ${id} for server null, unexpected error, closing socket connection and attempting reconnect\n${exception}`;
 
-const timesOut = (time: string, ms: number, id = FIRST): string =>
+const timesOut = (time: string, ms: number, id = FIRST_SESSION): string =>
   `${time} Client session timed out, have not heard from server in ${ms}ms for sessionid ${id}, closing socket connection and attempting reconnect`;
 
 const REFUSED = 'java.net.ConnectException: Connection refused';
@@ -58,7 +65,7 @@ describe("a client's log alone: attempts to connect", () => {
           tries('10:01:00'),
           fails('10:01:00', REFUSED),
           tries('10:01:01'),
-          `10:01:01 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST}, negotiated timeout = 18000`,
+          `10:01:01 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST_SESSION}, negotiated timeout = 18000`,
         ),
       ),
       /connected only after failed attempts/,
@@ -104,7 +111,9 @@ describe("a client's log alone: attempts to connect", () => {
       command: /^echo srvr \| nc 10\.0\.0\.1 2181$/,
     });
     assert.deepEqual(await causesOf(app(closes('0x0'))), ['unknown/client-handshake']);
-    assert.deepEqual(await causesOf(app(javaConnects('10:01:00'), closes(FIRST))), ['unknown/client-lost']);
+    assert.deepEqual(await causesOf(app(javaConnects('10:01:00'), closes(FIRST_SESSION))), [
+      'unknown/client-lost',
+    ]);
   });
 
   it('distinguishes a connection that is not made from one that gets no answer', async () => {
@@ -189,8 +198,8 @@ describe("a client's log alone: lost connections", () => {
     const timeout = (word: string, except: string): Files =>
       app(
         javaConnects('10:01:00'),
-        `10:01:20 Session ${FIRST} for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a ${except}.
-org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed out, have not heard from server in 8004ms for session id ${FIRST}`,
+        `10:01:20 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a ${except}.
+org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed out, have not heard from server in 8004ms for session id ${FIRST_SESSION}`,
       );
     const both = 'SessionExpiredException or SessionTimeoutException';
     assert.match(
@@ -202,7 +211,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed ou
   });
 
   it('quotes the reason for which ClickHouse ended its session', async () => {
-    const log = laidOut(
+    const log = logWriter(
       (time, fraction, text) => `2026.03.02 ${time}.${fraction}000 [ 7 ] {} <Error> ZooKeeperClient: ${text}`,
     );
     const words = await wordsOf({
@@ -232,8 +241,8 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed ou
       app(
         "10:01:00 SASL configuration failed: javax.security.auth.login.LoginException: No JAAS configuration section named 'Client' was found. Will continue connection to Zookeeper server without SASL authentication, if Zookeeper server allows it.",
         javaConnects('10:01:00'),
-        `10:02:00 An exception was thrown while closing send thread for session ${FIRST}.
-EndOfStreamException: Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket`,
+        `10:02:00 An exception was thrown while closing send thread for session ${FIRST_SESSION}.
+EndOfStreamException: Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`,
       ),
     );
     assert.deepEqual(problems, []);

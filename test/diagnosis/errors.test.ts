@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { FIRST, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
+import { FIRST_SESSION, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -186,7 +186,7 @@ describe('the wording of older versions', () => {
     `10:01:${second} WARN NIOServerCnxn: Exception causing close of session ${session}: Len error ${bytes}`;
 
   it('shows an oversized request', () =>
-    checkDiagnosis('packet-too-large/request', ensemble({ 1: [closes(10, FIRST, 1_500_000)] }), {
+    checkDiagnosis('packet-too-large/request', ensemble({ 1: [closes(10, FIRST_SESSION, 1_500_000)] }), {
       certainty: 'proven',
       words: /1500000 bytes/,
       evidence: /Len error/,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { knownBugs } from '../../server/src/diagnosis/bugs/index.ts';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
-import { FIRST, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
+import { FIRST_SESSION, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -163,7 +163,7 @@ const movedServer = (ip: string): Scenario =>
     javaConnects('10:01:00'),
     ...['10', '20', '30'].flatMap((second) => [
       `10:01:${second} Opening socket connection to server zk1/10.0.0.1:2181.`,
-      `10:01:${second}.500 Session ${FIRST} for server zk1/10.0.0.1:2181, unexpected error, closing socket connection and attempting reconnect\njava.net.NoRouteToHostException: No route to host`,
+      `10:01:${second}.500 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, unexpected error, closing socket connection and attempting reconnect\njava.net.NoRouteToHostException: No route to host`,
     ]),
     javaConnects('10:03:00', '0x200007a1b3d0001').replaceAll('10.0.0.1', ip),
   ]);
@@ -173,14 +173,14 @@ const manyWatches = client(
   [
     javaConnects('10:01:00'),
     ...RECONNECTS.flatMap((second) => [
-      `10:01:${second} Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST}, negotiated timeout = 6000`,
-      `10:01:${second}.010 Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket`,
+      `10:01:${second} Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST_SESSION}, negotiated timeout = 6000`,
+      `10:01:${second}.010 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`,
     ]),
   ],
   serversWithSessions({
     1: RECONNECTS.map(
       (second) =>
-        `10:01:${second}.005 WARN NIOServerCnxn: Exception causing close of session ${FIRST}: Len error 1400000`,
+        `10:01:${second}.005 WARN NIOServerCnxn: Exception causing close of session ${FIRST_SESSION}: Len error 1400000`,
     ),
   }),
 );

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
-import { FIRST, hbaseLog, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
+import { FIRST_SESSION, hbaseLog, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -402,7 +402,7 @@ describe('a slow server', () => {
     const { problems } = await diagnose({
       'hbase.log': hbaseLog(
         '10:01:00 We slept 43000ms instead of 3000ms',
-        `10:01:00 Client session timed out, have not heard from server in 51000ms for session id ${FIRST}`,
+        `10:01:00 Client session timed out, have not heard from server in 51000ms for session id ${FIRST_SESSION}`,
       ),
     });
     assert.deepEqual(
@@ -433,9 +433,9 @@ describe("another program's output", () => {
 });
 
 describe('a session', () => {
-  const EXPIRES = `10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST}, timeout of 6000ms exceeded`;
+  const EXPIRES = `10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`;
   const HANGS_UP = `10:02:00 WARN NIOServerCnxn: Unexpected exception
-EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.5.5:40100, session = ${FIRST}`;
+EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.5.5:40100, session = ${FIRST_SESSION}`;
 
   it("rates a client exit as possible if a server's log is missing", () =>
     checkDiagnosisOfSession(
@@ -453,11 +453,11 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
   /** A client whose log does not show its own address. */
   const closed = (time: string): string => `${time} Opening socket connection to server zk2/10.0.0.2:2181.
 ${time} Socket connection established to zk2/10.0.0.2:2181, initiating session
-${time}.010 Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket, closing socket connection and attempting reconnect`;
+${time}.010 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket, closing socket connection and attempting reconnect`;
   const client = {
     'app/app.log': kafkaLog(
-      `10:01:00.040 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST}, negotiated timeout = 6000`,
-      `10:02:00 Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket, closing socket connection and attempting reconnect`,
+      `10:01:00.040 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST_SESSION}, negotiated timeout = 6000`,
+      `10:02:00 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket, closing socket connection and attempting reconnect`,
       closed('10:02:01'),
       closed('10:02:02'),
     ),
@@ -495,10 +495,10 @@ ${time}.010 Unable to read additional data from server sessionid ${FIRST}, likel
         3: [looks, leads('10:02:20', 2)],
       }),
       'app/app.log': kafkaLog(
-        `10:01:00.040 Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST}, negotiated timeout = 6000`,
-        `10:02:04 Client session timed out, have not heard from server in 4002ms for session id ${FIRST}`,
+        `10:01:00.040 Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
+        `10:02:04 Client session timed out, have not heard from server in 4002ms for session id ${FIRST_SESSION}`,
         '10:02:05 Opening socket connection to server zk3/10.0.0.3:2181.',
-        `10:02:07 Client session timed out, have not heard from server in 2001ms for session id ${FIRST}`,
+        `10:02:07 Client session timed out, have not heard from server in 2001ms for session id ${FIRST_SESSION}`,
       ),
     });
   });

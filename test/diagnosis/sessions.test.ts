@@ -3,7 +3,13 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { SessionAnswer } from '../../server/src/protocol/session.ts';
-import { FIRST, gcLogUntil, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
+import {
+  FIRST_SESSION,
+  gcLogUntil,
+  javaConnects,
+  kafkaLog,
+  serversWithSessions,
+} from '../support/clientLogs.ts';
 import { diagnose, type Files, follows, leads } from '../support/diagnosis.ts';
 import { checkDiagnosisOfSession, checkNoDiagnosisOfSession } from '../support/sessionDiagnosis.ts';
 import { lens } from '../support/terminal.ts';
@@ -14,29 +20,29 @@ const dials = (time: string, myid: number): string =>
 const opens = (time: string, myid: number): string => `${dials(time, myid)}
 ${time} Socket connection established, initiating session, client: /10.0.5.5:4020${myid}, server: ${at(myid)}`;
 const resumes = (time: string, myid: number): string => `${opens(time, myid)}
-${time} Session establishment complete on server ${at(myid)}, session id = ${FIRST}, negotiated timeout = 6000`;
+${time} Session establishment complete on server ${at(myid)}, session id = ${FIRST_SESSION}, negotiated timeout = 6000`;
 const timesOut = (time: string, ms: number): string =>
-  `${time} Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST}`;
+  `${time} Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST_SESSION}`;
 const fails = (time: string, myid: number, exception: string): string =>
-  `${time} Session ${FIRST} for server ${at(myid)}, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.\n${exception}`;
+  `${time} Session ${FIRST_SESSION} for server ${at(myid)}, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.\n${exception}`;
 const isClosed = (time: string, myid: number): string =>
   fails(
     time,
     myid,
-    `EndOfStreamException: Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket`,
+    `EndOfStreamException: Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`,
   );
 const isRefused = (time: string, myid: number): string =>
   `${dials(time, myid)}\n${fails(time, myid, 'java.net.ConnectException: Connection refused')}`;
 const learnsOfExpiry = (time: string): string => `${opens(time, 2)}
-${time} Unable to reconnect to ZooKeeper service, session ${FIRST} has expired`;
+${time} Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`;
 const client = (...lines: string[]): Files => ({
   'app/app.log': kafkaLog(javaConnects('10:01:00'), ...lines),
 });
 
-const EXPIRES = `10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST}, timeout of 6000ms exceeded`;
-const REFUSES = `10:02:21 INFO ZooKeeperServer: Invalid session ${FIRST} for client /10.0.5.5:40202, probably expired`;
+const EXPIRES = `10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`;
+const REFUSES = `10:02:21 INFO ZooKeeperServer: Invalid session ${FIRST_SESSION} for client /10.0.5.5:40202, probably expired`;
 const HANGS_UP = `10:02:00 WARN NIOServerCnxn: Unexpected exception
-EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.5.5:40100, session = ${FIRST}`;
+EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.5.5:40100, session = ${FIRST_SESSION}`;
 const healthy = serversWithSessions();
 const expired = serversWithSessions({ 2: [REFUSES], 3: [EXPIRES] });
 const wokeLate = { ...expired, ...client(timesOut('10:02:20.010', 20_500), learnsOfExpiry('10:02:21')) };
@@ -164,7 +170,7 @@ describe("in the servers' logs alone", () => {
     checkNoDiagnosisOfSession('client-silent/session', killed));
 
   const submits = (time: string): string =>
-    `${time} INFO QuorumZooKeeperServer: Submitting global closeSession request for session ${FIRST}`;
+    `${time} INFO QuorumZooKeeperServer: Submitting global closeSession request for session ${FIRST_SESSION}`;
 
   it('a close without an expiry is clean', () =>
     checkDiagnosisOfSession('closed-in-order/by-client', serversWithSessions({ 1: [submits('10:02:00')] }), {
@@ -178,7 +184,7 @@ describe("in the servers' logs alone", () => {
   it('a close after an expiry is not clean', () =>
     checkNoDiagnosisOfSession('closed-in-order/by-client', {
       ...serversWithSessions({ 3: [EXPIRES, submits('10:02:06.001')] }),
-      ...client(timesOut('10:02:20', 20_500), `10:02:21 Session: ${FIRST} closed`),
+      ...client(timesOut('10:02:20', 20_500), `10:02:21 Session: ${FIRST_SESSION} closed`),
     }));
 });
 
@@ -261,7 +267,7 @@ describe('a rejected client', () => {
   it('sent an oversized request', () =>
     checkDiagnosisOfSession(
       'packet-too-large/session-request',
-      { ...lenError(FIRST), ...dropped },
+      { ...lenError(FIRST_SESSION), ...dropped },
       { certainty: 'proven', outcome: 'survived', words: /2000000 bytes/, evidence: /Len error/ },
     ));
 
@@ -269,9 +275,9 @@ describe('a rejected client', () => {
     checkDiagnosisOfSession(
       'packet-too-large/session-request',
       {
-        ...lenError(FIRST),
+        ...lenError(FIRST_SESSION),
         'zk-2/zookeeper.log':
-          serversWithSessions({ 2: [`10:02:01 INFO Learner: Revalidating client: ${FIRST}`] })[
+          serversWithSessions({ 2: [`10:02:01 INFO Learner: Revalidating client: ${FIRST_SESSION}`] })[
             'zk-2/zookeeper.log'
           ] ?? '',
       },

@@ -4,7 +4,7 @@ import type { ClocksAnswer, NodeClock } from '../../server/src/protocol/clocks.t
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type SimulatedClock, shifted } from '../support/shiftedLog.ts';
+import { type SimulatedClock, shiftTimestamps } from '../support/shiftedLog.ts';
 
 /** Answers `clocks` for logs whose timestamps are shifted as `shifts` describes for each folder. */
 export async function clocksOf(
@@ -16,7 +16,7 @@ export async function clocksOf(
     Object.fromEntries(
       Object.entries(files).map(([path, text]) => {
         const isLog = /\.log/.test(path);
-        return [path, isLog ? shifted(text, shifts[path.split('/')[0]!] ?? {}) : text];
+        return [path, isLog ? shiftTimestamps(text, shifts[path.split('/')[0]!] ?? {}) : text];
       }),
     ),
   );

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { evidence } from '../../server/src/features/correlate/evidence.ts';
-import { around, type AroundOptions } from '../support/around.ts';
+import { correlateAround, type AroundOptions } from '../support/checkAround.ts';
 
 const LOGS = `
 // zookeeper: node9/zookeeper.log
@@ -27,7 +27,7 @@ async function checkEvidence(
   text = LOGS,
   query = QUERY,
 ): Promise<void> {
-  const { answer, folder } = await around(text, query);
+  const { answer, folder } = await correlateAround(text, query);
   const found = evidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
   assert.equal(`\n${found}`, expected);
 }
@@ -94,7 +94,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
     ));
 
   it('lists only the key lines in Markdown, in time order, if they are known', async () => {
-    const { answer, folder } = await around(LOGS, QUERY);
+    const { answer, folder } = await correlateAround(LOGS, QUERY);
     const line = { uri: folder.uri('node8/zookeeper.log'), line: 1, text: '******* GOODBYE ********' };
     const proof = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
     const title = 'server 8 timed out waiting for server 9';
@@ -136,7 +136,7 @@ a torn<|> line
     ));
 
   it('names the server and role of each log, and escapes control characters', async () => {
-    const { answer, folder } = await around(LOGS, QUERY);
+    const { answer, folder } = await correlateAround(LOGS, QUERY);
     const member = {
       myid: 8,
       name: 'node8',

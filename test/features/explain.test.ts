@@ -69,7 +69,7 @@ describe('explaining a text', () => {
   });
 
   it('works for an assistant that has no logs', async () => {
-    const assistant = await Assistant.asks([new LogFolder().path]);
+    const assistant = await Assistant.start([new LogFolder().path]);
     const { text } = await assistant.call('incidents', { text: REFUSED });
     await assistant.close();
     assert.match(text, /refused the connection[^]*text:2/);

@@ -3,9 +3,9 @@ import { describe, it } from 'node:test';
 import { card, correlateLink, escapeMarkdown, inlineCode } from '../../server/src/features/text/markdown.ts';
 import { visibleText } from '../../server/src/protocol/visibleText.ts';
 import { HIDDEN, HOSTILE, HOSTILE_LINES } from '../support/hostileText.mjs';
-import { hovers, LINK } from '../support/hover.ts';
+import { hoverProvider, LINK } from '../support/hover.ts';
 import { gcLog } from '../support/lines.ts';
-import { assertHarmless, htmlOf, shown } from '../support/markdown.ts';
+import { assertHarmless, htmlOf, visibleLines } from '../support/markdown.ts';
 
 /** Normalises a text for comparison: control characters and runs of spaces become one space. */
 const normalised = (text: string): string =>
@@ -15,7 +15,7 @@ const normalised = (text: string): string =>
     .replace(/ +/g, ' ')
     .trim();
 
-const normalisedMarkdown = (markdown: string): string => normalised(shown(markdown).join('\n'));
+const normalisedMarkdown = (markdown: string): string => normalised(visibleLines(markdown).join('\n'));
 
 describe('log text in Markdown', () => {
   it('is shown literally', () => {
@@ -93,7 +93,7 @@ tcp,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.1:1,Hostname=a,Process=cmd:java;pid:1;f
     it(`are harmless with hostile text in ${place}`, async () => {
       const harmless = linesOf('10.0.0.1:1').repeat(100);
       const log = harmless + HOSTILE_LINES.map(linesOf).join('');
-      const at = await hovers(new Map([['node9/some.log', log]]), 'node9/some.log');
+      const at = await hoverProvider(new Map([['node9/some.log', log]]), 'node9/some.log');
       const seen = new Set<string>();
       for (const [line, { length }] of log.split('\n').entries()) {
         if (line < harmless.split('\n').length) continue;
@@ -111,14 +111,14 @@ tcp,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.1:1,Hostname=a,Process=cmd:java;pid:1;f
         ['node9/zookeeper.log', '2023-10-24 10:32:31,666 [myid:9] - WARN  [main:QuorumPeer@1000] - x\n'],
         [`node9/${text}`, gcLog('2023-10-24T10:32:31.666+0800')],
       ]);
-      const hoverText = (await hovers(files, 'node9/zookeeper.log'))(0, 0)!;
+      const hoverText = (await hoverProvider(files, 'node9/zookeeper.log'))(0, 0)!;
       assertHarmless(hoverText, [`${LINK}?0`]);
       assert.ok(normalisedMarkdown(hoverText).includes(normalised(text)), 'it is named');
       const zones = [
         { pattern: text, value: 'UTC' },
         { pattern: '*', value: 'UTC' },
       ];
-      assertHarmless((await hovers(files, 'node9/zookeeper.log', { zones }))(0, 0)!, [`${LINK}?0`]);
+      assertHarmless((await hoverProvider(files, 'node9/zookeeper.log', { zones }))(0, 0)!, [`${LINK}?0`]);
     }
   });
 });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { type Card, renderCard, type PopupRow } from '../../server/src/features/hover/popup.ts';
-import { shown } from '../support/markdown.ts';
+import { visibleLines } from '../support/markdown.ts';
 
-const inPopup = (card: Card): string[] => shown(renderCard(card, { copyLink: String }));
+const inPopup = (card: Card): string[] => visibleLines(renderCard(card, { copyLink: String }));
 const rows = (count: number, value: string): PopupRow[] =>
   Array.from({ length: count }, (_, at) => [`Field ${at}`, value]);
 const FULL_LINE = 'word '.repeat(16).trim();
@@ -11,7 +11,7 @@ const FULL_LINE = 'word '.repeat(16).trim();
 describe("a hover in VS Code's popup", () => {
   it('is unchanged if it fits', () => {
     const card: Card = { title: 'Title', rows: [...rows(3, 'x'), ['Extra', 'y', 'optional']] };
-    assert.deepEqual(inPopup(card), shown(renderCard(card, undefined)));
+    assert.deepEqual(inPopup(card), visibleLines(renderCard(card, undefined)));
   });
 
   it('drops optional rows and notes first', () => {
@@ -41,6 +41,9 @@ describe("a hover in VS Code's popup", () => {
   });
 
   it('is complete in other editors', () => {
-    assert.equal(shown(renderCard({ title: 'Title', rows: rows(30, FULL_LINE) }, undefined)).length, 31);
+    assert.equal(
+      visibleLines(renderCard({ title: 'Title', rows: rows(30, FULL_LINE) }, undefined)).length,
+      31,
+    );
   });
 });

@@ -14,7 +14,7 @@ import type { Dialect } from '../../server/src/log/format.ts';
 import { formats, type Format, grammarOf, root, tokenise } from '../grammar/grammars.ts';
 import { lineSource } from '../support/hover.ts';
 import { headOf } from '../support/section.ts';
-import { expressionsIn, fastGrowing, isSlow } from '../support/steps.ts';
+import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 interface Manifest {
   readonly contributes: {
@@ -350,7 +350,7 @@ describe('a hostile line', () => {
           for (const run of runs) colour(run, columns);
         };
         assert.deepEqual(expressionsIn(() => colourAll(100)).filter(isSlow), []);
-        assert.deepEqual(fastGrowing(colourAll, { lengths: [4_000, 16_000] }), [], prefix);
+        assert.deepEqual(findSuperlinear(colourAll, { lengths: [4_000, 16_000] }), [], prefix);
       }
     });
 

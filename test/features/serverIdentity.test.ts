@@ -3,9 +3,9 @@ import { describe, it } from 'node:test';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 
-async function answerOf(folder: PackedFolder): Promise<NodesAnswer> {
+async function answerOf(folder: ArchiveFolder): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
   return nodes(await workspace.snapshot());
@@ -25,8 +25,8 @@ describe('the address in the name of the main thread', () => {
     it(`is ${addresses[0] ?? 'none'} for ${printed}`, async () => {
       const thread = `QuorumPeer[myid=4](plain=${printed}:2181)(secure=disabled)`;
       const line = `2023-10-25 06:00:10,000 [myid:4] - INFO  [${thread}:QuorumPeer@1129] - LOOKING\n`;
-      const folder = new PackedFolder();
-      folder.put('zookeeper.log', Buffer.from(line.repeat(2)));
+      const folder = new ArchiveFolder();
+      folder.write('zookeeper.log', Buffer.from(line.repeat(2)));
       const { nodes: all } = await answerOf(folder);
       assert.deepEqual(
         all.map((node) => [node.myid, node.addresses]),

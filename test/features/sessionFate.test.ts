@@ -48,7 +48,7 @@ describe('the fate of a session in its hover', () => {
 
   it('doubts an expiry by a leader that was about to step down', async () => {
     const alone = { [NINE]: sessionLogs[NINE] };
-    assert.equal(await fate(ids.livesOn, alone), 'Created 10:30:12 · possibly expired 10:40:10');
+    assert.equal(await fate(ids.falselyExpired, alone), 'Created 10:30:12 · possibly expired 10:40:10');
   });
 
   it('has dates for days other than that of the hovered line', async () => {

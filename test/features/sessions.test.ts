@@ -100,7 +100,7 @@ describe('a session in the logs', () => {
   });
 
   it('is not ended by an expiry that a deposed leader logged', () => {
-    assert.deepEqual(lifeOf(ids.livesOn), [
+    assert.deepEqual(lifeOf(ids.falselyExpired), [
       '10:30:12.000 9 created on server 9',
       '10:40:10.000 9 expired by server 9 (timeout 6000 ms) | certain: server 8 had already been leader of epoch 274 for 6.1 s; this server only stepped down 0.1 s later, so the expiry was never committed',
       '10:41:00.000 8 closed by the client on server 8',
@@ -109,7 +109,7 @@ describe('a session in the logs', () => {
 
   it('has an uncertain expiry if only the log of that leader is available', async () => {
     const alone = await lookupOf({ 'node9/zookeeper.log': sessionLogs['node9/zookeeper.log'] });
-    assert.deepEqual(lifeOf(ids.livesOn, alone).slice(1), [
+    assert.deepEqual(lifeOf(ids.falselyExpired, alone).slice(1), [
       '10:40:10.000 9 expired by server 9 (timeout 6000 ms) | perhaps: this server lost leadership 0.1 s later, so the expiry may never have been committed',
     ]);
     assert.deepEqual(
@@ -137,7 +137,7 @@ describe('a session in the logs', () => {
     const [first, other] = ['0x3008ee1681708b1', '0x3018ee1681608b1'];
     const text = sessionLogs['node9/zookeeper.log']
       .replaceAll(ids.closed, first)
-      .replaceAll(ids.livesOn, other);
+      .replaceAll(ids.falselyExpired, other);
     const colliding = await lookupOf({ 'node9/zookeeper.log': text });
     assert.deepEqual(inLogs(first, colliding).sharesHashWith, [other]);
     assert.deepEqual(inLogs(ids.expired, colliding).sharesHashWith, []);
@@ -151,7 +151,7 @@ describe('the sessions in the logs', () => {
     const listed = await sessions({}, all);
     assert.deepEqual(
       listed.sessions.map(({ id }) => id),
-      [ids.foreign, ids.closed, ids.expired, ids.second, ids.livesOn],
+      [ids.foreign, ids.closed, ids.expired, ids.second, ids.falselyExpired],
     );
     const filtered = await sessions({ query: ids.closed.slice(0, 12), limit: 1 }, all);
     assert.deepEqual(
@@ -163,7 +163,7 @@ describe('the sessions in the logs', () => {
   it('are found by a hex or decimal prefix, at the line where they were established', () => {
     const found = (query: string): [name: string, line: number][] =>
       sessionSymbols(query, all.catalogue).map(({ name, location }) => [name, location.range.start.line]);
-    assert.deepEqual(found(ids.livesOn.slice(0, 8)), [[ids.livesOn, 12]]);
+    assert.deepEqual(found(ids.falselyExpired.slice(0, 8)), [[ids.falselyExpired, 12]]);
     const decimal = BigInt(ids.second).toString();
     assert.deepEqual(found(decimal.slice(0, 17)), [[`${ids.second} (${decimal})`, 21]]);
     assert.deepEqual(found('error'), []);

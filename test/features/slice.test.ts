@@ -24,16 +24,16 @@ import {
   type SliceParams,
   type SliceState,
 } from '../../server/src/protocol/index.ts';
-import { type Client, connected, type Editor } from '../support/connected.ts';
 import { gcLog, uptimeGcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
 
 const clients: Client[] = [];
 after(() => {
   for (const client of clients) client.dispose();
 });
-async function editorWith(editor: Editor = {}): Promise<Client> {
-  const client = await connected(editor);
+async function editorWith(editor: EditorOptions = {}): Promise<Client> {
+  const client = await connectClient(editor);
   clients.push(client);
   return client;
 }

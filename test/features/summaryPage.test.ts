@@ -4,10 +4,10 @@ import { summaryPage } from '../../server/src/features/page/summaryPage.ts';
 import { htmlBody } from '../../server/src/features/render/html.ts';
 import { layoutIn } from '../../server/src/features/render/incidentBlocks.ts';
 import { diagnose, follows, runs, starts } from '../support/diagnosis.ts';
-import { clock, dropsOut, logsWith, noted } from '../support/recurringDropouts.ts';
+import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 
-const NOTES = { 'notes.md': noted(2_000, 'Upgrade', 'rpm -Uvh zookeeper.rpm') };
-const RESTART = [runs(clock(3_000)), starts(clock(3_002)), follows(clock(3_004))];
+const NOTES = { 'notes.md': notesWithCommand(2_000, 'Upgrade', 'rpm -Uvh zookeeper.rpm') };
+const RESTART = [runs(timeAt(3_000)), starts(timeAt(3_002)), follows(timeAt(3_004))];
 
 /** The headings of the summary page, with `▸` before what is collapsed. */
 async function headingsFor(lines: readonly string[]): Promise<string[]> {

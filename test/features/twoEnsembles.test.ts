@@ -14,11 +14,11 @@ import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline, timelineLine } from '../../server/src/features/timeline/timeline.ts';
 import { FileNames } from '../../server/src/workspace/fileNames.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
-import { workspaceOn } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 const snapshotOf = (folder: Pick<LogFolder, 'uri'>): Promise<Snapshot> =>
-  workspaceOn(folder, { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot();
+  createWorkspace(folder, { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot();
 
 describe('two recordings in one folder', () => {
   const NAMES = ['failedStarts', 'lateJoin'];

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Change } from '../../server/src/protocol/incidents.ts';
 import { diagnose, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
-import { clock, dropsOut, logsWith, noted } from '../support/recurringDropouts.ts';
+import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 
 const BEFORE = [400, 1_100, 1_500, 2_300, 2_900, 3_400];
-const notes = noted(3_600, 'Pinned the interrupts', 'systemctl restart irqbalance');
+const notes = notesWithCommand(3_600, 'Pinned the interrupts', 'systemctl restart irqbalance');
 
 async function changeWith(
   after: readonly number[],
@@ -31,7 +31,7 @@ describe('a change', () => {
   });
 
   it('is too early to judge if the logs, or the time asked about, end soon after it', async () => {
-    for (const change of [await changeWith([], 3_900), await changeWith([], 7_200, '--to', clock(3_900))])
+    for (const change of [await changeWith([], 3_900), await changeWith([], 7_200, '--to', timeAt(3_900))])
       assert.deepEqual(
         [change?.verdict, change?.verdictWords],
         ['too-early', 'Too early to tell: none in 5 min since. Wait at least another 23 min.'],
@@ -58,7 +58,7 @@ describe('a change', () => {
   it('is judged only up to the next one', async () => {
     const files = {
       ...logsWith([...BEFORE, 4_000, 4_700].map(dropsOut), 9_000),
-      'notes.md': notes + noted(4_800, 'Cable', 'sysctl -w a=1'),
+      'notes.md': notes + notesWithCommand(4_800, 'Cable', 'sysctl -w a=1'),
     };
     const { changes = [] } = await diagnose(files);
     assert.deepEqual(
@@ -71,7 +71,7 @@ describe('a change', () => {
   });
 
   it('gets no credit if the server stays out of the quorum after it', async () => {
-    const looking = [3_590, 5_000, 7_100].map((seconds) => `${clock(seconds)} INFO QuorumPeer: LOOKING`);
+    const looking = [3_590, 5_000, 7_100].map((seconds) => `${timeAt(seconds)} INFO QuorumPeer: LOOKING`);
     const { changes } = await diagnose({
       ...logsWith([...BEFORE.map(dropsOut), ...looking], 7_200),
       'notes.md': notes,
@@ -92,11 +92,11 @@ describe('a change', () => {
 
   it('is not judged a success from excerpts', async () => {
     const lost = (seconds: number): string =>
-      `${clock(seconds)} WARN Follower: Exception when following the leader\n--`;
+      `${timeAt(seconds)} WARN Follower: Exception when following the leader\n--`;
     const log = serverLog(
       1,
       ...BEFORE.map(lost),
-      `${clock(30_000)} WARN NIOServerCnxn: Unexpected exception`,
+      `${timeAt(30_000)} WARN NIOServerCnxn: Unexpected exception`,
     );
     const { changes } = await diagnose({ 'zk-1/grep.log': log, 'notes.md': notes });
     assert.match(changes?.[0]?.verdictWords ?? '', /^Effect unknown: excerpts cannot show that it stopped/);
@@ -105,11 +105,11 @@ describe('a change', () => {
 
 describe('a restart', () => {
   const run = (seconds: number, syncLimit: number, heapMb: number): string =>
-    `${runs(clock(seconds - 2))}
-${starts(clock(seconds))}
-${clock(seconds)}.500 INFO QuorumPeer: syncLimit set to ${syncLimit}
-${clock(seconds)}.600 INFO Environment: Server environment:os.memory.max=${heapMb}MB
-${follows(clock(seconds + 2))}`;
+    `${runs(timeAt(seconds - 2))}
+${starts(timeAt(seconds))}
+${timeAt(seconds)}.500 INFO QuorumPeer: syncLimit set to ${syncLimit}
+${timeAt(seconds)}.600 INFO Environment: Server environment:os.memory.max=${heapMb}MB
+${follows(timeAt(seconds + 2))}`;
   const files = logsWith([run(600, 5, 990), run(1_200, 5, 981), run(1_800, 10, 1_980)], 3_600);
 
   it('with another setting or heap is a change', async () => {
@@ -123,7 +123,7 @@ ${follows(clock(seconds + 2))}`;
   it('that the notes record is planned, needs no advice and comes last', async () => {
     const { incidents, summary, changes } = await diagnose({
       ...files,
-      'notes.md': noted(1_799, 'More heap', 'systemctl restart zookeeper'),
+      'notes.md': notesWithCommand(1_799, 'More heap', 'systemctl restart zookeeper'),
     });
     assert.deepEqual(
       incidents.map(({ planned, cause }) => [planned?.line, cause.fix !== undefined]),
@@ -139,8 +139,8 @@ ${follows(clock(seconds + 2))}`;
 
   it('is not planned by a command for another service or host', async () => {
     for (const text of [
-      noted(1_799, 'A', 'systemctl restart irqbalance'),
-      noted(1_799, 'B', 'systemctl restart zookeeper', 'zk-2'),
+      notesWithCommand(1_799, 'A', 'systemctl restart irqbalance'),
+      notesWithCommand(1_799, 'B', 'systemctl restart zookeeper', 'zk-2'),
     ])
       assert.ok((await diagnose({ ...files, 'notes.md': text })).incidents.every(({ planned }) => !planned));
   });

@@ -4,7 +4,7 @@ import { commonPhase, regularIntervalMs } from '../../server/src/facts/recurring
 import type { Recurrence } from '../../server/src/protocol/incidents.ts';
 import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { clock, dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
+import { timeAt, dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
 import { lens } from '../support/terminal.ts';
 
 const TIMES = [410, 1_130, 1_420, 2_610, 3_050];
@@ -89,7 +89,7 @@ describe('what the occurrences have in common', () => {
 
   it('is a snapshot, whatever its words', async () => {
     const lines = TIMES.flatMap((seconds) => [
-      `${clock(seconds - 12)} INFO FileTxnSnapLog: Snapshotting: 0x10000${seconds} to /data/version-2/snapshot.10000${seconds}`,
+      `${timeAt(seconds - 12)} INFO FileTxnSnapLog: Snapshotting: 0x10000${seconds} to /data/version-2/snapshot.10000${seconds}`,
       dropsOut(seconds),
     ]);
     const { inCommon } = await recurrenceIn(logsWith(lines, 3_600));
@@ -98,7 +98,7 @@ describe('what the occurrences have in common', () => {
 
   it('is a slow ping', async () => {
     const lines = TIMES.flatMap((seconds) => [
-      `${clock(seconds - 3)} WARN Follower: Follower ping() takes 468`,
+      `${timeAt(seconds - 3)} WARN Follower: Follower ping() takes 468`,
       dropsOut(seconds),
     ]);
     assert.match(
@@ -111,7 +111,7 @@ describe('what the occurrences have in common', () => {
     const samples = Array.from({ length: 1_800 }, (_, index) => {
       const seconds = 2 * index;
       const total = TIMES.filter((start) => start - 8 <= seconds).length;
-      const time = Date.parse(`2026-03-02T${clock(seconds)}Z`) / 1000;
+      const time = Date.parse(`2026-03-02T${timeAt(seconds)}Z`) / 1000;
       return `tcp,LocalAddr=10.0.0.1:40000,PeerAddr=10.0.0.3:2888,Hostname=zk-1,Process=java RetransTotal=${total} ${time}\n`;
     });
     const { inCommon } = await recurrenceIn({ ...dropouts, 'zk-1/metrics.txt': samples.join('') });
@@ -119,20 +119,20 @@ describe('what the occurrences have in common', () => {
   });
 
   it('is the follower, if it drops out under different leaders', async () => {
-    const looks = `${clock(2_000)} INFO QuorumPeer: LOOKING`;
+    const looks = `${timeAt(2_000)} INFO QuorumPeer: LOOKING`;
     const log = (myid: number, ...lines: string[]): string =>
-      serverLog(myid, starts(clock(0)), ...lines, runs(clock(3_600)));
+      serverLog(myid, starts(timeAt(0)), ...lines, runs(timeAt(3_600)));
     const { recurrences } = await diagnose({
       'zk-1/zookeeper.log': log(
         1,
-        follows(clock(2)),
+        follows(timeAt(2)),
         ...TIMES.slice(0, 3).map(dropsOut),
         looks,
-        follows(clock(2_001)),
+        follows(timeAt(2_001)),
         ...TIMES.slice(3).map(dropsOut),
       ),
-      'zk-2/zookeeper.log': log(2, follows(clock(2)), looks, leads(clock(2_001), 2)),
-      'zk-3/zookeeper.log': log(3, leads(clock(2)), looks, follows(clock(2_001))),
+      'zk-2/zookeeper.log': log(2, follows(timeAt(2)), looks, leads(timeAt(2_001), 2)),
+      'zk-3/zookeeper.log': log(3, leads(timeAt(2)), looks, follows(timeAt(2_001))),
     });
     assert.match(
       recurrences[0]?.inCommon[0]?.words ?? '',
@@ -157,7 +157,7 @@ describe('GC', () => {
   const gcLog = (until: number, longAt = -1): string =>
     Array.from({ length: until / 5 }, (_, index) => {
       const ms = index * 5 === longAt ? '3000.000' : '12.000';
-      return `[2026-03-02T${clock(index * 5)}.500+0000][${index * 5}.500s][info][gc] GC(${index}) Pause Young (Normal) (G1 Evacuation Pause) 90M->20M(256M) ${ms}ms\n`;
+      return `[2026-03-02T${timeAt(index * 5)}.500+0000][${index * 5}.500s][info][gc] GC(${index}) Pause Young (Normal) (G1 Evacuation Pause) 90M->20M(256M) ${ms}ms\n`;
     }).join('');
   const ruledOut = async (text: string): Promise<string> =>
     (await recurrenceIn({ ...dropouts, 'zk-1/gc.log': text })).ruledOut.join('\n');

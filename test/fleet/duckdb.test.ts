@@ -9,9 +9,9 @@ import type { LogFile } from '../../server/src/files/logFile.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { seeded, randomInt } from '../log/random.ts';
-import { scopeOf } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
+import { scopeOf } from '../support/workspace.ts';
 import { type DuckDb, openDuckDb } from './openDuckDb.ts';
 
 const ROOT = join(import.meta.dirname, '../..');

@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import { formats } from '../../server/src/formats/index.ts';
 import type { Dialect, LogFormat } from '../../server/src/log/format.ts';
 import { dialectOf } from '../support/section.ts';
-import { expressionsIn, fastGrowing, isSlow } from '../support/steps.ts';
+import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 /**
  * A log may contain a line of any length, and the server reads all logs on one thread. A pattern that takes
@@ -268,7 +268,7 @@ describe('quadratic time', () => {
   it('is detected in string searches', () => {
     const search = (text: string): unknown => Array.from(text, (_, at) => text.indexOf('b', at));
     assert.deepEqual(
-      fastGrowing((length) => search('a'.repeat(length))),
+      findSuperlinear((length) => search('a'.repeat(length))),
       ['a search for b'],
     );
   });
@@ -279,7 +279,7 @@ describe('quadratic time', () => {
       for (const character of text) for (const other of text) if (character === other) same++;
       return same;
     };
-    const growing = fastGrowing((length) => pairs('a'.repeat(length)));
+    const growing = findSuperlinear((length) => pairs('a'.repeat(length)));
     assert.match(growing.join(), /^pairs at /);
   });
 });
@@ -303,7 +303,7 @@ for (const format of FORMATS) {
         const readAll = (length: number): void => {
           for (const read of lines) read(length);
         };
-        assert.deepEqual(fastGrowing(readAll, { lengths: [4_000, 16_000] }), []);
+        assert.deepEqual(findSuperlinear(readAll, { lengths: [4_000, 16_000] }), []);
       });
     }
   });

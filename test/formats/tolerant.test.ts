@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { tokenAt } from '../../server/src/features/document/view.ts';
 import { detectAny } from '../../server/src/formats/detect.ts';
-import { damaged, type DamageName, DAMAGES } from '../support/damage.ts';
+import { applyDamage, type DamageName, DAMAGES } from '../support/damage.ts';
 import { diagnose, serverLog } from '../support/diagnosis.ts';
 import { lineSource } from '../support/hover.ts';
 
@@ -27,16 +27,16 @@ async function causesIn(text: string, name = 'paste.txt'): Promise<string[]> {
 describe('a paste', () => {
   for (const name of Object.keys(DAMAGES) as DamageName[])
     it(`is diagnosed with ${name}`, async () =>
-      assert.deepEqual(await causesIn(damaged(DISK_FULL, name)), ['disk/full']));
+      assert.deepEqual(await causesIn(applyDamage(DISK_FULL, name)), ['disk/full']));
 
   it('is diagnosed below a line of mntr or zoo.cfg', async () => {
     for (const above of ['zk_server_state\tleader', 'tickTime=2000'])
-      assert.deepEqual(await causesIn(`${above}\n${damaged(DISK_FULL, 'no timestamps')}`), ['disk/full']);
+      assert.deepEqual(await causesIn(`${above}\n${applyDamage(DISK_FULL, 'no timestamps')}`), ['disk/full']);
   });
 
   it('is diagnosed on one line, and in a Markdown fence without a date', async () => {
     assert.deepEqual(await causesIn(DISK_FULL.replace(/\n\t?/g, ' ')), ['disk/full']);
-    const notes = `# It stopped\n\n\`\`\`\n${damaged(DISK_FULL, 'no timestamps')}\`\`\`\n`;
+    const notes = `# It stopped\n\n\`\`\`\n${applyDamage(DISK_FULL, 'no timestamps')}\`\`\`\n`;
     const { problems } = await diagnose({ 'notes.md': notes }, ['notes.md']);
     assert.deepEqual(
       problems.map(({ cause }) => [cause.id, cause.at?.line]),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
 import { dialectOf, headOf, sectionOf, stampsOf } from '../support/section.ts';
-import { expressionsIn, fastGrowing, isSlow } from '../support/steps.ts';
+import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 const CREATE =
   '2023-10-24 10:32:31,666 INFO audit.Log4jAuditLogger: session=0x2001776d0d90000\tuser=10.255.0.96,kafka\tip=10.255.0.96\toperation=create\tznode=/zbs/a=b c\tznode_type=persistent\tresult=success';
@@ -198,7 +198,7 @@ describe('lines of megabytes', () => {
 
     it(`${name}: takes no more than linear time`, () => {
       assert.deepEqual(expressionsIn(() => read(100)).filter(isSlow), []);
-      assert.deepEqual(fastGrowing(read, { lengths: [4_000, 16_000] }), []);
+      assert.deepEqual(findSuperlinear(read, { lengths: [4_000, 16_000] }), []);
     });
   }
 });

@@ -8,7 +8,7 @@ import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
 import type { SearchText } from '../../server/src/log/catalogue.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
-import { expressionsIn, fastGrowing, isSlow } from '../support/steps.ts';
+import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 const HEAD = '2023-10-24T10:32:31,666 [myid:] - ';
 const dialect = dialectOf(zookeeper, `${HEAD}INFO  [main:QuorumPeer@1] - x`);
@@ -929,7 +929,7 @@ describe('templates', () => {
         for (const className of classes) classify(className, message);
       };
       assert.deepEqual(expressionsIn(() => work(100)).filter(isSlow), []);
-      assert.deepEqual(fastGrowing(work), [], make(100));
+      assert.deepEqual(findSuperlinear(work), [], make(100));
     }
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
 import { INITIAL, type IGrammar } from 'vscode-textmate';
-import { fastGrowing } from '../support/steps.ts';
+import { findSuperlinear } from '../support/steps.ts';
 import { CountedEngine } from './countedEngine.ts';
 import { engineCode, formats, grammarOf, type Format } from './grammars.ts';
 
@@ -174,7 +174,7 @@ for (const format of formats) {
               assert.ok(tokens.at(-1)!.endIndex >= line.length, `${name}: tokenised to its end`);
             };
             assert.deepEqual(
-              fastGrowing(read, { count, lengths: [1_000, 4_000, 16_000] }),
+              findSuperlinear(read, { count, lengths: [1_000, 4_000, 16_000] }),
               [],
               `${name} ${suffix}`,
             );

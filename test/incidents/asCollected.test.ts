@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { between, type Collect, folderOf, incidentsIn, instantOf } from '../support/asCollected.ts';
+import { between, type RecordFilter, collectLogs, incidentsIn, instantOf } from '../support/partialLogs.ts';
 import { lens } from '../support/terminal.ts';
 
 it('a server without a log is not blamed when the leader resumes or is cut off', async () => {
@@ -21,7 +21,7 @@ it('a server without a log is not blamed when the leader resumes or is cut off',
 });
 
 it('a leader that does not log when it serves (up to 3.5.9) serves once it has a quorum', async () => {
-  const titles = async (...steps: Collect[]): Promise<string[]> =>
+  const titles = async (...steps: RecordFilter[]): Promise<string[]> =>
     (await incidentsIn('second', steps)).map(({ title }) => title);
   assert.deepEqual(
     await titles((records) => records.filter((record) => !record.includes('Peer state changed'))),
@@ -33,7 +33,7 @@ describe('the history of leaders', () => {
   const whoLed = async (from: string, to: string): Promise<string[]> => {
     const { out } = await lens([
       'nodes',
-      folderOf('first', [between(instantOf(from), instantOf(to))]),
+      collectLogs('first', [between(instantOf(from), instantOf(to))]),
       '--zone',
       'UTC',
     ]);

@@ -1,6 +1,6 @@
-import { checkAsCollected } from '../support/asCollected.ts';
+import { checkPartialLogs } from '../support/partialLogs.ts';
 
-checkAsCollected('3.4', [
+checkPartialLogs('3.4', [
   ['followers of 3.4 are frozen', '45:56', [2, 4], 20, 'Servers 2 and 4 probably paused or froze'],
   ['a frozen leader of 3.4 is killed', '46:59', [5], 30, 'Server 5 (leader) probably stopped responding for'],
   ['a follower of 3.4 is cut off', '47:35', [2], 35, 'Server 2 was probably cut off'],

@@ -1,6 +1,6 @@
-import { checkAsCollected } from '../support/asCollected.ts';
+import { checkPartialLogs } from '../support/partialLogs.ts';
 
-checkAsCollected('first', [
+checkPartialLogs('first', [
   [
     'two followers are frozen',
     '12:56',

@@ -1,6 +1,6 @@
-import { checkAsCollected } from '../support/asCollected.ts';
+import { checkPartialLogs } from '../support/partialLogs.ts';
 
-checkAsCollected('second', [
+checkPartialLogs('second', [
   ['the leader is killed', '24:55', [5], 40, 'Server 5 (leader) stopped or crashed'],
   [
     'the leader is killed while a follower is frozen',

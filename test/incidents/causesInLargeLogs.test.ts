@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { diagnose, ensemble, runs } from '../support/diagnosis.ts';
-import { padded } from '../support/padding.ts';
+import { padLogs } from '../support/padding.ts';
 
 const everySecond = (minute: string, from: number, count: number): string[] =>
   Array.from({ length: count }, (_, index) => runs(`10:${minute}:${String(from + index).padStart(2, '0')}`));
@@ -9,7 +9,7 @@ const everySecond = (minute: string, from: number, count: number): string[] =>
 describe('in the middle of large logs', () => {
   it('a clock that was set back is a problem', async () => {
     const files = ensemble({ 1: [...everySecond('02', 10, 20), ...everySecond('01', 30, 20)] });
-    const { problems } = await diagnose(padded(files, 6_000_000));
+    const { problems } = await diagnose(padLogs(files, 6_000_000));
     assert.deepEqual(
       problems.map(({ cause }) => cause.id),
       ['clock/step'],
@@ -20,7 +20,7 @@ describe('in the middle of large logs', () => {
     const files = ensemble({
       1: [...everySecond('02', 10, 20), runs('10:02:05'), ...everySecond('02', 30, 20)],
     });
-    assert.deepEqual((await diagnose(padded(files, 6_000_000))).problems, []);
+    assert.deepEqual((await diagnose(padLogs(files, 6_000_000))).problems, []);
   });
 
   it('a flood that exceeds the limit prevents a plain all-clear', async () => {

@@ -4,8 +4,8 @@ import { gzipSync } from 'node:zlib';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { isSlowToAnalyse, newestIncidents } from '../../server/src/features/incidents/newestIncidents.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
-import { workspaceOn } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 const START = Date.parse('2023-10-01T00:00:00+08:00');
 /** Minutes at which server 2 pauses and drops out. */
@@ -42,7 +42,7 @@ function minutes(from: number, to: number): string {
 }
 
 const snapshotOf = (files: Record<string, string | Uint8Array>): Promise<Snapshot> =>
-  workspaceOn(new LogFolder(files)).snapshot(undefined);
+  createWorkspace(new LogFolder(files)).snapshot(undefined);
 
 async function newestMinutes(snapshot: Snapshot, fromMinute: number): Promise<number[] | undefined> {
   const newest = await newestIncidents(snapshot, {}, minutes(fromMinute, 3_000).length);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { omissionText, Omissions } from '../../server/src/facts/omissions.ts';
-import { FIRST, javaConnects, kafkaLog } from '../support/clientLogs.ts';
+import { FIRST_SESSION, javaConnects, kafkaLog } from '../support/clientLogs.ts';
 import { diagnose, ensemble, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
@@ -107,13 +107,13 @@ it('a session with many disruptions says how many, and numbers the last ones', a
   const lines = Array.from({ length: 70 }, (_, index) => {
     const start = 600_000 + index * 60_000;
     return [
-      `${timeAfter(start)} Client session timed out, have not heard from server in 4001ms for session id ${FIRST}`,
-      `${timeAfter(start + 500)} Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST}, negotiated timeout = 6000`,
+      `${timeAfter(start)} Client session timed out, have not heard from server in 4001ms for session id ${FIRST_SESSION}`,
+      `${timeAfter(start + 500)} Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
     ].join('\n');
   });
   const folder = new LogFolder();
   folder.write('app/server.log', kafkaLog(javaConnects('10:01:00'), ...lines));
-  const { out } = await lens(['session', FIRST, folder.path, '--zone', 'UTC']);
+  const { out } = await lens(['session', FIRST_SESSION, folder.path, '--zone', 'UTC']);
   assert.match(
     out,
     /Incomplete: The session had 70 disruptions, the first at 2026-03-02 10:09:55\.999 UTC\./,

@@ -3,8 +3,8 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
-import { connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 import { lens } from '../support/terminal.ts';
 
 const RECORDED = join(import.meta.dirname, '../fixtures/cutAndFrozen');
@@ -48,7 +48,7 @@ it('the sample incident is explained by its GC pause, its packets and its transa
 it('an answer that is refreshed in an editor names no server twice', async () => {
   const folder = new LogFolder({});
   cpSync(join(import.meta.dirname, '../../samples/recorded/incident'), folder.path, { recursive: true });
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   const question = { uri: folder.uri('zk-5/zookeeper.log'), line: 285, provisional: false };
   const correlation = (await client.execute('logLens.correlate', question)) as Correlation;
   const renewed = await client.connection.sendRequest<Correlation>('logLens/members', { correlation });

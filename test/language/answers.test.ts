@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { hovers } from '../support/hover.ts';
+import { hoverProvider } from '../support/hover.ts';
 import { inChinese } from '../support/inChinese.ts';
 import { logLiteral } from '../support/logFolder.ts';
-import { shown } from '../support/markdown.ts';
+import { visibleLines } from '../support/markdown.ts';
 import { lens } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -23,11 +23,11 @@ async function runInChinese(...args: readonly string[]): Promise<string> {
 async function checkHover(text: string, expected: string): Promise<void> {
   const { files, cursor } = logLiteral(text);
   const { answer, missing } = await inChinese(async () => {
-    const at = await hovers(files, cursor!.name);
+    const at = await hoverProvider(files, cursor!.name);
     return at(cursor!.line, cursor!.character);
   });
   assert.deepEqual(missing, []);
-  assert.equal(`\n${shown(answer ?? '').join('\n')}`, expected);
+  assert.equal(`\n${visibleLines(answer ?? '').join('\n')}`, expected);
 }
 
 const line = (message: string): string => `

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { hasSecret, maskSecrets } from '../../server/src/log/secrets.ts';
-import { expressionsIn, fastGrowing, isSlow } from '../support/steps.ts';
+import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 /** The secret is between « and ». */
 const SECRETS: Readonly<Record<string, readonly string[]>> = {
@@ -202,7 +202,7 @@ describe('a secret', () => {
     assert.deepEqual(expressionsIn(() => maskSecrets(all)).filter(isSlow), []);
     for (const piece of ['a=', 'token=null,', 'password="', '://a:', 'digest a:'])
       assert.deepEqual(
-        fastGrowing((length) => maskSecrets(piece.repeat(length))),
+        findSuperlinear((length) => maskSecrets(piece.repeat(length))),
         [],
       );
   });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { AskAnswer } from '../../server/src/protocol/assistants.ts';
-import { connected } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 describe('logLens/ask', () => {
   it('answers assistants only from the logs in the workspace', async () => {
-    const client = await connected({
+    const client = await connectClient({
       folders: [new LogFolder(incident)],
       settings: { zones: { '*': '+08:00' } },
     });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { ClientCapabilities, Hover } from 'vscode-languageserver/node';
-import { type Client, connected } from '../support/connected.ts';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const clients: Client[] = [];
 after(() => {
@@ -16,8 +16,8 @@ const TEXT = zookeeperLine('10:32:31,666', 'Expiring session 0x2001776d0d90000, 
 /** Connects an editor with these capabilities and one open log. */
 async function editorWith(capabilities: ClientCapabilities, settings?: unknown) {
   const folder = new LogFolder({ [LOG]: TEXT, 'zk-1/gc.log': gcLog('2023-10-24T10:32:30.000+0800') });
-  const pulls = capabilities.workspace?.configuration === true;
-  const client = await connected({ folders: [folder], capabilities, settings, pulls });
+  const pullsSettings = capabilities.workspace?.configuration === true;
+  const client = await connectClient({ folders: [folder], capabilities, settings, pullsSettings });
   clients.push(client);
   const uri = folder.uri(LOG);
   await client.open(uri, TEXT);

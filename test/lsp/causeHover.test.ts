@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { it, type TestContext } from 'node:test';
 import type { Hover, MarkupContent } from 'vscode-languageserver/node';
-import { connected } from '../support/connected.ts';
 import { ensemble, type Files } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 /** Opens the log of server 1, and returns a function that hovers over a text on a line. */
 async function hoversIn(
@@ -11,7 +11,7 @@ async function hoversIn(
   context: TestContext,
 ): Promise<(line: number, part: string) => Promise<string>> {
   const [folder, text = ''] = [new LogFolder(files), files['zk-1/zookeeper.log']];
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   context.after(() => client.dispose());
   const uri = folder.uri('zk-1/zookeeper.log');
   await client.open(uri, text);

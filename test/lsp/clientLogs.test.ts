@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import type { Location } from 'vscode-languageserver/node';
-import { FIRST, goLog, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
-import { connected } from '../support/connected.ts';
+import { FIRST_SESSION, goLog, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 it("a decimal session id in an application's log has a hover and references", async () => {
   const text = goLog(
-    `10:01:00 Authenticated: id=${BigInt(FIRST)}, timeout=8000`,
-    `10:01:01 user session_id=${BigInt(FIRST)} logged in`,
+    `10:01:00 Authenticated: id=${BigInt(FIRST_SESSION)}, timeout=8000`,
+    `10:01:01 user session_id=${BigInt(FIRST_SESSION)} logged in`,
   );
   const folder = new LogFolder({
     ...serversWithSessions(),
     'gateway/app.log': text,
     'broker/server.log': kafkaLog(javaConnects('10:01:00')),
   });
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   try {
     const uri = folder.uri('gateway/app.log');
     await client.open(uri, text);
-    assert.match((await client.hover(uri, 0, 45)) ?? '', new RegExp(`Session ${FIRST}`));
+    assert.match((await client.hover(uri, 0, 45)) ?? '', new RegExp(`Session ${FIRST_SESSION}`));
     assert.equal(await client.hover(uri, 1, 45), undefined);
     const places = await client.connection.sendRequest<Location[]>('textDocument/references', {
       textDocument: { uri },

@@ -5,9 +5,9 @@ import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { Settled } from '../../server/src/protocol/methods.ts';
-import { connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shifted } from '../support/shiftedLog.ts';
+import { connectClient } from '../support/lspClient.ts';
+import { shiftTimestamps } from '../support/shiftedLog.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures/clocks');
 
@@ -17,7 +17,7 @@ const election = (): LogFolder =>
     Object.fromEntries(
       ['node2', 'node9', 'node3'].map((node) => {
         const text = readFileSync(join(FIXTURES, `${node}.log`), 'utf8');
-        return [`${node}/zookeeper.log`, shifted(text, { aheadMs: node === 'node3' ? 3_200 : 0 })];
+        return [`${node}/zookeeper.log`, shiftTimestamps(text, { aheadMs: node === 'node3' ? 3_200 : 0 })];
       }),
     ),
   );
@@ -28,7 +28,7 @@ const zones = { '*': '+08:00' };
  * Waits for the notification that a clock is wrong. The same notification may first announce that the servers
  * are known.
  */
-function clocksSettled({ connection }: Awaited<ReturnType<typeof connected>>): Promise<unknown> {
+function clocksSettled({ connection }: Awaited<ReturnType<typeof connectClient>>): Promise<unknown> {
   // The server's own timer does not keep the process alive.
   const alive = setInterval(() => undefined, 1_000);
   return new Promise((resolve) =>
@@ -39,7 +39,7 @@ function clocksSettled({ connection }: Awaited<ReturnType<typeof connected>>): P
 describe('logLens.clocks', () => {
   it('corrects a clock after the first correlation, and notifies the client to ask again', async () => {
     const folder = election();
-    const client = await connected({ folders: [folder], settings: { zones } });
+    const client = await connectClient({ folders: [folder], settings: { zones } });
     const renewal = clocksSettled(client);
     const offsetOfNode3 = async (): Promise<number | undefined> => {
       const params = { uri: folder.uri('node9/zookeeper.log'), line: 5, scope: 'workspace' };
@@ -54,7 +54,7 @@ describe('logLens.clocks', () => {
 
   it('with correction off, measures the skew after a correlation and reports it without subtracting it', async () => {
     const folder = election();
-    const client = await connected({ folders: [folder], settings: { zones, correctClocks: false } });
+    const client = await connectClient({ folders: [folder], settings: { zones, correctClocks: false } });
     const notified = clocksSettled(client);
     const ask = async (): Promise<Correlation> =>
       (await client.execute('logLens.correlate', {
@@ -86,7 +86,7 @@ describe('logLens.clocks', () => {
 
   it('returns skews and configured offsets, and a correlation has no note once the offset is right', async () => {
     const folder = election();
-    const client = await connected({
+    const client = await connectClient({
       folders: [folder],
       settings: { zones, clockOffsets: { node3: '+3200ms' } },
     });

@@ -10,8 +10,8 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { bundle } from '../support/bundles.ts';
-import { initialize } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { initialize } from '../support/lspClient.ts';
 
 /** Runs the server from `initialize` to `exit`. */
 async function serveOnce(codeCache: string): Promise<void> {

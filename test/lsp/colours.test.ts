@@ -2,16 +2,16 @@ import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { SemanticTokens } from 'vscode-languageserver/node';
 import type { DetectionAnswer } from '../../server/src/protocol/detection.ts';
-import { type Client, connected, type Editor } from '../support/connected.ts';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
 
 const clients: Client[] = [];
 after(() => {
   for (const client of clients) client.dispose();
 });
-async function editorWith(editor: Editor = {}): Promise<Client> {
-  const client = await connected(editor);
+async function editorWith(editor: EditorOptions = {}): Promise<Client> {
+  const client = await connectClient(editor);
   clients.push(client);
   return client;
 }

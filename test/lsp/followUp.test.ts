@@ -10,11 +10,11 @@ import { awaitedUris, requests, type Settled, type Showing } from '../../server/
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import type { Connection } from 'vscode-languageserver/node';
 import { generateLog } from '../reading/generatedLog.ts';
-import { type Client, connected } from '../support/connected.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { longCapture } from '../support/longCapture.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const WRITTEN = generateLog({ seed: 81, records: 70_000, disorder: 900 });
 
@@ -44,7 +44,7 @@ async function correlate(client: Client, folder: LogFolder, more = {}): Promise<
 describe('a large log that was never read', () => {
   it('answers from a probe, and gives the same hits with line numbers once it is read', async () => {
     const folder = incident();
-    const client = await connected({ folders: [folder] });
+    const client = await connectClient({ folders: [folder] });
     const done = settled(client);
     const first = await correlate(client, folder);
     const [probed] = first.logs;
@@ -66,11 +66,11 @@ describe('a large log that was never read', () => {
   });
 
   it('answers from a probe if it is a capture, with the same packets before and after it is read', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const start = Date.UTC(2026, 11, 18);
     const times = Array.from({ length: 120_000 }, (_, at) => start + at * 40);
-    const uri = folder.put('node8/trace.pcap', longCapture(times, 'pcap'));
-    const client = await connected({ folders: [folder] });
+    const uri = folder.write('node8/trace.pcap', longCapture(times, 'pcap'));
+    const client = await connectClient({ folders: [folder] });
     const done = settled(client);
     const ask = async (): Promise<LogHits | undefined> => {
       const question = {
@@ -118,7 +118,7 @@ describe('a large log that was never read', () => {
 
   it('gives a final answer at once if provisional answers are turned off', async () => {
     const folder = incident();
-    const client = await connected({ folders: [folder] });
+    const client = await connectClient({ folders: [folder] });
     const { logs } = await correlate(client, folder, { provisional: false });
     assert.equal(logs[0]?.provisional, undefined);
     assert.ok(logs[0]?.hits.every(({ line }) => line !== undefined));
@@ -127,7 +127,7 @@ describe('a large log that was never read', () => {
 
   it('is read incrementally when it grows', async () => {
     const folder = incident();
-    const client = await connected({ folders: [folder] });
+    const client = await connectClient({ folders: [folder] });
     await correlate(client, folder, { provisional: false });
     appendFileSync(
       folder.at('node8/zookeeper.log'),

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { type Correlation, type LogHits, LOGS_IN_PART } from '../../server/src/protocol/index.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const TEXT = zookeeperLine('10:32:31,100', 'LOOKING');
 
@@ -12,7 +12,7 @@ describe('a correlation among hundreds of logs', () => {
   const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, TEXT])));
   const question = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
   let client: Client;
-  before(async () => (client = await connected({ folders: [folder] })));
+  before(async () => (client = await connectClient({ folders: [folder] })));
   after(() => client.dispose());
 
   const ask = async (more: object): Promise<{ answer: Correlation; parts: LogHits[][] }> => {

@@ -6,10 +6,10 @@ import { runInNewContext } from 'node:vm';
 import { CancellationTokenSource, LSPErrorCodes, type ResponseError } from 'vscode-languageserver/node';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { requests } from '../../server/src/protocol/methods.ts';
-import { connected } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 /** To send more, run `LOG_LENS_QUESTIONS=10000 npm test -- test/lsp/leaks.test.ts`. */
 const QUESTIONS = Number(process.env['LOG_LENS_QUESTIONS'] ?? 180);
@@ -36,7 +36,7 @@ function heapInUse(): number {
 
 it(`${QUESTIONS} requests leak neither memory nor file descriptors`, async () => {
   const folder = new LogFolder({ ...incident, 'node8/log/gc.log': gcLog('2023-10-24T10:32:31.666+0800') });
-  const client = await connected({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
+  const client = await connectClient({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
   const { connection } = client;
   const uri = folder.uri('node9/zookeeper.log');
   await client.open(uri, incident['node9/zookeeper.log']);

@@ -8,9 +8,9 @@ import {
   type SymbolInformation,
 } from 'vscode-languageserver/node';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
-import { connected, joined } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient, connectInMemory } from '../support/lspClient.ts';
 
 const LEADER = 'node9/zookeeper.log';
 const NODES = { command: 'logLens.nodes', arguments: [{}] };
@@ -27,7 +27,7 @@ describe('the server', () => {
   const requests = { 'textDocument/hover': hover, 'workspace/executeCommand': NODES };
 
   it('rejects requests before initialize, and a second initialize', async () => {
-    const { connection, dispose } = joined();
+    const { connection, dispose } = connectInMemory();
     connection.listen();
     await refuses(connection, ErrorCodes.ServerNotInitialized, requests);
     await connection.sendRequest('initialize', INITIALIZE);
@@ -37,14 +37,14 @@ describe('the server', () => {
   });
 
   it('rejects requests after shutdown', async () => {
-    const client = await connected();
+    const client = await connectClient();
     await client.connection.sendRequest('shutdown');
     await refuses(client.connection, ErrorCodes.InvalidRequest, requests);
     client.dispose();
   });
 
   it('accepts a workspace folder given as rootPath', async () => {
-    const { connection, dispose } = joined();
+    const { connection, dispose } = connectInMemory();
     connection.listen();
     const rootPath = fileURLToPath(new LogFolder(incident).uri());
     await connection.sendRequest('initialize', { ...INITIALIZE, rootPath });
@@ -58,7 +58,7 @@ describe('an outline', () => {
   async function outline<Shape>(documentSymbol?: object): Promise<Shape[]> {
     const folder = new LogFolder(incident);
     const textDocument = documentSymbol ? { documentSymbol } : {};
-    const client = await connected({ folders: [folder], capabilities: { textDocument } });
+    const client = await connectClient({ folders: [folder], capabilities: { textDocument } });
     const uri = folder.uri(LEADER);
     await client.open(uri, incident[LEADER]);
     const symbols = await client.connection.sendRequest<Shape[]>('textDocument/documentSymbol', {

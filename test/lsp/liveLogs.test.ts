@@ -3,9 +3,9 @@ import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { generateLog } from '../reading/generatedLog.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const LARGE = generateLog({ seed: 95, records: 60_000, disorder: 900 });
 const IN_UTC = { zones: { '*': 'UTC' } };
@@ -18,7 +18,7 @@ describe('requests about logs that are being written', () => {
     const folder = new LogFolder({ 'node9/zookeeper.log': zookeeperLine('10:00:00,000', 'old') });
     folder.write('node8/zookeeper.log', '');
     writeFileSync(folder.at('node8/zookeeper.log'), LARGE.bytes);
-    const client = await connected({ folders: [folder], settings: IN_UTC });
+    const client = await connectClient({ folders: [folder], settings: IN_UTC });
     await correlate(client, { time: '2023-10-24T10:40:00Z', provisional: false });
     for (let round = 0; round < 3; round++) {
       for (const [name, message] of [
@@ -51,7 +51,7 @@ describe('requests about logs that are being written', () => {
   }> {
     const folder = new LogFolder({ 'node9/zookeeper.log': zookeeperLine('10:00:00,000', 'neighbour') });
     const uri = folder.write('node8/zookeeper.log', lines.join(''));
-    const client = await connected({ folders: [folder], settings: IN_UTC });
+    const client = await connectClient({ folders: [folder], settings: IN_UTC });
     await client.open(uri, lines.join(''));
     let version = 1;
     const show = (text: string): Promise<void> =>

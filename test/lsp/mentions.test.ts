@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { DocumentHighlight, Location } from 'vscode-languageserver/node';
-import { type Client, connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const clients: Client[] = [];
 after(() => clients.forEach((client) => client.dispose()));
@@ -31,7 +31,7 @@ const lines = (messages: readonly string[]): string =>
 
 async function editorOn(texts: Record<string, string>): Promise<{ client: Client; folder: LogFolder }> {
   const folder = new LogFolder(texts);
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   clients.push(client);
   for (const [name, text] of Object.entries(texts)) await client.open(folder.uri(name), text);
   return { client, folder };

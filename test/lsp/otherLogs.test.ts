@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import type { Location } from 'vscode-languageserver/node';
-import { connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 it('an editor without our commands can jump from a line to the same time in other logs', async () => {
   const folder = new LogFolder({
@@ -12,7 +12,7 @@ it('an editor without our commands can jump from a line to the same time in othe
     'node9/zookeeper.log': zookeeperLine('10:32:31,666', 'Closing session 0x2001776d0d90000'),
     'node7/zookeeper.log': zookeeperLine('09:00:00,000', 'Long before'),
   });
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   try {
     assert.equal(client.initialized.capabilities.implementationProvider, true);
     const places = await client.connection.sendRequest<Location[]>('textDocument/implementation', {

@@ -8,10 +8,10 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { bundle } from '../support/bundles.ts';
-import { initialize } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shown } from '../support/markdown.ts';
+import { initialize } from '../support/lspClient.ts';
+import { visibleLines } from '../support/markdown.ts';
 
 it('the bundled server answers any editor over stdio, and exits on request', async () => {
   const text = zookeeperLine(
@@ -35,8 +35,8 @@ it('the bundled server answers any editor over stdio, and exits on request', asy
   try {
     await client.open(folder.uri('zookeeper.log'), text);
     const markdown = await client.hover(folder.uri('zookeeper.log'), 0, text.indexOf('0x') + 1);
-    assert.equal(shown(markdown!)[0], 'Session 0x2001776d0d90000 = 0x02 001776d0d9 0000');
-    assert.equal(shown(markdown!)[1], 'myid | 0x02 | 2');
+    assert.equal(visibleLines(markdown!)[0], 'Session 0x2001776d0d90000 = 0x02 001776d0d9 0000');
+    assert.equal(visibleLines(markdown!)[1], 'myid | 0x02 | 2');
     assert.equal(await connection.sendRequest('shutdown'), null);
     const exited = once(server, 'exit');
     await connection.sendNotification('exit');

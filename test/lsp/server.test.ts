@@ -10,17 +10,17 @@ import {
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { InventoryAnswer, RecogniseAnswer } from '../../server/src/protocol/methods.ts';
 import type { RecordsAnswer } from '../../server/src/protocol/records.ts';
-import { type Client, connected, type Editor } from '../support/connected.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { assertHarmless, shown } from '../support/markdown.ts';
+import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
+import { assertHarmless, visibleLines } from '../support/markdown.ts';
 
 const clients: Client[] = [];
 after(() => {
   for (const client of clients) client.dispose();
 });
-async function editorWith(editor: Editor = {}): Promise<Client> {
-  const client = await connected(editor);
+async function editorWith(editor: EditorOptions = {}): Promise<Client> {
+  const client = await connectClient(editor);
   clients.push(client);
   return client;
 }
@@ -80,7 +80,7 @@ describe('a hover', () => {
     const folder = incident();
     const client = await editorWith({ folders: [folder] });
     await client.open(folder.uri(PIVOT), text(PIVOT));
-    assert.deepEqual(shown((await client.hover(folder.uri(PIVOT), 1, 3))!), [
+    assert.deepEqual(visibleLines((await client.hover(folder.uri(PIVOT), 1, 3))!), [
       '2023-10-24 10:32:31.666 +08:00 · Tuesday',
       'UTC | 02:32:31.666 UTC',
       '-04:00 | 2023-10-23 22:32:31.666 -04:00',
@@ -92,7 +92,12 @@ describe('a hover', () => {
   it('waits for the settings only if it depends on the time zone', async () => {
     const folder = incident();
     const settings = { zones: { node9: 'UTC' } };
-    const client = await editorWith({ folders: [folder], settings, pulls: true, slowMs: 1_000 });
+    const client = await editorWith({
+      folders: [folder],
+      settings,
+      pullsSettings: true,
+      configurationDelayMs: 1_000,
+    });
     const uri = folder.uri(PIVOT);
     await client.open(uri, text(PIVOT));
     const order: string[] = [];
@@ -101,8 +106,8 @@ describe('a hover', () => {
       client.hover(uri, 1, text(PIVOT).indexOf('QuorumPeer')).finally(() => order.push('class')),
     ]);
     assert.deepEqual(order, ['class', 'moment']);
-    assert.match(shown(moment!).join(), /Time zone \| UTC set by you for "node9"/);
-    assert.match(shown(code!).join(), /QuorumPeer/);
+    assert.match(visibleLines(moment!).join(), /Time zone \| UTC set by you for "node9"/);
+    assert.match(visibleLines(code!).join(), /QuorumPeer/);
   });
 
   it('has a link to correlate only if the editor has the command', async () => {
@@ -165,7 +170,10 @@ describe('a hover', () => {
     assert.equal(await client.hover(uri, 1, 0), undefined);
     assert.match((await client.hover(uri, 3, 0))!, /10:00:01\.000/);
     assert.match((await client.hover(uri, 3, 81))!, /0x2001776d0d90000/);
-    assert.equal(shown((await client.hover(uri, 0, 0))!).at(-1), 'Gaps | 1.000 s until the next entry');
+    assert.equal(
+      visibleLines((await client.hover(uri, 0, 0))!).at(-1),
+      'Gaps | 1.000 s until the next entry',
+    );
   });
 
   it('follows the text after an edit', async () => {
@@ -471,23 +479,28 @@ describe('settings', () => {
     codeLens: { enabled: true },
   };
 
-  for (const pulls of [true, false]) {
-    it(`apply from the first request when the editor ${pulls ? 'is asked for them' : 'pushes them'}`, async () => {
+  for (const pullsSettings of [true, false]) {
+    it(`apply from the first request when the editor ${pullsSettings ? 'is asked for them' : 'pushes them'}`, async () => {
       const folder = incident();
-      const client = await editorWith({ folders: [folder], settings, pulls, slowMs: 50 });
+      const client = await editorWith({
+        folders: [folder],
+        settings,
+        pullsSettings,
+        configurationDelayMs: 50,
+      });
       const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
       assert.equal(answer.window.reason, '±1 s');
       assert.equal(answer.scope.reason, 'all logs in the workspace');
       assert.deepEqual(answer.pivot.zone, { name: 'UTC', reason: 'set by you for "node9"', assumed: false });
     });
 
-    it(`can change while the server runs when the editor ${pulls ? 'is asked for them' : 'pushes them'}`, async () => {
+    it(`can change while the server runs when the editor ${pullsSettings ? 'is asked for them' : 'pushes them'}`, async () => {
       const folder = incident();
-      const client = await editorWith({ folders: [folder], settings, pulls });
+      const client = await editorWith({ folders: [folder], settings, pullsSettings });
       await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
       client.settings = { correlate: { windowSeconds: 2 } };
       await client.connection.sendNotification('workspace/didChangeConfiguration', {
-        settings: pulls ? null : { logLens: client.settings },
+        settings: pullsSettings ? null : { logLens: client.settings },
       });
       const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
       assert.equal(answer.window.reason, '±2 s');

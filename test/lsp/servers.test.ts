@@ -5,9 +5,9 @@ import type { CursorAnswer } from '../../server/src/protocol/cursor.ts';
 import { memberLabel, type OwnersAnswer } from '../../server/src/protocol/member.ts';
 import type { InventoryAnswer, Settled } from '../../server/src/protocol/methods.ts';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const PIVOT = 'node9/zookeeper.log';
 /** The line on which server 9 loses server 8. */
@@ -42,7 +42,7 @@ function withoutMember<T extends { member?: unknown }>(item: T): T {
 describe('the servers of an answer', () => {
   it('are announced once they are known, and can be added to an earlier answer', async () => {
     const folder = new LogFolder(incident);
-    const client = await connected({ folders: [folder], settings });
+    const client = await connectClient({ folders: [folder], settings });
     const done = known(client);
     await correlate(client, folder);
     assert.deepEqual(await done, { uris: [], members: true });
@@ -74,7 +74,7 @@ describe('the servers of an answer', () => {
 
   it('are identified again when a log changes, never from its old content', async () => {
     const folder = new LogFolder(incident);
-    const client = await connected({ folders: [folder], settings });
+    const client = await connectClient({ folders: [folder], settings });
     await client.execute('logLens.nodes', {});
     assert.equal(labels(await correlate(client, folder))[1], '8 · 10.255.0.141 · follower');
     const stranger = new ServerLog(5, '10.255.0.99:2181').start('10:30:00,000', 'zk-5');
@@ -90,7 +90,7 @@ describe('the servers of an answer', () => {
       'a.log': new ServerLog(9, '10.255.0.143:2181').start('10:30:00,000', 'zk-9').text,
       'b.log': '2023-10-24 10:30:00,100 [myid:] - INFO  [main:ZooKeeperServer@1] - Reading snapshot\n',
     });
-    const client = await connected({ folders: [folder], settings });
+    const client = await connectClient({ folders: [folder], settings });
     const { others } = (await client.execute('logLens.nodes', {})) as NodesAnswer;
     assert.deepEqual(others, [folder.uri('b.log')]);
     const answer = await correlate(client, folder, { uri: folder.uri('b.log'), line: 0 });
@@ -110,7 +110,7 @@ describe('what an editor shows about the servers', () => {
       'x1.log': incident['node8/log/zookeeper.log'],
       'x2.log': incident[PIVOT],
     });
-    const client = await connected({ folders: [folder], settings });
+    const client = await connectClient({ folders: [folder], settings });
     const owners = (): Promise<OwnersAnswer> => client.connection.sendRequest('logLens/owners', {});
     const inventory = (): Promise<InventoryAnswer> => client.connection.sendRequest('logLens/inventory', {});
     assert.equal(await owners(), null);
@@ -136,7 +136,7 @@ describe('what an editor shows about the servers', () => {
       'node9/gc.log':
         '2023-10-24T10:30:00.000+0800: 1.000: [GC (Allocation Failure) [PSYoungGen: 10K->1K(20K)] 30K->21K(60K), 0.0010000 secs] [Times: user=0.00 sys=0.00, real=0.00 secs]\n',
     });
-    const client = await connected({ folders: [folder] });
+    const client = await connectClient({ folders: [folder] });
     const uri = folder.uri(PIVOT);
     await client.open(uri, incident[PIVOT]);
     const at = (line: number, more = {}): Promise<CursorAnswer | null> =>

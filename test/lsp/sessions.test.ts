@@ -3,9 +3,9 @@ import { after, describe, it } from 'node:test';
 import type { Location, SymbolInformation } from 'vscode-languageserver/node';
 import type { EditorPage, PageSubject } from '../../server/src/protocol/page.ts';
 import type { SessionAnswer, SessionsAnswer } from '../../server/src/protocol/session.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shown } from '../support/markdown.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
+import { visibleLines } from '../support/markdown.ts';
 import { ids, sessionLogs } from '../support/sessionLogs.ts';
 
 const clients: Client[] = [];
@@ -16,7 +16,7 @@ const NINE = 'node9/zookeeper.log';
 
 async function openSessionEditor(clientCommands?: boolean): Promise<{ client: Client; folder: LogFolder }> {
   const folder = new LogFolder(sessionLogs);
-  const client = await connected({
+  const client = await connectClient({
     folders: [folder],
     settings: { zones: { '*': '+08:00' } },
     ...(clientCommands === undefined ? {} : { clientCommands }),
@@ -52,14 +52,14 @@ async function settledHover(
 describe('a hover on a session, with the logs', () => {
   it('decodes the id, summarises its lifetime, and names the command for its history', async () => {
     const editor = await openSessionEditor();
-    const lines = shown(await settledHover(editor, ids.livesOn));
+    const lines = visibleLines(await settledHover(editor, ids.falselyExpired));
     assert.deepEqual(lines, [
-      `Session ${ids.livesOn} = 0x09 0078b320f9 0000`,
+      `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`,
       'myid | 0x09 | 9 · node9 (10.255.0.143)',
       'timestamp | 0x0078b320f9 | host uptime 23 d 10:30:05.305 · role started 2023-10-24 10:30:05.305 +08:00',
       'counter | 0x0000 | 0',
       'Created 10:30:12 · closed by the client 10:41:00',
-      `Full history: log-lens session ${ids.livesOn} FOLDER`,
+      `Full history: log-lens session ${ids.falselyExpired} FOLDER`,
     ]);
   });
 
@@ -103,7 +103,9 @@ describe('the definition of a session', () => {
       });
     };
     assert.deepEqual(await definition(ids.expired), [`${EIGHT}: 2023-10-24 10:30:11,000 ${ids.expired}`]);
-    assert.deepEqual(await definition(ids.livesOn), [`${NINE}: 2023-10-24 10:30:12,000 ${ids.livesOn}`]);
+    assert.deepEqual(await definition(ids.falselyExpired), [
+      `${NINE}: 2023-10-24 10:30:12,000 ${ids.falselyExpired}`,
+    ]);
     assert.deepEqual(await definition(ids.foreign, EIGHT), [
       `${EIGHT}: 2023-10-24 10:30:13,000 ${ids.foreign}`,
     ]);
@@ -145,8 +147,8 @@ describe('the commands about sessions', () => {
     const { client, folder } = await openSessionEditor();
     const ask = (about: PageSubject): Promise<EditorPage> =>
       client.connection.sendRequest('logLens/page', { about });
-    const { title, body } = await ask({ session: ids.livesOn });
-    assert.equal(title, `Session ${ids.livesOn} = 0x09 0078b320f9 0000`);
+    const { title, body } = await ask({ session: ids.falselyExpired });
+    assert.equal(title, `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`);
     assert.deepEqual(
       [...body.matchAll(/href="command:logLens\.openEvidence\?([^"]*)"><code>([^<]*)/g)].map(
         ([, query = '', place]): unknown => [place, JSON.parse(decodeURIComponent(query))],
@@ -159,7 +161,7 @@ describe('the commands about sessions', () => {
         ] as const
       ).map(([name, line]) => [`${name}:${line}`, [{ uri: folder.uri(name), line: line - 1 }]]),
     );
-    const decoded = await ask({ session: ids.livesOn, decodeOnly: true });
+    const decoded = await ask({ session: ids.falselyExpired, decodeOnly: true });
     assert.match(decoded.body, />counter<\/th><td>0x0000 · 0</);
     assert.doesNotMatch(decoded.body, /History/);
     await assert.rejects(ask({ session: 'nothing' }), /"nothing" is not a session id/);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { awaitedUris, type Correlation, type GcVerdict } from '../../server/src/protocol/correlation.ts';
-import { connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 /**
  * A GC log that is too large to be read during a request, with one long pause shortly before 10:32:31.666.
@@ -32,7 +32,7 @@ describe('a large unread GC log outside the scope', () => {
       'node8/zookeeper.log': zookeeperLine('10:32:31,687', 'LOOKING'),
       'node8/gc.log': largeGcLog(),
     });
-    const client = await connected({
+    const client = await connectClient({
       folders: [folder],
       settings: { zones: { 'zookeeper.log': '+08:00' } },
     });

@@ -4,9 +4,9 @@ import { syncBuiltinESMExports } from 'node:module';
 import { it, mock } from 'node:test';
 import { CancellationTokenSource, LSPErrorCodes } from 'vscode-languageserver/node';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { connected } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 const SLOW_MS = 20;
 
@@ -43,7 +43,7 @@ it('while a disk stalls, hovers and cancellation still work, and the answer is c
   const folder = new LogFolder(incident);
   const { stalled, recover } = stall(folder.at('node8/log/zookeeper.log'));
   context.after(recover);
-  const client = await connected({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
+  const client = await connectClient({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
   const uri = folder.uri('node9/zookeeper.log');
   await client.open(uri, incident['node9/zookeeper.log']);
   const params = { command: 'logLens.correlate', arguments: [{ uri, line: 10 }] };

@@ -4,10 +4,10 @@ import { syncBuiltinESMExports } from 'node:module';
 import { describe, it } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { connected } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 /** Counts the `stat` calls for each file and folder while `work` runs. */
 async function statsDuring(work: () => Promise<unknown>): Promise<ReadonlyMap<string, number>> {
@@ -43,7 +43,7 @@ const PIVOT = 'node9/zookeeper.log';
 describe('one request', async () => {
   const folder = new LogFolder({ ...incident, 'node9/gc.log': gcLog('2023-10-24T10:00:00.000+0800') });
   fs.writeFileSync(folder.at('node9/zookeeper.log.1.gz'), gzipSync(incident[PIVOT]));
-  const client = await connected({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
+  const client = await connectClient({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
   const uri = folder.uri(PIVOT);
   await client.open(uri, incident[PIVOT]);
   const lines = incident[PIVOT].split('\n');

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { connected } from '../support/connected.ts';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 /** One log in Shanghai time, as the GC log next to it shows. */
 const shanghaiLogs = (): LogFolder =>
@@ -16,7 +16,7 @@ const PASTED =
   zookeeperLine('10:32:21,662', 'before') + zookeeperLine('10:32:31,666', 'Read timed out', 'WARN');
 
 async function correlatePasted(text: string, line: number): Promise<string[]> {
-  const client = await connected({ folders: [shanghaiLogs()] });
+  const client = await connectClient({ folders: [shanghaiLogs()] });
   try {
     const argument = { uri: 'untitled:Untitled-1', line, text };
     const { pivot, logs } = (await client.execute('logLens.correlate', argument)) as Correlation;
@@ -34,7 +34,7 @@ describe('a correlation from a text that the editor does not synchronise', () =>
   });
 
   it('uses the current text', async () => {
-    const client = await connected({ folders: [shanghaiLogs()] });
+    const client = await connectClient({ folders: [shanghaiLogs()] });
     const ask = async (text: string): Promise<string> => {
       const argument = { uri: 'untitled:Untitled-1', line: 0, text };
       return ((await client.execute('logLens.correlate', argument)) as Correlation).pivot.text;

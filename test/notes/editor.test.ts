@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shown } from '../support/markdown.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
+import { visibleLines } from '../support/markdown.ts';
 import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, placeOf, TIMED_OUT } from './notes.ts';
 
 const LOGS = {
@@ -23,7 +23,7 @@ interface OpenNotes {
 /** Opens notes in an editor. The file on disk is empty, as if they were not saved yet. */
 async function openNotes(context: TestContext, logs = {}, text = NOTES): Promise<OpenNotes> {
   const folder = new LogFolder({ ...logs, 'notes.md': '' });
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   context.after(() => client.dispose());
   const uri = folder.uri('notes.md');
   await client.connection.sendNotification('textDocument/didOpen', {
@@ -35,7 +35,7 @@ async function openNotes(context: TestContext, logs = {}, text = NOTES): Promise
     async hover(what) {
       const { line, character } = placeOf(what, text);
       const markdown = await client.hover(uri, line, character);
-      return markdown && shown(markdown).join('\n');
+      return markdown && visibleLines(markdown).join('\n');
     },
     correlate: (what) =>
       client.execute('logLens.correlate', {
@@ -92,7 +92,7 @@ describe('a hover in Markdown notes', () => {
       textDocument: { uri, version: 2 },
       contentChanges: [{ text: '```\n0x3001776d0d90007\n```' }],
     });
-    assert.match(shown((await client.hover(uri, 1, 3)) ?? '').join('\n'), /counter\W+0x0007\W+7\b/);
+    assert.match(visibleLines((await client.hover(uri, 1, 3)) ?? '').join('\n'), /counter\W+0x0007\W+7\b/);
   });
 
   it("leaves outline and folding to the editor's Markdown support", async (context) => {

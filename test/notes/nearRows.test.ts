@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
 import { groupOtherLogs, HIDDEN_LOGS, lineLabel } from '../../client/src/views/pickLines.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { connected } from '../support/connected.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 import { GOODBYE, LOST_LEADER, placeOf } from './notes.ts';
 
 const FENCE = '```';
@@ -20,7 +20,7 @@ const FAR = [onDay(4, '01'), onDay(5, '09'), onDay(6, '19')];
 async function correlateIn(context: TestContext, excerpts: readonly string[]): Promise<Correlation> {
   const text = [excerpt('zk-c', GOODBYE), ...excerpts].join('\n');
   const folder = new LogFolder({ 'notes.md': text });
-  const client = await connected({ folders: [folder] });
+  const client = await connectClient({ folders: [folder] });
   context.after(() => client.dispose());
   const uri = folder.uri('notes.md');
   await client.connection.sendNotification('textDocument/didOpen', {

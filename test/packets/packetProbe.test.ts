@@ -16,11 +16,11 @@ import {
   lookAround,
   type Neighbourhood,
 } from '../../server/src/reading/around/neighbourhood.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
-import { longCapture, type LongStorage } from '../support/longCapture.ts';
+import { longCapture, type LongCaptureFormat } from '../support/longCapture.ts';
 import { MemorySource } from '../support/memorySource.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
-import { readCapture, type ReadCapture } from '../support/packetText.ts';
+import { readCapture, type DecodedCapture } from '../support/packetText.ts';
 import { dialectOf } from '../support/section.ts';
 
 const START = Date.UTC(2026, 11, 18);
@@ -60,7 +60,11 @@ const shown = (
   ),
 });
 
-async function checkInstant(bytes: Uint8Array, { index, open }: ReadCapture, stamp: number): Promise<void> {
+async function checkInstant(
+  bytes: Uint8Array,
+  { index, open }: DecodedCapture,
+  stamp: number,
+): Promise<void> {
   const around: StampWindow = { stamp, from: stamp - 2_000, to: stamp + 2_000, limit: 20 };
   const timeIndex = timeIndexOfPackets(index, LINE_BYTES);
   const whole = await lookAround(open(), dialect, timeIndex, around);
@@ -76,7 +80,7 @@ async function checkInstant(bytes: Uint8Array, { index, open }: ReadCapture, sta
 }
 
 describe('a capture that is not indexed', () => {
-  for (const storage of ['pcap', 'pcap of nanoseconds', 'two clocks'] as const satisfies LongStorage[])
+  for (const storage of ['pcap', 'pcap of nanoseconds', 'two clocks'] as const satisfies LongCaptureFormat[])
     it(`gives the same answer around an instant as the full index: ${storage}`, async () => {
       const bytes = longCapture(TIMES, storage);
       const whole = await readCapture(bytes);
@@ -93,12 +97,12 @@ describe('a capture that is not indexed', () => {
     assert.ok(first && !('refusal' in first));
     const at = START + 100_000;
     assert.ok(await probePackets(source, first, { from: at, to: at }));
-    assert.ok(source.taken < bytes.length, `${source.taken} bytes`);
+    assert.ok(source.bytesRead < bytes.length, `${source.bytesRead} bytes`);
   });
 
   it('knows its first timestamp from when it was opened', async () => {
-    const folder = new PackedFolder();
-    const uri = folder.put('trace.pcap', longCapture(TIMES.slice(0, 9), 'pcap'));
+    const folder = new ArchiveFolder();
+    const uri = folder.write('trace.pcap', longCapture(TIMES.slice(0, 9), 'pcap'));
     const log = await openLogFile(uri);
     assert.ok(isLog(log));
     rmSync(folder.at('trace.pcap'));

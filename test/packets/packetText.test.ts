@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { captureOf, type Storage } from '../support/captureFile.ts';
+import { captureOf, type CaptureOptions } from '../support/captureFile.ts';
 import { longCapture } from '../support/longCapture.ts';
-import { allOf } from '../support/memorySource.ts';
+import { readAll } from '../support/memorySource.ts';
 import { readCapture } from '../support/packetText.ts';
 
 const PINGS = `
@@ -19,7 +19,11 @@ const PINGS_TEXT = [
 /** Removes the retransmission and duplicate marks from a line. */
 const firstTime = (line: string): string => line.replace(/ (?:retransmission|duplicate)/, '');
 
-async function checkLines(packets: string, expected: readonly string[], storage?: Storage): Promise<void> {
+async function checkLines(
+  packets: string,
+  expected: readonly string[],
+  storage?: CaptureOptions,
+): Promise<void> {
   const { lines } = await readCapture(captureOf(packets, storage));
   // The two addresses are padded to the same width on every line.
   const shown = lines.map((line) => line.replace(/ {2,}/g, ' ').replace(/^2026-12-18T00:50:/, ''));
@@ -27,7 +31,7 @@ async function checkLines(packets: string, expected: readonly string[], storage?
 }
 
 describe('a capture as text', () => {
-  const storages: readonly Storage[] = [
+  const storages: readonly CaptureOptions[] = [
     {},
     { isBigEndian: true },
     { isNano: true },
@@ -154,7 +158,7 @@ describe('a capture as text', () => {
         '09.000001Z 10.0.0.5:2888 > 10.0.0.3:43002 [.] length 80 win 501 PROPOSAL zxid 0x2 session 0x3',
         '09.000002Z 10.0.0.3:43002 > 10.0.0.5:2888 [P.] length 60 win 501 REQUEST session 0x3000012d2570000',
       ],
-      { keep: 96 },
+      { snapLength: 96 },
     ));
 
   it('reports a truncated file, and shows the packets before the end', async () => {
@@ -187,8 +191,8 @@ describe('a capture as text', () => {
       const time = `00:${String(Math.floor(at / 6000)).padStart(2, '0')}:09.${String(at).padStart(6, '0')}`;
       return `${time} 10.0.0.5:2888 > 10.0.0.${at % 7}:43002 [.] seq ${Math.floor(at / 21) * 20} PING 0x1`;
     });
-    const { open, index, layout } = await readCapture(captureOf(packets.join('\n'), { keep: 96 }));
-    const whole = await allOf(open());
+    const { open, index, layout } = await readCapture(captureOf(packets.join('\n'), { snapLength: 96 }));
+    const whole = await readAll(open());
     const part = new Uint8Array(1000);
     for (const position of [whole.length - 1000, 5_000_000, 3_333_333, 0]) {
       await open().read(part, position);

@@ -12,7 +12,7 @@ import { ensembleOf } from '../../server/src/workspace/nodes/ensemble.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shifted } from '../support/shiftedLog.ts';
+import { shiftTimestamps } from '../support/shiftedLog.ts';
 
 /** Finds the clock steps among timestamps, formatted as `line: size`. */
 function stepsAmong(stamps: readonly number[]): string[] {
@@ -67,7 +67,7 @@ describe('clock steps within a file', () => {
     const election = (node: string): string => readFileSync(join(FIXTURES, `${node}.log`), 'utf8');
     // A second election an hour later, with other zxids. The clock was set back in between.
     const later = (node: string): string =>
-      shifted(election(node), { aheadMs: 3_600_000 })
+      shiftTimestamps(election(node), { aheadMs: 3_600_000 })
         .replaceAll('0x10000', '0x90000')
         .replace(/round:0x2/g, 'round:0x7')
         .replaceAll('0x200000', '0x900000');
@@ -76,7 +76,7 @@ describe('clock steps within a file', () => {
         const both = [election(node), later(node)];
         const [first, second] =
           node === 'node3'
-            ? both.map((text, index) => shifted(text, { aheadMs: index === 0 ? 0 : -20_000 }))
+            ? both.map((text, index) => shiftTimestamps(text, { aheadMs: index === 0 ? 0 : -20_000 }))
             : both;
         return [`${node}/zookeeper.log`, `${first}${second}`];
       }),

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { correlateLogs } from '../../server/src/correlation/correlateLogs.ts';
 import { isLog, openLogText } from '../../server/src/files/logFile.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
-import { scopeOf } from '../support/answering.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
+import { scopeOf } from '../support/workspace.ts';
 import { damagedLogs } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
 
@@ -80,7 +80,7 @@ export const answerProperties: readonly Property[] = [
       fc.integer({ min: -1, max: 300 }),
     ),
     async ([text, request, line, character]) => {
-      const { connection, messages, ...editor } = await (client ??= connected());
+      const { connection, messages, ...editor } = await (client ??= connectClient());
       const uri = 'untitled:Untitled-1';
       await editor.open(uri, text);
       const params = {

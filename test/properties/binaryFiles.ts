@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { indexPackets } from '../../server/src/packets/packetIndex.ts';
 import { layoutOf } from '../../server/src/packets/layout.ts';
+import { indexPackets } from '../../server/src/packets/packetIndex.ts';
 import { PacketPrinter } from '../../server/src/packets/packetPrinter.ts';
 import { PacketText } from '../../server/src/packets/packetText.ts';
 import { firstSection } from '../../server/src/packets/sections.ts';
@@ -16,11 +16,11 @@ import { tarEntries } from '../../server/src/unpack/tar.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { zipEntries } from '../../server/src/unpack/zip.ts';
 import { captureOf } from '../support/captureFile.ts';
-import { printed } from '../support/captureText.ts';
-import { allOf, MemorySource } from '../support/memorySource.ts';
-import { PACKED, PACKED_TEXT } from '../support/packedText.ts';
+import { COMPRESSED, UNCOMPRESSED_TEXT } from '../support/compressedText.ts';
+import { readAll, MemorySource } from '../support/memorySource.ts';
 import { tarball } from '../support/tarball.ts';
 import { dataFile } from '../support/tcpmonData.ts';
+import { decodeTcpmon } from '../support/tcpmonText.ts';
 import { snapshot, transactionLog } from '../support/transactionLog.ts';
 import { zipFile } from '../support/zipFile.ts';
 import { type Property, property } from './property.ts';
@@ -47,13 +47,13 @@ const CAPTURES = {
   'pcap, big endian': captureOf(PACKETS, { isBigEndian: true }),
 };
 const DATA = dataFile(1_698_114_690, 4);
-const LOG = Buffer.from(PACKED_TEXT);
+const LOG = Buffer.from(UNCOMPRESSED_TEXT);
 const TAR = await tarball({ 'a/zookeeper.log': LOG.subarray(0, 900), 'b.log': LOG.subarray(0, 20) });
 const ZIP = zipFile([
   { name: 'a/zookeeper.log', bytes: LOG },
   { name: 'b.log', bytes: LOG.subarray(0, 20), isStored: true },
 ]);
-const STREAMS = { ...PACKED, gzip: gzipSync(LOG) };
+const STREAMS = { ...COMPRESSED, gzip: gzipSync(LOG) };
 
 export const BINARY_SAMPLES: readonly Uint8Array[] = [
   TRANSACTIONS,
@@ -118,9 +118,9 @@ export async function checkTransactions(bytes: Buffer, pieceBytes: number): Prom
   const raw = new MemorySource(bytes);
   const index = await indexTransactions(raw);
   const text = (): TransactionText => new TransactionText(raw, new TransactionBlocks(index));
-  const whole = await allOf(text());
+  const whole = await readAll(text());
   assert.match(whole.toString(), /\n$/);
-  assert.deepEqual(await allOf(text(), pieceBytes), whole);
+  assert.deepEqual(await readAll(text(), pieceBytes), whole);
 }
 
 export async function checkSnapshot(bytes: Buffer): Promise<void> {
@@ -135,7 +135,7 @@ export async function checkCapture(bytes: Buffer, pieceBytes: number): Promise<v
   const index = await indexPackets(new MemorySource(bytes), first);
   const layout = await layoutOf(new MemorySource(bytes), index);
   const text = (): PacketText => new PacketText(new MemorySource(bytes), new PacketPrinter(index, layout));
-  assert.deepEqual(await allOf(text(), pieceBytes), await allOf(text()));
+  assert.deepEqual(await readAll(text(), pieceBytes), await readAll(text()));
 }
 
 export async function checkArchive(bytes: Buffer): Promise<void> {
@@ -166,8 +166,8 @@ export const binaryProperties: readonly Property[] = [
     'damaged tcpmon data is printed the same in pieces of any size',
     fc.tuple(damages, pieces),
     async ([damage, pieceBytes]) => {
-      const { open, text } = await printed([damaged(DATA, damage)]);
-      assert.equal((await allOf(open().source, pieceBytes)).toString(), text);
+      const { open, text } = await decodeTcpmon([damaged(DATA, damage)]);
+      assert.equal((await readAll(open().source, pieceBytes)).toString(), text);
     },
     20,
   ),
@@ -178,9 +178,12 @@ export const binaryProperties: readonly Property[] = [
       const bytes = damaged(STREAMS[packing], damage);
       if (packingOf(bytes) !== packing) return;
       const { source, problem } = await unpackFile(new MemorySource(bytes), packing);
-      const text = (await allOf(source, pieceBytes)).toString();
+      const text = (await readAll(source, pieceBytes)).toString();
       // zstd data may begin with an empty frame. Truncated right after that, it is still valid.
-      assert.ok(problem !== undefined || text === PACKED_TEXT || text === '', `${text.length} characters`);
+      assert.ok(
+        problem !== undefined || text === UNCOMPRESSED_TEXT || text === '',
+        `${text.length} characters`,
+      );
     },
     50,
   ),

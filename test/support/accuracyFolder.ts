@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { printed } from './captureText.ts';
 import { tarball } from './tarball.ts';
 import { counters, frame, interfaces, metric, nested, socket } from './tcpmonData.ts';
+import { decodeTcpmon } from './tcpmonText.ts';
 import { zstdFrame } from './zstdFrame.ts';
 
 const HOST = 'node-9';
@@ -39,7 +39,7 @@ const without = (index: number): Buffer => Buffer.concat(records.filter((_, at) 
 export async function accuracyFolder(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'accuracy-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const { text } = await printed([intact], HOST);
+  const { text } = await decodeTcpmon([intact], HOST);
   const edge = { ...textsOf(text), ...(await rawFiles()) };
   const files: Record<string, string | Uint8Array> = {
     'tcpmon/truth.json': JSON.stringify({ hosts: { [HOST]: { retrans: steps() } } }),

@@ -13,7 +13,7 @@ export class Assistant {
   readonly client = new Client({ name: 'test', version: '1' });
 
   /** Starts `log-lens mcp` with these paths. */
-  static async asks(paths: readonly string[], cwd = process.cwd()): Promise<Assistant> {
+  static async start(paths: readonly string[], cwd = process.cwd()): Promise<Assistant> {
     const assistant = new Assistant();
     const args = [bundle('cli.js'), 'mcp', ...paths];
     await assistant.client.connect(

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 const COUNTERS = '/proc/self/io';
 
 /** The reason to skip tests that count bytes, or false if they can run. */
-export const cannotCount = existsSync(COUNTERS)
+export const cannotCountBytes = existsSync(COUNTERS)
   ? false
   : 'this system does not count the bytes that a process reads';
 

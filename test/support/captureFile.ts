@@ -1,12 +1,12 @@
 /** How a capture is stored. */
-export interface Storage {
+export interface CaptureOptions {
   readonly kind?: 'pcap' | 'pcapng';
   readonly isBigEndian?: boolean;
   readonly isNano?: boolean;
   /** `raw` has no link-layer header before IP. */
   readonly link?: 'ethernet' | 'raw';
   /** The snapshot length: how many bytes of each packet are kept. */
-  readonly keep?: number;
+  readonly snapLength?: number;
   /** Changes each packet, for example by wrapping it in a tunnel. */
   readonly wrap?: (packet: Buffer) => Buffer;
 }
@@ -21,7 +21,7 @@ const FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.': 1
  *     00:50:09.109123 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 win 501 PING 0x1000000a5 + ACK 0x1
  *     00:50:09.109200 arp
  */
-export function captureOf(lines: string, storage: Storage = {}): Uint8Array {
+export function captureOf(lines: string, storage: CaptureOptions = {}): Uint8Array {
   const packets = lines
     .split('\n')
     .map((line) => line.trim())
@@ -37,7 +37,7 @@ interface Packet {
   readonly bytes: Buffer;
 }
 
-function packetOf(line: string, { link = 'ethernet' }: Storage): Packet {
+function packetOf(line: string, { link = 'ethernet' }: CaptureOptions): Packet {
   const [, time = '', fraction = '', rest = ''] = /^(\d\d:\d\d:\d\d)\.(\d{6}) (.*)$/.exec(line) ?? [];
   const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
   const micros = (DAY + seconds * 1000) * 1000 + Number(fraction);
@@ -147,21 +147,21 @@ function numbers(isBigEndian: boolean, ...values: readonly (number | readonly nu
   );
 }
 
-function pcap(packets: readonly Packet[], storage: Storage): Buffer[] {
-  const { isBigEndian = false, isNano = false, link = 'ethernet', keep = 65_535 } = storage;
+function pcap(packets: readonly Packet[], storage: CaptureOptions): Buffer[] {
+  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = storage;
   const magic = isNano ? 0xa1b23c4d : 0xa1b2c3d4;
   return [
-    numbers(isBigEndian, magic, [2, 4], 0, 0, keep, LINKS[link]),
+    numbers(isBigEndian, magic, [2, 4], 0, 0, snapLength, LINKS[link]),
     ...packets.flatMap(({ micros, bytes }) => {
-      const kept = bytes.subarray(0, keep);
+      const kept = bytes.subarray(0, snapLength);
       const fraction = (micros % 1e6) * (isNano ? 1000 : 1);
       return [numbers(isBigEndian, Math.floor(micros / 1e6), fraction, kept.length, bytes.length), kept];
     }),
   ];
 }
 
-function pcapng(packets: readonly Packet[], storage: Storage): Buffer[] {
-  const { isBigEndian = false, isNano = false, link = 'ethernet', keep = 65_535 } = storage;
+function pcapng(packets: readonly Packet[], storage: CaptureOptions): Buffer[] {
+  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = storage;
   const block = (type: number, body: Buffer): Buffer => {
     const padded = Buffer.concat([body, Buffer.alloc(-body.length & 3)]);
     const length = padded.length + 12;
@@ -170,9 +170,12 @@ function pcapng(packets: readonly Packet[], storage: Storage): Buffer[] {
   const resolution = Buffer.concat([numbers(isBigEndian, [9, 1]), Buffer.from([isNano ? 9 : 6, 0, 0, 0])]);
   return [
     block(0x0a0d0d0a, numbers(isBigEndian, 0x1a2b3c4d, [1, 0], 0xffffffff, 0xffffffff)),
-    block(1, Buffer.concat([numbers(isBigEndian, [LINKS[link], 0], keep), resolution, Buffer.alloc(4)])),
+    block(
+      1,
+      Buffer.concat([numbers(isBigEndian, [LINKS[link], 0], snapLength), resolution, Buffer.alloc(4)]),
+    ),
     ...packets.map(({ micros, bytes }) => {
-      const kept = bytes.subarray(0, keep);
+      const kept = bytes.subarray(0, snapLength);
       const ticks = BigInt(micros) * (isNano ? 1000n : 1n);
       const time = [Number(ticks >> 32n), Number(ticks & 0xffffffffn)];
       return block(6, Buffer.concat([numbers(isBigEndian, 0, ...time, kept.length, bytes.length), kept]));

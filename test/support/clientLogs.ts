@@ -1,17 +1,17 @@
 import { ensemble, type Files } from './diagnosis.ts';
 
 /** Sessions that servers 1 and 2 create at 10:01:00.000 and 10:03:00.000. */
-export const FIRST = '0x100007a1b2c0001';
-export const SECOND = '0x200007a1b3d0001';
+export const FIRST_SESSION = '0x100007a1b2c0001';
+export const SECOND_SESSION = '0x200007a1b3d0001';
 
 /** Three servers in UTC that create these sessions. `lines` are what each logs between the two. */
 export const serversWithSessions = (
   lines: { readonly [Id in 1 | 2 | 3]?: readonly string[] } = {},
 ): Files => {
   const serverLines = (myid: 1 | 2 | 3): string[] => [
-    `10:01:00.00${myid - 1} INFO LearnerSessionTracker: Committing global session ${FIRST}`,
+    `10:01:00.00${myid - 1} INFO LearnerSessionTracker: Committing global session ${FIRST_SESSION}`,
     ...(lines[myid] ?? []),
-    `10:03:00.00${myid - 1} INFO LearnerSessionTracker: Committing global session ${SECOND}`,
+    `10:03:00.00${myid - 1} INFO LearnerSessionTracker: Committing global session ${SECOND_SESSION}`,
   ];
   const configs = [1, 2, 3].map((myid) => `server.${myid}=10.0.0.${myid}:2888:3888\n`).join('');
   return {
@@ -23,7 +23,7 @@ export const serversWithSessions = (
 /**
  * Writes a log in the given layout from lines such as `10:00:05.120 text`. Other lines are left unchanged.
  */
-export const laidOut =
+export const logWriter =
   (layout: (time: string, fraction: string, text: string) => string) =>
   (...lines: readonly string[]): string =>
     lines
@@ -34,19 +34,19 @@ export const laidOut =
       })
       .join('');
 
-export const kafkaLog = laidOut(
+export const kafkaLog = logWriter(
   (time, fraction, text) => `[2026-03-02 ${time},${fraction}] INFO ${text} (org.apache.zookeeper.ClientCnxn)`,
 );
 
-export const hbaseLog = laidOut(
+export const hbaseLog = logWriter(
   (time, fraction, text) =>
     `2026-03-02 ${time},${fraction} WARN  [regionserver/rs1:16020] hbase.Server: ${text}`,
 );
 
-export const goLog = laidOut((time, _, text) => `2026/03/02 ${time} ${text}`);
+export const goLog = logWriter((time, _, text) => `2026/03/02 ${time} ${text}`);
 
 /** The Java client's lines for a new session on server 1, within a tenth of a second after `time`. */
-export const javaConnects = (time: string, id = FIRST): string =>
+export const javaConnects = (time: string, id = FIRST_SESSION): string =>
   `${time}.000 Initiating client connection, connectString=zk1:2181,zk2:2181/app sessionTimeout=60000 watcher=a.W@1
 ${time}.000 Opening socket connection to server zk1/10.0.0.1:2181.
 ${time}.000 Socket connection established, initiating session, client: /10.0.5.5:40100, server: zk1/10.0.0.1:2181

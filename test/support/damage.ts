@@ -39,7 +39,7 @@ export const DAMAGES = {
 export type DamageName = keyof typeof DAMAGES;
 
 /** Damages a text in one way. The same seed gives the same result. */
-export function damaged(text: string, name: DamageName, seed = 1): string {
+export function applyDamage(text: string, name: DamageName, seed = 1): string {
   const [number = 0] = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1 });
   return `${DAMAGES[name](text.trimEnd().split('\n'), (count) => number % Math.max(1, count)).join('\n')}\n`;
 }

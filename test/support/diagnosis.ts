@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import type { Certainty, IncidentCause, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { namesLacking } from './adviceNames.ts';
-import { damaged, type DamageName, DAMAGES } from './damage.ts';
+import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { LogFolder } from './logFolder.ts';
-import { padded } from './padding.ts';
+import { padLogs } from './padding.ts';
 import { lens } from './terminal.ts';
 
 /** File contents by path. */
@@ -140,7 +140,7 @@ async function checkDamaged(
   if (seed % DAMAGE_EVERY !== 0) return;
   const known = new Set(found.map(({ cause }) => cause.id.split('/')[0]));
   for (const damage of Object.keys(DAMAGES) as DamageName[]) {
-    const { incidents, problems, notes } = await diagnose({ [name]: damaged(text, damage, seed) });
+    const { incidents, problems, notes } = await diagnose({ [name]: applyDamage(text, damage, seed) });
     const all = [...incidents, ...problems];
     // Saying that a server ended or failed to start is a description, not a wrong cause.
     const wrong = all.filter(
@@ -168,7 +168,7 @@ async function checkPadded(
 ): Promise<void> {
   const hash = createHash('sha1').update(`${process.env['PAD_SEED'] ?? ''}${JSON.stringify(files)}`);
   if (hash.digest().readUInt32BE() % PAD_EVERY !== 0) return;
-  const { incidents, problems } = await diagnose(padded(files, PAD_BYTES));
+  const { incidents, problems } = await diagnose(padLogs(files, PAD_BYTES));
   const causesOf = (all: typeof found): string[] => all.map(({ cause }) => `${cause.id} ${cause.certainty}`);
   assert.deepEqual(causesOf([...incidents, ...problems]), causesOf(found), 'Other causes in large logs.');
 }

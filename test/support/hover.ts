@@ -7,7 +7,7 @@ import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { dateLogs } from '../../server/src/workspace/dating/dating.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
 import { logLiteral, LogFolder } from './logFolder.ts';
-import { shown } from './markdown.ts';
+import { visibleLines } from './markdown.ts';
 
 export function lineSource(text: string): LineSource {
   const lines = text.split('\n');
@@ -21,7 +21,7 @@ export const LINK = 'command:correlate';
  * Returns a function that gives the Markdown of the hover at a position in one of these logs, or undefined if
  * there is none.
  */
-export async function hovers(
+export async function hoverProvider(
   files: ReadonlyMap<string, string>,
   name: string,
   settings: Partial<Settings> = {},
@@ -52,14 +52,14 @@ export async function checkHover(
   settings: Partial<Settings> = {},
 ): Promise<void> {
   const { files, cursor } = logLiteral(text);
-  const at = await hovers(files, cursor!.name, settings);
+  const at = await hoverProvider(files, cursor!.name, settings);
   const markdown = at(cursor!.line, cursor!.character);
   if (expected === undefined) {
     assert.equal(markdown, undefined);
     return;
   }
   assert.ok(markdown !== undefined, 'there is a hover');
-  const lines = shown(markdown);
+  const lines = visibleLines(markdown);
   const parts = expected.split('…').map((part) => part.trim());
   const seen = lines.join('\n');
   if (parts.length === 1) {

@@ -1,7 +1,7 @@
 import { captureOf } from './captureFile.ts';
 
 /** How a long capture is stored: `two clocks` is a pcapng of two interfaces, one of which counts nanoseconds. */
-export type LongStorage = 'pcap' | 'pcap of nanoseconds' | 'two clocks';
+export type LongCaptureFormat = 'pcap' | 'pcap of nanoseconds' | 'two clocks';
 
 const PING = '00:00:00.000000 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 PING 0x1';
 /** Ethernet and IPv4. */
@@ -11,7 +11,7 @@ const BEFORE_TCP = 34;
  * Writes a capture with one packet for each time, in ms since 1970: pings on seven connections, some of them
  * retransmitted.
  */
-export function longCapture(times: readonly number[], storage: LongStorage): Uint8Array {
+export function longCapture(times: readonly number[], storage: LongCaptureFormat): Uint8Array {
   const packets =
     storage === 'two clocks'
       ? packetsWithTwoClocks()
@@ -36,7 +36,7 @@ interface Packets {
 }
 
 function packetsWithOneClock(isNano: boolean): Packets {
-  const file = Buffer.from(captureOf(PING, { isNano, isBigEndian: isNano, keep: 60 }));
+  const file = Buffer.from(captureOf(PING, { isNano, isBigEndian: isNano, snapLength: 60 }));
   const packet = file.subarray(24);
   return {
     start: file.subarray(0, 24),
@@ -52,7 +52,7 @@ function packetsWithOneClock(isNano: boolean): Packets {
 
 function packetsWithTwoClocks(): Packets {
   const [micros, nanos] = [false, true].map((isNano) => {
-    const file = Buffer.from(captureOf(PING, { kind: 'pcapng', isNano, keep: 60 }));
+    const file = Buffer.from(captureOf(PING, { kind: 'pcapng', isNano, snapLength: 60 }));
     const described = file.readUInt32LE(4);
     const first = described + file.readUInt32LE(described + 4);
     return {

@@ -20,7 +20,7 @@ export const htmlOf = (markdown: string): string => renderer.render(markdown);
 /**
  * Renders Markdown to its visible text: one line per paragraph or heading, with table cells joined by ` | `.
  */
-export function shown(markdown: string): string[] {
+export function visibleLines(markdown: string): string[] {
   return htmlOf(markdown)
     .replace(/(?:&nbsp;|\u00a0)?<\/t[dh]>\s*<t[dh][^>]*>/g, ' | ')
     .replace(/<hr\s*\/?>/g, '')

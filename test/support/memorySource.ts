@@ -5,7 +5,7 @@ export class MemorySource implements ByteSource {
   readonly size: number;
   readonly #bytes: Uint8Array;
   /** Bytes read so far. */
-  taken = 0;
+  bytesRead = 0;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
@@ -15,13 +15,13 @@ export class MemorySource implements ByteSource {
   read(into: Uint8Array, position: number): Promise<number> {
     const part = this.#bytes.subarray(position, position + into.length);
     into.set(part);
-    this.taken += part.length;
+    this.bytesRead += part.length;
     return Promise.resolve(part.length);
   }
 }
 
 /** Reads all bytes of a source, in chunks of `chunkSize`. */
-export async function allOf(source: ByteSource, chunkSize = 1 << 16): Promise<Buffer> {
+export async function readAll(source: ByteSource, chunkSize = 1 << 16): Promise<Buffer> {
   const bytes = Buffer.alloc(source.size);
   for (let at = 0; at < bytes.length; at += chunkSize)
     await source.read(bytes.subarray(at, at + chunkSize), at);

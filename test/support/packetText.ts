@@ -3,10 +3,10 @@ import { type PacketLayout, layoutOf } from '../../server/src/packets/layout.ts'
 import { PacketPrinter } from '../../server/src/packets/packetPrinter.ts';
 import { PacketText } from '../../server/src/packets/packetText.ts';
 import { firstSection } from '../../server/src/packets/sections.ts';
-import { allOf, MemorySource } from './memorySource.ts';
+import { readAll, MemorySource } from './memorySource.ts';
 
 /** A capture decoded to text. */
-export interface ReadCapture {
+export interface DecodedCapture {
   /** Its lines, without trailing spaces. */
   readonly lines: readonly string[];
   readonly notes: readonly string[];
@@ -17,13 +17,13 @@ export interface ReadCapture {
 }
 
 /** Reads all of a capture. */
-export async function readCapture(bytes: Uint8Array): Promise<ReadCapture> {
+export async function readCapture(bytes: Uint8Array): Promise<DecodedCapture> {
   const first = firstSection(bytes);
   if (!first || 'refusal' in first) throw new Error(first?.refusal ?? 'no capture');
   const index = await indexPackets(new MemorySource(bytes), first);
   const layout = await layoutOf(new MemorySource(bytes), index);
   const open = (): PacketText => new PacketText(new MemorySource(bytes), new PacketPrinter(index, layout));
-  const text = (await allOf(open())).toString();
+  const text = (await readAll(open())).toString();
   const lines = text.split('\n').map((line) => line.trimEnd());
   return { lines: lines.slice(0, -1), notes: index.notes, index, layout, open };
 }

@@ -8,7 +8,7 @@ const FILLER =
  * so silences are preserved. A log of only warnings is left unchanged, because other lines would change what
  * it proves.
  */
-export function padded<Content extends string | Buffer>(
+export function padLogs<Content extends string | Buffer>(
   files: Readonly<Record<string, Content>>,
   bytes: number,
 ): Record<string, Content | string> {

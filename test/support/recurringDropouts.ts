@@ -3,15 +3,15 @@ import { type Files, follows, leads, runs, serverLog, starts } from './diagnosis
 const START = Date.parse('2026-03-02T10:00:00Z');
 
 /** The time of day, some seconds after 10:00:00. */
-export const clock = (seconds: number): string =>
+export const timeAt = (seconds: number): string =>
   new Date(START + seconds * 1000).toISOString().slice(11, 19);
 
 /** The lines of a follower that loses its leader and rejoins two seconds later. */
 export const dropsOut = (seconds: number): string =>
-  `${clock(seconds)} WARN Follower: Exception when following the leader
+  `${timeAt(seconds)} WARN Follower: Exception when following the leader
 java.io.EOFException
-${clock(seconds)}.100 INFO QuorumPeer: LOOKING
-${follows(clock(seconds + 2))}`;
+${timeAt(seconds)}.100 INFO QuorumPeer: LOOKING
+${follows(timeAt(seconds + 2))}`;
 
 /** Three servers that run from 10:00:00 for `seconds`. Server 1 also logs `lines`, which must be in time order. */
 export const logsWith = (lines: readonly string[], seconds: number): Files =>
@@ -20,22 +20,22 @@ export const logsWith = (lines: readonly string[], seconds: number): Files =>
       `zk-${myid}/zookeeper.log`,
       serverLog(
         myid,
-        starts(clock(0)),
-        (myid === 3 ? leads : follows)(clock(2)),
+        starts(timeAt(0)),
+        (myid === 3 ? leads : follows)(timeAt(2)),
         ...(myid === 1 ? lines : []),
-        runs(clock(seconds)),
+        runs(timeAt(seconds)),
       ),
     ]),
   );
 
 /** Notes in which a command was run on a host, under a heading. */
-export const noted = (seconds: number, heading: string, command: string, host = 'zk-1'): string =>
+export const notesWithCommand = (seconds: number, heading: string, command: string, host = 'zk-1'): string =>
   `# ${heading}
 
 \`\`\`
-[root@${host} ${clock(seconds)} ~]$${command}
-[root@${host} ${clock(seconds)} ~]$date
-Mon Mar  2 ${clock(seconds)} UTC 2026
+[root@${host} ${timeAt(seconds)} ~]$${command}
+[root@${host} ${timeAt(seconds)} ~]$date
+Mon Mar  2 ${timeAt(seconds)} UTC 2026
 \`\`\`
 `;
 
@@ -43,5 +43,5 @@ Mon Mar  2 ${clock(seconds)} UTC 2026
 export const syslog = (messages: readonly (readonly [seconds: number, text: string])[]): string =>
   messages
     .toSorted(([a], [b]) => a - b)
-    .map(([seconds, text]) => `Mar  2 ${clock(seconds)} zk-1 ${text}\n`)
+    .map(([seconds, text]) => `Mar  2 ${timeAt(seconds)} zk-1 ${text}\n`)
     .join('');

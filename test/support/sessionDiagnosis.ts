@@ -1,16 +1,18 @@
 import assert from 'node:assert/strict';
 import type { Certainty } from '../../server/src/protocol/incidents.ts';
 import type { SessionAnswer, SessionOutcome } from '../../server/src/protocol/session.ts';
-import { FIRST } from './clientLogs.ts';
+import { FIRST_SESSION } from './clientLogs.ts';
 import type { Files } from './diagnosis.ts';
 import { LogFolder } from './logFolder.ts';
 import { lens } from './terminal.ts';
 
-/** Runs `log-lens session --json` for the session {@link FIRST}. */
+/** Runs `log-lens session --json` for the session {@link FIRST_SESSION}. */
 export async function explainSession(files: Files): Promise<SessionAnswer> {
   const folder = new LogFolder();
   for (const [name, content] of Object.entries(files)) folder.write(name, content);
-  const { out, err } = await lens(['session', FIRST, '.', '--json', '--zone', 'UTC'], { cwd: folder.path });
+  const { out, err } = await lens(['session', FIRST_SESSION, '.', '--json', '--zone', 'UTC'], {
+    cwd: folder.path,
+  });
   assert.ok(out.startsWith('{'), err);
   return JSON.parse(out) as SessionAnswer;
 }

@@ -16,7 +16,7 @@ export const ids = {
   /** Moves from server 8 to server 9, which expires it as the legitimate leader. */
   expired: sessionId(8, BOOT_8, '10:30:05.230', 1),
   /** Created on server 9, which logs it as expired after its pause, when it no longer leads. */
-  livesOn: sessionId(9, BOOT_9, '10:30:05.305'),
+  falselyExpired: sessionId(9, BOOT_9, '10:30:05.305'),
   /** Created in the second role of server 8. */
   second: sessionId(8, BOOT_8, '10:40:04.010'),
   /** Created on server 7, which has no log. */
@@ -40,7 +40,7 @@ export const sessionLogs = {
     .peer('10:30:05,500', 'Learner', 'Learner received UPTODATE message')
     .line('10:30:10,000', COMMIT, committing(ids.closed))
     .line('10:30:11,000', COMMIT, committing(ids.expired))
-    .line('10:30:12,001', COMMIT, committing(ids.livesOn))
+    .line('10:30:12,001', COMMIT, committing(ids.falselyExpired))
     .line('10:30:13,000', COMMIT, committing(ids.foreign))
     .line('10:31:00,000', THROTTLE, `Submitting global closeSession request for session ${ids.closed}`)
     .peer('10:40:02,900', 'Follower', 'Exception when following the leader', 'WARN')
@@ -53,7 +53,11 @@ export const sessionLogs = {
     )
     .peer('10:40:04,020', 'CommitProcessor', 'Configuring CommitProcessor with 2 worker threads.')
     .line('10:40:06,000', 'CommitProcessor:8:LeaderSessionTracker', committing(ids.second))
-    .line('10:41:00,000', THROTTLE, `Submitting global closeSession request for session ${ids.livesOn}`).text,
+    .line(
+      '10:41:00,000',
+      THROTTLE,
+      `Submitting global closeSession request for session ${ids.falselyExpired}`,
+    ).text,
   'node9/zookeeper.log': new ServerLog(9, '10.255.0.143:2181')
     .start('10:30:00,050', 'zk-9')
     .peer('10:30:05,000', 'QuorumPeer', 'LEADING')
@@ -65,7 +69,7 @@ export const sessionLogs = {
     .peer('10:30:05,310', 'CommitProcessor', 'Configuring CommitProcessor with 2 worker threads.')
     .line('10:30:10,001', 'CommitProcessor:9:LeaderSessionTracker', committing(ids.closed))
     .line('10:30:11,001', 'CommitProcessor:9:LeaderSessionTracker', committing(ids.expired))
-    .line('10:30:12,000', 'CommitProcessor:9:LeaderSessionTracker', committing(ids.livesOn))
+    .line('10:30:12,000', 'CommitProcessor:9:LeaderSessionTracker', committing(ids.falselyExpired))
     .line('10:32:00,000', 'NIOWorkerThread-1:Learner', `Revalidating client: ${ids.expired}`)
     .line(
       '10:35:00,000',
@@ -76,9 +80,13 @@ export const sessionLogs = {
     .line(
       '10:40:10,000',
       'SessionTracker:ZooKeeperServer',
-      `Expiring session ${ids.livesOn}, timeout of 6000ms exceeded`,
+      `Expiring session ${ids.falselyExpired}, timeout of 6000ms exceeded`,
     )
-    .line('10:40:10,001', THROTTLE, `Submitting global closeSession request for session ${ids.livesOn}`)
+    .line(
+      '10:40:10,001',
+      THROTTLE,
+      `Submitting global closeSession request for session ${ids.falselyExpired}`,
+    )
     .peer(
       '10:40:10,100',
       'Leader',

@@ -11,7 +11,7 @@ export interface SimulatedClock {
  * Rewrites the timestamps of a log, which must be correct at a UTC offset of `offset` hours, for another
  * clock.
  */
-export function shifted(text: string, { aheadMs = 0, zone }: SimulatedClock, offset = 8): string {
+export function shiftTimestamps(text: string, { aheadMs = 0, zone }: SimulatedClock, offset = 8): string {
   return text.replace(
     /^(\[?)(\d{4}-\d\d-\d\d)([ T])(\d\d:\d\d:\d\d)([,.])(\d{3})(?:([+-])(\d\d)(\d\d))?/gm,
     (_all, bracket: string, day, between, time, comma, ms, sign: string | undefined) => {

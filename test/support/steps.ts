@@ -62,7 +62,7 @@ let session: Session | undefined;
  * V8's coverage. Also counts the characters scanned for each search string. All code runs more slowly
  * afterwards.
  */
-export function stepsOf(work: () => unknown): Map<string, number> {
+export function countSteps(work: () => unknown): Map<string, number> {
   if (!session) {
     session = new Session();
     session.connect();
@@ -92,9 +92,9 @@ const MAX_GROWTH = 2.5;
  * The growth must show at all `lengths`, because code with a lookahead of some hundred characters grows fast
  * only up to that length.
  */
-export function fastGrowing(
+export function findSuperlinear(
   work: (length: number) => unknown,
-  { count = stepsOf, lengths = [250, 1_000, 4_000] }: GrowthOptions = {},
+  { count = countSteps, lengths = [250, 1_000, 4_000] }: GrowthOptions = {},
 ): string[] {
   let growing: string[] | undefined;
   for (const length of lengths) {
@@ -106,11 +106,11 @@ export function fastGrowing(
 }
 
 interface GrowthOptions {
-  readonly count?: typeof stepsOf;
+  readonly count?: typeof countSteps;
   readonly lengths?: readonly number[];
 }
 
-function growingAt(length: number, work: (length: number) => unknown, count: typeof stepsOf): string[] {
+function growingAt(length: number, work: (length: number) => unknown, count: typeof countSteps): string[] {
   const costly = [...count(() => work(length))].filter(([, steps]) => steps > NEGLIGIBLE * length * length);
   if (costly.length === 0) return [];
   const before = count(() => work(length / 2));

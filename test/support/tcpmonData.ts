@@ -137,7 +137,7 @@ export const counters = (second: number, values: Readonly<Record<number, number 
   );
 
 /** The three records of one second on a small host. */
-export const secondOf = (second: number, count = 2): Uint8Array[] => [
+export const recordsOfSecond = (second: number, count = 2): Uint8Array[] => [
   frame(sockets(second, count)),
   frame(interfaces(second, ['lo', 'port-mgt'], second % 3)),
   frame(counters(second, { 100: 1, 102: 20_005_337_877 + second, 303: -1, 311: 263_199 })),
@@ -145,4 +145,4 @@ export const secondOf = (second: number, count = 2): Uint8Array[] => [
 
 /** An intact data file that covers `seconds` seconds from `first`. */
 export const dataFile = (first: number, seconds: number, count = 2): Buffer =>
-  Buffer.concat(Array.from({ length: seconds }, (_, index) => secondOf(first + index, count)).flat());
+  Buffer.concat(Array.from({ length: seconds }, (_, index) => recordsOfSecond(first + index, count)).flat());

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Location } from 'vscode-languageserver/node';
-import { type Client, connected } from './connected.ts';
 import { LogFolder } from './logFolder.ts';
-import { shown } from './markdown.ts';
+import { type Client, connectClient } from './lspClient.ts';
+import { visibleLines } from './markdown.ts';
 
 /** A request at the first `word` on a 0-based line of a file. */
 type LocationRequest = (name: string, line: number, word: string) => Promise<string[]>;
@@ -25,7 +25,7 @@ export async function openEditor(
   { clientCommands }: { readonly clientCommands?: boolean } = {},
 ): Promise<TestEditor> {
   const folder = new LogFolder(files);
-  const client = await connected({
+  const client = await connectClient({
     folders: [folder],
     settings: PLUS_EIGHT,
     ...(clientCommands === undefined ? {} : { clientCommands }),
@@ -45,7 +45,7 @@ export async function openEditor(
       const { position } = at(name, line, word);
       for (let tries = 0; ; tries++) {
         const text = (await client.hover(folder.uri(name), line, position.character)) ?? '';
-        const lines = shown(text).join('\n');
+        const lines = visibleLines(text).join('\n');
         if (!/still being read/.test(lines) || tries > 4_000) return lines;
         await new Promise((resolve) => setTimeout(resolve, 25));
       }

@@ -7,7 +7,7 @@ export interface ZipMember {
   readonly bytes: Uint8Array;
   readonly isStored?: boolean;
   /** The declared uncompressed size. */
-  readonly claims?: number;
+  readonly declaredSize?: number;
   /** Unix mode, such as 0o120777 for a link. */
   readonly mode?: number;
   /** General purpose bits: 1 is encrypted. */
@@ -24,7 +24,15 @@ export function zipFile(members: readonly ZipMember[], isLarge = false): Buffer 
   const directory: Buffer[] = [];
   let at = 0;
   let last = 0;
-  for (const { name, bytes, isStored = false, claims, mode = 0o100644, flags = 0, isShared } of members) {
+  for (const {
+    name,
+    bytes,
+    isStored = false,
+    declaredSize,
+    mode = 0o100644,
+    flags = 0,
+    isShared,
+  } of members) {
     const packed = isStored ? bytes : deflateRawSync(bytes);
     const named = Buffer.from(name);
     const common = Buffer.alloc(26);
@@ -33,7 +41,7 @@ export function zipFile(members: readonly ZipMember[], isLarge = false): Buffer 
     common.writeUInt16LE(isStored ? 0 : 8, 4);
     common.writeUInt32LE(crc32(bytes), 10);
     common.writeUInt32LE(packed.length, 14);
-    common.writeUInt32LE(claims ?? bytes.length, 18);
+    common.writeUInt32LE(declaredSize ?? bytes.length, 18);
     common.writeUInt16LE(named.length, 22);
     const start = isShared ? last : at;
     if (!isShared) {

@@ -3,7 +3,7 @@ import { Checksum } from '../../server/src/unpack/xxh64.ts';
 const MAX_BLOCK_BYTES = 128 << 10;
 
 /** The options of a frame. */
-export interface Frame {
+export interface FrameOptions {
   /** The window is 2^(10 + exponent) bytes. The default of 13 (8 MiB) is what tcpmon writes. */
   readonly exponent?: number;
   /** Replaces the correct checksum. */
@@ -16,7 +16,10 @@ export interface Frame {
  * Builds a zstd frame of uncompressed blocks (RFC 8878), with a checksum and without a content size, as
  * tcpmon writes it.
  */
-export function zstdFrame(data: Uint8Array, { exponent = 13, checksum, repeated = 0 }: Frame = {}): Buffer {
+export function zstdFrame(
+  data: Uint8Array,
+  { exponent = 13, checksum, repeated = 0 }: FrameOptions = {},
+): Buffer {
   const parts: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x04, exponent << 3)];
   const sum = new Checksum();
   const block = (type: number, size: number, bytes: Uint8Array, isLast: boolean): void => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { seeded, randomInt } from '../log/random.ts';
-import { printed } from '../support/captureText.ts';
 import {
   counters,
   dataFile,
@@ -9,15 +8,16 @@ import {
   frame,
   metric,
   nested,
-  secondOf,
+  recordsOfSecond,
   text,
   varint,
 } from '../support/tcpmonData.ts';
+import { decodeTcpmon } from '../support/tcpmonText.ts';
 
 const FIRST = 1_698_114_690;
-const records = Array.from({ length: 8 }, (_, index) => secondOf(FIRST + index)).flat();
+const records = Array.from({ length: 8 }, (_, index) => recordsOfSecond(FIRST + index)).flat();
 const whole8 = Buffer.concat(records);
-const textOf = async (bytes: Uint8Array): Promise<string> => (await printed([bytes])).text;
+const textOf = async (bytes: Uint8Array): Promise<string> => (await decodeTcpmon([bytes])).text;
 
 /** Returns the data file with one record replaced. */
 const withRecord = (index: number, record: Uint8Array): Buffer =>
@@ -29,7 +29,7 @@ async function check(
   intact: Uint8Array,
   notes: readonly (string | RegExp)[],
 ): Promise<void> {
-  const found = await printed([bytes]);
+  const found = await decodeTcpmon([bytes]);
   assert.equal(found.text, await textOf(intact));
   assert.equal(found.notes.length, notes.length, found.notes.join('\n'));
   notes.forEach((note, index) =>
@@ -93,7 +93,7 @@ describe('a damaged data file', () => {
     ];
     for (const body of bodies) {
       const bytes = withRecord(9, frame(body));
-      const { text: all, notes } = await printed([bytes]);
+      const { text: all, notes } = await decodeTcpmon([bytes]);
       assert.equal(all, await textOf(without(9)));
       assert.equal(notes.length, 1);
     }
@@ -118,15 +118,15 @@ describe('a damaged data file', () => {
 
   it('reports when it has no valid record', async () => {
     const noise = Buffer.alloc(5_000, 'no record ');
-    const { text: all, notes, index } = await printed([noise]);
+    const { text: all, notes, index } = await decodeTcpmon([noise]);
     assert.deepEqual([all, notes], ['', ['the last 5,000 bytes (from offset 0) contain no valid record']]);
     assert.equal(index.timeIndex.range, undefined);
-    assert.deepEqual((await printed([new Uint8Array()])).notes, []);
+    assert.deepEqual((await decodeTcpmon([new Uint8Array()])).notes, []);
   });
 
   it('describes a few damaged places, and counts the others', async () => {
     const many = Buffer.concat(records.flatMap((record) => [record, Buffer.from('xx')]));
-    const { text: all, notes } = await printed([many]);
+    const { text: all, notes } = await decodeTcpmon([many]);
     assert.equal(all, await textOf(whole8));
     assert.equal(notes.length, 5);
     assert.match(notes.at(-1) ?? '', /^other damaged sections: 20$/);
@@ -136,10 +136,10 @@ describe('a damaged data file', () => {
     const head = frame(
       encode([[3, { bytes: Buffer.concat([encode([[1, varint(FIRST)]]), Buffer.alloc(7, 0xff)]) }]]),
     );
-    const { notes } = await printed([Buffer.concat(Array.from({ length: 20_000 }, () => head))]);
+    const { notes } = await decodeTcpmon([Buffer.concat(Array.from({ length: 20_000 }, () => head))]);
     assert.match(notes.join(), /^reading stopped at offset 0 because too much of the file is damaged$/);
     const magics = Buffer.alloc(1 << 20, Uint8Array.of(0xde, 0xad));
-    assert.match((await printed([magics])).notes.join(), /reading stopped at offset 0/);
+    assert.match((await decodeTcpmon([magics])).notes.join(), /reading stopped at offset 0/);
   });
 
   it('prints no line that the intact file lacks, whichever bytes are damaged', async () => {
@@ -163,7 +163,7 @@ describe('a damaged data file', () => {
 
   it('among several files, leaves the intact ones in time order', async () => {
     const [early, late] = [dataFile(FIRST, 3), dataFile(FIRST + 3, 2)];
-    const { text: all, notes } = await printed([late, Buffer.from('noise'), early, new Uint8Array()]);
+    const { text: all, notes } = await decodeTcpmon([late, Buffer.from('noise'), early, new Uint8Array()]);
     assert.equal(all, await textOf(Buffer.concat([early, late])));
     assert.equal(notes.length, 1);
   });

@@ -7,7 +7,6 @@ import { readBlock, changeLinesOf } from '../../server/src/reading/records/block
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { indexFile } from '../../server/src/tcpmon/captureIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
-import { printed } from '../support/captureText.ts';
 import { MemorySource } from '../support/memorySource.ts';
 import {
   dataFile,
@@ -20,6 +19,7 @@ import {
   text,
   varint,
 } from '../support/tcpmonData.ts';
+import { decodeTcpmon } from '../support/tcpmonText.ts';
 
 const FIRST = 1_698_114_690;
 const files = [dataFile(FIRST, 20, 30), dataFile(FIRST + 20, 10, 5)];
@@ -27,7 +27,7 @@ const dialectOf = (text: string) => detect(headOf('', Buffer.from(text.slice(0, 
 
 describe('the text of raw data', () => {
   it('is the same wherever it is read', async () => {
-    const { text, open } = await printed(files);
+    const { text, open } = await decodeTcpmon(files);
     const bytes = Buffer.from(text);
     const random = seeded(7);
     const { source } = open();
@@ -41,7 +41,7 @@ describe('the text of raw data', () => {
   });
 
   it('has the same time index as a pass over the text finds', async () => {
-    const { text, index, open } = await printed(files);
+    const { text, index, open } = await decodeTcpmon(files);
     const { timeIndex } = index;
     const wanted = await buildTimeIndex(open().source, dialectOf(text).headerFinder());
     assert.deepEqual(timeIndex.range, wanted.range);
@@ -69,7 +69,7 @@ describe('the text of raw data', () => {
   });
 
   it('splits one second of a busy host into blocks between sockets', async () => {
-    const { index } = await printed([frame(sockets(FIRST, 500))]);
+    const { index } = await decodeTcpmon([frame(sockets(FIRST, 500))]);
     const sizes = Array.from(
       index.timeIndex.offsets.slice(1),
       (end, block) => end - index.timeIndex.offsets[block]!,
@@ -80,14 +80,14 @@ describe('the text of raw data', () => {
 
   it('prints only the records around an instant when asked about it', async () => {
     const busy = [dataFile(FIRST, 120, 100)];
-    const { text, index, open } = await printed(busy);
+    const { text, index, open } = await decodeTcpmon(busy);
     const { source, raws } = open();
     const stamp = (FIRST + 60) * 1000;
     const around = { stamp, from: stamp - 1000, to: stamp + 1000, limit: 20 };
     const found = await lookAround(source, dialectOf(text), index.timeIndex, around);
     assert.deepEqual([found.before, found.after], [0, 1000]);
     assert.ok(found.hits.length === 20 && found.hits.every((hit) => Math.abs(hit.stamp - stamp) <= 1000));
-    const taken = raws[0]!.taken / busy[0]!.length;
+    const taken = raws[0]!.bytesRead / busy[0]!.length;
     assert.ok(taken < 0.06, `${Math.round(taken * 100)} % of the data were read`);
   });
 
@@ -126,7 +126,7 @@ describe('the text of raw data', () => {
       text: all,
       index,
       open,
-    } = await printed([...files, Buffer.concat([odd, net, nic].map((body) => frame(body)))]);
+    } = await decodeTcpmon([...files, Buffer.concat([odd, net, nic].map((body) => frame(body)))]);
     const dialect = dialectOf(all);
     const { source } = open();
     let lines = 0;
@@ -142,7 +142,7 @@ describe('the text of raw data', () => {
 
   it('names its own host on the lines that may show a change, whichever text was read before', async () => {
     for (const host of ['a', 'longer', 'a']) {
-      const { text, open } = await printed([dataFile(FIRST, 1, 2)], host);
+      const { text, open } = await decodeTcpmon([dataFile(FIRST, 1, 2)], host);
       const { bytes } = await open().source.changeLines(0, dialectOf(text));
       const hosts = Buffer.from(bytes)
         .toString()
@@ -152,14 +152,14 @@ describe('the text of raw data', () => {
   });
 
   it('is read by the format like any export', async () => {
-    const { text, open } = await printed(files);
+    const { text, open } = await decodeTcpmon(files);
     let found = 0;
     for await (const records of eachRecord(chunksOf(open().source), dialectOf(text))) found += records.length;
     assert.equal(found, text.split('\n').length - 1);
   });
 
   it('is rejected if the data changed since it was indexed', async () => {
-    const { index } = await printed(files);
+    const { index } = await decodeTcpmon(files);
     const { ExportText } = await import('../../server/src/tcpmon/exportText.ts');
     const into = new Uint8Array(100);
     const read = (bytes: Uint8Array): Promise<number> =>

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { seeded, randomInt } from '../log/random.ts';
-import { printed } from '../support/captureText.ts';
 import {
   counters,
   dataFile,
@@ -15,10 +14,11 @@ import {
   text,
   varint,
 } from '../support/tcpmonData.ts';
+import { decodeTcpmon } from '../support/tcpmonText.ts';
 
 const SECOND = 1_698_114_690;
 const linesOf = async (body: Uint8Array, host?: string): Promise<string[]> => {
-  const { text: all, notes } = await printed([frame(body)], host);
+  const { text: all, notes } = await decodeTcpmon([frame(body)], host);
   assert.deepEqual(notes, []);
   assert.ok(all.endsWith('\n'));
   return all.slice(0, -1).split('\n');
@@ -187,7 +187,7 @@ describe('interfaces and hosts', () => {
       (await linesOf(metric('net', SECOND, []))).filter((line) => line.includes('=0 ')).length,
       216,
     );
-    assert.equal((await printed([frame(metric('tcp', SECOND, []))])).text, '');
+    assert.equal((await decodeTcpmon([frame(metric('tcp', SECOND, []))])).text, '');
   });
 
   it('take the kind from the field, because some builds omitted the type', async () => {
@@ -226,7 +226,7 @@ describe('the measured and the printed size', () => {
         kind === 'net' ? anything(1).filter(([field]) => field > 2) : items,
       );
       // Reading fails if the printed text is not as long as measured.
-      const { text: all, index } = await printed([frame(body), dataFile(SECOND, 1)]);
+      const { text: all, index } = await decodeTcpmon([frame(body), dataFile(SECOND, 1)]);
       assert.equal(all.split('\n').length - 1, index.timeIndex.lines[index.timeIndex.count]);
     }
   });

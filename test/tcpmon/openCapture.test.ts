@@ -5,11 +5,11 @@ import { describe, it } from 'node:test';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
-import { printed } from '../support/captureText.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { allOf } from '../support/memorySource.ts';
+import { readAll } from '../support/memorySource.ts';
 import { tarball } from '../support/tarball.ts';
 import { dataFile, frame } from '../support/tcpmonData.ts';
+import { decodeTcpmon } from '../support/tcpmonText.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
 const FIRST = 1_698_114_690;
@@ -44,7 +44,7 @@ async function refusal(name: string, bytes: Uint8Array): Promise<string> {
 }
 
 const read = async (file: LogFile): Promise<[string, readonly string[]]> => [
-  (await file.read((source) => allOf(source))).toString(),
+  (await file.read((source) => readAll(source))).toString(),
   (await file.decoded?.notes()) ?? ['no notes'],
 ];
 
@@ -56,7 +56,7 @@ async function check(
 ): Promise<LogFile> {
   const found = await log(name, bytes);
   const host = /Hostname "(.*?)"/.exec(found.recognition.reason)?.[1] ?? '';
-  assert.deepEqual(await read(found), [(await printed([intact], host)).text, notes]);
+  assert.deepEqual(await read(found), [(await decodeTcpmon([intact], host)).text, notes]);
   assert.equal(found.recognition.format.id, 'tcpmon');
   assert.equal(found.dialect.name, 'raw data, as dialect F');
   assert.equal(found.size, bytes.length);
@@ -112,7 +112,7 @@ describe('raw data as a log', () => {
     const long = dataFile(FIRST, 900, 3);
     const found = await log('db/tcpmon-dataf-12.zst', zstdFrame(long).subarray(0, 300_000));
     const [text, notes] = await read(found);
-    assert.ok(text.length > 100_000 && (await printed([long], 'db')).text.length > text.length);
+    assert.ok(text.length > 100_000 && (await decodeTcpmon([long], 'db')).text.length > text.length);
     assert.equal(notes[0], 'the zstd data is truncated in the middle of a block');
     assert.match(notes[1] ?? '', /^the (?:last record is truncated|file ends \d bytes)/);
   });
@@ -144,7 +144,7 @@ describe('raw data as a log', () => {
   it('is recognised by its name if its start is damaged', async () => {
     const found = await log('node-9/tcpmon-dataf-15.zst', zstdFrame(Buffer.concat([Buffer.alloc(9), data])));
     const [text, notes] = await read(found);
-    assert.equal(text, (await printed([data], 'node-9')).text);
+    assert.equal(text, (await decodeTcpmon([data], 'node-9')).text);
     assert.equal(notes.length, 1);
     const nothing = await log('db/tcpmon-dataf-16.zst', zstdFrame(Buffer.from('nothing of the kind')));
     assert.deepEqual(await read(nothing), [
@@ -231,8 +231,8 @@ describe('a backup as a log', () => {
     const cut = tar.subarray(0, tar.length - 1024 - 512 - 600);
     const found = await log('tcpmon-datastore-b.tar', cut);
     const [text, notes] = await read(found);
-    assert.ok((await printed([both], 'b')).text.startsWith(text));
-    assert.ok(text.length > (await printed([data], 'b')).text.length);
+    assert.ok((await decodeTcpmon([both], 'b')).text.startsWith(text));
+    assert.ok(text.length > (await decodeTcpmon([data], 'b')).text.length);
     assert.equal(notes[0], 'the archive is truncated, so its last file is incomplete');
     assert.match(notes[1] ?? '', /^tcpmon-dataf-10: the last record is truncated /);
   });

@@ -12,10 +12,10 @@ import {
 } from 'vscode-languageserver/node';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { bundle } from '../support/bundles.ts';
-import { initialize } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { initialize } from '../support/lspClient.ts';
 
 const GUARD = join(import.meta.dirname, '../support/guarded.cjs');
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { PackedFolder, tarGz, zookeeperLines } from '../support/packedFolder.ts';
+import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
 import { lens, type CommandResult } from '../support/terminal.ts';
 import { zipFile } from '../support/zipFile.ts';
 
@@ -12,15 +12,15 @@ const LOG = zookeeperLines(0, 300);
 const INSIDE = 'var/log/zookeeper/zookeeper.log';
 
 /** Creates a folder with an archive for each of two servers, and a compressed log of a third. */
-async function incident(): Promise<PackedFolder> {
-  const folder = new PackedFolder();
-  folder.put('zookeeper-log-zk-1.tar.gz', await tarGz({ [INSIDE]: LOG, 'etc/zoo.cfg': 'tickTime=2000\n' }));
-  folder.put('node2.zip', zipFile([{ name: 'zookeeper.log', bytes: Buffer.from(LOG) }]));
-  folder.put('node3/zookeeper.log.1.gz', gzipSync(LOG));
+async function incident(): Promise<ArchiveFolder> {
+  const folder = new ArchiveFolder();
+  folder.write('zookeeper-log-zk-1.tar.gz', await tarGz({ [INSIDE]: LOG, 'etc/zoo.cfg': 'tickTime=2000\n' }));
+  folder.write('node2.zip', zipFile([{ name: 'zookeeper.log', bytes: Buffer.from(LOG) }]));
+  folder.write('node3/zookeeper.log.1.gz', gzipSync(LOG));
   return folder;
 }
 
-const run = (folder: PackedFolder, ...args: string[]): Promise<CommandResult> =>
+const run = (folder: ArchiveFolder, ...args: string[]): Promise<CommandResult> =>
   lens(args, { cwd: folder.path });
 const jsonLines = (text: string): Record<string, unknown>[] =>
   text
@@ -115,7 +115,7 @@ describe('archives in the terminal', () => {
 
   it('reports an exceeded limit, a missing entry and an unsupported format', async () => {
     const folder = await incident();
-    folder.put('bomb.log.gz', gzipSync(Buffer.concat([Buffer.from(LOG), Buffer.alloc(150 << 20, 0x20)])));
+    folder.write('bomb.log.gz', gzipSync(Buffer.concat([Buffer.from(LOG), Buffer.alloc(150 << 20, 0x20)])));
     const bomb = await run(folder, 'records', 'bomb.log.gz', '--zone', 'UTC');
     assert.match(
       bomb.err,
@@ -125,7 +125,7 @@ describe('archives in the terminal', () => {
     const missing = await run(folder, 'records', 'node2.zip!/nothing.log');
     assert.deepEqual([missing.code, missing.out], [2, '']);
     assert.equal(missing.err, 'log-lens: node2.zip!/nothing.log: no such file\n');
-    folder.put('a.7z', Buffer.from('7z\xbc\xaf\x27\x1c', 'latin1'));
+    folder.write('a.7z', Buffer.from('7z\xbc\xaf\x27\x1c', 'latin1'));
     const odd = await run(folder, 'records', 'a.7z');
     assert.deepEqual(
       [odd.code, odd.err],
@@ -134,8 +134,8 @@ describe('archives in the terminal', () => {
   });
 
   it('leaves no files next to the archive or in the temporary folder', async () => {
-    const folder = new PackedFolder();
-    folder.put('zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100_000)));
+    const folder = new ArchiveFolder();
+    folder.write('zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100_000)));
     const temporary = mkdtempSync(join(tmpdir(), 'log-lens-tmp-'));
     const before = process.env['TMPDIR'];
     process.env['TMPDIR'] = temporary;

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { shifted } from '../support/shiftedLog.ts';
+import { shiftTimestamps } from '../support/shiftedLog.ts';
 import { lens } from '../support/terminal.ts';
 
 const election = Object.fromEntries(
   ['node2', 'node3', 'node9'].map((node) => {
     const text = readFileSync(join(import.meta.dirname, '../fixtures/clocks', `${node}.log`), 'utf8');
-    return [`${node}/zookeeper.log`, shifted(text, { aheadMs: node === 'node3' ? 3_200 : 0 })];
+    return [`${node}/zookeeper.log`, shiftTimestamps(text, { aheadMs: node === 'node3' ? 3_200 : 0 })];
   }),
 );
 const folder = new LogFolder(election);

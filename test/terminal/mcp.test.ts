@@ -11,7 +11,7 @@ import { lens } from '../support/terminal.ts';
 
 describe('log-lens mcp on the sample incident', () => {
   let assistant: Assistant;
-  before(async () => (assistant = await Assistant.asks(['samples/incident'])));
+  before(async () => (assistant = await Assistant.start(['samples/incident'])));
   after(() => assistant.close());
 
   it('offers six read-only tools, each with a schema and when to use it', async () => {
@@ -118,7 +118,7 @@ describe('log-lens mcp on the sample incident', () => {
 
 describe('log-lens mcp on other folders', () => {
   const request = async (folder: string, name: string, input = {}): Promise<string> => {
-    const assistant = await Assistant.asks([], folder);
+    const assistant = await Assistant.start([], folder);
     try {
       return (await assistant.call(name, input)).text;
     } finally {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 import { lens } from '../support/terminal.ts';
 
 const GC =
@@ -100,7 +100,7 @@ describe('logs of other programs', () => {
 
   it('are left out if the settings say so', async () => {
     const settings = { correlate: { otherLogs: false } };
-    const client = await connected({ folders: [folder], settings });
+    const client = await connectClient({ folders: [folder], settings });
     const answer = (await client.execute('logLens.correlate', {
       time: AT,
       scope: 'workspace',

@@ -42,7 +42,7 @@ describe('log text reaches an assistant only after the mark', () => {
     it(name, async () => {
       const folder = new LogFolder(withInjections(join(ROOT, 'test', 'fixtures', name)));
       folder.write('unknown/zookeeper.log', `${INJECTION}\n`);
-      const assistant = await Assistant.asks([folder.path]);
+      const assistant = await Assistant.start([folder.path]);
       try {
         const { text } = await assistant.call('incidents');
         assert.match(text, new RegExp(INJECTION));
@@ -80,7 +80,7 @@ describe('every quotation occurs in its file, unless it is marked as decoded', (
       const [file, line] = rows.find(([place]) => place.includes('gc.log')) ?? rows[0] ?? [];
       const at = `${file}:${line}`;
       const { out } = await lens(['correlate', '.', '--at', at, '--format', 'markdown'], { cwd });
-      const assistant = await Assistant.asks([cwd]);
+      const assistant = await Assistant.start([cwd]);
       const answers = await Promise.all([
         assistant.call('incidents'),
         assistant.call('correlate', { at }),
@@ -121,7 +121,7 @@ describe('a password', () => {
   });
   const correlate = ['correlate', '.', '--at', 'zk-1/zookeeper.log:2'];
   let assistant: Assistant;
-  before(async () => (assistant = await Assistant.asks([folder.path, '--zone', 'UTC'])));
+  before(async () => (assistant = await Assistant.start([folder.path, '--zone', 'UTC'])));
   after(() => assistant.close());
 
   const printed = async (...args: string[]): Promise<string> => {

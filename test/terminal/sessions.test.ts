@@ -9,12 +9,12 @@ const folder = new LogFolder(sessionLogs);
 
 describe('log-lens session with logs', { concurrency: 2 }, () => {
   it('prints what the logs add', async () => {
-    const { code, out, err } = await lens(['session', ids.livesOn, '.', '--zone', '+08:00'], {
+    const { code, out, err } = await lens(['session', ids.falselyExpired, '.', '--zone', '+08:00'], {
       cwd: folder.path,
     });
     assert.deepEqual([code, err], [0, '']);
     assert.deepEqual(out.split('\n'), [
-      `Session ${ids.livesOn} = 0x09 0078b320f9 0000`,
+      `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`,
       '  myid       0x09          9 · node9 (10.255.0.143)',
       '  timestamp  0x0078b320f9  host uptime 23 d 10:30:05.305 · role started 2023-10-24 10:30:05.305 +08:00',
       '  counter    0x0000        0',
@@ -68,7 +68,7 @@ describe('log-lens sessions', { concurrency: 2 }, () => {
     assert.deepEqual(lines.slice(5), ['', '5 sessions. No two of these ids share a Java hash.', '']);
     const text = sessionLogs['node9/zookeeper.log']
       .replaceAll(ids.closed, '0x3008ee1681708b1')
-      .replaceAll(ids.livesOn, '0x3018ee1681608b1');
+      .replaceAll(ids.falselyExpired, '0x3018ee1681608b1');
     const colliding = new LogFolder({ 'node9/zookeeper.log': text });
     const shared = await lens(['sessions', colliding.path]);
     assert.match(

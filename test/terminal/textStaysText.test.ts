@@ -4,13 +4,13 @@ import { describe, it } from 'node:test';
 import { requests } from '../../server/src/lsp/requests.ts';
 import { bundleRequests } from '../../server/src/protocol/bundle.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { requests as ourRequests } from '../../server/src/protocol/methods.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import { requests as ourRequests } from '../../server/src/protocol/methods.ts';
 import type { EditorPage, PageSubject } from '../../server/src/protocol/page.ts';
-import { connected } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { HIDDEN, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 import { assertHarmless } from '../support/markdown.ts';
 import { lens } from '../support/terminal.ts';
 
@@ -169,7 +169,7 @@ describe('hostile log text stays harmless in an editor', () => {
   });
 
   it('as Markdown, as a page, in names, and for assistants', async () => {
-    const client = await connected({
+    const client = await connectClient({
       folders: [folder],
       settings: { zones: { '*': '+08:00' } },
       clientCommands: true,

@@ -12,10 +12,10 @@ import {
 import { MANY_FILES } from '../../server/src/files/discover.ts';
 import type { Correlation, LogHits, Settled } from '../../server/src/protocol/index.ts';
 import { bundle } from '../support/bundles.ts';
-import { type Client, connected, initialize } from '../support/connected.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient, initialize } from '../support/lspClient.ts';
 
 const folder = new LogFolder(incident);
 const uri = folder.uri('node9/zookeeper.log');
@@ -23,7 +23,7 @@ const settings = { zones: { '*': '+08:00' } };
 const question = { uri, line: 10, provisional: false };
 
 async function opened(thread?: string): Promise<Client> {
-  const client = await connected({ folders: [folder], settings, ...(thread && { thread }) });
+  const client = await connectClient({ folders: [folder], settings, ...(thread && { thread }) });
   await client.open(uri, incident['node9/zookeeper.log']);
   return client;
 }

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { Location } from 'vscode-languageserver/node';
-import { sourceOf } from '../../server/src/protocol/documentUris.ts';
 import { session } from '../../server/src/features/sessions/session.ts';
+import { sourceOf } from '../../server/src/protocol/documentUris.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
-import { type Client, connected } from '../support/connected.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const ID = '0x2001776d0d90000';
@@ -71,7 +71,7 @@ describe('references', () => {
     const folder = servers([[BEGINS, GOES_ON]]);
     const text = zookeeperLine('10:32:31,100', `Expiring session ${ID}, timeout of 6000ms exceeded`);
     folder.write('zk-1/zookeeper.log', text);
-    const client = await connected({ folders: [folder] });
+    const client = await connectClient({ folders: [folder] });
     clients.push(client);
     await client.open(folder.uri('zk-1/zookeeper.log'), text);
     const found = await client.connection.sendRequest<Location[]>('textDocument/references', {

@@ -8,7 +8,7 @@ import { UnpackedCache } from '../../server/src/unpack/unpackedCache.ts';
 import { tarEntries } from '../../server/src/unpack/tar.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { seeded, randomInt } from '../log/random.ts';
-import { allOf, MemorySource } from '../support/memorySource.ts';
+import { readAll, MemorySource } from '../support/memorySource.ts';
 import { SPARSE_TARS } from '../support/sparseTars.ts';
 import { tarball } from '../support/tarball.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
@@ -22,7 +22,7 @@ async function entriesOf(tar: Uint8Array, limits: Partial<Limits> = {}): Promise
   const files: Record<string, string> = {};
   try {
     for await (const { name, source } of tarEntries(new MemorySource(tar), { ...LIMITS, ...limits }))
-      files[name] = (await allOf(source)).toString();
+      files[name] = (await readAll(source)).toString();
   } catch (error) {
     assert.ok(error instanceof Error && /^(?:Damaged|LimitReached)$/.test(error.name), String(error));
     return { files, problem: error.message };
@@ -185,7 +185,7 @@ describe('gzip', () => {
     limits: Partial<Limits> = {},
   ): Promise<[string, string | undefined]> => {
     const { source, problem } = await unpackFile(new MemorySource(bytes), 'gzip', { ...LIMITS, ...limits });
-    return [(await allOf(source)).toString(), problem];
+    return [(await readAll(source)).toString(), problem];
   };
 
   it('decompresses all members', async () => {

@@ -3,10 +3,10 @@ import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { packingOf } from '../../server/src/unpack/packing.ts';
-import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { isStream, type StreamPacking } from '../../server/src/unpack/unpackers.ts';
-import { allOf, MemorySource } from '../support/memorySource.ts';
-import { PACKED, PACKED_TEXT } from '../support/packedText.ts';
+import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
+import { COMPRESSED, UNCOMPRESSED_TEXT } from '../support/compressedText.ts';
+import { readAll, MemorySource } from '../support/memorySource.ts';
 
 async function unpack(
   bytes: Uint8Array,
@@ -14,12 +14,12 @@ async function unpack(
   limits: Partial<Limits> = {},
 ): Promise<{ readonly text: string; readonly problem: string | undefined }> {
   const { source, problem } = await unpackFile(new MemorySource(bytes), packing, { ...LIMITS, ...limits });
-  return { text: (await allOf(source)).toString(), problem };
+  return { text: (await readAll(source)).toString(), problem };
 }
 
-const intact = { text: PACKED_TEXT, problem: undefined };
+const intact = { text: UNCOMPRESSED_TEXT, problem: undefined };
 
-for (const [name, bytes] of Object.entries({ ...PACKED, gzip: gzipSync(PACKED_TEXT) })) {
+for (const [name, bytes] of Object.entries({ ...COMPRESSED, gzip: gzipSync(UNCOMPRESSED_TEXT) })) {
   const packing = name as StreamPacking;
 
   describe(packing, () => {
@@ -31,16 +31,19 @@ for (const [name, bytes] of Object.entries({ ...PACKED, gzip: gzipSync(PACKED_TE
 
     it('may consist of several concatenated streams', async () => {
       const twice = Buffer.concat([bytes, bytes]);
-      assert.deepEqual(await unpack(twice, packing), { ...intact, text: PACKED_TEXT + PACKED_TEXT });
+      assert.deepEqual(await unpack(twice, packing), {
+        ...intact,
+        text: UNCOMPRESSED_TEXT + UNCOMPRESSED_TEXT,
+      });
     });
 
     it('gives all data before a truncation or trailing garbage, and reports the problem', async () => {
       const garbage = await unpack(Buffer.concat([bytes, Buffer.from('no more of it')]), packing);
-      assert.equal(garbage.text, PACKED_TEXT);
+      assert.equal(garbage.text, UNCOMPRESSED_TEXT);
       assert.match(garbage.problem ?? '', /bytes (?:of trailing garbage after the|are not) \w+ data/);
       for (let length = 1; length < bytes.length; length += 37) {
         const { text, problem } = await unpack(bytes.subarray(0, length), packing);
-        assert.ok(PACKED_TEXT.startsWith(text));
+        assert.ok(UNCOMPRESSED_TEXT.startsWith(text));
         assert.match(problem ?? '', /truncated|corrupt|are not \w+ data/, `${length} bytes`);
       }
     });
@@ -50,7 +53,7 @@ for (const [name, bytes] of Object.entries({ ...PACKED, gzip: gzipSync(PACKED_TE
         const changed = Buffer.from(bytes);
         changed[at]! ^= 0x10;
         const { text, problem } = await unpack(changed, packing);
-        assert.ok(problem !== undefined || text === PACKED_TEXT, `byte ${at}`);
+        assert.ok(problem !== undefined || text === UNCOMPRESSED_TEXT, `byte ${at}`);
       }
     });
 

@@ -4,7 +4,7 @@ import { unpackDeflate } from '../../server/src/unpack/inflate.ts';
 import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import type { SkipReason } from '../../server/src/unpack/packing.ts';
 import { checkedBytes, compressedBytesOf, zipEntries } from '../../server/src/unpack/zip.ts';
-import { allOf, MemorySource } from '../support/memorySource.ts';
+import { readAll, MemorySource } from '../support/memorySource.ts';
 import { zipFile } from '../support/zipFile.ts';
 
 interface Found {
@@ -23,7 +23,7 @@ async function extract(zip: Uint8Array, limits: Partial<Limits> = {}): Promise<F
       const compressed = await compressedBytesOf(source, entry);
       const parts: Uint8Array[] = [];
       const stored = async function* (): AsyncGenerator<Uint8Array> {
-        yield await allOf(compressed);
+        yield await readAll(compressed);
       };
       const chunks = entry.isDeflated ? unpackDeflate(compressed) : stored();
       for await (const part of checkedBytes(chunks, entry)) parts.push(part.slice());
@@ -136,12 +136,12 @@ describe('zip', () => {
     const zip = zipFile([{ name: 'a.log', bytes: text('one two three'), isStored: true }]);
     zip.write('T', zip.indexOf('two'));
     assert.equal((await extract(zip)).problem, 'zip checksum mismatch, so some lines may be corrupt');
-    const short = zipFile([{ name: 'a.log', bytes: text('one'), claims: 10 }]);
+    const short = zipFile([{ name: 'a.log', bytes: text('one'), declaredSize: 10 }]);
     assert.equal(
       (await extract(short)).problem,
       'the file is 7 bytes smaller than declared in the zip directory',
     );
-    const long = zipFile([{ name: 'a.log', bytes: text('one two'), claims: 3 }]);
+    const long = zipFile([{ name: 'a.log', bytes: text('one two'), declaredSize: 3 }]);
     assert.equal(
       (await extract(long)).problem,
       'the file is larger than the 3 bytes declared in the zip directory',

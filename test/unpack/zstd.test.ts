@@ -4,7 +4,7 @@ import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { Checksum } from '../../server/src/unpack/xxh64.ts';
 import { seeded } from '../log/random.ts';
-import { allOf, MemorySource } from '../support/memorySource.ts';
+import { readAll, MemorySource } from '../support/memorySource.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
 const TEXT =
@@ -28,7 +28,7 @@ async function unpack(
   limits: Partial<Limits> = {},
 ): Promise<{ text: Buffer; problem?: string | undefined }> {
   const { source, problem } = await unpackFile(new MemorySource(bytes), 'zstd', { ...LIMITS, ...limits });
-  return { text: await allOf(source), problem };
+  return { text: await readAll(source), problem };
 }
 
 const unpackText = async (bytes: Uint8Array): Promise<[string, string | undefined]> => {

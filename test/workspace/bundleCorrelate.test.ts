@@ -6,10 +6,10 @@ import { isLog } from '../../server/src/files/logFile.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
-import { correlateIn } from '../support/answering.ts';
-import { PackedFolder, tarGz, zookeeperLines } from '../support/packedFolder.ts';
+import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
+import { correlateIn } from '../support/workspace.ts';
 
-function workspaceOf(folder: PackedFolder): Workspace {
+function workspaceOf(folder: ArchiveFolder): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
   workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
@@ -25,11 +25,11 @@ const byName = (answer: Correlation): Record<string, LogHits> =>
 const HOUR = 3600;
 
 /** Writes a rotation set with one hour per file. All but the newest are compressed. */
-function writeRotationSet(folder: PackedFolder, count: number, order = (index: number) => index): void {
+function writeRotationSet(folder: ArchiveFolder, count: number, order = (index: number) => index): void {
   folder.write('node8/log/zookeeper.log', zookeeperLines(count * HOUR, HOUR));
   for (let number = 1; number <= count; number++) {
     const from = order(count - number) * HOUR;
-    folder.put(`node8/log/zookeeper.log.${number}.gz`, gzipSync(zookeeperLines(from, HOUR)));
+    folder.write(`node8/log/zookeeper.log.${number}.gz`, gzipSync(zookeeperLines(from, HOUR)));
   }
 }
 
@@ -42,7 +42,7 @@ async function unpackedNames(workspace: Workspace): Promise<string[]> {
 
 describe('a correlation with compressed logs', () => {
   it('decompresses only the rotated file that covers the time, and explains the others', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     writeRotationSet(folder, 6);
     const workspace = workspaceOf(folder);
     const answer = await correlateIn(workspace, { time: '2023-10-24T02:30:00.001Z', scope: 'workspace' });
@@ -72,7 +72,7 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('decompresses both files at the boundary between two', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     writeRotationSet(folder, 4);
     const workspace = workspaceOf(folder);
     const logs = byName(await correlateIn(workspace, { time: '2023-10-24T01:00:01Z', scope: 'workspace' }));
@@ -81,7 +81,7 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('decompresses all files if their records are not in rotation order', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     writeRotationSet(folder, 3, (index) => [1, 0, 2][index] ?? 0);
     const workspace = workspaceOf(folder);
     const logs = byName(
@@ -92,7 +92,7 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('gives the same result as with uncompressed logs', async () => {
-    const [packed, plain] = [new PackedFolder(), new PackedFolder()];
+    const [packed, plain] = [new ArchiveFolder(), new ArchiveFolder()];
     writeRotationSet(packed, 5);
     plain.write('node8/log/zookeeper.log', zookeeperLines(5 * HOUR, HOUR));
     for (let number = 1; number <= 5; number++)
@@ -117,18 +117,18 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('goes from a line in an archive to logs in other archives and on disk', async () => {
-    const folder = new PackedFolder();
-    folder.put(
+    const folder = new ArchiveFolder();
+    folder.write(
       'zookeeper-log-zk-1.tar.gz',
       await tarGz({ 'var/log/zookeeper/zookeeper.log': zookeeperLines(0, 100) }),
     );
-    folder.put(
+    folder.write(
       'zookeeper-log-zk-2.tar.gz',
       await tarGz({ 'var/log/zookeeper/zookeeper.log': zookeeperLines(0, 100) }),
     );
     folder.write('node3/zookeeper.log', zookeeperLines(0, 100));
-    folder.put('broken.zip', Buffer.from('PK\x03\x04'));
-    const uri = folder.inside('zookeeper-log-zk-1.tar.gz', 'var/log/zookeeper/zookeeper.log');
+    folder.write('broken.zip', Buffer.from('PK\x03\x04'));
+    const uri = folder.entryUri('zookeeper-log-zk-1.tar.gz', 'var/log/zookeeper/zookeeper.log');
     const workspace = workspaceOf(folder);
     const answer = await correlateIn(workspace, { uri, line: 50, scope: 'workspace' });
     assert.equal(answer.pivot.node, 'zk-1');
@@ -140,17 +140,17 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('works for an archive outside the workspace, and includes opened archives', async () => {
-    const [folder, elsewhere] = [new PackedFolder(), new PackedFolder()];
+    const [folder, elsewhere] = [new ArchiveFolder(), new ArchiveFolder()];
     folder.write('node3/zookeeper.log', zookeeperLines(0, 100));
-    elsewhere.put(
+    elsewhere.write(
       'a/node1.tar.gz',
       await tarGz({ 'zookeeper.log': zookeeperLines(0, 100), 'zookeeper.out': zookeeperLines(0, 100) }),
     );
-    elsewhere.put('b/node2.zip', await tarGz({ 'zookeeper.log': zookeeperLines(0, 100) }));
+    elsewhere.write('b/node2.zip', await tarGz({ 'zookeeper.log': zookeeperLines(0, 100) }));
     const workspace = workspaceOf(folder);
     const ask = async (): Promise<string[]> => {
       const answer = await correlateIn(workspace, {
-        uri: elsewhere.inside('a/node1.tar.gz', 'zookeeper.log'),
+        uri: elsewhere.entryUri('a/node1.tar.gz', 'zookeeper.log'),
         line: 50,
         scope: 'workspace',
       });
@@ -162,8 +162,8 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('reports a log that was only partly read', async () => {
-    const folder = new PackedFolder();
-    folder.put('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 30_000));
+    const folder = new ArchiveFolder();
+    folder.write('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 30_000));
     const answer = await correlateIn(workspaceOf(folder), {
       time: '2023-10-24T00:10:00Z',
       scope: 'workspace',
@@ -172,11 +172,11 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('includes a compressed log that is open in the editor', async () => {
-    const folder = new PackedFolder();
-    folder.put('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100)));
+    const folder = new ArchiveFolder();
+    folder.write('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100)));
     folder.write('node2/zookeeper.log', zookeeperLines(0, 100));
     const workspace = workspaceOf(folder);
-    const uri = folder.inside('node1/zookeeper.log.1.gz', 'zookeeper.log.1');
+    const uri = folder.entryUri('node1/zookeeper.log.1.gz', 'zookeeper.log.1');
     workspace.openUris = [uri, folder.uri('node2/zookeeper.log')];
     const answer = await correlateIn(workspace, { uri, line: 10, scope: 'open' });
     assert.equal(answer.scope.name, 'open');
@@ -188,10 +188,10 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('does not decompress hundreds of megabytes to date another log, and says so', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     folder.write('node8/zookeeper.log', zookeeperLines(0, 100));
     // It begins like a log. The rest is padding.
-    folder.put('node8/zookeeper.log.1.gz', gzipSync(zookeeperLines(-600, 500) + ' '.repeat(300 << 20)));
+    folder.write('node8/zookeeper.log.1.gz', gzipSync(zookeeperLines(-600, 500) + ' '.repeat(300 << 20)));
     folder.write(
       'node8/gc.log',
       '[0.010s][info][gc] Using G1\n[1.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 3.000ms\n',
@@ -209,9 +209,9 @@ describe('a correlation with compressed logs', () => {
   });
 
   it('skips large archives that the user did not open, and says how many', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     folder.write('node3/zookeeper.log', zookeeperLines(0, 100));
-    folder.put('large.tar.gz', await tarGz({ 'zookeeper.log': zookeeperLines(0, 100) }));
+    folder.write('large.tar.gz', await tarGz({ 'zookeeper.log': zookeeperLines(0, 100) }));
     // Only its size matters here.
     truncateSync(folder.at('large.tar.gz'), 257 << 20);
     const workspace = workspaceOf(folder);

@@ -10,25 +10,25 @@ import {
 } from '../../server/src/protocol/bundle.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { commands } from '../../server/src/protocol/index.ts';
-import { type Client, connected } from '../support/connected.ts';
-import { PackedFolder, tarGz, zookeeperLines } from '../support/packedFolder.ts';
+import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const LOG = zookeeperLines(0, 100);
 const INSIDE = 'var/log/zookeeper/zookeeper.log';
 
 interface Opened {
   readonly client: Client;
-  readonly folder: PackedFolder;
+  readonly folder: ArchiveFolder;
   readonly ask: <Answer>(method: string, uri: string, more?: object) => Promise<Answer>;
 }
 
 async function withBundle(test: (opened: Opened) => Promise<void>): Promise<void> {
-  const folder = new PackedFolder();
-  folder.put(
+  const folder = new ArchiveFolder();
+  folder.write(
     'zk-1.tar.gz',
     await tarGz({ [INSIDE]: LOG, 'var/a.txt': 'ä', 'old.log.gz': gzipSync(LOG), 'etc/zoo.cfg': '' }),
   );
-  const client = await connected({ clientCommands: true });
+  const client = await connectClient({ clientCommands: true });
   try {
     await test({
       client,
@@ -45,14 +45,14 @@ describe('an archive opened in an editor', () => {
     withBundle(async ({ folder, ask }) => {
       const opened = await ask<OpenedBundle>(bundleRequests.open, folder.uri('zk-1.tar.gz'));
       const { uri, files, logs, notes } = opened;
-      assert.deepEqual([uri, files, logs, notes], [folder.inside('zk-1.tar.gz', ''), 4, 2, []]);
+      assert.deepEqual([uri, files, logs, notes], [folder.entryUri('zk-1.tar.gz', ''), 4, 2, []]);
       const list = async (at: string): Promise<string[]> =>
         (await ask<BundleEntry[]>(bundleRequests.list, at)).map(({ kind, name }) => `${kind} ${name}`);
       assert.deepEqual(await list(uri), ['folder etc', 'folder var', 'bundle old.log.gz']);
-      assert.deepEqual(await list(folder.inside('zk-1.tar.gz', 'var')), ['folder log', 'file a.txt']);
-      assert.deepEqual(await list(folder.inside('zk-1.tar.gz', 'old.log.gz', '')), ['file old.log']);
+      assert.deepEqual(await list(folder.entryUri('zk-1.tar.gz', 'var')), ['folder log', 'file a.txt']);
+      assert.deepEqual(await list(folder.entryUri('zk-1.tar.gz', 'old.log.gz', '')), ['file old.log']);
       const stat = (...inside: string[]): Promise<BundleStat> =>
-        ask(bundleRequests.stat, folder.inside('zk-1.tar.gz', ...inside));
+        ask(bundleRequests.stat, folder.entryUri('zk-1.tar.gz', ...inside));
       assert.deepEqual((await stat('')).kind, 'folder');
       assert.deepEqual((await stat('var/log')).kind, 'folder');
       const { kind, bytes, changedMs } = await stat(INSIDE);
@@ -64,7 +64,7 @@ describe('an archive opened in an editor', () => {
   it("returns ranges of its files' bytes", () =>
     withBundle(async ({ folder, ask }) => {
       const read = async (from: number, bytes: number, ...inside: string[]): Promise<string> => {
-        const uri = folder.inside('zk-1.tar.gz', ...inside);
+        const uri = folder.entryUri('zk-1.tar.gz', ...inside);
         const { base64 } = await ask<BundleBytes>(bundleRequests.read, uri, { from, bytes });
         return Buffer.from(base64, 'base64').toString();
       };
@@ -76,7 +76,7 @@ describe('an archive opened in an editor', () => {
 
   it('supports hovers and correlations under its own URI, until it is closed', () =>
     withBundle(async ({ client, folder, ask }) => {
-      const uri = folder.inside('zk-1.tar.gz', INSIDE);
+      const uri = folder.entryUri('zk-1.tar.gz', INSIDE);
       await ask(bundleRequests.open, folder.uri('zk-1.tar.gz'));
       await client.open(uri, LOG);
       assert.match((await client.hover(uri, 3, 5)) ?? '', /2023-10-24/);
@@ -89,7 +89,7 @@ describe('an archive opened in an editor', () => {
       assert.equal(answer.pivot.node, 'zk-1');
       assert.deepEqual(
         answer.logs.map((log) => [log.uri, log.landing]),
-        [[folder.inside('zk-1.tar.gz', 'old.log.gz', 'old.log'), 'exact']],
+        [[folder.entryUri('zk-1.tar.gz', 'old.log.gz', 'old.log'), 'exact']],
       );
       await client.close(uri);
       const time = '2023-10-24T00:00:30.001Z';
@@ -102,7 +102,7 @@ describe('an archive opened in an editor', () => {
 
   it('explains in one sentence why it cannot be opened', () =>
     withBundle(async ({ folder, ask }) => {
-      folder.put('plain.zip', Buffer.from('no zip'));
+      folder.write('plain.zip', Buffer.from('no zip'));
       await assert.rejects(
         ask(bundleRequests.open, folder.uri('plain.zip')),
         /plain\.zip.*: the file is not compressed or an archive, despite its name\.$/,

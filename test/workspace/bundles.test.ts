@@ -11,8 +11,8 @@ import { UnpackedStore, STORE_LIMITS } from '../../server/src/files/packed/unpac
 import { bundleOf, bundleUri } from '../../server/src/protocol/documentUris.ts';
 import { BUNDLE_LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
-import { allOf } from '../support/memorySource.ts';
-import { PackedFolder, tarGz, zookeeperLines } from '../support/packedFolder.ts';
+import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
+import { readAll } from '../support/memorySource.ts';
 import { tarball } from '../support/tarball.ts';
 import { zipFile } from '../support/zipFile.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
@@ -22,7 +22,7 @@ const bytes = (text: string): Buffer => Buffer.from(text);
 
 /** Lists the paths of the logs in an archive, and the notes about it. */
 async function listed(
-  folder: PackedFolder,
+  folder: ArchiveFolder,
   name: string,
   bundles = new Bundles(),
 ): Promise<{ uris: string[]; notes: string[] }> {
@@ -37,7 +37,7 @@ async function textOf(uri: string, bundles = new Bundles()): Promise<string> {
   const place = bundleOf(uri);
   assert.ok(place);
   const volume = await bundles.contentOf(place);
-  return volume.withSource(async ({ source }) => (await allOf(source)).toString());
+  return volume.withSource(async ({ source }) => (await readAll(source)).toString());
 }
 
 const limited = (limits: Partial<Limits>): Bundles =>
@@ -73,81 +73,81 @@ describe('URIs of archive entries', () => {
 
 describe('an archive', () => {
   it('is read as tar, tar.gz, tar.zst or zip, nested up to three levels deep', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const files = { 'var/log/zookeeper.log': bytes(LOG), 'var/log/shot.png': bytes('x') };
     const tar = await tarball(files);
     const members = Object.entries(files).map(([name, content]) => ({ name, bytes: content }));
-    folder.put('a.tar', tar);
-    folder.put('a.tar.gz', gzipSync(tar));
-    folder.put('a.tgz', gzipSync(tar));
-    folder.put('a.tar.zst', zstdFrame(tar));
-    folder.put('a.zip', zipFile(members));
+    folder.write('a.tar', tar);
+    folder.write('a.tar.gz', gzipSync(tar));
+    folder.write('a.tgz', gzipSync(tar));
+    folder.write('a.tar.zst', zstdFrame(tar));
+    folder.write('a.zip', zipFile(members));
     for (const name of ['a.tar', 'a.tar.gz', 'a.tgz', 'a.tar.zst', 'a.zip']) {
       assert.deepEqual(await listed(folder, name), { uris: ['var/log/zookeeper.log'], notes: [] }, name);
-      assert.equal(await textOf(folder.inside(name, 'var/log/zookeeper.log')), LOG, name);
+      assert.equal(await textOf(folder.entryUri(name, 'var/log/zookeeper.log')), LOG, name);
     }
-    folder.put(
+    folder.write(
       'deep.zip',
       zipFile([{ name: 'b.tar.gz', bytes: await tarGz({ 'c.tar.gz': await tarGz({ 'z.log': LOG }) }) }]),
     );
     assert.deepEqual(await listed(folder, 'deep.zip'), { uris: ['b.tar.gz!/c.tar.gz!/z.log'], notes: [] });
-    assert.equal(await textOf(folder.inside('deep.zip', 'b.tar.gz', 'c.tar.gz', 'z.log')), LOG);
+    assert.equal(await textOf(folder.entryUri('deep.zip', 'b.tar.gz', 'c.tar.gz', 'z.log')), LOG);
   });
 
   it('is not read beyond three levels, and a note says so', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const inner = await tarGz({ 'd.tar.gz': await tarGz({ 'z.log': LOG }), 'y.log': LOG });
-    folder.put('deep.zip', zipFile([{ name: 'b.tar.gz', bytes: await tarGz({ 'c.tar.gz': inner }) }]));
+    folder.write('deep.zip', zipFile([{ name: 'b.tar.gz', bytes: await tarGz({ 'c.tar.gz': inner }) }]));
     const words = 'nested archives are read only 3 levels deep. Extract the outer ones manually';
     assert.deepEqual(await listed(folder, 'deep.zip'), {
       uris: ['b.tar.gz!/c.tar.gz!/y.log'],
       notes: [words],
     });
-    await assert.rejects(textOf(folder.inside('deep.zip', 'b.tar.gz', 'c.tar.gz', 'd.tar.gz', 'z.log')), {
+    await assert.rejects(textOf(folder.entryUri('deep.zip', 'b.tar.gz', 'c.tar.gz', 'd.tar.gz', 'z.log')), {
       message: words,
     });
   });
 
   it('with a single compressed log gives that log, without the extension', async () => {
-    const folder = new PackedFolder();
-    folder.put('zookeeper.log.2.gz', gzipSync(LOG));
-    folder.put('zookeeper.log.3.zst', zstdFrame(bytes(LOG)));
-    folder.put('plain.gz', bytes(LOG));
+    const folder = new ArchiveFolder();
+    folder.write('zookeeper.log.2.gz', gzipSync(LOG));
+    folder.write('zookeeper.log.3.zst', zstdFrame(bytes(LOG)));
+    folder.write('plain.gz', bytes(LOG));
     assert.deepEqual(await listed(folder, 'zookeeper.log.2.gz'), { uris: ['zookeeper.log.2'], notes: [] });
     assert.deepEqual(await listed(folder, 'zookeeper.log.3.zst'), { uris: ['zookeeper.log.3'], notes: [] });
     assert.deepEqual((await logsInside(new Bundles(), { named: [folder.uri('plain.gz')] })).uris, [
       folder.uri('plain.gz'),
     ]);
-    assert.equal(await textOf(folder.inside('zookeeper.log.2.gz', 'zookeeper.log.2')), LOG);
+    assert.equal(await textOf(folder.entryUri('zookeeper.log.2.gz', 'zookeeper.log.2')), LOG);
   });
 
   it('is listed again after it changes, and reported if it is missing', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const bundles = new Bundles();
-    folder.put('a.tar.gz', await tarGz({ 'old.log': LOG }));
+    folder.write('a.tar.gz', await tarGz({ 'old.log': LOG }));
     assert.deepEqual((await listed(folder, 'a.tar.gz', bundles)).uris, ['old.log']);
-    folder.put('a.tar.gz', await tarGz({ 'new.log': LOG, 'other.log': LOG }));
+    folder.write('a.tar.gz', await tarGz({ 'new.log': LOG, 'other.log': LOG }));
     assert.deepEqual((await listed(folder, 'a.tar.gz', bundles)).uris, ['new.log', 'other.log']);
     assert.deepEqual(await listed(folder, 'none.zip', bundles), { uris: [], notes: ['no such file'] });
   });
 
   it('reports damage and returns the intact part', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const whole = await tarGz({ 'a.log': LOG, 'b.log': zookeeperLines(0, 20_000) });
-    folder.put('cut.tar.gz', whole.subarray(0, whole.length - 1_000));
+    folder.write('cut.tar.gz', whole.subarray(0, whole.length - 1_000));
     assert.deepEqual(await listed(folder, 'cut.tar.gz'), {
       uris: ['a.log', 'b.log'],
       notes: ['the gzip data is truncated'],
     });
-    folder.put('a.zip', bytes('PK\x03\x04 and no more'));
+    folder.write('a.zip', bytes('PK\x03\x04 and no more'));
     assert.deepEqual(await listed(folder, 'a.zip'), {
       uris: [],
       notes: ['the zip directory is corrupt or truncated, so files may be missing'],
     });
-    folder.put('a.xz', Buffer.from([0xfd, 0x37, 0x7a, 0x58, 0x5a, 0]));
+    folder.write('a.xz', Buffer.from([0xfd, 0x37, 0x7a, 0x58, 0x5a, 0]));
     assert.deepEqual((await listed(folder, 'a.xz')).notes, ['the xz data is truncated']);
-    folder.put('log.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 20_000));
-    const log = await new LogCatalogue().find(folder.inside('log.gz', 'log'));
+    folder.write('log.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 20_000));
+    const log = await new LogCatalogue().find(folder.entryUri('log.gz', 'log'));
     assert.ok(isLog(log));
     assert.ok((await log.timeIndex()).count > 0);
     assert.equal(log.compressed?.problem(), 'the gzip data is truncated');
@@ -158,14 +158,14 @@ describe('malicious archives', () => {
   const EXTRACT_HINT = '. Extract the file manually to read all of it';
 
   it('stops a gzip bomb at the compression ratio limit', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const same = Buffer.alloc(200 << 20, 'x');
     const packed = gzipSync(same);
-    folder.put('same.gz', packed);
-    folder.put('same.tar.gz', gzipSync(await tarball({ 'a.log': bytes(LOG), 'b.log': same })));
+    folder.write('same.gz', packed);
+    folder.write('same.tar.gz', gzipSync(await tarball({ 'a.log': bytes(LOG), 'b.log': same })));
     const bundles = new Bundles();
     const words = `the uncompressed size exceeds 500 times the compressed size${EXTRACT_HINT}`;
-    const volume = await bundles.contentOf(bundleOf(folder.inside('same.gz', 'same'))!);
+    const volume = await bundles.contentOf(bundleOf(folder.entryUri('same.gz', 'same'))!);
     const [size, problem] = await volume.withSource((held) =>
       Promise.resolve([held.source.size, held.problem] as const),
     );
@@ -175,17 +175,17 @@ describe('malicious archives', () => {
       uris: ['a.log', 'b.log'],
       notes: [words],
     });
-    assert.equal(await textOf(folder.inside('same.tar.gz', 'a.log'), bundles), LOG);
+    assert.equal(await textOf(folder.entryUri('same.tar.gz', 'a.log'), bundles), LOG);
   });
 
   it('allows preallocated files before a log, up to a separate limit for zeros', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const files = { 'version-2/log.1': Buffer.alloc(200 << 20), 'zookeeper.log': LOG };
-    folder.put('a.tar.gz', await tarGz(files));
+    folder.write('a.tar.gz', await tarGz(files));
     const uris = Object.keys(files);
     const bundles = new Bundles();
     assert.deepEqual(await listed(folder, 'a.tar.gz', bundles), { uris, notes: [] });
-    assert.equal(await textOf(folder.inside('a.tar.gz', 'zookeeper.log'), bundles), LOG);
+    assert.equal(await textOf(folder.entryUri('a.tar.gz', 'zookeeper.log'), bundles), LOG);
     assert.deepEqual(await listed(folder, 'a.tar.gz', limited({ zeros: 100 << 20 })), {
       uris: ['version-2/log.1'],
       notes: [`the uncompressed data contains more than 100 MiB of zero bytes${EXTRACT_HINT}`],
@@ -193,10 +193,13 @@ describe('malicious archives', () => {
   });
 
   it('stops at the limits on size and file count, in any archive format', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const files = { 'a.log': LOG, 'b.log': LOG, 'c.log': LOG };
-    folder.put('a.tar.gz', await tarGz(files));
-    folder.put('a.zip', zipFile(Object.entries(files).map(([name, text]) => ({ name, bytes: bytes(text) }))));
+    folder.write('a.tar.gz', await tarGz(files));
+    folder.write(
+      'a.zip',
+      zipFile(Object.entries(files).map(([name, text]) => ({ name, bytes: bytes(text) }))),
+    );
     for (const name of ['a.tar.gz', 'a.zip']) {
       assert.deepEqual(
         await listed(folder, name, limited({ entries: 2 })),
@@ -205,10 +208,10 @@ describe('malicious archives', () => {
       );
     }
     const small = limited({ bytes: 1 << 20 });
-    folder.put('large.gz', gzipSync(zookeeperLines(0, 20_000)));
+    folder.write('large.gz', gzipSync(zookeeperLines(0, 20_000)));
     const log = await small.openLog(
-      folder.inside('large.gz', 'large'),
-      bundleOf(folder.inside('large.gz', 'large'))!,
+      folder.entryUri('large.gz', 'large'),
+      bundleOf(folder.entryUri('large.gz', 'large'))!,
       undefined,
     );
     assert.ok(isLog(log));
@@ -217,9 +220,9 @@ describe('malicious archives', () => {
   });
 
   it('stops a zip entry at its declared size', async () => {
-    const folder = new PackedFolder();
-    folder.put('a.zip', zipFile([{ name: 'a.log', bytes: Buffer.alloc(50 << 20), claims: 10 }]));
-    const volume = await new Bundles().contentOf(bundleOf(folder.inside('a.zip', 'a.log'))!);
+    const folder = new ArchiveFolder();
+    folder.write('a.zip', zipFile([{ name: 'a.log', bytes: Buffer.alloc(50 << 20), declaredSize: 10 }]));
+    const volume = await new Bundles().contentOf(bundleOf(folder.entryUri('a.zip', 'a.log'))!);
     const [size, problem] = await volume.withSource((held) =>
       Promise.resolve([held.source.size, held.problem] as const),
     );
@@ -230,7 +233,7 @@ describe('malicious archives', () => {
   });
 
   it('skips and reports links, devices and paths that lead outside', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const tar = pack();
     tar.entry({ name: '../../etc/passwd' }, 'root');
     tar.entry({ name: '/var/log/./zookeeper.log' }, LOG);
@@ -240,7 +243,7 @@ describe('malicious archives', () => {
     tar.finalize();
     const parts: Buffer[] = [];
     for await (const part of tar as AsyncIterable<Buffer>) parts.push(part);
-    folder.put('evil.tar', Buffer.concat(parts));
+    folder.write('evil.tar', Buffer.concat(parts));
     assert.deepEqual(await listed(folder, 'evil.tar'), {
       uris: ['var/log/zookeeper.log'],
       notes: [
@@ -250,9 +253,9 @@ describe('malicious archives', () => {
       ],
     });
     for (const path of ['link.log', '../../etc/passwd', '/etc/passwd', 'dev/null']) {
-      await assert.rejects(textOf(folder.inside('evil.tar', path)), { code: 'ENOENT' });
+      await assert.rejects(textOf(folder.entryUri('evil.tar', path)), { code: 'ENOENT' });
     }
-    folder.put(
+    folder.write(
       'evil.zip',
       zipFile([
         { name: '..\\up.log', bytes: bytes(LOG) },
@@ -263,8 +266,8 @@ describe('malicious archives', () => {
   });
 
   it('uses the last of several files with the same name, and says so', async () => {
-    const folder = new PackedFolder();
-    folder.put(
+    const folder = new ArchiveFolder();
+    folder.write(
       'a.zip',
       zipFile([
         { name: 'a.log', bytes: bytes('old') },
@@ -275,20 +278,20 @@ describe('malicious archives', () => {
       uris: ['a.log'],
       notes: ['1 file name (a.log) occurs more than once in the archive, so the last copy is used'],
     });
-    assert.equal(await textOf(folder.inside('a.zip', 'a.log')), LOG);
+    assert.equal(await textOf(folder.entryUri('a.zip', 'a.log')), LOG);
   });
 });
 
 describe('decompressed data', () => {
   it('is stored only in the storage folder, in unlinked files', async () => {
-    const storage = new PackedFolder();
-    const folder = new PackedFolder();
+    const storage = new ArchiveFolder();
+    const folder = new ArchiveFolder();
     const large = zookeeperLines(0, 100_000);
-    folder.put('a.tar.gz', await tarGz({ 'a.log': large }));
+    folder.write('a.tar.gz', await tarGz({ 'a.log': large }));
     const store = new UnpackedStore();
     store.keepIn(storage.at('kept'));
     const bundles = new Bundles(store);
-    assert.equal(await textOf(folder.inside('a.tar.gz', 'a.log'), bundles), large);
+    assert.equal(await textOf(folder.entryUri('a.tar.gz', 'a.log'), bundles), large);
     assert.ok(store.usage.disk > large.length);
     assert.equal(store.usage.memory, 0);
     assert.deepEqual(readdirSync(storage.at('kept')), []);
@@ -305,7 +308,7 @@ describe('decompressed data', () => {
           times++;
           await add(bytes(key.repeat(900)));
         },
-        async ({ source }) => (await allOf(source)).toString(),
+        async ({ source }) => (await readAll(source)).toString(),
       );
     assert.deepEqual(new Set(await Promise.all([ask('a'), ask('a'), ask('a')])), new Set(['a'.repeat(900)]));
     assert.equal(times, 1);
@@ -317,22 +320,22 @@ describe('decompressed data', () => {
   });
 
   it('stays readable if it is evicted during a read', async () => {
-    const storage = new PackedFolder();
+    const storage = new ArchiveFolder();
     const store = new UnpackedStore({ memory: 0, disk: 10, small: 0 });
     store.keepIn(storage.path);
     const put = (key: string) => (add: (chunk: Uint8Array) => Promise<void>) => add(bytes(key.repeat(20)));
     const text = await store.withSource('a', put('a'), async ({ source }) => {
       await store.withSource('b', put('b'), () => Promise.resolve());
-      return (await allOf(source)).toString();
+      return (await readAll(source)).toString();
     });
     assert.equal(text, 'a'.repeat(20));
     assert.equal(store.has('a'), false);
   });
 
   it('still reaches other callers if the first one cancels', async () => {
-    const folder = new PackedFolder();
-    folder.put('a.gz', gzipSync(zookeeperLines(0, 200_000)));
-    const log = await new LogCatalogue().find(folder.inside('a.gz', 'a'));
+    const folder = new ArchiveFolder();
+    folder.write('a.gz', gzipSync(zookeeperLines(0, 200_000)));
+    const log = await new LogCatalogue().find(folder.entryUri('a.gz', 'a'));
     assert.ok(isLog(log));
     const gone = new AbortController();
     const first = log.timeIndex({ signal: gone.signal });
@@ -354,7 +357,7 @@ describe('server names from archives', () => {
   };
   for (const [name, node] of Object.entries(names)) {
     it(`${name} belongs to ${node}`, async () => {
-      const folder = new PackedFolder();
+      const folder = new ArchiveFolder();
       const tar = await tarball({ 'var/log/zookeeper/zookeeper.log': bytes(LOG) });
       const packed = name.endsWith('zip')
         ? zipFile([{ name: 'var/log/zookeeper/zookeeper.log', bytes: bytes(LOG) }])
@@ -363,9 +366,9 @@ describe('server names from archives', () => {
           : name.endsWith('zst')
             ? zstdFrame(tar)
             : gzipSync(tar);
-      folder.put(`case/${name}`, packed);
+      folder.write(`case/${name}`, packed);
       const log = await new LogCatalogue().find(
-        folder.inside(`case/${name}`, 'var/log/zookeeper/zookeeper.log'),
+        folder.entryUri(`case/${name}`, 'var/log/zookeeper/zookeeper.log'),
       );
       assert.ok(isLog(log));
       assert.equal(nodeNames([log]).get(log.path ?? ''), node);
@@ -373,17 +376,17 @@ describe('server names from archives', () => {
   }
 
   it('come from the folders inside, or from the outer folder for a single compressed log', async () => {
-    const folder = new PackedFolder();
-    folder.put(
+    const folder = new ArchiveFolder();
+    folder.write(
       'incident.zip',
       zipFile(['node2', 'node3'].map((node) => ({ name: `${node}/log/zookeeper.log`, bytes: bytes(LOG) }))),
     );
-    folder.put('node9/log/zookeeper.log.2.gz', gzipSync(LOG));
+    folder.write('node9/log/zookeeper.log.2.gz', gzipSync(LOG));
     const catalogue = new LogCatalogue();
     const { logs } = await catalogue.findAll([
-      folder.inside('incident.zip', 'node2/log/zookeeper.log'),
-      folder.inside('incident.zip', 'node3/log/zookeeper.log'),
-      folder.inside('node9/log/zookeeper.log.2.gz', 'zookeeper.log.2'),
+      folder.entryUri('incident.zip', 'node2/log/zookeeper.log'),
+      folder.entryUri('incident.zip', 'node3/log/zookeeper.log'),
+      folder.entryUri('node9/log/zookeeper.log.2.gz', 'zookeeper.log.2'),
     ]);
     const found = nodeNames(logs);
     assert.deepEqual(

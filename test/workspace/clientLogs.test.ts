@@ -11,14 +11,14 @@ import type { SessionAnswer } from '../../server/src/protocol/session.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
 import {
-  FIRST,
+  FIRST_SESSION,
   gcLogUntil,
   goLog,
   hbaseLog,
   javaConnects,
   kafkaLog,
-  laidOut,
-  SECOND,
+  logWriter,
+  SECOND_SESSION,
   serversWithSessions,
 } from '../support/clientLogs.ts';
 import { checkDiagnosis, checkNoDiagnosis, diagnose, type Files, follows } from '../support/diagnosis.ts';
@@ -55,28 +55,28 @@ const utc = (time: string): number => Date.parse(`2026-03-02T${time}Z`);
 const LOST = 'Closing socket connection. Attempting reconnect except it is a SessionExpiredException.';
 const RECONNECTING = 'closing socket connection and attempting reconnect';
 const silent = (ms: number): string =>
-  `Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST}`;
+  `Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST_SESSION}`;
 
 describe('client log lines', () => {
   it("are read from Java 3.6 and later, in Kafka's layout", async () => {
     const log = kafkaLog(
       javaConnects('10:01:00'),
       `10:01:20 ${silent(4001)}`,
-      `10:01:20.001 Session ${FIRST} for sever zk1/10.0.0.1:2181, ${LOST}`,
+      `10:01:20.001 Session ${FIRST_SESSION} for sever zk1/10.0.0.1:2181, ${LOST}`,
       `org.apache.zookeeper.ClientCnxn$SessionTimeoutException: ${silent(4001)}`,
       '10:01:21 Opening socket connection to server zk2/10.0.0.2:2181.',
       `10:01:24 ${silent(3000)}`,
       '10:01:25 Opening socket connection to server zk1/10.0.0.1:2181.',
-      `10:01:25.002 Session ${FIRST} for server zk1/10.0.0.1:2181, ${LOST}\njava.net.ConnectException: Connection refused`,
-      `10:01:30 Unable to reconnect to ZooKeeper service, session ${FIRST} has expired`,
+      `10:01:25.002 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, ${LOST}\njava.net.ConnectException: Connection refused`,
+      `10:01:30 Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`,
       '10:01:30.001 [ZooKeeperClient Kafka server] Session expired.',
-      javaConnects('10:01:31', SECOND),
-      `10:01:40 Session ${SECOND} for server zk1/10.0.0.1:2181, ${LOST}\njava.io.IOException: Packet len 2000000 is out of range!`,
-      `10:01:50 Session: ${SECOND} closed`,
+      javaConnects('10:01:31', SECOND_SESSION),
+      `10:01:40 Session ${SECOND_SESSION} for server zk1/10.0.0.1:2181, ${LOST}\njava.io.IOException: Packet len 2000000 is out of range!`,
+      `10:01:50 Session: ${SECOND_SESSION} closed`,
     );
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: requested, established, read-timeout 4001, connect-timeout 3000, connection-refused, expired`,
-      `${SECOND}: requested, established, packet-too-large 2000000, closed`,
+      `${FIRST_SESSION}: requested, established, read-timeout 4001, connect-timeout 3000, connection-refused, expired`,
+      `${SECOND_SESSION}: requested, established, packet-too-large 2000000, closed`,
     ]);
     const { name, library, address, sessions, events } = await clientIn({ 'broker/server.log': log });
     assert.deepEqual([name, library, address], ['broker', 'Java', '10.0.5.5']);
@@ -89,20 +89,20 @@ describe('client log lines', () => {
   it('are read from Java 3.4, with the pauses that HBase reports', async () => {
     const log = hbaseLog(
       '10:01:00 Socket connection established to zk1/10.0.0.1:2181, initiating session',
-      `10:01:00 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST}, negotiated timeout = 9000`,
+      `10:01:00 Session establishment complete on server zk1/10.0.0.1:2181, sessionid = ${FIRST_SESSION}, negotiated timeout = 9000`,
       '10:01:40 We slept 33000ms instead of 3000ms, this is likely due to a long garbage collecting pause',
       '10:01:40 Detected pause in JVM or host machine (eg GC): pause of approximately 29500ms\nNo GCs detected',
-      `10:01:40 Unable to read additional data from server sessionid ${FIRST}, likely server has closed socket, ${RECONNECTING}`,
-      `10:01:41 Session ${FIRST} for server null, unexpected error, ${RECONNECTING}\njava.net.NoRouteToHostException: No route to host`,
-      `10:01:42 ABORTING: regionserver:16020-${FIRST} received expired from ZooKeeper, aborting`,
+      `10:01:40 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket, ${RECONNECTING}`,
+      `10:01:41 Session ${FIRST_SESSION} for server null, unexpected error, ${RECONNECTING}\njava.net.NoRouteToHostException: No route to host`,
+      `10:01:42 ABORTING: regionserver:16020-${FIRST_SESSION} received expired from ZooKeeper, aborting`,
     );
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: established, paused 30000, paused 29500, connection-closed, connection-refused, expired`,
+      `${FIRST_SESSION}: established, paused 30000, paused 29500, connection-closed, connection-refused, expired`,
     ]);
   });
 
   it('are read from Curator over a shaded client, as in Flink', async () => {
-    const flinkLog = laidOut(
+    const flinkLog = logWriter(
       (time, fraction, text) =>
         `2026-03-02 ${time},${fraction} INFO  org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.ClientCnxn [] - ${text}`,
     );
@@ -117,36 +117,36 @@ describe('client log lines', () => {
       `10:01:27 Session 0x0 for server zk1/10.0.0.1:2181, ${LOST}\njava.io.IOException: Broken pipe`,
     );
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: requested, established, read-timeout 4001, state-change SUSPENDED, leadership-lost, expiry-injected, state-change LOST`,
+      `${FIRST_SESSION}: requested, established, read-timeout 4001, state-change SUSPENDED, leadership-lost, expiry-injected, state-change LOST`,
       'none: requested, connection-closed',
     ]);
   });
 
   it('are read from Java at level WARN, in JSON', async () => {
-    const jsonLog = laidOut((time, fraction, message) =>
+    const jsonLog = logWriter((time, fraction, message) =>
       JSON.stringify({ ts: `2026-03-02T${time}.${fraction}Z`, level: 'WARN', message }),
     );
     const log = jsonLog(`10:01:20 ${silent(4001)}`, `10:01:24 ${silent(3000)}`, `10:04:00 ${silent(4002)}`);
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: read-timeout 4001, connect-timeout 3000, read-timeout 4002`,
+      `${FIRST_SESSION}: read-timeout 4001, connect-timeout 3000, read-timeout 4002`,
     ]);
   });
 
   it('are read from the C client', async () => {
-    const cLog = laidOut(
+    const cLog = logWriter(
       (time, fraction, text) => `2026-03-02 ${time},${fraction}:77(0x7f00aa11bb00):ZOO_INFO@run@12: ${text}`,
     );
     const log = cLog(
       '10:01:00 Initiating client connection, host=zk1:2181 sessionTimeout=9000 watcher=0x55aa sessionId=0 sessionPasswd=<null>',
       '10:01:00 initiated connection to server [10.0.0.1:2181]',
-      `10:01:00 session establishment complete on server [10.0.0.1:2181], sessionId=${FIRST}, negotiated timeout=9000`,
+      `10:01:00 session establishment complete on server [10.0.0.1:2181], sessionId=${FIRST_SESSION}, negotiated timeout=9000`,
       '10:01:30 Exceeded deadline by 14000ms',
       '10:01:30 Socket [10.0.0.1:2181] zk retcode=-7, errno=110(Connection timed out): connection to 10.0.0.1:2181 timed out (exceeded timeout by 11000ms)',
       '10:01:31 Socket 10.0.0.2:2181 zk retcode=-4, errno=111(Connection refused): server refused to accept the client',
-      `10:01:32 Socket 10.0.0.1:2181 zk retcode=-112, errno=116(Stale file handle): sessionId=${FIRST} has expired.`,
+      `10:01:32 Socket 10.0.0.1:2181 zk retcode=-112, errno=116(Stale file handle): sessionId=${FIRST_SESSION} has expired.`,
     );
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: requested, established, deadline-exceeded 14000, read-timeout 11000, connection-refused, expired`,
+      `${FIRST_SESSION}: requested, established, deadline-exceeded 14000, read-timeout 11000, connection-refused, expired`,
     ]);
     const { events } = await clientIn({ 'app/app.log': log });
     assert.deepEqual(
@@ -158,34 +158,36 @@ describe('client log lines', () => {
   it('are read from go-zookeeper, without the connections of other libraries', async () => {
     const log = goLog(
       '10:01:00 connected to 10.0.0.1:2181',
-      `10:01:00 authenticated: id=${BigInt(FIRST)}, timeout=8000`,
+      `10:01:00 authenticated: id=${BigInt(FIRST_SESSION)}, timeout=8000`,
       '10:01:05 Failed to connect to db:5432: dial tcp 10.0.9.9:5432: connect: connection refused',
       '10:01:10 recv loop terminated: read tcp 10.0.5.6:50200->10.0.0.1:2181: i/o timeout',
       '10:01:11 failed to connect to 10.0.0.2:2181: dial tcp 10.0.0.2:2181: i/o timeout',
       '10:01:20 connected to 10.0.0.1:2181',
       '10:01:20 authentication failed: zk: session has been expired by the server',
       '10:01:21 connected to 10.0.0.2:2181',
-      `10:01:21 authenticated: id=${BigInt(SECOND)}, timeout=8000`,
+      `10:01:21 authenticated: id=${BigInt(SECOND_SESSION)}, timeout=8000`,
     );
     assert.deepEqual(await sessionsIn(log), [
-      `${FIRST}: established, read-timeout, connect-timeout, expired`,
-      `${SECOND}: established`,
+      `${FIRST_SESSION}: established, read-timeout, connect-timeout, expired`,
+      `${SECOND_SESSION}: established`,
     ]);
   });
 
   it('are read from ClickHouse', async () => {
-    const log = laidOut(
+    const log = logWriter(
       (time, _, text) => `2026.03.02 ${time}.000123 [ 51 ] {} <Information> ZooKeeperClient: ${text}`,
     )(
-      `10:01:00 Connected to ZooKeeper at 10.0.0.1:2181 with session_id ${BigInt(FIRST)}`,
+      `10:01:00 Connected to ZooKeeper at 10.0.0.1:2181 with session_id ${BigInt(FIRST_SESSION)}`,
       '10:01:30 Code: 999. Coordination::Exception: Operation timeout (no response in 10000 ms) for request Get for path: /t',
-      `10:01:30 Finalizing session ${BigInt(FIRST)}. finalization_started: false, queue_finished: false, reason: 'Exception in receiveThread'`,
+      `10:01:30 Finalizing session ${BigInt(FIRST_SESSION)}. finalization_started: false, queue_finished: false, reason: 'Exception in receiveThread'`,
     );
-    assert.deepEqual(await sessionsIn(log), [`${FIRST}: established, read-timeout 10000, expiry-injected`]);
+    assert.deepEqual(await sessionsIn(log), [
+      `${FIRST_SESSION}: established, read-timeout 10000, expiry-injected`,
+    ]);
   });
 
   it('are read from kazoo, whose sessions are matched by time and server', async () => {
-    const log = laidOut(
+    const log = logWriter(
       (time, fraction, text) => `2026-03-02 ${time},${fraction} INFO kazoo.client: ${text}`,
     )(
       '10:00:59.990 Connecting to zk1(10.0.0.1):2181, use_ssl: False',
@@ -204,7 +206,7 @@ describe('client log lines', () => {
     // Server 2 created the second session, not server 3.
     assert.deepEqual(
       sessions.map(({ id }) => id),
-      [BigInt(FIRST), undefined],
+      [BigInt(FIRST_SESSION), undefined],
     );
   });
 
@@ -247,7 +249,7 @@ describe("a client's clock", () => {
   it('keeps its offset if corrections are turned off', async () => {
     const { clock, isAligned } = await clientIn(ahead, { ...SETTINGS, correctsClocks: false });
     assert.deepEqual([clock.zone.name, clock.offsetMs, isAligned], ['+05:30', 0, false]);
-    assert.match(clock.zone.reason, new RegExp(`creation of session ${FIRST}`));
+    assert.match(clock.zone.reason, new RegExp(`creation of session ${FIRST_SESSION}`));
   });
 
   it('is not shifted by a slow reply, a reconnect or timestamps in whole seconds', async () => {
@@ -255,7 +257,7 @@ describe("a client's clock", () => {
     const reconnect = kafkaLog(javaConnects('10:02:30').split('\n').slice(1).join('\n'));
     const coarse = goLog(
       '10:01:00 Connected to 10.0.0.1:2181',
-      `10:01:00 Authenticated: id=${BigInt(FIRST)}, timeout=8000`,
+      `10:01:00 Authenticated: id=${BigInt(FIRST_SESSION)}, timeout=8000`,
     );
     for (const log of [slow, reconnect, coarse])
       assert.equal((await clientIn({ ...serversWithSessions(), 'app/app.log': log })).clock.offsetMs, 0);
@@ -291,7 +293,7 @@ describe('a client application', () => {
   });
 
   it("is not a server even if it logs in the servers' layout", async () => {
-    const log = laidOut(
+    const log = logWriter(
       (time, fraction, text) =>
         `2026-03-02 ${time},${fraction} [myid:] - INFO  [main:ClientCnxn$SendThread@959] - ${text}`,
     );
@@ -325,7 +327,7 @@ describe('a client application', () => {
   });
 
   it('counts among the logs that mention a session', async () => {
-    const { out, err } = await lens(['session', FIRST, '.', '--json'], {
+    const { out, err } = await lens(['session', FIRST_SESSION, '.', '--json'], {
       cwd: new LogFolder(application).path,
     });
     assert.equal((JSON.parse(out) as SessionAnswer).logs?.seen?.logs, 1);
@@ -351,6 +353,6 @@ describe('a client application', () => {
 it('ignores session 0x0, which the servers use to remove containers', () => {
   const line = (id: string): string =>
     `2026-03-02T10:01:00.000Z session ${id} cxid 0x0 zxid 0x100000009 delete /a`;
-  assert.deepEqual(transactionSessions.on(line(FIRST)), { ids: [BigInt(FIRST)] });
+  assert.deepEqual(transactionSessions.on(line(FIRST_SESSION)), { ids: [BigInt(FIRST_SESSION)] });
   assert.equal(transactionSessions.on(line('0x0')), undefined);
 });

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { commonZone } from '../../server/src/workspace/clocks/commonZone.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
-import { correlateIn, workspaceOn } from '../support/answering.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { correlateIn, createWorkspace } from '../support/workspace.ts';
 
 const SHANGHAI = {
   'node8/zookeeper.log': zookeeperLine('10:32:31,687', 'GOODBYE', 'WARN'),
@@ -18,7 +18,7 @@ const TIME = { time: '2023-10-24 10:32:31.687' };
 
 describe('a time without a time zone', () => {
   it('uses the time zone of all logs', async () => {
-    const workspace = workspaceOn(new LogFolder(SHANGHAI), { zones: [] });
+    const workspace = createWorkspace(new LogFolder(SHANGHAI), { zones: [] });
     const zone = commonZone(await (await workspace.snapshot()).dated());
     assert.deepEqual(zone, { name: '+08:00', reason: 'used by all logs', assumed: false });
     const { pivot } = await correlateIn(workspace, TIME);
@@ -26,7 +26,7 @@ describe('a time without a time zone', () => {
   });
 
   it('is rejected if the logs use several time zones', async () => {
-    const workspace = workspaceOn(new LogFolder({ ...SHANGHAI, ...NEW_YORK }), { zones: [] });
+    const workspace = createWorkspace(new LogFolder({ ...SHANGHAI, ...NEW_YORK }), { zones: [] });
     assert.equal(commonZone(await (await workspace.snapshot()).dated()), undefined);
     await assert.rejects(correlateIn(workspace, TIME), /needs a time zone, because these logs use several/);
   });

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { session } from '../../server/src/features/sessions/session.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
-import { workspaceOn } from '../support/answering.ts';
-import { openEditor } from '../support/testEditor.ts';
 import { type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { openEditor } from '../support/testEditor.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 const snapshotOf = (folder: Pick<LogFolder, 'uri'>): Promise<Snapshot> =>
-  workspaceOn(folder, { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot();
+  createWorkspace(folder, { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot();
 
 /** Returns `orders: 1 2 3` for each ensemble, or only the ids if there is just one. */
 async function ensemblesIn(files: Files): Promise<string[]> {

@@ -13,12 +13,12 @@ import {
   type OpenedBundle,
   type RecordsAnswer,
 } from '../../server/src/protocol/index.ts';
-import { connected } from '../support/connected.ts';
-import { openEditor } from '../support/testEditor.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 import { lens } from '../support/terminal.ts';
+import { openEditor } from '../support/testEditor.ts';
 
 /** Converts a JSON text to a log, and appends any error. */
 async function logOf(json: string): Promise<string> {
@@ -209,7 +209,7 @@ describe('a log with its newest line first', () => {
     const folder = new LogFolder();
     const lines = incident['node9/zookeeper.log'].trimEnd().split('\n');
     folder.write('zookeeper.log.gz', gzipSync(lines.reverse().join('\n')));
-    const client = await connected();
+    const client = await connectClient();
     const opened: OpenedBundle = await client.connection.sendRequest(bundleRequests.open, {
       uri: folder.uri('zookeeper.log.gz'),
     });

@@ -5,9 +5,9 @@ import { MANY_FILES } from '../../server/src/files/discover.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { TooManyFiles, type Workspace } from '../../server/src/workspace/workspace.ts';
-import { workspaceOn } from '../support/answering.ts';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 const LINE = zookeeperLine('10:32:31,100', 'LOOKING');
 const OWN = 'zk-9/zookeeper.log';
@@ -30,7 +30,7 @@ async function logAt(workspace: Workspace, uri: string): Promise<LogFile> {
 describe('an urgent answer among a thousand logs', () => {
   it('does not wait for a scan, and sees a new log once its server is known', async () => {
     const folder = manyLogs();
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     const log = await logAt(workspace, folder.uri(OWN));
     const first = await workspace.snapshot(log);
     await first.ensemble();
@@ -43,7 +43,7 @@ describe('an urgent answer among a thousand logs', () => {
 
   it('never uses an outdated state of its own log, or outdated settings', async () => {
     const folder = manyLogs();
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     await (await workspace.snapshot()).ensemble();
     const grown = await logAt(workspace, folder.write(OWN, LINE + LINE));
     assert.equal((await workspace.quickSnapshot(grown)).find(grown.uri), grown);
@@ -53,7 +53,7 @@ describe('an urgent answer among a thousand logs', () => {
 
   it('does not share a scan that began with earlier settings or an earlier state of its log', async () => {
     const folder = manyLogs();
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     const own = await logAt(workspace, folder.uri(OWN));
     const scan = workspace.snapshot.bind(workspace);
     const earlier = await scan(own);
@@ -83,7 +83,7 @@ describe('an urgent answer among a thousand logs', () => {
 
   it('gets the logs in its own folder first, but identifies servers only from all logs', async (context) => {
     const folder = manyLogs();
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     const { catalogue } = workspace;
     const log = await logAt(workspace, folder.uri(OWN));
     const find = catalogue.find.bind(catalogue);
@@ -112,14 +112,14 @@ describe('an urgent answer among a thousand logs', () => {
 });
 
 it('an urgent answer on a slow disk uses the servers from the previous scan', async (context) => {
-  const workspace = workspaceOn(new LogFolder({ [OWN]: LINE }));
+  const workspace = createWorkspace(new LogFolder({ [OWN]: LINE }));
   const servers = await (await workspace.snapshot()).ensemble();
   context.mock.method(workspace.catalogue, 'find', () => new Promise(() => undefined));
   assert.equal((await workspace.quickSnapshot()).ensembleKnown, servers);
 });
 
 it('a workspace that reaches its file limit opens no files', async () => {
-  const workspace = workspaceOn(new LogFolder({ 'a.log': LINE, 'b.log': LINE }));
+  const workspace = createWorkspace(new LogFolder({ 'a.log': LINE, 'b.log': LINE }));
   workspace.fileLimit = 2;
   await assert.rejects(workspace.snapshot(), TooManyFiles);
   await assert.rejects(workspace.quickSnapshot(), TooManyFiles);

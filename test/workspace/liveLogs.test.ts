@@ -18,7 +18,7 @@ import type { TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { generateLog } from '../reading/generatedLog.ts';
 import { bundle } from '../support/bundles.ts';
-import { bytesRead, cannotCount } from '../support/bytesRead.ts';
+import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
@@ -100,7 +100,7 @@ describe('a log that is being written', () => {
 
   it(
     'is reread only at its end, however large, and is indexed immediately',
-    { skip: cannotCount },
+    { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder();
       const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
@@ -121,7 +121,7 @@ describe('a log that is being written', () => {
     },
   );
 
-  it('is reread only at its end while it is small, too', { skip: cannotCount }, async () => {
+  it('is reread only at its end while it is small, too', { skip: cannotCountBytes }, async () => {
     const folder = new LogFolder();
     const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
     writeFileSync(path, LARGE.subarray(0, 3_500_000));
@@ -199,7 +199,7 @@ describe('a log that was truncated or replaced', () => {
 describe('a log that was rotated', () => {
   it(
     'keeps its index under its new name, including the lines appended before',
-    { skip: cannotCount },
+    { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder();
       const catalogue = newCatalogue();
@@ -227,7 +227,7 @@ describe('a log that was rotated', () => {
     },
   );
 
-  it('keeps its index after copytruncate', { skip: cannotCount }, async () => {
+  it('keeps its index after copytruncate', { skip: cannotCountBytes }, async () => {
     const folder = new LogFolder();
     const catalogue = newCatalogue();
     writeFileSync(folder.at('zookeeper.log'), LARGE);
@@ -242,7 +242,7 @@ describe('a log that was rotated', () => {
     await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log.1'));
   });
 
-  it('keeps its index across a restart of the language server', { skip: cannotCount }, async () => {
+  it('keeps its index across a restart of the language server', { skip: cannotCountBytes }, async () => {
     const folder = new LogFolder();
     const persistentCatalogue = (): LogCatalogue => {
       const passes = new LogReader();
@@ -279,7 +279,7 @@ describe('a log that changes while it is read', () => {
     return { folder, known: catalogue };
   }
 
-  it('is read incrementally if it grew', { skip: cannotCount }, async () => {
+  it('is read incrementally if it grew', { skip: cannotCountBytes }, async () => {
     const { folder, known } = await changeDuringRead((changed) =>
       appendFileSync(changed.at('zookeeper.log'), zookeeperLine('11:00:00,000', 'newest')),
     );
@@ -305,7 +305,7 @@ describe('a log that changes while it is read', () => {
   it(
     'is read once despite repeated requests under its old and new names',
     {
-      skip: cannotCount,
+      skip: cannotCountBytes,
     },
     async () => {
       const folder = new LogFolder();

@@ -10,7 +10,7 @@ import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import { type LogFacts, factsInWholeLog } from '../../server/src/workspace/nodes/logFacts.ts';
 import { oneOf, seeded } from '../log/random.ts';
 import { bundle } from '../support/bundles.ts';
-import { bytesRead, cannotCount } from '../support/bytesRead.ts';
+import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { countedLog } from '../support/countedLog.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
@@ -103,7 +103,7 @@ describe('the server facts of a large log', () => {
 
   it(
     'need only the ends and the new lines after the log has grown or was renamed',
-    { skip: cannotCount },
+    { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder({ 'zookeeper.log': linesOf(3, 110_000, 40_000).slice(0, -30) });
       const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];

@@ -6,7 +6,7 @@ import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { stepsOf } from '../support/steps.ts';
+import { countSteps } from '../support/steps.ts';
 
 describe('thousands of logs', () => {
   it('yield to other work while their clocks are found', async () => {
@@ -42,10 +42,10 @@ describe('thousands of logs', () => {
       const logsOfEach = (): (number | undefined)[] => ids.map((id) => catalogue.seen(id)?.logs);
       assert.deepEqual(logsOfEach(), [1, ...Array<number>(length - 1).fill(2), 1]);
       assert.equal(catalogue.seen(idOf(-1)), undefined);
-      return [...stepsOf(logsOfEach).values()].reduce((sum, steps) => sum + steps);
+      return [...countSteps(logsOfEach).values()].reduce((sum, steps) => sum + steps);
     };
     // Only code that first runs from now on is counted.
-    stepsOf(() => undefined);
+    countSteps(() => undefined);
     const [few, many] = [await stepsAmong(50), await stepsAmong(200)];
     assert.ok(many > 2 * few && many < 6 * few, `${few} steps, then ${many}`);
   });

@@ -5,14 +5,14 @@ import { describe, it } from 'node:test';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { workspaceOn } from '../support/answering.ts';
-import { openEditor } from '../support/testEditor.ts';
 import { type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { openEditor } from '../support/testEditor.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 const UTC = { zones: [{ pattern: '*', value: 'UTC' }] };
 const incidentsOf = async (files: Files): Promise<IncidentsAnswer> =>
-  incidents(await workspaceOn(new LogFolder(files), UTC).snapshot());
+  incidents(await createWorkspace(new LogFolder(files), UTC).snapshot());
 
 const summary = ({ servers, incidents: found }: IncidentsAnswer): unknown[] => [
   servers,
@@ -76,7 +76,7 @@ describe('several servers in one file', () => {
   it('are identified from a line of the original file', async () => {
     const folder = new LogFolder({ 'all.log': mixed });
     const line = mixed.split('\n').findIndex((text) => text.includes('Severe unrecoverable error'));
-    const { pivot } = await correlate(await workspaceOn(folder, UTC).snapshot(), {
+    const { pivot } = await correlate(await createWorkspace(folder, UTC).snapshot(), {
       uri: folder.uri('all.log'),
       line,
       provisional: false,

@@ -7,9 +7,9 @@ import { Bundles } from '../../server/src/files/packed/bundles.ts';
 import { UnpackedStore } from '../../server/src/files/packed/unpackedStore.ts';
 import { searchLog } from '../../server/src/files/searchLog.ts';
 import { bundleOf } from '../../server/src/protocol/documentUris.ts';
+import { ArchiveFolder, tarGz } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { PackedFolder, tarGz } from '../support/packedFolder.ts';
 import { lens } from '../support/terminal.ts';
 
 const ping = (time: string, zxid: string): string =>
@@ -36,9 +36,9 @@ async function records(...paths: readonly string[]): Promise<PrintedRecord[]> {
 
 describe('packet captures among logs', () => {
   it('are found in a folder under the names that tcpdump gives them, and belong to its server', async () => {
-    const folder = new PackedFolder();
-    folder.put('zk-3/capture/trace-261218-085009.pcap0.gz', gzipSync(FIRST));
-    folder.put('zk-3/capture/trace-261218-085109.pcap1', SECOND);
+    const folder = new ArchiveFolder();
+    folder.write('zk-3/capture/trace-261218-085009.pcap0.gz', gzipSync(FIRST));
+    folder.write('zk-3/capture/trace-261218-085109.pcap1', SECOND);
     const printed = await records(folder.path);
     assert.deepEqual(
       printed
@@ -52,8 +52,8 @@ describe('packet captures among logs', () => {
   });
 
   it('are read when they are compressed inside an archive', async () => {
-    const folder = new PackedFolder();
-    folder.put(
+    const folder = new ArchiveFolder();
+    folder.write(
       'zk-4.tar.gz',
       await tarGz({ 'tcpdump/trace.pcap0.gz': gzipSync(FIRST), 'tcpdump/trace.pcap1': SECOND }),
     );
@@ -65,10 +65,10 @@ describe('packet captures among logs', () => {
   });
 
   it('are opened without being decompressed', async () => {
-    const folder = new PackedFolder();
-    folder.put('trace.pcap0.gz', gzipSync(FIRST));
+    const folder = new ArchiveFolder();
+    folder.write('trace.pcap0.gz', gzipSync(FIRST));
     const store = new UnpackedStore();
-    const uri = folder.inside('trace.pcap0.gz', 'trace.pcap0');
+    const uri = folder.entryUri('trace.pcap0.gz', 'trace.pcap0');
     const log = await new Bundles(store).openLog(uri, bundleOf(uri)!, undefined);
     assert.ok(isLog(log));
     assert.equal(log.compressed?.firstStamp, Date.UTC(2026, 11, 18, 0, 50, 9) + 109.123);
@@ -76,13 +76,13 @@ describe('packet captures among logs', () => {
   });
 
   it('support long IPv6 addresses', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const [from, to] = [
       '[2001:db8:1234:5678:9abc:def0:1234:5678]:2888',
       '[2001:db8:1234:5678:9abc:def0:1234:9999]:43002',
     ];
     const packet = `00:50:09.109123 ${from} > ${to} [P.] seq 1 PROPOSAL 0x1000000a5 session 0x5000012a3700000`;
-    folder.put('trace.pcap', captureOf(packet));
+    folder.write('trace.pcap', captureOf(packet));
     const [printed] = await records(folder.at('trace.pcap'));
     assert.deepEqual(printed?.fields, {
       ...{ from, to, flags: 'ACK,PSH', bytes: 60, window: 501 },
@@ -91,12 +91,12 @@ describe('packet captures among logs', () => {
   });
 
   it('are searched for an id only in the blocks that contain its bytes', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const packets = Array.from({ length: 2_000 }, (_, at) => {
       const time = `00:50:09.${String(at).padStart(6, '0')}`;
       return `${time} 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq ${at * 20} PING 0x${(at % 700).toString(16)}`;
     });
-    const log = await openLogFile(folder.put('trace.pcap', captureOf(packets.join('\n'))));
+    const log = await openLogFile(folder.write('trace.pcap', captureOf(packets.join('\n'))));
     assert.ok(isLog(log));
     const linesWith = async (id?: bigint): Promise<number[]> => {
       const lines: number[] = [];
@@ -111,7 +111,7 @@ describe('packet captures among logs', () => {
   });
 
   it('are searched for an endpoint only in the blocks that have its packets', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const packets = Array.from({ length: 2_000 }, (_, at) => {
       const time = `00:50:09.${String(at).padStart(6, '0')}`;
       const port = at === 700 ? 43_003 : 43_002;
@@ -119,7 +119,7 @@ describe('packet captures among logs', () => {
         ? `${time} 10.0.0.5:2888 > 10.0.0.3:${port} [P.] seq ${at * 20} PING 0x1`
         : `${time} 10.0.0.3:${port} > 10.0.0.5:2888 [P.] seq ${at * 20} PING 0x1`;
     });
-    const log = await openLogFile(folder.put('trace.pcap', captureOf(packets.join('\n'))));
+    const log = await openLogFile(folder.write('trace.pcap', captureOf(packets.join('\n'))));
     assert.ok(isLog(log));
     const blocksWith = (host: string, port: number): unknown => log.decoded?.blocksWith?.({ host, port });
     assert.deepEqual(await blocksWith('10.0.0.3', 43_003), [1]);
@@ -141,10 +141,10 @@ describe('packet captures among logs', () => {
   });
 
   it('are reported with a reason if they cannot be read', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const bytes = Buffer.from(FIRST);
     bytes.writeUInt32LE(105, 20);
-    folder.put('wifi.pcap', bytes);
+    folder.write('wifi.pcap', bytes);
     const { err, code } = await lens(['records', folder.at('wifi.pcap')]);
     assert.equal(code, 2);
     assert.match(err, /captures with link-layer type 105 are not supported/);

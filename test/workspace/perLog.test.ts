@@ -9,9 +9,9 @@ import { type PassName, passes as allPasses } from '../../server/src/passes/regi
 import { sessionTable } from '../../server/src/passes/sessionTable.ts';
 import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import { stepsBackIn } from '../../server/src/workspace/clocks/stepsBack.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { bundle } from '../support/bundles.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
 
 const MESSAGES = [
   ['CommitProcessor:8:LeaderSessionTracker@104', (id: string) => `Committing global session ${id}`],
@@ -72,12 +72,12 @@ describe('a pass over a large log gives the same result in a thread as on the ca
 
 it('a large log in an archive is read in a thread once it is extracted', async () => {
   const text = written(60_000);
-  const folder = new PackedFolder({ 'zookeeper.log.1.gz': gzipSync(text, { level: 1 }) });
+  const folder = new ArchiveFolder({ 'zookeeper.log.1.gz': gzipSync(text, { level: 1 }) });
   const reader = new LogReader(bundle('indexer.js'));
   const open = async (hasFolder: boolean): Promise<LogFile> => {
     const catalogue = new LogCatalogue(undefined, reader);
     if (hasFolder) catalogue.bundles.store.keepIn(folder.at('extracted'));
-    const found = await catalogue.find(folder.inside('zookeeper.log.1.gz', 'zookeeper.log.1'));
+    const found = await catalogue.find(folder.entryUri('zookeeper.log.1.gz', 'zookeeper.log.1'));
     assert.ok(isLog(found));
     return found;
   };

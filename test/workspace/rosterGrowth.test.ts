@@ -9,7 +9,7 @@ import type { LocatedFact, Trait } from '../../server/src/log/server.ts';
 import { clusterFile } from '../../server/src/workspace/nodes/clusterFiles.ts';
 import { nodeOf, type RosterNode, FactIndex } from '../../server/src/workspace/nodes/rosterNode.ts';
 import { bundle } from '../support/bundles.ts';
-import { fastGrowing } from '../support/steps.ts';
+import { findSuperlinear } from '../support/steps.ts';
 
 const SERVERS = 20;
 
@@ -66,7 +66,7 @@ describe('grouping many logs by server', () => {
     it(`costs twice as much for twice the logs: ${name}`, () => {
       const nodes = nodesOf(readings(200, layout));
       assert.deepEqual([nodes.length, nodes[3]?.logs.length], [SERVERS, 10]);
-      const growing = fastGrowing((count) => nodesOf(readings(count, layout)));
+      const growing = findSuperlinear((count) => nodesOf(readings(count, layout)));
       assert.deepEqual(growing, []);
     });
 

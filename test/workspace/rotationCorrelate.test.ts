@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LogHits } from '../../server/src/protocol/correlation.ts';
-import { around, checkAround } from '../support/around.ts';
+import { correlateAround, checkAround } from '../support/checkAround.ts';
 
 const CHINA = { settings: { zones: [{ pattern: '*', value: 'Asia/Shanghai' }] } };
 
@@ -24,7 +24,7 @@ const byName = (logs: readonly LogHits[]): Record<string, LogHits> =>
 
 /** Returns the landing and explanation of each log, by its folder and name. */
 async function explanations(text: string, time: string): Promise<Record<string, string>> {
-  const { answer } = await around(text, { time, ...CHINA });
+  const { answer } = await correlateAround(text, { time, ...CHINA });
   const logs = byName(answer.logs);
   return Object.fromEntries(
     Object.entries(logs).map(([name, { landing, explanation }]) => [name, `${landing}: ${explanation}`]),
@@ -46,7 +46,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
     ));
 
   it('lists every part with its position', async () => {
-    const { answer } = await around(ROTATED_LOG, { time: '2023-10-24T10:35:00+08:00', ...CHINA });
+    const { answer } = await correlateAround(ROTATED_LOG, { time: '2023-10-24T10:35:00+08:00', ...CHINA });
     const { logs } = answer;
     assert.equal(logs.length, 3);
     const newest = logs.find(({ uri }) => uri.endsWith('/zookeeper.log'))?.uri;
@@ -115,7 +115,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
   });
 
   it('counts the part that contains the pivot', async () => {
-    const { answer } = await around(
+    const { answer } = await correlateAround(
       ROTATED_LOG.replace('following the leader', 'following<|> the leader'),
       CHINA,
     );
@@ -131,7 +131,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
 
   it('is separate from a log with the same name on another server', async () => {
     const both = ROTATED_LOG + ROTATED_LOG.replaceAll('node8/', 'node9/').trimStart();
-    const { answer } = await around(both, { time: '2023-10-24T10:25:00+08:00', ...CHINA });
+    const { answer } = await correlateAround(both, { time: '2023-10-24T10:25:00+08:00', ...CHINA });
     assert.equal(new Set(answer.logs.map(({ set }) => set?.newest)).size, 2);
     assert.ok(answer.logs.every(({ set }) => set?.of === 3));
   });
@@ -167,7 +167,7 @@ node8/zookeeper.log after: 21 ms after, the first entry in this log
     ));
 
   const reasonIn = async (text: string): Promise<[string | undefined, string | undefined]> => {
-    const { answer } = await around(text, CHINA);
+    const { answer } = await correlateAround(text, CHINA);
     return [answer.pivot.uri?.split('/').at(-1), answer.pivot.reason];
   };
 

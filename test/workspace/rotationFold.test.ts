@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { foldCopies, foldParts } from '../../server/src/protocol/foldParts.ts';
-import { around } from '../support/around.ts';
+import { correlateAround } from '../support/checkAround.ts';
 
 /** Generates a rotated log on each of these servers, with one hour per part and the newest last. */
 function rotated(nodes: readonly string[], count: number): string {
@@ -20,7 +20,7 @@ function rotated(nodes: readonly string[], count: number): string {
 /** Returns the rows for a time: a folder and name, or the text of a collapsed row. */
 async function rows(text: string, time: string | undefined): Promise<string[]> {
   const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
-  const { answer } = await around(text, { settings, ...(time === undefined ? {} : { time }) });
+  const { answer } = await correlateAround(text, { settings, ...(time === undefined ? {} : { time }) });
   const names = (uri: string): string => uri.split('/').slice(-2).join('/');
   const folded = foldParts(answer.logs);
   const shown = folded.flatMap((row) => ('parts' in row ? row.parts : [row]));
@@ -84,7 +84,7 @@ it('logs with the same line at the same instant collapse into one row after the 
   const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
   const other = rotated(['node4'], 1).replaceAll('mntr', 'ruok');
   const text = rotated(['node1', 'node2', 'node3'], 1) + other;
-  const { answer } = await around(text, { settings, time: '2023-10-24T10:30:00Z' });
+  const { answer } = await correlateAround(text, { settings, time: '2023-10-24T10:30:00Z' });
   assert.deepEqual(
     foldCopies(answer.logs).map((row) => ('parts' in row ? row.words : row.node)),
     ['node1', 'same line in 2 more logs', 'node4'],

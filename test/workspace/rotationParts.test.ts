@@ -4,9 +4,9 @@ import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { rotationStem } from '../../server/src/workspace/nodes/nodeNames.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
 import { type FoundSet, rotationsIn, complete } from './rotationPartsHelpers.ts';
 
 /** Writes logs that each span two times of day, and checks which rotated logs are found. */
@@ -118,9 +118,9 @@ describe('a rotated log is not formed from', () => {
 
 describe('the parts of a rotated log', () => {
   it('may be compressed, and are ordered without decompressing them', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     folder.write('node8/zookeeper.log', zookeeperLine('12:00:00,000', 'LOOKING'));
-    folder.put('node8/zookeeper.log.1.gz', gzipSync(zookeeperLine('11:00:00,000', 'LOOKING')));
+    folder.write('node8/zookeeper.log.1.gz', gzipSync(zookeeperLine('11:00:00,000', 'LOOKING')));
     const { filesUnder: expand } = await import('../../server/src/terminal/insidePath.ts');
     const catalogue = new LogCatalogue();
     const { uris } = await expand(join(folder.path, 'node8'), catalogue.bundles);

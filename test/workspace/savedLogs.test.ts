@@ -8,8 +8,8 @@ import { LogReader } from '../../server/src/files/logReader.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { chunksOf } from '../../server/src/reading/records/eachRecord.ts';
 import { generateLog } from '../reading/generatedLog.ts';
+import { ArchiveFolder, zookeeperLines } from '../support/archiveFolder.ts';
 import { bundle } from '../support/bundles.ts';
-import { PackedFolder, zookeeperLines } from '../support/packedFolder.ts';
 
 const TEXT = `${zookeeperLines(0, 30)}java.io.IOException: 远程主机强迫关闭了一个现有的连接。\n${zookeeperLines(30, 3_000)}`;
 
@@ -38,10 +38,10 @@ describe('a log in UTF-16', () => {
   };
   for (const [kind, bytes] of Object.entries(kinds)) {
     it(`${kind} gives the same records on the same lines as in UTF-8`, async () => {
-      const folder = new PackedFolder({ 'plain.log': TEXT });
+      const folder = new ArchiveFolder({ 'plain.log': TEXT });
       const catalogue = new LogCatalogue();
       const plain = await logAt(catalogue, folder.uri('plain.log'));
-      const log = await logAt(catalogue, folder.put('zookeeper.log', bytes));
+      const log = await logAt(catalogue, folder.write('zookeeper.log', bytes));
       const lines = (records: readonly LogRecord[]): unknown[] =>
         records.map(({ line, endLine, stamp, message, fields }) => [line, endLine, stamp, message, fields]);
       assert.deepEqual(lines(await recordsOf(log)), lines(await recordsOf(plain)));
@@ -50,9 +50,9 @@ describe('a log in UTF-16', () => {
   }
 
   it('is reread as it grows, without keeping a copy of each state', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const catalogue = new LogCatalogue();
-    const uri = folder.put('zookeeper.log', utf16(`\ufeff${zookeeperLines(0, 10)}`));
+    const uri = folder.write('zookeeper.log', utf16(`\ufeff${zookeeperLines(0, 10)}`));
     assert.equal((await recordsOf(await logAt(catalogue, uri))).length, 10);
     const { memory } = catalogue.bundles.store.usage;
     appendFileSync(folder.at('zookeeper.log'), utf16(zookeeperLines(10, 1)));
@@ -63,8 +63,8 @@ describe('a log in UTF-16', () => {
 
 describe('a log that was truncated while its process kept writing', () => {
   /** Writes a text after a hole, which uses no disk space. */
-  function afterHole(folder: PackedFolder, name: string, hole: number, text: Uint8Array): string {
-    const uri = folder.put(name, new Uint8Array());
+  function afterHole(folder: ArchiveFolder, name: string, hole: number, text: Uint8Array): string {
+    const uri = folder.write(name, new Uint8Array());
     truncateSync(folder.at(name), hole);
     const file = openSync(folder.at(name), 'a');
     writeSync(file, text);
@@ -73,7 +73,7 @@ describe('a log that was truncated while its process kept writing', () => {
   }
 
   it('is read from the end of the hole, however long that is', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     for (const hole of [1, 60_000, 65_536, 70_001, 3_000_000_000]) {
       const log = await logAt(new LogCatalogue(), afterHole(folder, `${hole}.out`, hole, Buffer.from(TEXT)));
       const records = await recordsOf(log);
@@ -87,11 +87,11 @@ describe('a log that was truncated while its process kept writing', () => {
   });
 
   it('is indexed in threads, also as it grows', async () => {
-    const folder = new PackedFolder();
+    const folder = new ArchiveFolder();
     const { bytes } = generateLog({ seed: 17, records: 40_000 });
     const plain = new LogCatalogue(undefined, new LogReader(bundle('indexer.js')));
     const catalogue = new LogCatalogue(undefined, new LogReader(bundle('indexer.js')));
-    const whole = folder.put('plain.log', bytes);
+    const whole = folder.write('plain.log', bytes);
     const uri = afterHole(folder, 'zookeeper.out', 200_000_001, bytes);
     for (const more of ['', zookeeperLines(0, 50)]) {
       for (const name of ['plain.log', 'zookeeper.out']) appendFileSync(folder.at(name), more);

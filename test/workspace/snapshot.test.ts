@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { workspaceOn } from '../support/answering.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 describe('a snapshot', () => {
   it('is reused by all requests until a file or setting changes', async () => {
     const folder = new LogFolder(incident);
-    const workspace = workspaceOn(folder);
+    const workspace = createWorkspace(folder);
     const first = await workspace.snapshot();
     const uri = folder.uri('node9/zookeeper.log');
     workspace.openUris = [uri];
@@ -28,7 +28,7 @@ describe('a snapshot', () => {
       'node8/gc.log':
         '[5.000s][info][gc] GC(0) Pause Young (Allocation Failure) 100M->20M(300M) 1000.000ms\n',
     });
-    const snapshot = await workspaceOn(folder).snapshot();
+    const snapshot = await createWorkspace(folder).snapshot();
     const { clocks } = await snapshot.ensemble();
     assert.match(
       clocks.get(folder.uri('node8/gc.log'))?.zone.reason ?? '',

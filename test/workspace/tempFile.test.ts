@@ -4,7 +4,7 @@ import { it } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { STORE_LIMITS, UnpackedStore } from '../../server/src/files/packed/unpackedStore.ts';
-import { PackedFolder } from '../support/packedFolder.ts';
+import { ArchiveFolder } from '../support/archiveFolder.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -25,7 +25,7 @@ const openUnder = (folder: string): string[] =>
   });
 
 it('an abandoned store closes its files itself', { skip }, async () => {
-  const folder = new PackedFolder();
+  const folder = new ArchiveFolder();
   const warnings: Error[] = [];
   const warn = (warning: Error): void => void warnings.push(warning);
   process.on('warning', warn);

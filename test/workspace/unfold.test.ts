@@ -3,10 +3,10 @@ import { describe, it } from 'node:test';
 import { foldsBetween } from '../../server/src/log/folds.ts';
 import { instant, stamp } from '../../server/src/log/instant.ts';
 import { formatIso, offsetMinutes } from '../../server/src/log/zone.ts';
-import { around } from '../support/around.ts';
+import { correlateAround } from '../support/checkAround.ts';
 import { zookeeperLine } from '../support/lines.ts';
-import { lens } from '../support/terminal.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { lens } from '../support/terminal.ts';
 
 const NEW_YORK = 'America/New_York';
 const MINUTE = 60_000;
@@ -58,7 +58,7 @@ describe('hours that occur twice in a time zone', () => {
       for (const minutes of [-90, -31, 2, 58, 61]) {
         const at = END + minutes * MINUTE;
         const time = formatIso(instant(at), 'UTC');
-        const { answer } = await around(`// zookeeper: node1/zookeeper.log\n${night(everyMs)}`, {
+        const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${night(everyMs)}`, {
           time,
           settings,
         });
@@ -76,7 +76,7 @@ describe('hours that occur twice in a time zone', () => {
     const records = Array.from({ length: 240 }, (_, index) =>
       line(END + (index - 120) * MINUTE, NEW_YORK, index % 20 === 0 ? 'ERROR' : 'INFO'),
     ).join('');
-    const { answer } = await around(`// zookeeper: node1/zookeeper.log\n${records}`, {
+    const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${records}`, {
       time: formatIso(instant(END), 'UTC'),
       options: { windowMs: 100 * MINUTE, maxPerLog: 12 },
       settings,
@@ -88,7 +88,7 @@ describe('hours that occur twice in a time zone', () => {
   it('are reported as ambiguous if the order does not resolve them, and the first is assumed', async () => {
     const before = Array.from({ length: 30 }, (_, index) => line(END - (120 - index) * MINUTE)).join('');
     const within = Array.from({ length: 30 }, (_, index) => line(END + index * MINUTE)).join('');
-    const { answer } = await around(`// zookeeper: node1/zookeeper.log\n${before}${within}`, {
+    const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${before}${within}`, {
       time: formatIso(instant(END + 10 * MINUTE), 'UTC'),
       settings,
     });
@@ -108,9 +108,9 @@ describe('hours that occur twice in a time zone', () => {
     const after = Array.from({ length: 30 }, (_, index) => line(END + (90 + index) * MINUTE)).join('');
     const text = `// zookeeper: node1/zookeeper.log\n${before}${after}`;
     const time = formatIso(instant(END), 'UTC');
-    const silent = await around(text, { time, settings });
+    const silent = await correlateAround(text, { time, settings });
     assert.equal(silent.answer.logs[0]?.zone.reason, 'set by you for "*"');
-    const fixed = await around(`// zookeeper: node1/zookeeper.log\n${night(60_000)}`, {
+    const fixed = await correlateAround(`// zookeeper: node1/zookeeper.log\n${night(60_000)}`, {
       time,
       settings: { zones: [{ pattern: '*', value: '-04:00' }] },
     });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { clusterTimeline } from '../../server/src/workspace/nodes/clusterTimeline.ts';
-import { workspaceOn } from '../support/answering.ts';
 import { follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { createWorkspace } from '../support/workspace.ts';
 
 /** Generates routine lines from 10:01 to 11:00, with `perSecond` in each second. */
 function routine(perSecond: number): string[] {
@@ -27,7 +27,7 @@ it('the quorum is not reported as lost if only the middle of the leader’s log 
     'zk-2/zookeeper.log': follower(2),
     'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), ...routine(200)),
   });
-  const ensemble = await (await workspaceOn(folder).snapshot(undefined)).ensemble();
+  const ensemble = await (await createWorkspace(folder).snapshot(undefined)).ensemble();
   assert.equal(ensemble.pending.length, 1);
   assert.deepEqual(
     clusterTimeline(ensemble).stretches.map(({ state }) => state),

@@ -6,7 +6,7 @@ import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecor
 import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { dateLogs } from '../../server/src/workspace/dating/dating.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
-import { checkAround } from '../support/around.ts';
+import { checkAround } from '../support/checkAround.ts';
 import { checkHover } from '../support/hover.ts';
 import { LogFolder } from '../support/logFolder.ts';
 

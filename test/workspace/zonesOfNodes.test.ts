@@ -4,10 +4,10 @@ import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { ensembleOf } from '../../server/src/workspace/nodes/ensemble.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
-import { correlateIn } from '../support/answering.ts';
 import { ServerLog } from '../support/ensemble.ts';
 import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { correlateIn } from '../support/workspace.ts';
 
 const started = (id: number, host: string): string =>
   new ServerLog(id, `10.255.0.${id}:2181`).start('10:30:00,000', host).text;

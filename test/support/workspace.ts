@@ -10,7 +10,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import type { LogFolder } from './logFolder.ts';
 
 /** Creates a workspace of one folder, in +08:00 unless the settings say otherwise. */
-export function workspaceOn(folder: Pick<LogFolder, 'uri'>, settings: Partial<Settings> = {}): Workspace {
+export function createWorkspace(folder: Pick<LogFolder, 'uri'>, settings: Partial<Settings> = {}): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
   workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }], ...settings };
@@ -35,12 +35,12 @@ export async function correlateIn(workspace: Workspace, params: CorrelateParams)
 }
 
 /** Returns the final correlation of all logs in a folder around a 0-based line of a file. */
-export function askAt(
+export function correlateAt(
   folder: Pick<LogFolder, 'uri'>,
   name: string,
   line: number,
   more: Partial<CorrelateParams> = {},
-  workspace = workspaceOn(folder),
+  workspace = createWorkspace(folder),
 ): Promise<Correlation> {
   return correlateIn(workspace, { uri: folder.uri(name), line, provisional: false, ...more });
 }

@@ -9,8 +9,8 @@ import { formatTime } from '../../server/src/log/zone.ts';
 import type { CorrelateOptions, Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import { formatDelta } from '../../server/src/protocol/spans.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
-import { scopeOf } from './answering.ts';
 import { logLiteral, LogFolder } from './logFolder.ts';
+import { scopeOf } from './workspace.ts';
 
 /** The options of a test correlation. */
 export interface AroundOptions {
@@ -27,7 +27,7 @@ export interface AroundOptions {
 }
 
 /** Writes the logs of a literal into a folder and correlates around its cursor, or around a time. */
-export async function around(
+export async function correlateAround(
   text: string,
   setup: AroundOptions = {},
 ): Promise<{ answer: Correlation; folder: LogFolder }> {
@@ -56,7 +56,7 @@ export async function around(
  * landing and hits: time difference, 1-based line, level and text. A dot marks the nearest hit.
  */
 export async function checkAround(text: string, expected: string, setup: AroundOptions = {}): Promise<void> {
-  const { answer, folder } = await around(text, setup);
+  const { answer, folder } = await correlateAround(text, setup);
   assert.equal(`\n${render(answer, folder, setup.zones)}\n`, expected);
 }
 

@@ -1,5 +1,3 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { bundleUri } from '../../server/src/protocol/documentUris.ts';
@@ -18,16 +16,10 @@ export function zookeeperLines(from: number, count: number, message = 'Committin
   return lines.join('');
 }
 
-/** A temporary folder with helpers for binary files and archives. */
-export class PackedFolder extends LogFolder {
-  put(name: string, bytes: Uint8Array): string {
-    mkdirSync(dirname(this.at(name)), { recursive: true });
-    writeFileSync(this.at(name), bytes);
-    return this.uri(name);
-  }
-
+/** A temporary folder that can also address the entries of its archives. */
+export class ArchiveFolder extends LogFolder {
   /** Returns the URI of an entry in the archive `name`. */
-  inside(name: string, ...inside: string[]): string {
+  entryUri(name: string, ...inside: string[]): string {
     return bundleUri({ file: pathToFileURL(this.at(name)).href, inside });
   }
 }

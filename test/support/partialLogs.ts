@@ -22,18 +22,18 @@ type Fault = readonly [
 ];
 
 /** Selects the records that were collected from each server. */
-export type Collect = (records: readonly string[], myid: number) => readonly string[];
+export type RecordFilter = (records: readonly string[], myid: number) => readonly string[];
 
 export const instantOf = (minuteAndSecond: string): number => Date.parse(`2026-12-25T18:${minuteAndSecond}Z`);
 const writtenAt = (record: string): number => instantOf(record.slice(14, 19));
 
 export const between =
-  (from: number, to: number): Collect =>
+  (from: number, to: number): RecordFilter =>
   (records) =>
     records.filter((record) => writtenAt(record) >= from && writtenAt(record) <= to);
 
 /** Kafka's layout, which has no thread names, and so does not show which learner a leader drops. */
-const withoutThreads: Collect = (records) =>
+const withoutThreads: RecordFilter = (records) =>
   records.map((record) =>
     record.replace(
       /^(.{23}) \S+ - (\w+) +\[.*?:(\w+)[\w$]*@\d+\] - (.*)/,
@@ -41,7 +41,7 @@ const withoutThreads: Collect = (records) =>
     ),
   );
 
-export function folderOf(run: string, steps: readonly Collect[]): string {
+export function collectLogs(run: string, steps: readonly RecordFilter[]): string {
   const files: Record<string, string> = {};
   for (const myid of [1, 2, 3, 4, 5]) {
     const log = gunzipSync(readFileSync(join(FIXTURES, run, `zk-${myid}.log.gz`))).toString();
@@ -59,20 +59,20 @@ export function folderOf(run: string, steps: readonly Collect[]): string {
 
 export async function incidentsIn(
   run: string,
-  steps: readonly Collect[],
+  steps: readonly RecordFilter[],
 ): Promise<IncidentsAnswer['incidents']> {
-  const { out } = await lens(['incidents', folderOf(run, steps), '--zone', 'UTC', '--json']);
+  const { out } = await lens(['incidents', collectLogs(run, steps), '--zone', 'UTC', '--json']);
   return (JSON.parse(out) as IncidentsAnswer).incidents;
 }
 
-function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, readonly Collect[]> {
+function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, readonly RecordFilter[]> {
   const at = instantOf(time);
   const over = between(0, at + 1_000 * seconds);
   const midst = between(0, at + 7_000);
   const rotated = between(at - 4_000, Infinity);
-  const quiet: Collect = (records) => records.filter((record) => !record.includes('srvr'));
-  const missing: Collect = (records, myid) => (myid === atFault ? [] : records);
-  const sinceStart: Collect = (records, myid) =>
+  const quiet: RecordFilter = (records) => records.filter((record) => !record.includes('srvr'));
+  const missing: RecordFilter = (records, myid) => (myid === atFault ? [] : records);
+  const sinceStart: RecordFilter = (records, myid) =>
     myid === atFault
       ? records.slice(records.findLastIndex((record) => record.includes('Reading configuration')))
       : records;
@@ -89,7 +89,7 @@ function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, read
 }
 
 /** Checks each fault of a recording with every way of collecting its logs. */
-export function checkAsCollected(run: string, faults: readonly Fault[]): void {
+export function checkPartialLogs(run: string, faults: readonly Fault[]): void {
   describe('however the logs were collected, one incident names the server where', () => {
     for (const fault of faults) {
       const [what, time, servers, , words] = fault;

@@ -17,21 +17,21 @@ import { WorkspaceThread } from '../../server/src/thread/workspaceThread.ts';
 import type { LogFolder } from './logFolder.ts';
 
 /** The configuration of a simulated editor. */
-export interface Editor {
+export interface EditorOptions {
   readonly folders?: readonly LogFolder[];
   /**
-   * The `logLens` section. It is the reply to `workspace/configuration` if `pulls` is set, and is pushed
+   * The `logLens` section. It is the reply to `workspace/configuration` if `pullsSettings` is set, and is pushed
    * otherwise.
    */
   readonly settings?: unknown;
-  readonly pulls?: boolean;
+  readonly pullsSettings?: boolean;
   readonly clientCommands?: boolean;
   /** The server's cache folder. */
   readonly storage?: string;
   /** Overrides the capabilities that follow from the other options. */
   readonly capabilities?: ClientCapabilities;
   /** How long the editor takes to reply with its configuration, in ms. */
-  readonly slowMs?: number;
+  readonly configurationDelayMs?: number;
   /** The script for a workspace thread, which then handles requests about all logs however few there are. */
   readonly thread?: string;
 }
@@ -57,7 +57,7 @@ export interface Client {
  * Connects a real client and server over two in-memory streams, without sending anything. The caller starts
  * listening.
  */
-export function joined(thread?: string): { connection: ProtocolConnection; dispose: () => void } {
+export function connectInMemory(thread?: string): { connection: ProtocolConnection; dispose: () => void } {
   const [up, down] = [new PassThrough(), new PassThrough()];
   const server = createConnection(
     ProposedFeatures.all,
@@ -78,15 +78,15 @@ export function joined(thread?: string): { connection: ProtocolConnection; dispo
 }
 
 /** Starts a server, and returns a client that has initialized it. */
-export function connected(editor: Editor = {}): Promise<Client> {
-  const { connection, dispose } = joined(editor.thread);
+export function connectClient(editor: EditorOptions = {}): Promise<Client> {
+  const { connection, dispose } = connectInMemory(editor.thread);
   return initialize(connection, editor, dispose);
 }
 
 /** Initializes the server at the other end of a connection. */
 export async function initialize(
   connection: ProtocolConnection,
-  editor: Editor,
+  editor: EditorOptions,
   dispose: () => void,
 ): Promise<Client> {
   const messages: string[] = [];
@@ -100,7 +100,7 @@ export async function initialize(
   });
   connection.onRequest('workspace/codeLens/refresh', () => null);
   connection.onRequest('workspace/configuration', async ({ items }: { items: unknown[] }) => {
-    await new Promise((resolve) => setTimeout(resolve, editor.slowMs ?? 0));
+    await new Promise((resolve) => setTimeout(resolve, editor.configurationDelayMs ?? 0));
     return items.map(() => client.settings ?? null);
   });
   connection.listen();
@@ -128,7 +128,7 @@ export async function initialize(
     dispose,
   };
   await connection.sendNotification('initialized', {});
-  if (editor.settings !== undefined && !editor.pulls) {
+  if (editor.settings !== undefined && !editor.pullsSettings) {
     await connection.sendNotification('workspace/didChangeConfiguration', {
       settings: { logLens: editor.settings },
     });
@@ -138,11 +138,11 @@ export async function initialize(
 
 function initializeParams({
   folders = [],
-  pulls = false,
+  pullsSettings = false,
   clientCommands,
   storage,
   capabilities,
-}: Editor): InitializeParams {
+}: EditorOptions): InitializeParams {
   return {
     processId: null,
     // eslint-disable-next-line @typescript-eslint/no-deprecated -- the protocol still wants it
@@ -152,7 +152,9 @@ function initializeParams({
       general: { markdown: { parser: 'marked' } },
       workspace: {
         workspaceFolders: true,
-        ...(pulls ? { configuration: true, didChangeConfiguration: { dynamicRegistration: true } } : {}),
+        ...(pullsSettings
+          ? { configuration: true, didChangeConfiguration: { dynamicRegistration: true } }
+          : {}),
       },
     },
     initializationOptions: { clientCommands, storage },

@@ -1,11 +1,11 @@
 /** The text that was compressed with external programs, since Node cannot write these formats. */
-export const PACKED_TEXT = Array.from(
+export const UNCOMPRESSED_TEXT = Array.from(
   { length: 300 },
   (_, line) => `line ${line} of a log ${'-'.repeat(line % 40)}\n`,
 ).join('');
 
-/** {@link PACKED_TEXT} as xz, bzip2, lz4 and pzstd write it. */
-export const PACKED = {
+/** {@link UNCOMPRESSED_TEXT} as xz, bzip2, lz4 and pzstd write it. */
+export const COMPRESSED = {
   xz: fromBase64(
     '/Td6WFoAAATm1rRGAgAhARwAAAAQz1jM4CvnAqldADYaSh8IoCYDTQad7+2Kpwb/oxWbIWAo7yGR18XAbw8HgMceTfMjlVssJj7r' +
       'NlquObQCt7KyDRszLE3OjMyrIBzMa0J8IORI6kfK2lqGwbHs5rwR/qJQKXGDAk1nTls3oB6U52+Aep9GjPnEZgsOjOiroGiiPmPr' +
