@@ -199,14 +199,14 @@ describe('the window of a line that reports a timeout', () => {
     const reach = { halfMs: 5_000, isAsked: false, ensemble: undefined, isPending: true };
     const at = instant(Date.parse('2023-10-24T02:32:31.666Z'));
     const uri = 'file:///node9/zookeeper.log';
-    const quorum = causeWindow({ instant: at, uri, timeout: { of: 'quorum', silent: 'learner' } }, reach);
+    const quorum = causeWindow({ instant: at, uri, timeout: { kind: 'quorum', silent: 'learner' } }, reach);
     assert.deepEqual(quorum, {
       from: at - 5_000,
       to: at + 5_000,
       reason: "±5 s: still searching the logs for this server's timeout setting",
       provisional: true,
     });
-    const session = causeWindow({ instant: at, uri, timeout: { of: 'session', ms: 4_000 } }, reach);
+    const session = causeWindow({ instant: at, uri, timeout: { kind: 'session', ms: 4_000 } }, reach);
     assert.deepEqual([session.from, session.provisional], [at - 4_000, true]);
     const answer = { logs: [], pivot: { uri }, window: quorum } as unknown as Correlation;
     assert.deepEqual(awaitedUris(answer), [uri]);

@@ -652,7 +652,7 @@ describe('the catalogue', () => {
     for (const { className, level, message } of SAMPLES) {
       const record = recordOf(className, level, message);
       const change = dialect.servers?.roleChange(record);
-      if (change && change.is !== 'shows') assert.ok(classify(className, message)?.row.scan, message);
+      if (change && change.kind !== 'shows') assert.ok(classify(className, message)?.row.scan, message);
     }
   });
 

@@ -11,19 +11,19 @@ import {
 import { oneOf, seeded, randomInt } from './random.ts';
 
 const CHANGES: readonly RoleChange[] = [
-  { is: 'start' },
-  { is: 'mode' },
-  { is: 'end' },
-  { is: 'lost' },
-  { is: 'lost', was: 'leading' },
-  { is: 'lost', was: 'following' },
-  { is: 'shows', role: 'leading' },
-  { is: 'shows', role: 'following' },
-  { is: 'serves' },
-  { is: 'epoch', epoch: 2 },
-  { is: 'epoch', epoch: 3 },
+  { kind: 'start' },
+  { kind: 'mode' },
+  { kind: 'end' },
+  { kind: 'lost' },
+  { kind: 'lost', role: 'leading' },
+  { kind: 'lost', role: 'following' },
+  { kind: 'shows', role: 'leading' },
+  { kind: 'shows', role: 'following' },
+  { kind: 'serves' },
+  { kind: 'epoch', epoch: 2 },
+  { kind: 'epoch', epoch: 3 },
   ...(['looking', 'following', 'leading', 'observing', 'standalone', 'read-only'] as const).map(
-    (role): RoleChange => ({ is: 'role', role }),
+    (role): RoleChange => ({ kind: 'role', role }),
   ),
 ];
 
@@ -71,9 +71,9 @@ describe('filtered role changes', () => {
   it('are few if a server loses its leader again and again', () => {
     const filter = new RoleChangeFilter();
     const changes: RoleChange[] = [
-      { is: 'lost', was: 'following' },
-      { is: 'serves' },
-      { is: 'lost', was: 'following' },
+      { kind: 'lost', role: 'following' },
+      { kind: 'serves' },
+      { kind: 'lost', role: 'following' },
     ];
     const kept = Array.from({ length: 1_000 }, () =>
       changes.filter((roleChange) => filter.isNew(roleChange)),

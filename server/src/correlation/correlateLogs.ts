@@ -148,7 +148,7 @@ function pausesOverDuration(
   logs: readonly DatedLog[],
   { serverOfLog }: Snapshot,
 ): OverlappingPause[] {
-  if (timeout?.of !== 'itself') return [];
+  if (timeout?.kind !== 'itself') return [];
   const server = serverOfLog?.get(hit.uri ?? '');
   const isOwnLog = (uri: string): boolean =>
     uri === hit.uri ||

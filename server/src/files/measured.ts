@@ -65,13 +65,13 @@ async function read(
         const record = found.record();
         const measured = record && measure.read(record);
         if (!measured || !Number.isFinite(record.stamp)) return;
-        const { of, value } = measured;
+        const { subject, value } = measured;
         const second = Math.floor(record.stamp / 1000);
         const known = seconds.get(second);
         if (measure.isBySession) {
           if (!known) keepBusiest(shares);
           shares = known?.bySession ?? new Map<string, number>();
-          shares.set(of, (shares.get(of) ?? 0) + value);
+          shares.set(subject, (shares.get(subject) ?? 0) + value);
           seconds.set(second, {
             at: stamp(second * 1000),
             value: (known?.value ?? 0) + value,
@@ -79,8 +79,8 @@ async function read(
           });
         } else if (kind !== 'level') {
           // A counter that fell was reset.
-          const rise = kind === 'events' ? value : value - (before.get(of) ?? value);
-          if (kind === 'counter') before.set(of, value);
+          const rise = kind === 'events' ? value : value - (before.get(subject) ?? value);
+          if (kind === 'counter') before.set(subject, value);
           if (rise > 0) seconds.set(second, { at: stamp(second * 1000), value: (known?.value ?? 0) + rise });
         } else if (!known || value > known.value) seconds.set(second, { at: record.stamp, value });
       },

@@ -32,16 +32,16 @@ const ZONE_STEP_MS = 15 * 60_000;
 /** Undefined for a log without timestamps. */
 export function activityOf({ first, last, unread, facts, roleChanges }: ReadLog): Activity | undefined {
   if (first === undefined || last === undefined) return undefined;
-  const changes = roleChanges.filter(({ change }) => change.is !== 'shows');
+  const changes = roleChanges.filter(({ change }) => change.kind !== 'shows');
   // Some lines give an address without its host.
-  const isPlace = ({ of, trait, value }: LocatedFact): boolean =>
-    of === undefined && (trait === 'host' || value.includes(':'));
+  const isPlace = ({ serverId, trait, value }: LocatedFact): boolean =>
+    serverId === undefined && (trait === 'host' || value.includes(':'));
   const ownFacts = facts.filter(isPlace);
   return {
     from: first,
     to: last,
     changes: unread ? [] : changes.map(({ stamp }) => stamp),
-    lastStart: changes.findLast(({ change }) => change.is === 'start')?.stamp ?? -Infinity,
+    lastStart: changes.findLast(({ change }) => change.kind === 'start')?.stamp ?? -Infinity,
     place: PLACE_TRAITS.map((trait) =>
       ownFacts.flatMap((fact) => (fact.trait === trait ? fact.value.replace(ANY_HOST, '') : [])),
     ),

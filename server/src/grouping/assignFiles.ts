@@ -42,7 +42,7 @@ class Owners {
     const owner = this.#ownerOf(file);
     if (!owner) return false;
     const before = idOf(owner);
-    addGroup(owner, { logs: [], own: file.facts.filter(({ of }) => of === undefined) });
+    addGroup(owner, { logs: [], own: file.facts.filter(({ serverId }) => serverId === undefined) });
     const id = idOf(owner);
     if (id === before) return true;
     const others = this.#byId.get(before)?.filter((group) => group !== owner) ?? [];

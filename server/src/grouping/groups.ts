@@ -39,7 +39,7 @@ const newGroup = (names: string[] = []): Group => ({ names, logs: [], own: [] })
 export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] {
   const counts = new Map<string, number>();
   for (const fact of facts)
-    if (fact.trait === trait && fact.of === undefined)
+    if (fact.trait === trait && fact.serverId === undefined)
       counts.set(fact.value, (counts.get(fact.value) ?? 0) + fact.count);
   return [...counts].sort(([, a], [, b]) => b - a).map(([value]) => value);
 }
@@ -69,8 +69,9 @@ export function hostOf(endpoint: string): string | undefined {
 /** Returns the hosts on which a group says that it listens. */
 export function ownHosts({ own }: Group): Set<string> {
   const hosts = new Set<string>();
-  for (const { trait, value, of } of own) {
-    if (of !== undefined || (trait !== 'client' && trait !== 'election' && trait !== 'quorum')) continue;
+  for (const { trait, value, serverId } of own) {
+    if (serverId !== undefined || (trait !== 'client' && trait !== 'election' && trait !== 'quorum'))
+      continue;
     const host = hostOf(value);
     if (host !== undefined) hosts.add(host);
   }
@@ -126,7 +127,7 @@ export function addGroup(into: Group, { logs, own }: Pick<Group, 'logs' | 'own'>
 function withLogs(group: Group, logs: readonly LogWithFacts[]): Group {
   for (const { log, facts } of logs) {
     group.logs.push(log);
-    group.own.push(...facts.filter(({ of }) => of === undefined));
+    group.own.push(...facts.filter(({ serverId }) => serverId === undefined));
   }
   return group;
 }
@@ -134,10 +135,10 @@ function withLogs(group: Group, logs: readonly LogWithFacts[]): Group {
 /** Finds the hosts of each configured server, by id, in all files and logs. */
 export function configuredHosts(facts: readonly LocatedFact[]): Map<number, Set<string>> {
   const hosts = new Map<number, Set<string>>();
-  for (const { of, trait, value } of facts) {
-    if (of === undefined || trait === 'seen' || trait === 'mode') continue;
+  for (const { serverId, trait, value } of facts) {
+    if (serverId === undefined || trait === 'seen' || trait === 'mode') continue;
     const host = hostOf(value);
-    if (host !== undefined) hosts.set(of, (hosts.get(of) ?? new Set()).add(host));
+    if (host !== undefined) hosts.set(serverId, (hosts.get(serverId) ?? new Set()).add(host));
   }
   return hosts;
 }

@@ -22,7 +22,9 @@ export function correctWrongIds(groups: readonly Group[]): void {
 /** A server that ran with an id states it in more than one line. */
 const timesStated = (id: number, { own }: Group): number =>
   own
-    .filter(({ trait, of, value }) => trait === 'myid' && of === undefined && Number(value) === id)
+    .filter(
+      ({ trait, serverId, value }) => trait === 'myid' && serverId === undefined && Number(value) === id,
+    )
     .reduce((sum, { count }) => sum + count, 0);
 
 /** The threads of a standalone server are numbered 0, whatever its myid. */

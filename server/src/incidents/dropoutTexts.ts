@@ -5,8 +5,8 @@ import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { FoundIncident } from './classify.ts';
 
-const has = (lines: readonly LinkLine[], kind: LinkLine['is']): boolean =>
-  lines.some(({ is }) => is === kind);
+const has = (lines: readonly LinkLine[], kind: LinkLine['kind']): boolean =>
+  lines.some((line) => line.kind === kind);
 
 /** Says how the connections of an incident were lost, which is often all that an excerpt shows. */
 export function dropoutSentences(found: FoundIncident, simultaneous: readonly Dropout[]): string[] {
@@ -23,7 +23,7 @@ export function dropoutSentences(found: FoundIncident, simultaneous: readonly Dr
 }
 
 function singleSentences(who: string, { leaderLines, learnerLines }: Dropout): string[] {
-  if (learnerLines[0]?.is === 'connect-failed')
+  if (learnerLines[0]?.kind === 'connect-failed')
     return [t('{0} {1}.', who, t('could not connect to the leader'))];
   const lead = t('{0} dropped out.', who);
   if (has(leaderLines, 'timeout'))

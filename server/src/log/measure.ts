@@ -13,7 +13,7 @@ export interface Measure {
   /** ASCII texts to search for. Each line with the value contains one. */
   readonly texts: readonly string[];
   /** Reads the value from a record, with its subject, such as a socket. Undefined if the record has none. */
-  read(record: LogRecord): { readonly of: string; readonly value: number } | undefined;
+  read(record: LogRecord): { readonly subject: string; readonly value: number } | undefined;
 }
 
 /** How many transactions a server wrote to its log. */

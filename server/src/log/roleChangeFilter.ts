@@ -19,7 +19,7 @@ export class RoleChangeFilter {
 
   /** Whether a dated change adds information. */
   isNew(change: RoleChange): boolean {
-    switch (change.is) {
+    switch (change.kind) {
       case 'start':
         return this.#becomes('starting');
       case 'mode':

@@ -33,7 +33,7 @@ export type Trait =
 /** One fact about one server, from a record or a file. */
 export interface ServerFact {
   /** The id of the server that it is about. Undefined for the server that wrote the log. */
-  readonly of?: number;
+  readonly serverId?: number;
   readonly trait: Trait;
   /** As written. A number for `myid`, in milliseconds for `tickTime`, and in ticks for the limits. */
   readonly value: string;
@@ -42,63 +42,63 @@ export interface ServerFact {
 /** A change in the role of the server that writes a log, or a sign of the role it has. */
 export type RoleChange =
   /** A process starts. With `mode`, a process that has already started logs which mode it runs in. */
-  | { readonly is: 'start' | 'mode' }
+  | { readonly kind: 'start' | 'mode' }
   /** The process rereads its configuration, so what looks like the next start is not one. */
-  | { readonly is: 'reads-again' }
+  | { readonly kind: 'reads-again' }
   /**
    * The process logs its exit. `isFromStartup` means that it failed to start, and `isPortTaken` that another
    * process had its port.
    */
   | {
-      readonly is: 'end';
+      readonly kind: 'end';
       readonly isFromStartup?: true;
       readonly isPortTaken?: true;
       readonly isAdminPortTaken?: true;
     }
   /** The process has bound its AdminServer port, which other programs often use too. */
-  | { readonly is: 'has-admin-port' }
-  | { readonly is: 'role'; readonly role: Role }
+  | { readonly kind: 'has-admin-port' }
+  | { readonly kind: 'role'; readonly role: Role }
   /**
    * Another record at the start of a role, which counts if the first one is missing. `isTerse` means that
    * this version does not log when it begins to serve.
    */
-  | { readonly is: 'has-role'; readonly role: Role; readonly isTerse?: true }
+  | { readonly kind: 'has-role'; readonly role: Role; readonly isTerse?: true }
   /** A learner syncs with its leader. This is the last thing that a terse one logs before it serves. */
-  | { readonly is: 'syncs' }
+  | { readonly kind: 'syncs' }
   /** The role that was just lost had been serving, because its request processors are shut down. */
-  | { readonly is: 'has-served' }
-  /** The role is lost. `was` is set if the record says which. */
-  | { readonly is: 'lost'; readonly was?: Role }
+  | { readonly kind: 'has-served' }
+  /** The role is lost. `role` is set if the record says which. */
+  | { readonly kind: 'lost'; readonly role?: Role }
   /** A critical thread died: the server stops serving, even if it never logs the loss of its role. */
-  | { readonly is: 'fails' }
+  | { readonly kind: 'fails' }
   /** A record that only a server in this role writes. It reveals a role that began before the log. */
-  | { readonly is: 'shows'; readonly role: Role }
+  | { readonly kind: 'shows'; readonly role: Role }
   /** The connection to another server broke, so that server may have died. Says nothing about the writer. */
-  | { readonly is: 'lost-peer'; readonly of: number }
+  | { readonly kind: 'lost-peer'; readonly serverId: number }
   /** The learner that was connected from this address closed its connection: it may have died. */
-  | { readonly is: 'lost-learner'; readonly address: string }
+  | { readonly kind: 'lost-learner'; readonly address: string }
   /**
    * Another server is connected from this address, such as `10.255.0.141:41168`. `shows` is the writer's
    * role, if only that role accepts such connections.
    */
-  | { readonly is: 'met-peer'; readonly of?: number; readonly address: string; readonly shows?: Role }
+  | { readonly kind: 'met-peer'; readonly serverId?: number; readonly address: string; readonly shows?: Role }
   /** The server applies a new membership. Its role continues. */
-  | { readonly is: 'reconfigured' }
+  | { readonly kind: 'reconfigured' }
   /** The server begins to serve clients in its current role. */
-  | { readonly is: 'serves' }
+  | { readonly kind: 'serves' }
   /**
    * The epoch of the current role. With `hasQuorum`, a leader serves from here on, unless it logs a later
    * start.
    */
-  | { readonly is: 'epoch'; readonly epoch: number; readonly hasQuorum?: true };
+  | { readonly kind: 'epoch'; readonly epoch: number; readonly hasQuorum?: true };
 
 /**
  * What a log says about another server: it `joined` this one as a learner, its connection `ended`, or the
  * state in its vote. A server also receives its own votes.
  */
 export interface PeerSign {
-  readonly is: 'joined' | 'ended' | 'looking' | 'following' | 'leading';
-  readonly of: number;
+  readonly kind: 'joined' | 'ended' | 'looking' | 'following' | 'leading';
+  readonly serverId: number;
   /** For a vote: the proposed leader, and the election round, counted from the start of the process. */
   readonly leader?: number;
   readonly round?: number;
@@ -112,7 +112,14 @@ export interface LinkEvent {
    * `no-ack`: a write was not acknowledged in time. `closed`: the connection ended for another reason, or the record gives none.
    * `not-a-learner`: some other program connected to the quorum port.
    */
-  readonly is: 'timeout' | 'no-ack' | 'closed' | 'goodbye' | 'connect-failed' | 'not-a-learner' | 'rejoined';
+  readonly kind:
+    | 'timeout'
+    | 'no-ack'
+    | 'closed'
+    | 'goodbye'
+    | 'connect-failed'
+    | 'not-a-learner'
+    | 'rejoined';
   /** The myid of the writer, if the record itself has it. */
   readonly writer: number | undefined;
   /** The myid of the learner, if the record itself has it. */

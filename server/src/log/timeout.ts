@@ -6,7 +6,7 @@ export type Timeout = QuorumTimeout | SessionTimeout | OwnLength;
 
 /** A connection between leader and learner timed out. */
 export interface QuorumTimeout {
-  readonly of: 'quorum';
+  readonly kind: 'quorum';
   /** The side that was silent. The other side wrote the record. */
   readonly silent: 'leader' | 'learner' | 'learners';
   /**
@@ -24,7 +24,7 @@ export interface QuorumTimeout {
 
 /** A session timed out because its client sent nothing. */
 export interface SessionTimeout {
-  readonly of: 'session';
+  readonly kind: 'session';
   /** Canonical `0x…`. */
   readonly sessionId?: string;
   /** The negotiated timeout, in ms. */
@@ -33,6 +33,6 @@ export interface SessionTimeout {
 
 /** The record reports a duration, and is written at its end. */
 export interface OwnLength {
-  readonly of: 'itself';
+  readonly kind: 'itself';
   readonly ms: number;
 }

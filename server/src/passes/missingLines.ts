@@ -31,15 +31,18 @@ export class MissingLineDetector {
 
   add(change: RoleChange | undefined, stamp: number): void {
     this.#lacksLooking ||= stamp - this.#lostAt > MAX_SHUTDOWN_MS;
-    this.#hasOtherLines ||= !change || !ROLE_LINES.has(change.is);
-    this.#hasLeaderLines ||= change?.is === 'met-peer';
-    this.#becameLeader ||= (change?.is === 'role' || change?.is === 'has-role') && change.role === 'leading';
-    if (!change || change.is === 'shows' || change.is.startsWith('lost-') || change.is === 'met-peer') return;
+    this.#hasOtherLines ||= !change || !ROLE_LINES.has(change.kind);
+    this.#hasLeaderLines ||= change?.kind === 'met-peer';
+    this.#becameLeader ||=
+      (change?.kind === 'role' || change?.kind === 'has-role') && change.role === 'leading';
+    if (!change || change.kind === 'shows' || change.kind.startsWith('lost-') || change.kind === 'met-peer')
+      return;
     this.#lostAt = NaN;
-    if (change.is === 'lost' && isLearner(change.was)) {
+    if (change.kind === 'lost' && isLearner(change.role)) {
       this.#losses++;
       this.#lostAt = stamp;
-    } else if ((change.is === 'role' || change.is === 'has-role') && isLearner(change.role)) this.#joins++;
+    } else if ((change.kind === 'role' || change.kind === 'has-role') && isLearner(change.role))
+      this.#joins++;
   }
 
   /** Starts a range that does not continue the previous one. */
@@ -69,6 +72,6 @@ export class MissingLineDetector {
   }
 }
 
-const ROLE_LINES: ReadonlySet<RoleChange['is']> = new Set(['role', 'has-role', 'lost']);
+const ROLE_LINES: ReadonlySet<RoleChange['kind']> = new Set(['role', 'has-role', 'lost']);
 
 const isLearner = (role: string | undefined): boolean => role === 'following' || role === 'observing';

@@ -51,16 +51,16 @@ export class RoleChangeCollector {
 
   add(found: FoundRoleChange): void {
     const { change, stamp, line } = found;
-    if (change.is === 'lost-peer') this.#addLostPeer(change.of, stamp, line);
-    else if (change.is === 'lost-learner') {
+    if (change.kind === 'lost-peer') this.#addLostPeer(change.serverId, stamp, line);
+    else if (change.kind === 'lost-learner') {
       const of = this.#peerAddresses
         .slice(-MAX_SEARCHED)
         .findLast((peer) => peer.address === change.address && peer.of !== undefined)?.of;
       if (of !== undefined) this.#addLostPeer(of, stamp, line);
-    } else if (change.is === 'met-peer') {
-      const { of, address, shows } = change;
+    } else if (change.kind === 'met-peer') {
+      const { serverId: of, address, shows } = change;
       if (this.#peerAddresses.length < MAX_MET) this.#peerAddresses.push({ of, address, line });
-      if (shows) this.add({ ...found, change: { is: 'shows', role: shows } });
+      if (shows) this.add({ ...found, change: { kind: 'shows', role: shows } });
     } else if (!Number.isFinite(stamp) || this.#filter.isNew(change)) this.#changes.push(found);
   }
 

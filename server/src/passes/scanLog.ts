@@ -89,7 +89,7 @@ async function readStarts(
   const unlimited = [...table].flatMap(([kind, { mode }]) => (mode === 'unlimited' ? kind : []));
   for (const row of rowsOf(table, unlimited)) {
     const { byteOffset: from, line } = row;
-    const is = dialect.servers?.roleChange(row)?.is;
+    const is = dialect.servers?.roleChange(row)?.kind;
     if (is !== 'start' && is !== 'mode') continue;
     stampsBefore.set(from, known.get(from) ?? (await stampBefore(source, dialect, from)));
     if (is === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });

@@ -238,7 +238,7 @@ class FactCollector {
     const change = this.#servers?.roleChange(record);
     const { stamp } = record;
     // The threads of a standalone server are numbered 0, whatever its myid.
-    const myid = Number(record.fields['myid']) || (change?.is === 'start' ? undefined : this.#myid);
+    const myid = Number(record.fields['myid']) || (change?.kind === 'start' ? undefined : this.#myid);
     if (this.#myid !== undefined && myid !== undefined && myid !== this.#myid) this.#myidChanges++;
     this.#myid = myid;
     this.missingLines.add(change, stamp);
@@ -276,6 +276,7 @@ class FactCollector {
 }
 
 /** Equal for the same fact on different lines. */
-export const factKey = ({ of, trait, value }: ServerFact): string => `${of ?? ''} ${trait} ${value}`;
+export const factKey = ({ serverId, trait, value }: ServerFact): string =>
+  `${serverId ?? ''} ${trait} ${value}`;
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });

@@ -14,7 +14,8 @@ export async function withNeighbourFacts(named: readonly LogFile[], all: Snapsho
   const withFacts = (log: LogFile): LogFile => {
     const node = ensemble.memberOf(log.uri)?.node;
     const myid = node?.facts.find(
-      ({ trait, of, value }) => trait === 'myid' && of === undefined && Number(value) === node.myid,
+      ({ trait, serverId, value }) =>
+        trait === 'myid' && serverId === undefined && Number(value) === node.myid,
     );
     return {
       ...(dated.find(({ uri }) => uri === log.uri) ?? log),

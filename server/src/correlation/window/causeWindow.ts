@@ -20,7 +20,7 @@ export interface WindowOptions {
 
 /** Whether the window of a pivot depends on the servers. */
 export const needsServers = ({ timeout }: Pick<PivotFacts, 'timeout'>): boolean =>
-  timeout !== undefined && timeout.of !== 'itself';
+  timeout !== undefined && timeout.kind !== 'itself';
 
 /**
  * Chooses the window around a pivot. It reaches back over the timeout that the pivot reports, if its length
@@ -30,11 +30,11 @@ export function causeWindow(facts: PivotFacts, options: WindowOptions): Correlat
   const { timeout, eventPeriod, instant } = facts;
   const { halfMs, ensemble } = options;
   if (!timeout || options.isAsked) return around(eventPeriod ?? { from: instant, to: instant }, halfMs);
-  if (timeout.of === 'itself') return around({ from: shift(instant, -timeout.ms), to: instant }, halfMs);
+  if (timeout.kind === 'itself') return around({ from: shift(instant, -timeout.ms), to: instant }, halfMs);
   const pending = options.isPending ? { provisional: true as const } : {};
   const member = facts.uri === undefined ? undefined : ensemble?.memberOf(facts.uri);
   const reach =
-    timeout.of === 'session'
+    timeout.kind === 'session'
       ? sessionReach(timeout, timingsOf(member, ensemble))
       : quorumReach(timeout, facts, member, ensemble);
   const notes = pending.provisional ? [] : (reach.notes ?? []);

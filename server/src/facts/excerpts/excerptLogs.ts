@@ -42,25 +42,25 @@ export function findExcerptLogs(ensemble: Ensemble, logs: readonly DatedLog[]): 
 const takesRole = ({ roleChanges, unread }: LogFacts): boolean =>
   unread !== undefined ||
   roleChanges.some(
-    ({ change }) => change.is === 'has-role' || (change.is === 'role' && change.role !== 'looking'),
+    ({ change }) => change.kind === 'has-role' || (change.kind === 'role' && change.role !== 'looking'),
   );
 
 const hasStart = ({ roleChanges }: LogFacts): boolean =>
-  roleChanges.some(({ change }) => change.is === 'start');
+  roleChanges.some(({ change }) => change.kind === 'start');
 
 const isStandalone = ({ roleChanges }: LogFacts): boolean =>
-  roleChanges.some(({ change }) => change.is === 'role' && change.role === 'standalone');
+  roleChanges.some(({ change }) => change.kind === 'role' && change.role === 'standalone');
 
 const hasLostLink = ({ roleChanges, peerAddresses, lost }: LogFacts): boolean =>
   peerAddresses.length > 0 ||
   lost.of.length > 0 ||
-  roleChanges.some(({ change }) => change.is === 'lost' && change.was !== undefined);
+  roleChanges.some(({ change }) => change.kind === 'lost' && change.role !== undefined);
 
 function endsAtLoss({ roleChanges, last }: LogFacts): boolean {
   const final = roleChanges.at(-1);
   return (
-    final?.change.is === 'lost' &&
-    final.change.was !== 'leading' &&
+    final?.change.kind === 'lost' &&
+    final.change.role !== 'leading' &&
     (last ?? Infinity) - final.stamp < CUT_OFF_MS
   );
 }

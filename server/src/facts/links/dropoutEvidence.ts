@@ -39,7 +39,7 @@ export function dropoutEvidence(dropouts: readonly Dropout[]): DropoutEvidence[]
 }
 
 function lineTitle(line: LinkLine, dropouts: readonly Dropout[]): string {
-  const { side, is, node } = line;
+  const { side, kind, node } = line;
   const dropout = dropouts.find(
     ({ leaderLines, learnerLines }) => leaderLines.includes(line) || learnerLines.includes(line),
   );
@@ -50,15 +50,15 @@ function lineTitle(line: LinkLine, dropouts: readonly Dropout[]): string {
     node: (side === 'learner' ? node : undefined) ?? host ?? t('a follower'),
   });
   if (side === 'leader') {
-    if (is === 'timeout') return t('the leader timed out waiting for {0}', name);
-    if (is === 'no-ack') return t('the leader got no acknowledgement from {0} in time', name);
-    return is === 'goodbye'
+    if (kind === 'timeout') return t('the leader timed out waiting for {0}', name);
+    if (kind === 'no-ack') return t('the leader got no acknowledgement from {0} in time', name);
+    return kind === 'goodbye'
       ? t('the leader closed its connection to {0}', name)
       : t('the leader lost the connection to {0}', name);
   }
-  if (is === 'rejoined') return t('{0} rejoined', name);
-  if (is === 'connect-failed') return t('{0} could not connect to the leader', name);
-  return is === 'timeout'
+  if (kind === 'rejoined') return t('{0} rejoined', name);
+  if (kind === 'connect-failed') return t('{0} could not connect to the leader', name);
+  return kind === 'timeout'
     ? t('{0} timed out waiting for the leader', name)
     : t('{0} lost the connection to the leader', name);
 }

@@ -62,7 +62,7 @@ function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
     const unnamed = within(byAddress.get(undefined), line, GOODBYE_MS);
     // A timeout is logged before the GOODBYE of its connection, so one after it is about another learner.
     const last =
-      line.is === 'timeout' && dropouts.at(-1)?.leaderLines.at(-1)?.is === 'goodbye'
+      line.kind === 'timeout' && dropouts.at(-1)?.leaderLines.at(-1)?.kind === 'goodbye'
         ? undefined
         : dropouts.at(-1);
     const previous = address === undefined ? within(last, line, GOODBYE_MS) : undefined;
@@ -74,7 +74,7 @@ function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
     dropout.leaderLines.push(line);
     dropout.myid ??= line.learner;
   }
-  return dropouts.filter(({ leaderLines }) => !leaderLines.some(({ is }) => is === 'not-a-learner'));
+  return dropouts.filter(({ leaderLines }) => !leaderLines.some(({ kind }) => kind === 'not-a-learner'));
 }
 
 /** One dropout for each exception, except for failed attempts to reconnect. */
@@ -84,11 +84,11 @@ function learnerDropouts(lines: readonly LinkLine[]): Dropout[] {
   for (const line of lines) {
     const key = line.learner ?? line.node ?? line.uri;
     const previous = latest.get(key);
-    if (line.is === 'rejoined') {
+    if (line.kind === 'rejoined') {
       if (previous && line.at - previous.at <= REJOIN_MS) previous.rejoin = line;
       latest.delete(key);
     } else if (
-      line.is === 'connect-failed' &&
+      line.kind === 'connect-failed' &&
       previous &&
       line.at - (previous.learnerLines.at(-1)?.at ?? NaN) <= RETRY_MS
     )
@@ -154,7 +154,7 @@ function possiblePairs(
 
 function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolean {
   const [learnerLine] = learner.learnerLines;
-  if (!learnerLine || learnerLine.is === 'connect-failed') return false;
+  if (!learnerLine || learnerLine.kind === 'connect-failed') return false;
   const isNamed = leader.myid !== undefined && learner.myid !== undefined;
   if (isNamed && leader.myid !== learner.myid) return false;
   if (
@@ -164,7 +164,7 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
     return false;
   const lateMs = learner.at - leader.at;
   const seen = seenAt(leader)?.host;
-  const kinds = new Set(leader.leaderLines.map(({ is }) => is));
+  const kinds = new Set(leader.leaderLines.map(({ kind }) => kind));
   const gaveUp = kinds.has('timeout') || kinds.has('no-ack');
   // Clients and servers may use different networks, so different addresses do not rule out a match.
   const isDoubtful =
@@ -173,7 +173,7 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
       : learnerLine.host !== undefined && learnerLine.host !== seen;
   if (!isNamed && isDoubtful) return Math.abs(lateMs) <= COINCIDENCE_MS;
   // Only a learner that the leader gave up on can notice later than its own timeout allows.
-  const mayBeLate = learnerLine.is !== 'timeout' && (gaveUp || (isNamed && !kinds.has('closed')));
+  const mayBeLate = learnerLine.kind !== 'timeout' && (gaveUp || (isNamed && !kinds.has('closed')));
   const noticeMs = timeoutMs + COINCIDENCE_MS;
   return lateMs >= -noticeMs && lateMs <= (mayBeLate ? Math.max(LEARNER_LATE_MS, noticeMs) : noticeMs);
 }

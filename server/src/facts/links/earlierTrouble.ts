@@ -244,7 +244,7 @@ export function lostConnectionOf(
   { timeout, uri }: Pick<PivotFacts, 'timeout' | 'uri'>,
   ensemble: Ensemble | undefined,
 ): LostConnection | undefined {
-  if (timeout?.of !== 'quorum') return undefined;
+  if (timeout?.kind !== 'quorum') return undefined;
   const { address } = timeout;
   if (address !== undefined) return { key: address, isBetween: (ends) => ends.includes(address) };
   const member = uri === undefined ? undefined : ensemble?.memberOf(uri);

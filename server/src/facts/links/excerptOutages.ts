@@ -190,7 +190,7 @@ function outageOf(
     nextRole: { role: 'looking', from: at, to: end ?? at },
     dropout: {
       line: leaderLines[0] ?? learnerLines[0],
-      isConnectFailed: learnerLines[0]?.is === 'connect-failed',
+      isConnectFailed: learnerLines[0]?.kind === 'connect-failed',
       isOneOfSeveral,
       simultaneous,
     },

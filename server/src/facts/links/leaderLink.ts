@@ -59,7 +59,7 @@ export const retransmissionsBefore = (
 ): Promise<Beginning> =>
   troubleBefore(
     at - timeoutMs,
-    { instant: at, uri, timeout: { of: 'quorum', silent: 'leader' } },
+    { instant: at, uri, timeout: { kind: 'quorum', silent: 'leader' } },
     logs,
     ensemble,
   );

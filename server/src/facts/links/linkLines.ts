@@ -42,10 +42,10 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
     for (const row of await scannedRows(dated, LINK_KINDS)) {
       const event = log.dialect.servers?.linkEvent(records.find(({ line }) => line === row.line) ?? row);
       if (!event) continue;
-      const { side, is, writer, learner, address } = event;
+      const { side, kind, writer, learner, address } = event;
       const host = address === undefined ? undefined : hostIn(address);
       const [uri, line, at] = [log.uri, row.line, clock.toInstant(row.stamp)];
-      lines.push({ side, is, writer, learner, address, line, uri, at, host, node: undefined });
+      lines.push({ side, kind, writer, learner, address, line, uri, at, host, node: undefined });
     }
     byLog.push(lines);
   }
@@ -58,8 +58,8 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
   );
   const copies = listsBy(
     lines,
-    ({ at, side, is, address, learner, node }) =>
-      `${at} ${side} ${is} ${address ?? ''} ${learner ?? (address === undefined ? node : '') ?? ''}`,
+    ({ at, side, kind, address, learner, node }) =>
+      `${at} ${side} ${kind} ${address ?? ''} ${learner ?? (address === undefined ? node : '') ?? ''}`,
   );
   return [...copies.values()].flatMap(([first]) => first ?? []).sort((a, b) => a.at - b.at);
 }

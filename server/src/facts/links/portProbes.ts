@@ -20,7 +20,7 @@ export function findPortProbes(dropouts: readonly Dropout[]): Map<string, readon
     ({ myid, leaderLines, learnerLines }) =>
       myid === undefined &&
       learnerLines.length === 0 &&
-      leaderLines.every(({ is }) => is === 'closed' || is === 'goodbye'),
+      leaderLines.every(({ kind }) => kind === 'closed' || kind === 'goodbye'),
   );
   const byHost = listsBy(unnamed, (dropout) => seenAt(dropout)?.host ?? '');
   return new Map(

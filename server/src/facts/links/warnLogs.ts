@@ -30,8 +30,8 @@ export async function timedOutAtBothEnds(
   cluster: Cluster,
 ): Promise<boolean> {
   const isMutual = async ({ leaderLines: [leader], learnerLines: [learner] }: Dropout): Promise<boolean> =>
-    leader?.is === 'timeout' &&
-    learner?.is === 'timeout' &&
+    leader?.kind === 'timeout' &&
+    learner?.kind === 'timeout' &&
     Math.abs(leader.at - learner.at) <= 2 * server.pingMs &&
     [leader, learner].every(({ uri }) => isWarnLog(uri, cluster)) &&
     !(await wasJoiningAt(learner.at, cluster));

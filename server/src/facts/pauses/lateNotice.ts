@@ -70,7 +70,7 @@ function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
   const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) =>
     lostRole.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
   );
-  return lines?.find(({ is }) => is === 'timeout' || is === 'no-ack')?.at;
+  return lines?.find(({ kind }) => kind === 'timeout' || kind === 'no-ack')?.at;
 }
 
 /** The time between two records around a moment, in a log that has all warnings of its server and nothing else. */

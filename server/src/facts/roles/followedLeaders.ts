@@ -33,10 +33,10 @@ export function followedLeaders(
     const elected = before?.role === 'looking' ? chosen(between(before.from, period.from)) : undefined;
     const next = periods[periods[index + 1]?.role === 'looking' ? index + 2 : index + 1];
     const after = next ? between(period.to, next.from) : [];
-    const round = after.find(({ of }) => of === myid)?.round;
+    const round = after.find(({ serverId }) => serverId === myid)?.round;
     // A peer that still has the leader lost here took part in no new election.
-    const stayed = after.filter((sign) => sign.is !== 'looking' && (sign.round ?? NaN) < (round ?? NaN));
-    const isAlone = after.every(({ of }) => of === myid);
+    const stayed = after.filter((sign) => sign.kind !== 'looking' && (sign.round ?? NaN) < (round ?? NaN));
+    const isAlone = after.every(({ serverId }) => serverId === myid);
     const keptLeading =
       round === undefined || isAlone ? undefined : next?.role !== 'leading' && stayed.some(isLeader);
     return [{ period, leader: elected ?? stayed[0]?.leader, keptLeading }];
@@ -79,7 +79,9 @@ function lostLeader(
   );
   if (leaders.length > 0 || hasLog) return only(leaders)?.myid;
   const unknown = withRole('unknown');
-  const mute = unknown.filter(({ myid }) => !signs.some(({ is, of }) => is === 'looking' && of === myid));
+  const mute = unknown.filter(
+    ({ myid }) => !signs.some(({ kind, serverId }) => kind === 'looking' && serverId === myid),
+  );
   return (only(unknown) ?? only(mute))?.myid;
 }
 
@@ -98,6 +100,7 @@ function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeri
 
 /** The server that announces itself as leader, or else the candidate of the last vote. */
 const chosen = (votes: readonly DatedPeerSign[]): number | undefined =>
-  (votes.findLast(isLeader) ?? votes.findLast(({ is }) => is === 'looking'))?.leader;
+  (votes.findLast(isLeader) ?? votes.findLast(({ kind }) => kind === 'looking'))?.leader;
 
-const isLeader = ({ is, of, leader }: DatedPeerSign): boolean => is === 'leading' && of === leader;
+const isLeader = ({ kind, serverId, leader }: DatedPeerSign): boolean =>
+  kind === 'leading' && serverId === leader;

@@ -42,8 +42,8 @@ export async function inferFromPeers(
   const all = [...servers, ...unlogged.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
     const signs = (await signsOf(server, control)).filter(
-      ({ is, at }) =>
-        is !== 'ended' || reconfiguredAt.every((change) => Math.abs(at - change) > RECONNECTING_MS),
+      ({ kind, at }) =>
+        kind !== 'ended' || reconfiguredAt.every((change) => Math.abs(at - change) > RECONNECTING_MS),
     );
     peers.push({
       server,
@@ -58,7 +58,9 @@ export async function inferFromPeers(
   const known = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the port for elections seem to have ids as well, but never vote.
   const voting = new Set(
-    peers.flatMap(({ signs }) => signs.filter(({ is }) => is !== 'ended').map(({ of }) => of)),
+    peers.flatMap(({ signs }) =>
+      signs.filter(({ kind }) => kind !== 'ended').map(({ serverId }) => serverId),
+    ),
   );
   for (const myid of [...voting].sort((a, b) => a - b))
     if (!known.has(myid)) unlogged.push({ node: t('server {0}', myid), myid });
@@ -91,7 +93,7 @@ async function untilDropped(server: Server, all: readonly Server[], control: Tas
     const to = shift(drop.at, -leader.timeoutMs - 1);
     if (to <= (last.servingFrom ?? last.from) || last.to <= drop.at) continue;
     const signs = await signsOf(leader, control);
-    if (!signs.some(({ is, of, at }) => is === 'joined' && of === server.myid && at > to))
+    if (!signs.some(({ kind, serverId, at }) => kind === 'joined' && serverId === server.myid && at > to))
       return { ...server, periods: server.periods.with(-1, { ...last, to }) };
   }
   return server;

@@ -43,27 +43,27 @@ export const observationsOf = (myid: number, peers: readonly Peer[]): PeerObserv
 function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[] {
   const ownSigns = peers
     .flatMap(({ server, signs }) =>
-      signs.filter(({ of }) => of === myid).map((sign) => ({ by: server, ...sign })),
+      signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ by: server, ...sign })),
     )
     .filter(
-      ({ is, at, by }) =>
-        is !== 'ended' || !(isNew(by, at) || isEnding(by, at) || staysInQuorum(myid, at, peers)),
+      ({ kind, at, by }) =>
+        kind !== 'ended' || !(isNew(by, at) || isEnding(by, at) || staysInQuorum(myid, at, peers)),
     )
     .sort((a, b) => a.at - b.at);
   const votes = ownSigns.filter(
-    ({ is, at, by }) =>
-      is === 'looking' && !isNew(by, at) && !isBehind(by, at, peers) && !isFollowed(myid, at, peers),
+    ({ kind, at, by }) =>
+      kind === 'looking' && !isNew(by, at) && !isBehind(by, at, peers) && !isFollowed(myid, at, peers),
   );
   const indexOfVote = new Map(votes.map((vote, index) => [vote, index]));
   const timesOfVotes = votes.map(({ at }) => at);
-  const joins = ownSigns.filter(({ is }) => is === 'joined');
+  const joins = ownSigns.filter(({ kind }) => kind === 'joined');
   // Finding a leader does not mean joining it: the leader's own log takes precedence.
   const joinsLeader = (after: Instant): boolean =>
     joins.some(({ at, by }) => at >= after && periodAt(by, at) === periodAt(by, after));
   return ownSigns.flatMap((sign): PeerObservation[] => {
-    const { is, at, by, uri, line } = sign;
+    const { kind, at, by, uri, line } = sign;
     const base = { at, by, place: { uri, line } };
-    switch (is) {
+    switch (kind) {
       case 'joined':
       case 'following':
         return [{ ...base, role: 'following' }];
@@ -139,7 +139,9 @@ const missesJoin = (myid: number, votedAt: Instant, found: Instant, peers: reado
     ({ server, signs }) =>
       periodAt(server, found)?.role === 'leading' &&
       !isDeposed(server, found, peers) &&
-      !signs.some(({ is, of, at }) => is === 'joined' && of === myid && at >= votedAt - TOGETHER_MS),
+      !signs.some(
+        ({ kind, serverId, at }) => kind === 'joined' && serverId === myid && at >= votedAt - TOGETHER_MS,
+      ),
   );
 
 /**
@@ -152,7 +154,7 @@ const staysInQuorum = (myid: number, at: Instant, peers: readonly Peer[]): boole
     if (!period || period.to - at < TOGETHER_MS) return false;
     if (period.role !== 'leading')
       return followed.some((entry) => entry.period === period && entry.leader === myid);
-    const join = signs.findLast((sign) => sign.is === 'joined' && sign.of === myid && sign.at <= at);
+    const join = signs.findLast((sign) => sign.kind === 'joined' && sign.serverId === myid && sign.at <= at);
     return (
       join !== undefined &&
       join.at >= period.from &&
@@ -272,5 +274,5 @@ const hasNotJoined = ({ at, noticed }: PeerObservation, peers: readonly Peer[]):
   noticed === 'ended' &&
   peers.some(({ server, signs }) => {
     const period = periodAt(server, at);
-    return period?.role === 'leading' && !period.beganBefore && signs.some(({ is }) => is === 'joined');
+    return period?.role === 'leading' && !period.beganBefore && signs.some(({ kind }) => kind === 'joined');
   });

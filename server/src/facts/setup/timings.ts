@@ -70,8 +70,8 @@ function othersTiming(members: readonly Member[], name: LocatedFact['trait']): T
   return { value, notes: [t('assuming the same {0} as on {1}', name, names)] };
 }
 
-const isOwnTiming = ({ trait, of, value }: LocatedFact, name: LocatedFact['trait']): boolean =>
-  trait === name && of === undefined && Number.isFinite(Number(value)) && Number(value) > 0;
+const isOwnTiming = ({ trait, serverId, value }: LocatedFact, name: LocatedFact['trait']): boolean =>
+  trait === name && serverId === undefined && Number.isFinite(Number(value)) && Number(value) > 0;
 
 const valuesOf = (facts: readonly LocatedFact[], name: LocatedFact['trait']): number[] => [
   ...new Set(facts.filter((fact) => isOwnTiming(fact, name)).map(({ value }) => Number(value))),

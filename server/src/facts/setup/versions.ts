@@ -16,7 +16,7 @@ export async function versionOf(
   const logged = (await lastFullBanner(server, at)).findLast(isVersion);
   if (logged) return parseVersion(String(logged.fields['version']));
   const facts = cluster.ensemble.roster.nodes.find(({ name }) => name === server.node)?.facts ?? [];
-  const stated = facts.filter(({ trait, of }) => trait === 'ZooKeeper' && of === undefined);
+  const stated = facts.filter(({ trait, serverId }) => trait === 'ZooKeeper' && serverId === undefined);
   // A banner after a restart does not show what ran before it.
   const isLastRun = runAt(server, at) === runAt(server, undefined);
   return isLastRun ? parseVersion(only([...new Set(stated.map(({ value }) => value))]) ?? '') : undefined;

@@ -41,7 +41,7 @@ async function retransmissionsText(
   { logs, ensemble }: Cluster,
   control: TaskControl,
 ): Promise<string> {
-  const facts = { instant: at, uri, timeout: { of: 'quorum', silent: 'leader' } as const };
+  const facts = { instant: at, uri, timeout: { kind: 'quorum', silent: 'leader' } as const };
   const { first } = await troubleBefore(at, facts, logs, ensemble, control);
   const [end, peer] = first?.ends.map(parseEndpoint) ?? [];
   if (!first || !end || !peer)

@@ -60,7 +60,7 @@ async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefin
 }
 
 function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, Clock>): Node {
-  const ownFacts = node.facts.filter(({ of }) => of === undefined);
+  const ownFacts = node.facts.filter(({ serverId }) => serverId === undefined);
   const first = (trait: LocatedFact['trait']): string | undefined =>
     valuesOf(ownFacts, trait)[0] ?? node.facts.find((fact) => fact.trait === trait)?.value;
   const serverLog = node.logs.find(({ dialect }) => dialect.catalogue) ?? node.logs[0];

@@ -6,7 +6,7 @@ const heapAfter: Measure = {
   texts: ['->'],
   read: ({ kind, detail, fields: { afterKb } }) =>
     kind === 'pause' && !detail && typeof afterKb === 'number'
-      ? { of: 'heap', value: afterKb * 1024 }
+      ? { subject: 'heap', value: afterKb * 1024 }
       : undefined,
 };
 

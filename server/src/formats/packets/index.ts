@@ -23,7 +23,7 @@ const retransmissions: Measure = {
   unit: 'packets',
   kind: 'events',
   texts: ['retransmission'],
-  read: ({ fields }) => (fields['retransmission'] === true ? { of: 'capture', value: 1 } : undefined),
+  read: ({ fields }) => (fields['retransmission'] === true ? { subject: 'capture', value: 1 } : undefined),
 };
 
 /** A tcpdump or Wireshark capture, as decoded to text by `packets/`. */

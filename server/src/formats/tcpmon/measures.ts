@@ -24,7 +24,7 @@ export function measureOfField(name: string): Measure | undefined {
       const of = owners.map((owner) => fields[owner]);
       if (fields['measurement'] !== measurement || !Number.isFinite(value) || of.includes(undefined))
         return undefined;
-      return { of: of.join(' '), value };
+      return { subject: of.join(' '), value };
     },
   };
 }

@@ -46,7 +46,7 @@ const transactionsPerSecond: Measure = {
   isBySession: true,
   texts: [' zxid '],
   read: ({ kind, fields }) =>
-    kind === 'transaction' ? { of: String(fields['sessionId']), value: 1 } : undefined,
+    kind === 'transaction' ? { subject: String(fields['sessionId']), value: 1 } : undefined,
 };
 
 /** The share of non-blank lines that must be transactions. */

@@ -10,16 +10,16 @@ const CONNECT_FAILED = /ConnectException|NoRouteToHost|UnknownHost|Failed connec
 export function linkEventOf(record: LogRecord, ownAddress: string | undefined): LinkEvent | undefined {
   const { kind, fields, message } = record;
   const writer = typeof fields['myid'] === 'number' ? fields['myid'] : undefined;
-  const onLearner = (is: LinkEvent['is']): LinkEvent => ({
+  const onLearner = (event: LinkEvent['kind']): LinkEvent => ({
     side: 'learner',
-    is,
+    kind: event,
     writer,
     learner: writer,
     address: ownAddress,
   });
-  const onLeader = (is: LinkEvent['is']): LinkEvent => ({
+  const onLeader = (event: LinkEvent['kind']): LinkEvent => ({
     side: 'leader',
-    is,
+    kind: event,
     writer,
     learner: typeof fields['peerMyid'] === 'number' ? fields['peerMyid'] : undefined,
     address: learnerAddress(record),

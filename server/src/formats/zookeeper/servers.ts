@@ -7,59 +7,59 @@ import { wasClosedByPeer } from './serverMessages/trace.ts';
 
 /** The role changes that follow from the kind of a record alone. */
 const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<ScannedKind, RoleChange>([
-  ['admin-server-started', { is: 'has-admin-port' }],
-  ['process-started', { is: 'start' }],
-  ['standalone-for-want-of-quorum', { is: 'reads-again' }],
-  ['quorum-mode-started', { is: 'mode' }],
-  ['standalone-started', { is: 'role', role: 'standalone' }],
-  ['election-started', { is: 'role', role: 'looking' }],
-  ['role-lost', { is: 'lost' }],
-  ['learner-disconnected', { is: 'lost' }],
-  ['critical-thread-died', { is: 'fails' }],
-  ['role-following', { is: 'role', role: 'following' }],
-  ['role-leading', { is: 'role', role: 'leading' }],
-  ['election-won', { is: 'has-role', role: 'leading' }],
-  ['role-observing', { is: 'role', role: 'observing' }],
-  ['read-only-mode', { is: 'role', role: 'read-only' }],
-  ['leader-gave-up', { is: 'lost', was: 'leading' }],
-  ['getting-diff', { is: 'syncs' }],
-  ['snapshot-started', { is: 'syncs' }],
-  ['truncating-log', { is: 'syncs' }],
-  ['serving-began', { is: 'serves' }],
-  ['process-ended', { is: 'end' }],
-  ['jvm-exiting', { is: 'end' }],
-  ['start-failed', { is: 'end', isFromStartup: true }],
-  ['unrecoverable-error', { is: 'end' }],
-  ['unexpected-packet-from-leader', { is: 'end' }],
-  ['truncating-failed', { is: 'end' }],
-  ['commit-mismatch', { is: 'end' }],
+  ['admin-server-started', { kind: 'has-admin-port' }],
+  ['process-started', { kind: 'start' }],
+  ['standalone-for-want-of-quorum', { kind: 'reads-again' }],
+  ['quorum-mode-started', { kind: 'mode' }],
+  ['standalone-started', { kind: 'role', role: 'standalone' }],
+  ['election-started', { kind: 'role', role: 'looking' }],
+  ['role-lost', { kind: 'lost' }],
+  ['learner-disconnected', { kind: 'lost' }],
+  ['critical-thread-died', { kind: 'fails' }],
+  ['role-following', { kind: 'role', role: 'following' }],
+  ['role-leading', { kind: 'role', role: 'leading' }],
+  ['election-won', { kind: 'has-role', role: 'leading' }],
+  ['role-observing', { kind: 'role', role: 'observing' }],
+  ['read-only-mode', { kind: 'role', role: 'read-only' }],
+  ['leader-gave-up', { kind: 'lost', role: 'leading' }],
+  ['getting-diff', { kind: 'syncs' }],
+  ['snapshot-started', { kind: 'syncs' }],
+  ['truncating-log', { kind: 'syncs' }],
+  ['serving-began', { kind: 'serves' }],
+  ['process-ended', { kind: 'end' }],
+  ['jvm-exiting', { kind: 'end' }],
+  ['start-failed', { kind: 'end', isFromStartup: true }],
+  ['unrecoverable-error', { kind: 'end' }],
+  ['unexpected-packet-from-leader', { kind: 'end' }],
+  ['truncating-failed', { kind: 'end' }],
+  ['commit-mismatch', { kind: 'end' }],
 ]);
 
 function roleChangeOf(record: LogRecord): RoleChange | undefined {
   const { kind = '', message, fields } = record;
   const learner = kind === 'leader-lost-learner' && wasClosedByPeer(record) && learnerAddress(record);
-  if (learner) return { is: 'lost-learner', address: learner };
+  if (learner) return { kind: 'lost-learner', address: learner };
   if (kind === 'learner-lost-leader') {
-    const was: Role = message.includes('observing') ? 'observing' : 'following';
-    return { is: 'lost', was };
+    const role: Role = message.includes('observing') ? 'observing' : 'following';
+    return { kind: 'lost', role };
   }
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
-    return { is: 'end', isFromStartup: true, isPortTaken: true };
+    return { kind: 'end', isFromStartup: true, isPortTaken: true };
   if (kind === 'start-failed' && message.includes('AdminServer'))
-    return { is: 'end', isFromStartup: true, isAdminPortTaken: true };
+    return { kind: 'end', isFromStartup: true, isAdminPortTaken: true };
   // A thread that dies of the broken connection to the leader is an effect, not a cause.
   if (kind === 'critical-thread-died' && String(fields['exception']).includes('SocketException'))
     return undefined;
   // A server with read-only mode enabled logs this in every election.
-  if (kind === 'read-only-mode' && message.startsWith('Attempting')) return { is: 'role', role: 'looking' };
+  if (kind === 'read-only-mode' && message.startsWith('Attempting')) return { kind: 'role', role: 'looking' };
   // The lower-case variant only means that a looking server has heard of a newer configuration.
-  if (kind === 'election-restarting' && message.startsWith('R')) return { is: 'reconfigured' };
+  if (kind === 'election-restarting' && message.startsWith('R')) return { kind: 'reconfigured' };
   if (kind === 'election-decided') {
     const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
     // ZooKeeper 3.4 writes no unit after the election's duration.
-    return { is: 'has-role', role, ...(/\d$/.test(message) && { isTerse: true }) };
+    return { kind: 'has-role', role, ...(/\d$/.test(message) && { isTerse: true }) };
   }
-  if (kind === 'pipeline-shutting-down' && message.endsWith('complete')) return { is: 'has-served' };
+  if (kind === 'pipeline-shutting-down' && message.endsWith('complete')) return { kind: 'has-served' };
   if (kind === 'epoch-began') return epochChange(fields['epoch'], true);
   if (kind === 'epoch-accepted') return epochChange(fields['epoch']);
   // Follower and Observer log this for the leader's first proposal. Learner logs it for a diff, which may be
@@ -67,27 +67,27 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
   if (kind === 'zxid-expected-after-joining' && (fields['class'] ?? 'Learner') !== 'Learner')
     return epochChange(epochOf(fields['zxid']));
   if (kind === 'peer-connection-broken') {
-    const of = fields['peerMyid'];
-    return typeof of === 'number' ? { is: 'lost-peer', of } : undefined;
+    const serverId = fields['peerMyid'];
+    return typeof serverId === 'number' ? { kind: 'lost-peer', serverId } : undefined;
   }
   if (kind === 'learner-connected' || kind === 'learner-goodbye') {
-    const [of, address] = [fields['peerMyid'], fields['address']];
+    const [serverId, address] = [fields['peerMyid'], fields['address']];
     const shown = roleShown(fields);
     if (typeof address === 'string')
       return {
-        is: 'met-peer',
+        kind: 'met-peer',
         address,
-        ...(typeof of === 'number' && { of }),
-        ...(shown?.is === 'shows' && { shows: shown.role }),
+        ...(typeof serverId === 'number' && { serverId }),
+        ...(shown?.kind === 'shows' && { shows: shown.role }),
       };
   }
   return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleShown(fields);
 }
 
 const SHOWN: readonly RoleChange[] = [
-  { is: 'shows', role: 'leading' },
-  { is: 'shows', role: 'following' },
-  { is: 'shows', role: 'looking' },
+  { kind: 'shows', role: 'leading' },
+  { kind: 'shows', role: 'following' },
+  { kind: 'shows', role: 'looking' },
 ];
 const [LEADS, FOLLOWS, LOOKS] = SHOWN;
 
@@ -121,22 +121,23 @@ function roleShown({ class: name, thread, peerMyid, serverInfo }: Fields): RoleC
   return isJoining && /:participant\b/.test(serverInfo) ? LEADS : undefined;
 }
 
-const PEER_STATES: ReadonlyMap<unknown, PeerSign['is']> = new Map<unknown, PeerSign['is']>([
+const PEER_STATES: ReadonlyMap<unknown, PeerSign['kind']> = new Map<unknown, PeerSign['kind']>([
   ['LOOKING', 'looking'],
   ['FOLLOWING', 'following'],
   ['LEADING', 'leading'],
 ]);
 
 function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
-  const { peerMyid: of, peerState, votedMyid: leader, round } = fields;
-  if (typeof of !== 'number') return undefined;
-  if (kind === 'learner-connected' || kind === 'learner-outside-configuration') return { is: 'joined', of };
-  if (kind === 'peer-connection-broken') return { is: 'ended', of };
-  const is = kind === 'vote-received' ? PEER_STATES.get(peerState) : undefined;
+  const { peerMyid: serverId, peerState, votedMyid: leader, round } = fields;
+  if (typeof serverId !== 'number') return undefined;
+  if (kind === 'learner-connected' || kind === 'learner-outside-configuration')
+    return { kind: 'joined', serverId };
+  if (kind === 'peer-connection-broken') return { kind: 'ended', serverId };
+  const state = kind === 'vote-received' ? PEER_STATES.get(peerState) : undefined;
   return (
-    is && {
-      is,
-      of,
+    state && {
+      kind: state,
+      serverId,
       ...(typeof leader === 'number' && { leader }),
       ...(typeof round === 'number' && { round }),
     }
@@ -145,7 +146,7 @@ function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
 
 const epochChange = (epoch: unknown, hasQuorum?: true): RoleChange | undefined =>
   typeof epoch === 'number' && Number.isInteger(epoch)
-    ? { is: 'epoch', epoch, ...(hasQuorum && { hasQuorum }) }
+    ? { kind: 'epoch', epoch, ...(hasQuorum && { hasQuorum }) }
     : undefined;
 
 /** Returns the epoch (the high half) of a zxid as records store it: `0x200000001`. */
@@ -165,9 +166,13 @@ type AddFact = (trait: Trait, value: FieldValue | undefined, of?: FieldValue) =>
 function factsOf(record: LogRecord): readonly ServerFact[] {
   const { kind, fields, message } = record;
   const all: ServerFact[] = [];
-  const add: AddFact = (trait, value, of) => {
+  const add: AddFact = (trait, value, serverId) => {
     if (value === undefined || value === '') return;
-    all.push({ trait, value: String(value), ...(typeof of === 'number' ? { of } : {}) });
+    all.push({
+      trait,
+      value: String(value),
+      ...(typeof serverId === 'number' ? { serverId } : {}),
+    });
   };
   add('myid', fields['myid']);
   add('client', clientOfThread(fields['thread']));

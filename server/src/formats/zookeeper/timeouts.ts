@@ -17,7 +17,7 @@ export function timeoutOf(row: CatalogueRow, fields: Fields): Timeout | undefine
   const timeoutFrom = TIMEOUTS.get(row.kind);
   if (timeoutFrom) return timeoutFrom(fields);
   const ms = row.loggedAtEnd || row.kind === 'ping-timed' ? fields['durationMs'] : undefined;
-  return typeof ms === 'number' && ms > 0 ? { of: 'itself', ms } : undefined;
+  return typeof ms === 'number' && ms > 0 ? { kind: 'itself', ms } : undefined;
 }
 
 const TIMEOUTS: ReadonlyMap<string, (fields: Fields) => Timeout | undefined> = new Map([
@@ -59,16 +59,16 @@ function gaveUp({ reason }: Fields): Timeout | undefined {
 
 function sessionExpired({ sessionId, timeoutMs }: Fields): Timeout {
   return {
-    of: 'session',
+    kind: 'session',
     ...(typeof sessionId === 'string' ? { sessionId } : {}),
     ...(typeof timeoutMs === 'number' && timeoutMs > 0 ? { ms: timeoutMs } : {}),
   };
 }
 
-type Quorum = Extract<Timeout, { of: 'quorum' }>;
+type Quorum = Extract<Timeout, { kind: 'quorum' }>;
 
 const quorum = (
   silent: Quorum['silent'],
   address: Fields[string] | undefined,
   more: Pick<Quorum, 'phase' | 'isAssumed' | 'seenWithinTick'>,
-): Timeout => ({ of: 'quorum', silent, ...(typeof address === 'string' ? { address } : {}), ...more });
+): Timeout => ({ kind: 'quorum', silent, ...(typeof address === 'string' ? { address } : {}), ...more });

@@ -51,9 +51,9 @@ export class Candidate {
     }
   }
 
-  #addAddress({ of, trait, value }: LocatedFact, writer: number): void {
-    const known = this.addresses.get(of ?? writer) ?? new Set();
-    this.addresses.set(of ?? writer, known);
+  #addAddress({ serverId, trait, value }: LocatedFact, writer: number): void {
+    const known = this.addresses.get(serverId ?? writer) ?? new Set();
+    this.addresses.set(serverId ?? writer, known);
     if (trait !== 'election' || !value.includes(':') || hostOf(value) === undefined) return;
     const address = value.toLowerCase().replace(/^localhost:/, '127.0.0.1:');
     known.add(address);

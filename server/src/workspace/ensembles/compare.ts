@@ -100,7 +100,7 @@ function repeatsEpoch(earlier: Candidate, later: Candidate): boolean {
       .slice(-MAX_COMPARED_LOGS)
       .flatMap(({ facts }) => facts.roleChanges)
       .flatMap(({ change, stamp: at }) =>
-        change.is === 'epoch' ? [{ epoch: change.epoch, at, isNew: change.hasQuorum === true }] : [],
+        change.kind === 'epoch' ? [{ epoch: change.epoch, at, isNew: change.hasQuorum === true }] : [],
       )
       .sort((a, b) => a.at - b.at);
   const last = epochsOf(earlier).at(-1);

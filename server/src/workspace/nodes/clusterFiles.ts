@@ -154,13 +154,15 @@ function factsInCfg(
   const [address, port] = [values.get('clientPortAddress'), values.get('clientPort')];
   if (address && port && !isWildcard(address.value))
     facts.push(place({ trait: 'client', value: endpoint(address.value, port.value) }, address.line));
-  for (const { id: of, host, quorumPort, electionPort, isObserver, client, line } of servers) {
-    if (isObserver) facts.push(place({ of, trait: 'mode', value: 'observer' }, line));
-    facts.push(place({ of, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
+  for (const { id: serverId, host, quorumPort, electionPort, isObserver, client, line } of servers) {
+    if (isObserver) facts.push(place({ serverId, trait: 'mode', value: 'observer' }, line));
+    facts.push(place({ serverId, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
     if (electionPort !== undefined)
-      facts.push(place({ of, trait: 'election', value: endpoint(host, electionPort) }, line));
+      facts.push(place({ serverId, trait: 'election', value: endpoint(host, electionPort) }, line));
     if (client)
-      facts.push(place({ of, trait: 'client', value: endpoint(client.host ?? host, client.port) }, line));
+      facts.push(
+        place({ serverId, trait: 'client', value: endpoint(client.host ?? host, client.port) }, line),
+      );
   }
   return facts;
 }

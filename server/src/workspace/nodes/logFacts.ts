@@ -56,7 +56,7 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
   const scanned = await readOnce(log, 'scanLog', control);
   const { changes, lost, peerAddresses, hasMissingLines } = scanned.roles;
   // The scan skips records that merely show a role, because there are many. Keep those found at the ends.
-  const shown = ends.roleChanges.filter(({ change }) => change.is === 'shows');
+  const shown = ends.roleChanges.filter(({ change }) => change.kind === 'shows');
   const all = [
     ...changes.flatMap((change) =>
       shown.some(({ at }) => at.byteOffset === change.offset) ? [] : placedChange(log, change),
@@ -84,7 +84,7 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
   const isMixed =
     writersOf(facts).length > 1 &&
     !rest.unread &&
-    !changes.some(({ change }) => change.is === 'start' || change.is === 'mode');
+    !changes.some(({ change }) => change.kind === 'start' || change.kind === 'mode');
   const hasMissingLines = rest.hasMissingLines || isMixed || log.quoted !== undefined;
   const isExcerpt = hasMissingLines || rest.hasOnlyWarnings;
   return {
@@ -100,16 +100,16 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
  * lines.
  */
 export const writersOf = <Fact extends ServerFact>(facts: readonly Fact[]): Fact[] =>
-  facts.filter(({ trait, of }) => trait === 'myid' && of === undefined);
+  facts.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
 
 /** In an excerpt of several servers' lines, a client address belongs to the myid on the same line, not to the log. */
 function withAddressOwners(facts: readonly FoundFact[]): readonly FoundFact[] {
   const writers = writersOf(facts);
   if (writers.length < 2) return facts;
   return facts.flatMap((fact) => {
-    if (fact.trait !== 'client' || fact.of !== undefined) return fact;
+    if (fact.trait !== 'client' || fact.serverId !== undefined) return fact;
     const writer = writers.find(({ offset }) => offset === fact.offset);
-    return writer ? { ...fact, of: Number(writer.value) } : [];
+    return writer ? { ...fact, serverId: Number(writer.value) } : [];
   });
 }
 

@@ -83,7 +83,7 @@ function loggedReconfigurations({ members, roster, clocks }: Ensemble): {
   const lines = members.flatMap((member) =>
     member.node.logs.flatMap(({ uri }) =>
       (roster.factsByLog.get(uri)?.roleChanges ?? []).flatMap(({ change, stamp, at: place }) => {
-        const at = change.is === 'reconfigured' ? clocks.get(uri)?.toInstant(stamp) : undefined;
+        const at = change.kind === 'reconfigured' ? clocks.get(uri)?.toInstant(stamp) : undefined;
         if (at === undefined || !Number.isFinite(at)) return [];
         const { role, epoch, servingFrom = -Infinity } = roleAt(member, at) ?? {};
         const isFirstHand =

@@ -87,7 +87,7 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
         unread = undefined;
       }
       tracker.take(change);
-      if (roleHistory.isAtLevelWarn && change.change.is === 'lost') tracker.loseTrack(change.at);
+      if (roleHistory.isAtLevelWarn && change.change.kind === 'lost') tracker.loseTrack(change.at);
     }
     tracker.settleFailure(Infinity);
     if (unread) tracker.skip(unread);
@@ -158,7 +158,7 @@ class RoleTracker {
   take({ change, at, after, place }: DatedRoleChange): void {
     this.settleFailure(at);
     const current = this.#current;
-    switch (change.is) {
+    switch (change.kind) {
       case 'start':
         if (this.#rereadAt === undefined || at - this.#rereadAt > LONGEST_READING_MS)
           this.#start(at, after, place);
@@ -211,8 +211,8 @@ class RoleTracker {
           this.#synced = current.servingFrom;
           if (current.epoch === undefined && at - current.from < LONGEST_SYNC_MS) delete current.servingFrom;
         }
-        if (current?.role === 'unknown' && change.was) {
-          current.role = change.was;
+        if (current?.role === 'unknown' && change.role) {
+          current.role = change.role;
           current.beganBefore = true;
           current.note = t('inferred from the line that ends this role; its start is not in this log');
         }

@@ -145,7 +145,9 @@ export async function rosterOf(
   const present = new Set(nodes.map(({ myid }) => myid));
   for (const id of configured)
     if (!present.has(id)) nodes.push(nodeOf({ ...EMPTY, inferred: { id, why: 'configured' } }, index));
-  const configuredTimings = unowned.flatMap((file) => file.facts.filter(({ of }) => of === undefined));
+  const configuredTimings = unowned.flatMap((file) =>
+    file.facts.filter(({ serverId }) => serverId === undefined),
+  );
   return {
     nodes: nodes.map((node) => withTimings(node, configuredTimings)).sort(byId),
     others: unidentified.flatMap((group) => index.logsOf(group)),
@@ -197,7 +199,8 @@ const TIMING_TRAITS: ReadonlySet<Trait> = new Set<Trait>(['tickTime', 'initLimit
 function withTimings(node: RosterNode, configured: readonly LocatedFact[]): RosterNode {
   const missing = configured.filter(
     ({ trait }) =>
-      TIMING_TRAITS.has(trait) && !node.facts.some((fact) => fact.trait === trait && fact.of === undefined),
+      TIMING_TRAITS.has(trait) &&
+      !node.facts.some((fact) => fact.trait === trait && fact.serverId === undefined),
   );
   return missing.length === 0 ? node : { ...node, facts: [...node.facts, ...missing] };
 }

@@ -40,7 +40,7 @@ const firstPlaces = ({ own }: Group): FileLocation[] => own.slice(0, 1).map(({ a
 
 /** Finds logs or files that state a different id. */
 function otherIds({ own }: Group, myid: number | undefined): Conflict[] {
-  const ids = own.filter(({ trait, of }) => trait === 'myid' && of === undefined);
+  const ids = own.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
   const usual = ids.find(({ value }) => Number(value) === myid);
   return ids
     .filter(({ value }) => Number(value) !== myid)
@@ -103,7 +103,7 @@ function differingAddresses(peerFacts: readonly LocatedFact[], myid: number | un
 function differingTimings(ownFacts: readonly LocatedFact[], trait: Trait): Conflict[] {
   const values = new Map<string, LocatedFact>();
   for (const fact of ownFacts)
-    if (fact.trait === trait && fact.of === undefined && !values.has(fact.value))
+    if (fact.trait === trait && fact.serverId === undefined && !values.has(fact.value))
       values.set(fact.value, fact);
   if (values.size < 2) return [];
   return [

@@ -36,9 +36,9 @@ export class FactIndex {
     files: readonly ClusterFile[],
     logs: readonly LogFile[],
   ) {
-    const ofOthers = facts.filter(({ of }) => of !== undefined);
+    const ofOthers = facts.filter(({ serverId }) => serverId !== undefined);
     this.#groups = listsBy(groups, idOf);
-    this.#facts = listsBy(ofOthers, ({ of }) => of);
+    this.#facts = listsBy(ofOthers, ({ serverId }) => serverId);
     const seen = ofOthers.filter(({ trait }) => trait === 'seen');
     this.#seenAt = listsBy(seen, ({ value }) => value);
     this.#logs = new Map(logs.map((log) => [log.uri, log]));
@@ -63,7 +63,7 @@ export class FactIndex {
    * Whether other servers were also seen at a learner's address, because they share an address or a machine.
    */
   isSeenOfOthers(host: string, myid: number | undefined): boolean {
-    return this.#seenAt.get(host)?.some(({ of }) => of !== myid) ?? false;
+    return this.#seenAt.get(host)?.some(({ serverId }) => serverId !== myid) ?? false;
   }
 }
 
@@ -113,7 +113,8 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
 /** The host on which a server last listened, if its logs show any. A pod gets a new address with each start. */
 function currentHost({ own }: Group): string[] {
   const listeners = own.filter(
-    ({ trait, of, value }) => of === undefined && /^(?:client|election|quorum)$/.test(trait) && hostOf(value),
+    ({ trait, serverId, value }) =>
+      serverId === undefined && /^(?:client|election|quorum)$/.test(trait) && hostOf(value),
   );
   const last = listeners.findLast(({ trait }) => trait === listeners[0]?.trait);
   return [(last && hostOf(last.value)) ?? []].flat();

@@ -35,7 +35,8 @@ export function isSplitBrain(period: RolePeriod, member: Member, ensemble: Ensem
   );
   // A standalone server that joins later was being migrated.
   if (others.length === 0) return isListed && !periods.some(isMemberRole);
-  const isKnown = isListed || node.facts.some(({ of, at }) => of !== undefined && ensemble.memberOf(at.uri));
+  const isKnown =
+    isListed || node.facts.some(({ serverId, at }) => serverId !== undefined && ensemble.memberOf(at.uri));
   return isKnown && isConcurrent;
 }
 

@@ -140,7 +140,7 @@ function doubtOfWitness(step: LifeStep, steps: readonly LifeStep[]): LifeStep['d
 /** Returns how long a leader continues without its followers: syncLimit plus one tick, in ms. */
 function stepDownMs({ node }: Member): number {
   const timing = (trait: 'tickTime' | 'syncLimit'): number =>
-    Number(node.facts.findLast((fact) => fact.trait === trait && fact.of === undefined)?.value);
+    Number(node.facts.findLast((fact) => fact.trait === trait && fact.serverId === undefined)?.value);
   const ms = timing('tickTime') * (timing('syncLimit') + 1);
   return Number.isFinite(ms) ? ms : LOST_AFTER_MS;
 }

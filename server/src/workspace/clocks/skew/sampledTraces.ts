@@ -45,7 +45,7 @@ export async function sampledTraces(
   )?.table;
   if (table && !truncationOf(table, messages.kinds)) return tracesOf(rowsOf(table, messages.kinds));
   const offsets = (facts?.roleChanges ?? []).flatMap(({ change, at }) =>
-    change.is === 'syncs' || change.is === 'shows' ? [] : at.byteOffset,
+    change.kind === 'syncs' || change.kind === 'shows' ? [] : at.byteOffset,
   );
   return log.read(async (source) => {
     const traces: MessageTrace[][] = [];

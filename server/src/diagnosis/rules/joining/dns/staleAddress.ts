@@ -40,7 +40,8 @@ export const staleAddress: Rule = {
         ({ node }) =>
           node.name === peer.node &&
           node.facts.some(
-            ({ trait, of, value }) => trait === 'election' && of === undefined && value.startsWith(`${ip}:`),
+            ({ trait, serverId, value }) =>
+              trait === 'election' && serverId === undefined && value.startsWith(`${ip}:`),
           ),
       );
       const mayBeNat = !hasMoved && !isSameNetwork(ip, current.ip);
