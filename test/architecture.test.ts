@@ -8,9 +8,9 @@ import { formats } from '../server/src/formats/index.ts';
 const ROOT = resolve(import.meta.dirname, '..');
 
 /**
- * What each place may import besides itself: other places, Node's modules and packages.
+ * What each source path may import besides itself: other paths, Node's modules and packages.
  *
- * A place is a file or a folder, and the longest one that contains a file applies. Rows are in layer order:
+ * A path is a file or a folder, and the longest one that contains a file applies. Rows are in layer order:
  * each names only rows above it.
  */
 const RULES: Record<string, readonly string[]> = {
@@ -208,11 +208,11 @@ const RULES: Record<string, readonly string[]> = {
   ],
 };
 
-/** Every place may import the translation library. */
+/** Every file may import the translation library. */
 const L10N = '@vscode/l10n';
 
 /** The reason for each rule, shown when it is broken. */
-const REASONS: readonly (readonly [place: RegExp, reason: string])[] = [
+const REASONS: readonly (readonly [path: RegExp, reason: string])[] = [
   [/^server\/src\/protocol/, 'the protocol is plain data that both ends share: it imports nothing'],
   [/^server\/src\/log/, 'the basic types depend on nothing; only log/zone.ts knows luxon'],
   [/^server\/src\/cluster/, 'decoding ids needs no file and no editor'],
@@ -270,11 +270,11 @@ const imports = new Map(
   sources.map((file) => [file, specifiersOf(file).map((specifier) => targetOf(file, specifier))]),
 );
 
-const contains = (place: string, file: string): boolean => file === place || file.startsWith(`${place}/`);
+const contains = (path: string, file: string): boolean => file === path || file.startsWith(`${path}/`);
 
-const ruleOf = (file: string): string | undefined =>
+const rulePathOf = (file: string): string | undefined =>
   Object.keys(RULES)
-    .filter((place) => contains(place, file))
+    .filter((path) => contains(path, file))
     .sort((a, b) => b.length - a.length)[0];
 
 /** Returns the top-level folder of a file: `server/src/log` for `server/src/log/zone.ts`. */
@@ -282,7 +282,7 @@ const folderOf = (file: string): string => /^(?:server\/src\/[^/]+|client\/src)/
 
 /** Returns the strongly connected components that contain a cycle. */
 function cyclesIn(edges: ReadonlyMap<string, Iterable<string>>): string[] {
-  const reach = new Map([...edges.keys()].map((node) => [node, reachedFrom(node, edges)]));
+  const reach = new Map([...edges.keys()].map((node) => [node, reachableFrom(node, edges)]));
   const cycles = new Set<string>();
   for (const [node, reached] of reach) {
     const cycle = [...reached].filter((other) => reach.get(other)?.has(node)).sort();
@@ -291,13 +291,13 @@ function cyclesIn(edges: ReadonlyMap<string, Iterable<string>>): string[] {
   return [...cycles].sort();
 }
 
-function reachedFrom(node: string, edges: ReadonlyMap<string, Iterable<string>>): Set<string> {
+function reachableFrom(node: string, edges: ReadonlyMap<string, Iterable<string>>): Set<string> {
   const reached = new Set<string>();
-  const open = [...(edges.get(node) ?? [])];
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  const pending = [...(edges.get(node) ?? [])];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     if (reached.has(next)) continue;
     reached.add(next);
-    open.push(...(edges.get(next) ?? []));
+    pending.push(...(edges.get(next) ?? []));
   }
   return reached;
 }
@@ -310,54 +310,60 @@ describe('the dependency rule', () => {
     assert.ok([...imports.values()].flat().length > 300);
   });
 
-  for (const place of Object.keys(RULES)) {
-    it(`${place} imports only what it may`, () => {
-      const allowed = RULES[place]!;
-      const home = place.endsWith('.ts') ? [] : [place];
-      const offences = sources
-        .filter((file) => ruleOf(file) === place)
+  for (const path of Object.keys(RULES)) {
+    it(`${path} imports only what its rule allows`, () => {
+      const allowed = RULES[path]!;
+      const ownFolder = path.endsWith('.ts') ? [] : [path];
+      const violations = sources
+        .filter((file) => rulePathOf(file) === path)
         .flatMap((file) => (imports.get(file) ?? []).map((target) => [file, target] as const))
-        .filter(([, target]) => ![...home, ...allowed, L10N].some((granted) => contains(granted, target)));
-      const reason = REASONS.find(([pattern]) => pattern.test(place))?.[1] ?? '';
+        .filter(
+          ([, target]) => ![...ownFolder, ...allowed, L10N].some((granted) => contains(granted, target)),
+        );
+      const reason = REASONS.find(([pattern]) => pattern.test(path))?.[1] ?? '';
       assert.deepEqual(
-        offences.map(([file, target]) => `${file} imports ${target}`),
+        violations.map(([file, target]) => `${file} imports ${target}`),
         [],
-        `${reason}.\nIt may import: ${[...home, ...allowed].join(', ') || 'nothing'}.`,
+        `${reason}.\nIt may import: ${[...ownFolder, ...allowed].join(', ') || 'nothing'}.`,
       );
     });
   }
 
   it('covers every file', () => {
     assert.deepEqual(
-      sources.filter((file) => ruleOf(file) === undefined),
+      sources.filter((file) => rulePathOf(file) === undefined),
       [],
       'Add a row to RULES for this folder, below all that it imports.',
     );
-    const rows = Object.keys(RULES).filter((place) => !existsSync(join(ROOT, place)));
+    const rows = Object.keys(RULES).filter((path) => !existsSync(join(ROOT, path)));
     assert.deepEqual(rows, [], 'This row of RULES no longer matches any file. Remove it.');
   });
 
   it('grants no unused imports', () => {
-    const unused = Object.entries(RULES).flatMap(([place, allowed]) => {
+    const unused = Object.entries(RULES).flatMap(([path, allowed]) => {
       const used = sources
-        .filter((file) => ruleOf(file) === place)
+        .filter((file) => rulePathOf(file) === path)
         .flatMap((file) => imports.get(file) ?? []);
       return allowed
         .filter(
           (granted) => !granted.startsWith('client/') && !used.some((target) => contains(granted, target)),
         )
-        .map((granted) => `${place} no longer imports ${granted}`);
+        .map((granted) => `${path} no longer imports ${granted}`);
     });
     assert.deepEqual(unused, [], 'Remove it from RULES, so that it is not imported again unnoticed.');
   });
 
   it('allows no relative imports from outside the sources', () => {
-    const ours = [...imports].flatMap(([file, targets]) =>
+    const outsideImports = [...imports].flatMap(([file, targets]) =>
       targets
         .filter((target) => /^(?:server|client)\//.test(target) && !imports.has(target))
         .map((target) => `${file} imports ${target}`),
     );
-    assert.deepEqual(ours, [], 'Nothing imports a file outside server/src and client/src by its path.');
+    assert.deepEqual(
+      outsideImports,
+      [],
+      'Nothing imports a file outside server/src and client/src by its path.',
+    );
   });
 
   it('allows no cycles between folders', () => {
@@ -385,11 +391,11 @@ describe('the dependency rule', () => {
 
   it('lets facts read blocks of server logs and GC logs only through the cache', () => {
     // Captures, tcpmon data and transaction logs are decoded as they are read, and have their own readers.
-    const others = /^server\/src\/facts\/(?:links\/|sessions\/ephemerals|storage\/writes)/;
+    const exempt = /^server\/src\/facts\/(?:links\/|sessions\/ephemerals|storage\/writes)/;
     const readers = sources.filter(
       (file) =>
         file.startsWith('server/src/facts/') &&
-        !others.test(file) &&
+        !exempt.test(file) &&
         /\b(?:readBlock|withBlocks|recordsBetween|recordAt)\(/.test(readFileSync(join(ROOT, file), 'utf8')),
     );
     assert.deepEqual(readers, [], 'Use blockAt of files/blockCache.ts.');
@@ -397,18 +403,18 @@ describe('the dependency rule', () => {
 
   it('tests the id or kind of a cause only in diagnosis/', () => {
     const categories = [...new Set(rules.map(({ id }) => id.split('/')[0]))].join('|');
-    const namesId = new RegExp(`['(|:^](?:${categories})\\\\?/`);
-    const testsKind =
+    const causeIdPattern = new RegExp(`['(|:^](?:${categories})\\\\?/`);
+    const kindTestPattern =
       /\b(?:cause|finding|joinFailure)\??\.kind [!=]== '|\bkind [!=]== '(?:stood-still|jvm-pause|crashed)'/;
-    const offences = sources
+    const violations = sources
       .filter((file) => !/^server\/src\/(?:diagnosis\/|formats\/|protocol\/causeTraits)/.test(file))
       .flatMap((file) =>
         readFileSync(join(ROOT, file), 'utf8')
           .split('\n')
-          .filter((line) => namesId.test(line) || testsKind.test(line))
+          .filter((line) => causeIdPattern.test(line) || kindTestPattern.test(line))
           .map((line) => `${file}: ${line.trim()}`),
       );
-    assert.deepEqual(offences, [], 'Use a flag of the finding, or a function of diagnosis/traits.ts.');
+    assert.deepEqual(violations, [], 'Use a flag of the finding, or a function of diagnosis/traits.ts.');
   });
 
   it('allows no file access in formats, features or the client', () => {

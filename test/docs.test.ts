@@ -19,13 +19,13 @@ const read = (name: string): string => readFileSync(join(ROOT, name), 'utf8');
 /** Returns the anchors that GitHub generates for the headings of a page. */
 const anchorsOf = (page: string): string[] =>
   [...read(page).matchAll(/^#+ (.+)$/gm)].map((match) =>
-    unmarked(match[1]!)
+    stripMarkdown(match[1]!)
       .toLowerCase()
       .replace(/[^\p{L}\p{N}\- ]/gu, '')
       .replaceAll(' ', '-'),
   );
 
-const unmarked = (text: string): string =>
+const stripMarkdown = (text: string): string =>
   text
     .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
     .replaceAll('`', '')
@@ -47,15 +47,15 @@ describe('the docs', () => {
 
   it('name the packages of this version', () => {
     const { version } = JSON.parse(read('package.json')) as { readonly version: string };
-    const named = pages.flatMap((page) =>
-      [...read(page).matchAll(/zookeeper-log-lens-(\d[\d.]*)\.(?:vsix|tgz)/g)].map(([, found]) => [
+    const versions = pages.flatMap((page) =>
+      [...read(page).matchAll(/zookeeper-log-lens-(\d[\d.]*)\.(?:vsix|tgz)/g)].map(([, namedVersion]) => [
         page,
-        found,
+        namedVersion,
       ]),
     );
-    assert.ok(named.length > 0);
+    assert.ok(versions.length > 0);
     assert.deepEqual(
-      named.filter(([, found]) => found !== version),
+      versions.filter(([, namedVersion]) => namedVersion !== version),
       [],
     );
   });
@@ -64,20 +64,22 @@ describe('the docs', () => {
     const rows = read('docs/terminal.md')
       .split('\n')
       .filter((line) => line.startsWith('| `'))
-      .map((line) => line.slice(2, -2).split(' | ').map(unmarked));
+      .map((line) => line.slice(2, -2).split(' | ').map(stripMarkdown));
     const commands = Object.entries(COMMANDS).map(([name, [usage, description]]) => [
       `${name} ${usage}`.trimEnd(),
       description,
     ]);
     for (const row of commands)
       assert.deepEqual(
-        rows.find(([form]) => form === row[0]),
+        rows.find(([syntax]) => syntax === row[0]),
         row,
       );
-    for (const [form, optionCommands, description] of OPTIONS) {
-      const [, named = '', documented] = rows.find((row) => row[0] === form && row[2] === description) ?? [];
-      assert.equal(documented, description, form);
-      if (!named.startsWith('all')) assert.equal(named, optionCommands.join(', '), form);
+    for (const [syntax, optionCommands, description] of OPTIONS) {
+      const [, documentedCommands = '', documentedDescription] =
+        rows.find((row) => row[0] === syntax && row[2] === description) ?? [];
+      assert.equal(documentedDescription, description, syntax);
+      if (!documentedCommands.startsWith('all'))
+        assert.equal(documentedCommands, optionCommands.join(', '), syntax);
     }
   });
 });

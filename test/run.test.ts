@@ -10,14 +10,14 @@ import { groupByProcess } from './support/testProcesses.mjs';
 const RUN = join(import.meta.dirname, 'run.mjs');
 
 describe('npm test', () => {
-  const usageErrors: Readonly<Record<string, readonly [args: string[], said: RegExp]>> = {
+  const usageErrors: Readonly<Record<string, readonly [args: string[], message: RegExp]>> = {
     'an unknown option': [['--fast'], /^Unknown option '--fast'/],
     'an unknown stage': [['--only', 'lint,unti'], /^There is no stage unti: use build, /],
     'an unknown file': [['test/nowhere.test.ts'], /^No test file has test\/nowhere\.test\.ts in its path/],
     'files and stages': [['test/run.test.ts', '--only', 'unit'], /^Name files or stages, not both/],
   };
   for (const [what, [args, message]] of Object.entries(usageErrors)) {
-    it(`says in one line what is wrong with ${what}`, () => {
+    it(`reports ${what} in one line`, () => {
       const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, ...args], { encoding: 'utf8' });
       assert.equal(status, 2);
       assert.equal(stdout, '');
@@ -50,7 +50,7 @@ describe('npm run test:quick', () => {
 });
 
 describe('the stages', () => {
-  it('have only main journeys that exist', () => {
+  it('list only main journeys that exist', () => {
     const all = filesOfStage('journeys');
     assert.deepEqual(
       MAIN_JOURNEYS.filter((file) => !all.includes(file)),

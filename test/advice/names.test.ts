@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { hasChange, parseVersion } from '../../server/src/cluster/version.ts';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
-import { namesLacking, unlistedNames } from '../support/adviceNames.ts';
+import { namesMissingIn, unlistedNames } from '../support/adviceNames.ts';
 import { textsIn } from '../support/sourceTexts.ts';
 
 const SOURCE = join(import.meta.dirname, '../../server/src');
@@ -31,7 +31,7 @@ describe('the table of names', () => {
     ]);
     const steps = [{ words: 'Set jvm.pause.monitor=true.' }];
     assert.deepEqual(
-      [namesLacking('3.5.9', steps), namesLacking('3.5.10', steps)],
+      [namesMissingIn('3.5.9', steps), namesMissingIn('3.5.10', steps)],
       [['jvm.pause.monitor'], []],
     );
   });

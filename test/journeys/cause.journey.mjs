@@ -16,9 +16,9 @@ export default async (open) => {
     const file = path.join(folder, 'zk-1/zookeeper.log');
     const text = fs.readFileSync(file, 'utf8').replace('java.io.EOFException\n', `$&${FRAMES}`);
     fs.writeFileSync(file, text);
-    const lineWith = (words) => text.split('\n').findIndex((line) => line.includes(words)) + 1;
+    const lineWith = (phrase) => text.split('\n').findIndex((line) => line.includes(phrase)) + 1;
     const workbench = await open({ folder, openFile: file, line: lineWith('Exception when following') });
-    await eventually(workbench.statusBarText, (shown) => shown.includes('3 incidents'), 'the incidents');
+    await eventually(workbench.statusBarText, (status) => status.includes('3 incidents'), 'the incidents');
 
     await workbench.press('Control+Alt+k');
     const rows = await eventually(
@@ -29,7 +29,11 @@ export default async (open) => {
     assertSections(rows);
     await workbench.screenshot('pick-sections');
     await workbench.press('Enter');
-    await eventually(workbench.cursorPosition, (at) => at?.line === lineWith('fsync-ing'), 'the landing');
+    await eventually(
+      workbench.cursorPosition,
+      (cursor) => cursor?.line === lineWith('fsync-ing'),
+      'the landing',
+    );
     await eventually(() => workbench.isReadable('fsync-ing', 1), Boolean, 'the slow fsync in view');
     await workbench.screenshot('cause-in-same-log');
   } finally {

@@ -19,12 +19,12 @@ export default async (open) => {
 
   await workbench.runCommand('显示时间线');
   const timeline = workbench.webview();
-  const said = () => timeline.locator('#said').innerText();
-  await eventually(said, (text) => text.includes('2 次故障'), 'the timeline');
+  const statusText = () => timeline.locator('#said').innerText();
+  await eventually(statusText, (text) => text.includes('2 次故障'), 'the timeline');
   await timeline.locator('#stage').focus();
   await workbench.page.keyboard.press('n');
   await assertEventually(async () => {
-    assert.match(await said(), /^故障 1\/2 · 14:17:38\.\d{3} · 服务器 8 .*12\.9 s/);
+    assert.match(await statusText(), /^故障 1\/2 · 14:17:38\.\d{3} · 服务器 8 .*12\.9 s/);
   });
   await workbench.screenshot('chinese-timeline');
 };

@@ -17,13 +17,13 @@ export const colourOf = (page, lineNumber, text) =>
       const top = (element) => Math.round(element.getBoundingClientRect().top);
       const lines = [...editor.querySelectorAll('.view-lines .view-line')];
       const line = lines.find((element) => top(element) === top(number.parentElement));
-      const at = line?.textContent.replaceAll('\u00a0', ' ').indexOf(text) ?? -1;
-      if (at < 0) return undefined;
+      const column = line?.textContent.replaceAll('\u00a0', ' ').indexOf(text) ?? -1;
+      if (column < 0) return undefined;
       const walker = document.createTreeWalker(line, window.NodeFilter.SHOW_TEXT);
-      let passed = 0;
+      let offset = 0;
       while (walker.nextNode()) {
-        passed += walker.currentNode.length;
-        if (passed > at) return window.getComputedStyle(walker.currentNode.parentElement).color;
+        offset += walker.currentNode.length;
+        if (offset > column) return window.getComputedStyle(walker.currentNode.parentElement).color;
       }
       return undefined;
     },

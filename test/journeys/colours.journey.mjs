@@ -8,36 +8,36 @@ import { eventually } from './eventually.mjs';
 
 export const name = 'Colours a log of 30 MB like a small one, although VS Code uses no grammar for it';
 
-const middle = 100_000;
+const MIDDLE_LINE = 100_000;
 
 export default async (open) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-colours-'));
   try {
-    for (const [format, write] of Object.entries(LOGS)) {
+    for (const [format, generate] of Object.entries(LOGS)) {
       fs.mkdirSync(path.join(folder, 'small'), { recursive: true });
-      fs.writeFileSync(path.join(folder, 'small', format), write(400));
-      fs.writeFileSync(path.join(folder, format), write(30_000_000));
+      fs.writeFileSync(path.join(folder, 'small', format), generate(400));
+      fs.writeFileSync(path.join(folder, format), generate(30_000_000));
     }
     const workbench = await open();
     for (const [format, words] of Object.entries(WORDS)) {
       await workbench.openFile(path.join(folder, 'small', format), 2);
-      const wanted = {};
+      const expected = {};
       for (const word of words) {
-        wanted[word] = await eventually(
+        expected[word] = await eventually(
           () => colourOf(workbench.page, 2, word),
-          (colour) => colour !== undefined && colour !== PLAIN,
+          (colour) => colour !== undefined && colour !== DEFAULT_COLOUR,
           `a colour of ${word} in the small ${format}`,
         );
       }
-      await workbench.openFile(path.join(folder, format), middle);
+      await workbench.openFile(path.join(folder, format), MIDDLE_LINE);
       for (const word of words) {
         const colour = await eventually(
-          () => colourOf(workbench.page, middle, word),
-          (seen) => seen === wanted[word],
-          `${word} in ${wanted[word]} in the large ${format}`,
+          () => colourOf(workbench.page, MIDDLE_LINE, word),
+          (actual) => actual === expected[word],
+          `${word} in ${expected[word]} in the large ${format}`,
           10_000,
         );
-        assert.equal(colour, wanted[word]);
+        assert.equal(colour, expected[word]);
       }
       await workbench.screenshot(`large-${format.replace(/\..*/, '')}-in-colour`);
     }
@@ -59,7 +59,7 @@ export default async (open) => {
 };
 
 /** Foreground of the theme that journeys use. */
-const PLAIN = 'rgb(204, 204, 204)';
+const DEFAULT_COLOUR = 'rgb(204, 204, 204)';
 
 const WORDS = {
   'zookeeper.log': [
@@ -73,7 +73,7 @@ const WORDS = {
   'gc.log': ['2023-10-25', 'GC', 'PSYoungGen', 'Allocation', '1640960'],
 };
 
-function repeated(size, line) {
+function repeatToSize(size, line) {
   const parts = [];
   for (let length = 0, index = 0; length < size; index++) length += parts[parts.push(line(index)) - 1].length;
   return parts.join('');
@@ -83,13 +83,13 @@ const date = (index) => new Date(Date.UTC(2023, 9, 25, 6) + index * 10).toISOStr
 
 const LOGS = {
   'zookeeper.log': (size) =>
-    repeated(
+    repeatToSize(
       size,
       (index) =>
         `${date(index).replace('.', ',')} [myid:] - WARN  [LearnerHandler-/10.255.0.141:41168:LearnerHandler@615] - session 0x2001776d0d9${(index % 4096).toString(16).padStart(4, '0')} of server 2, took ${index % 900}ms\n`,
     ),
   'gc.log': (size) =>
-    repeated(
+    repeatToSize(
       size,
       (index) =>
         `${date(index)}+0000: ${(index / 100).toFixed(3)}: [GC (Allocation Failure) [PSYoungGen: 232448K->147728K(412160K)] 1461234K->1376394K(1640960K), 0.${index % 7 === 0 ? '3' : '0'}120000 secs] [Times: user=0.04 sys=0.00, real=0.01 secs]\n`,

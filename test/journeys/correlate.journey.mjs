@@ -10,11 +10,11 @@ export default async (open) => {
   const workbench = await open({ openFile: inIncident(timeout.file), line: timeout.line });
   await workbench.waitForLanguageMode('ZooKeeper Log');
 
-  const stamp = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
-  assert.match(stamp, /2023-10-25 14:17:48\.213 \+08:00 · Wednesday/);
-  assert.match(stamp, /06:17:48\.213 UTC/);
-  assert.match(stamp, /Correlate around this line/);
-  await settled(workbench);
+  const hover = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
+  assert.match(hover, /2023-10-25 14:17:48\.213 \+08:00 · Wednesday/);
+  assert.match(hover, /06:17:48\.213 UTC/);
+  assert.match(hover, /Correlate around this line/);
+  await waitForAnimations(workbench);
   await workbench.screenshot('hover-timestamp');
   await workbench.press('Escape');
 
@@ -30,7 +30,7 @@ export default async (open) => {
     (editors) => editors.length === 2 && editors.some(({ name }) => name === 'gc.log.0.current'),
     'the preview of the GC log',
   );
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('pick');
   // The first key line is the pause again.
   await workbench.press('ArrowDown');
@@ -43,7 +43,11 @@ export default async (open) => {
   await workbench.press('ArrowUp');
   await workbench.press('Enter');
   await eventually(workbench.activeTab, (tab) => tab?.name === 'gc.log.0.current', 'the landing');
-  await eventually(workbench.cursorPosition, (at) => at?.line === pause.line, 'the line of the pause');
+  await eventually(
+    workbench.cursorPosition,
+    (cursor) => cursor?.line === pause.line,
+    'the line of the pause',
+  );
   assert.equal((await workbench.visibleEditors()).length, 2, 'the landing is below the starting line');
   await workbench.showCorrelatedLogs();
   await assertEventually(async () => {
@@ -62,14 +66,14 @@ export default async (open) => {
     'the verdict on the pause',
   );
   assert.match(verdict?.description ?? '', /covers this time \(from 9\.999 s before/);
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('landings');
 
   await workbench.press('Control+Alt+BracketLeft');
   await eventually(workbench.activeTab, (tab) => tab?.name !== 'gc.log.0.current', 'the previous log');
   await workbench.press('Control+Alt+h');
-  await eventually(workbench.cursorPosition, (at) => at?.line === timeout.line, 'the way back');
+  await eventually(workbench.cursorPosition, (cursor) => cursor?.line === timeout.line, 'the way back');
 };
 
 /** Waits for animations to end before a screenshot. */
-const settled = (workbench) => workbench.page.waitForTimeout(700);
+const waitForAnimations = (workbench) => workbench.page.waitForTimeout(700);

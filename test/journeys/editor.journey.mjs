@@ -13,7 +13,7 @@ export default async (open) => {
     fs.writeFileSync(path.join(folder, 'numbers.json'), '{\n  "pausedMs": 41000\n}\n');
     const workbench = await open({ openFile: path.join(folder, 'notes.md'), line: 3 });
     assert.deepEqual(await workbench.activeTab(), { name: 'notes.md', path: path.join(folder, 'notes.md') });
-    await eventually(workbench.cursorPosition, (at) => at?.line === 3, 'the cursor on line 3');
+    await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 3, 'the cursor on line 3');
     await assertEventually(async () => {
       assert.equal(await workbench.lineText(3), 'The second node paused.');
     });
@@ -21,7 +21,7 @@ export default async (open) => {
 
     await workbench.openFile(path.join(folder, 'numbers.json'), 2);
     assert.equal((await workbench.activeTab())?.name, 'numbers.json');
-    await eventually(workbench.cursorPosition, (at) => at?.line === 2, 'the cursor on line 2');
+    await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 2, 'the cursor on line 2');
     await workbench.waitForLanguageMode('JSON');
     await workbench.screenshot('editor');
   } finally {

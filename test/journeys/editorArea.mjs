@@ -1,4 +1,4 @@
-import { eventually, patienceMs } from './eventually.mjs';
+import { eventually, waitLimitMs } from './eventually.mjs';
 
 const activeEditor = '.editor-group-container.active > .editor-container .editor-instance .monaco-editor';
 const contentHover = '.monaco-resizable-hover .monaco-hover:visible .hover-contents';
@@ -9,20 +9,20 @@ const contentHover = '.monaco-resizable-hover .monaco-hover:visible .hover-conte
  * @param {ReturnType<import('./quickInput.mjs').quickInput>} input
  */
 export function editorArea(page, input) {
-  const lookUp = (lineNumber, text) => page.evaluate(lookUpLine, { activeEditor, lineNumber, text });
+  const findLine = (lineNumber, text) => page.evaluate(findLineInPage, { activeEditor, lineNumber, text });
 
   /** Returns a point on the text. Moves the cursor and scrolls only if the text is out of reach. */
   const pointAt = async (lineNumber, text, part) => {
-    let found = await lookUp(lineNumber, text);
-    for (let attempt = 0; attempt < 20 && !found?.[part]; attempt++) {
-      if (attempt % 5 === 0) await input.goToLine(lineNumber, endOf(found, text));
+    let line = await findLine(lineNumber, text);
+    for (let attempt = 0; attempt < 20 && !line?.[part]; attempt++) {
+      if (attempt % 5 === 0) await input.goToLine(lineNumber, columnAfter(line, text));
       if (attempt % 5 === 4) await scrollDownFromTop();
       await page.waitForTimeout(100);
-      found = await lookUp(lineNumber, text);
+      line = await findLine(lineNumber, text);
     }
-    if (found?.[part]) return found[part];
+    if (line?.[part]) return line[part];
     throw new Error(
-      `Cannot point at ${JSON.stringify(text ?? '')} in line ${lineNumber}: ${found?.text ?? 'no such line'}`,
+      `Cannot point at ${JSON.stringify(text ?? '')} in line ${lineNumber}: ${line?.text ?? 'no such line'}`,
     );
   };
 
@@ -54,7 +54,7 @@ export function editorArea(page, input) {
      * @param {RegExp} [containing] waits for a hover that matches
      */
     async hoverText(lineNumber, text, containing = /./) {
-      const end = Date.now() + patienceMs;
+      const end = Date.now() + waitLimitMs;
       while (Date.now() < end) {
         await hideHover();
         const { x, y } = await pointAt(lineNumber, text, 'textPoint');
@@ -62,7 +62,7 @@ export function editorArea(page, input) {
         await page.mouse.move(x, y);
         const content = await eventually(
           async () => (await page.locator(contentHover).allInnerTexts()).join('\n').trim(),
-          (shown) => shown !== '' && !/^Loading/.test(shown) && containing.test(shown),
+          (hover) => hover !== '' && !/^Loading/.test(hover) && containing.test(hover),
           'a hover',
           2_000,
         ).catch(() => '');
@@ -92,7 +92,7 @@ export function editorArea(page, input) {
      * @param {number} lineNumber
      * @returns {Promise<string | undefined>} the line as it is drawn, inlay hints included, if it is in view
      */
-    lineText: async (lineNumber) => (await lookUp(lineNumber))?.text,
+    lineText: async (lineNumber) => (await findLine(lineNumber))?.text,
 
     /** @returns {Promise<{ line: number, column: number }>} from the status bar, which lags slightly */
     cursorPosition,
@@ -114,7 +114,10 @@ export function editorArea(page, input) {
      */
     isReadable: (text, group) => page.evaluate(isReadable, { text, group }),
 
-    /** @returns {Promise<{ top: number, left: number, height: number, firstLine: number, textLeft: number }[]>} place and scroll position of each editor group */
+    /**
+     * @returns {Promise<{ top: number, left: number, height: number, firstLine: number, textLeft: number
+     * }[]>} the position and scroll state of each editor group
+     */
     editorGroups: () => page.evaluate(describeGroups),
 
     /** Opens the Correlated Logs view from the status bar. */
@@ -128,13 +131,13 @@ export function editorArea(page, input) {
   };
 }
 
-function endOf(found, text) {
-  return found === undefined || found.column < 0 ? 1 : found.column + text.length + 1;
+function columnAfter(line, text) {
+  return line === undefined || line.column < 0 ? 1 : line.column + text.length + 1;
 }
 
 function tabs(page, selector) {
-  return page.locator(selector).evaluateAll((found) =>
-    found.map((tab) => ({
+  return page.locator(selector).evaluateAll((elements) =>
+    elements.map((tab) => ({
       name: ['name', 'suffix']
         .map((part) => tab.querySelector(`.monaco-icon-${part}-container`)?.textContent ?? '')
         .join(''),
@@ -179,7 +182,7 @@ function isReadable({ text, group }) {
 }
 
 /** Runs in the page: finds a line, and the points on its number and on a text that the mouse can reach. */
-function lookUpLine({ activeEditor, lineNumber, text }) {
+function findLineInPage({ activeEditor, lineNumber, text }) {
   const editor = document.querySelector(activeEditor);
   const numbers = [...(editor?.querySelectorAll('.margin .line-numbers') ?? [])];
   const number = numbers.find((element) => element.textContent.trim() === String(lineNumber));
@@ -189,14 +192,14 @@ function lookUpLine({ activeEditor, lineNumber, text }) {
   const line = lines.find((element) => topOf(element) === topOf(number.parentElement));
   if (!line) return undefined;
 
-  const drawn = line.textContent.replaceAll('\u00a0', ' ').replaceAll('\u200b', '');
-  const column = text === undefined ? -1 : drawn.indexOf(text);
+  const renderedText = line.textContent.replaceAll('\u00a0', ' ').replaceAll('\u200b', '');
+  const column = text === undefined ? -1 : renderedText.indexOf(text);
   const reachable = (box, area) => {
     const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     return document.elementFromPoint(point.x, point.y)?.closest(area) ? point : undefined;
   };
   return {
-    text: drawn,
+    text: renderedText,
     column,
     numberPoint: reachable(number.getBoundingClientRect(), '.margin'),
     textPoint: column < 0 ? undefined : reachable(boxOf(line, column, text.length), '.view-lines'),
@@ -205,14 +208,14 @@ function lookUpLine({ activeEditor, lineNumber, text }) {
   function boxOf(container, start, length) {
     const range = document.createRange();
     const walker = document.createTreeWalker(container, window.NodeFilter.SHOW_TEXT);
-    let passed = 0;
+    let consumed = 0;
     while (walker.nextNode()) {
       const size = walker.currentNode.length;
-      if (passed <= start && start < passed + size) range.setStart(walker.currentNode, start - passed);
-      if (passed < start + length && start + length <= passed + size) {
-        range.setEnd(walker.currentNode, start + length - passed);
+      if (consumed <= start && start < consumed + size) range.setStart(walker.currentNode, start - consumed);
+      if (consumed < start + length && start + length <= consumed + size) {
+        range.setEnd(walker.currentNode, start + length - consumed);
       }
-      passed += size;
+      consumed += size;
     }
     return range.getBoundingClientRect();
   }

@@ -1,25 +1,25 @@
-const pauseMs = 100;
+const pollIntervalMs = 100;
 /** The time limit of a wait. It is generous, because the machine may be busy. */
-export const patienceMs = 120_000;
+export const waitLimitMs = 120_000;
 
 /**
  * Reads a value repeatedly until it meets a condition.
  * @template T
  * @param {() => Promise<T>} read
- * @param {(value: T) => boolean} isWanted
- * @param {string} wanted describes the value in the error message
+ * @param {(value: T) => boolean} condition
+ * @param {string} description describes the value in the error message
  * @param {number} [limitMs]
  * @returns {Promise<T>}
  */
-export async function eventually(read, isWanted, wanted, limitMs = patienceMs) {
+export async function eventually(read, condition, description, limitMs = waitLimitMs) {
   const end = Date.now() + limitMs;
   for (;;) {
     const value = await read();
-    if (isWanted(value)) return value;
+    if (condition(value)) return value;
     if (Date.now() > end) {
-      throw new Error(`Waited ${limitMs / 1000} s for ${wanted}; last seen: ${JSON.stringify(value)}`);
+      throw new Error(`Waited ${limitMs / 1000} s for ${description}; last seen: ${JSON.stringify(value)}`);
     }
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
 }
 
@@ -30,13 +30,13 @@ export async function eventually(read, isWanted, wanted, limitMs = patienceMs) {
  * @returns {Promise<T>}
  */
 export async function assertEventually(check) {
-  const end = Date.now() + patienceMs;
+  const end = Date.now() + waitLimitMs;
   for (;;) {
     try {
       return await check();
     } catch (error) {
       if (error.code !== 'ERR_ASSERTION' || Date.now() > end) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
 }

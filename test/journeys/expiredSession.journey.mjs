@@ -11,7 +11,7 @@ export default async (open) => {
   const openFile = path.join(folder, 'broker-1/server.log');
   const workbench = await open({ folder, openFile, line: EXPIRED_LINE });
   await workbench.page.setViewportSize({ width: 1366, height: 768 });
-  await eventually(workbench.statusBarText, (shown) => shown.includes('3 servers'), 'the servers');
+  await eventually(workbench.statusBarText, (status) => status.includes('3 servers'), 'the servers');
 
   await workbench.press('Control+Alt+k');
   await eventually(
@@ -22,5 +22,5 @@ export default async (open) => {
   await eventually(() => workbench.isReadable('GC(8)', 1), Boolean, 'the GC pause in view');
   await workbench.screenshot('expired-session-cause');
   await workbench.press('Enter');
-  await eventually(workbench.cursorPosition, (at) => at?.line === PAUSE_LINE, 'the landing');
+  await eventually(workbench.cursorPosition, (cursor) => cursor?.line === PAUSE_LINE, 'the landing');
 };

@@ -18,14 +18,14 @@ export default async (open) => {
   const { page } = workbench;
   const requests = [];
   page.on('request', (request) => request.url().includes('evil.example') && requests.push(request.url()));
-  const assertText = async (where) => {
+  const assertNothingInjected = async (where) => {
     assert.deepEqual(await page.evaluate(injectedElements), [], where);
     await workbench.screenshot(`hostile-${where}`);
   };
 
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
-  await assertText('hover');
+  await assertNothingInjected('hover');
   await workbench.press('Escape');
 
   await workbench.press('Control+Alt+k');
@@ -34,13 +34,13 @@ export default async (open) => {
     (items) => items.some(({ label, description, detail }) => /evil|\$\(/.test(label + description + detail)),
     'hostile text in the list',
   );
-  await assertText('pick');
+  await assertNothingInjected('pick');
   await workbench.press('Enter');
   await workbench.showCorrelatedLogs();
   await workbench.tree('Correlated Logs');
-  await assertText('correlated');
+  await assertNothingInjected('correlated');
   await workbench.tree('Incidents');
-  await assertText('incidents');
+  await assertNothingInjected('incidents');
 
   await workbench.runCommand('Show Summary');
   await workbench.webview().getByRole('heading', { name: 'Summary' }).waitFor();
@@ -86,7 +86,7 @@ function addHostileText(folder) {
 
 /** Runs in the page: finds elements that only hostile text can have created. */
 function injectedElements() {
-  const made = [
+  const linksAndImages = [
     'a[href*="evil"]',
     '[data-href*="evil"]',
     '[data-href*="workbench.action"]',
@@ -96,5 +96,7 @@ function injectedElements() {
   const icons = ['bug', 'alert'].map(
     (icon) => `:is(.monaco-list, .monaco-hover, .notifications-toasts) .codicon-${icon}`,
   );
-  return [...document.querySelectorAll([...made, ...icons].join())].map((element) => element.outerHTML);
+  return [...document.querySelectorAll([...linksAndImages, ...icons].join())].map(
+    (element) => element.outerHTML,
+  );
 }

@@ -12,7 +12,7 @@ const SESSION = '0x80000af480856bb';
 const LONG_HOST = `zookeeper-8.${'zookeeper-headless.storage-production.'.repeat(3)}svc.cluster.local`;
 
 /** A ping payload of 300 sessions, of which `SESSION` and 39 others have the same Java hash. */
-function crowdedPayload() {
+function collidingPayload() {
   const bytes = Buffer.alloc(300 * 12);
   for (let index = 0n; index < 300n; index++) {
     const id = index < 40n ? BigInt(SESSION) ^ (index << 32n) ^ index : BigInt(SESSION) + (index << 8n);
@@ -38,7 +38,7 @@ function writeWorstCase(folder) {
       line(
         '22 10:00:00,000',
         `${peer}:Learner`,
-        `Learner ping writePacket() takes 0ms, data len: 3600, view: 0ms, data: ${crowdedPayload()}`,
+        `Learner ping writePacket() takes 0ms, data len: 3600, view: 0ms, data: ${collidingPayload()}`,
       ) +
       line('22 10:00:00,468', `${peer}:Follower`, 'Follower ping() takes 468'),
   );
@@ -57,7 +57,7 @@ function writeWorstCase(folder) {
 }
 
 /** Waits until the text of the page matches, and returns it. */
-const pageText = (workbench, wanted) =>
+const pageText = (workbench, pattern) =>
   eventually(
     () =>
       workbench
@@ -65,11 +65,11 @@ const pageText = (workbench, wanted) =>
         .locator('main')
         .innerText()
         .catch(() => ''),
-    (text) => wanted.test(text),
-    `a page that shows ${wanted}`,
+    (text) => pattern.test(text),
+    `a page that shows ${pattern}`,
   );
 
-async function inSamples(workbench) {
+async function checkSampleHovers(workbench) {
   const { page } = workbench;
   const show = async (file, line, language) => {
     await workbench.openFile(inIncident(file), line);
@@ -117,21 +117,21 @@ async function inSamples(workbench) {
   await hoverWithoutScrolling(workbench, timeout.line, 'causing', /Exception/);
 
   await show('zk-9-node-143/zookeeper.log', 572, 'ZooKeeper Log');
-  const end = await hoverWithoutScrolling(workbench, 572, '10.20.0.141:42652', /Retransmitted/);
-  assert.match(end, /^.* · 10 TCP retransmissions/);
-  assert.match(end, /5 segments \(2 → 7\)/);
+  const connection = await hoverWithoutScrolling(workbench, 572, '10.20.0.141:42652', /Retransmitted/);
+  assert.match(connection, /^.* · 10 TCP retransmissions/);
+  assert.match(connection, /5 segments \(2 → 7\)/);
   await workbench.screenshot('hover-connection');
   await page.getByText('Copy Wireshark filter').click();
   await page.getByText('Wireshark filter copied').waitFor();
 }
 
-async function inWorstCase(workbench) {
+async function checkWorstCaseHovers(workbench) {
   await workbench.waitForLanguageMode('ZooKeeper Log');
   const session = await hoverWithoutScrolling(workbench, 1, SESSION, /expired/);
   assert.match(session, /myid.*\s+timestamp.*\s+counter.*\s+Created .* moved to server 9/);
   assert.match(session, /Same Java hash as 39 other sessions/);
   await workbench.screenshot('hover-session-worst');
-  const payload = await hoverWithoutScrolling(workbench, 2, crowdedPayload().slice(0, 12), /Ping payload/);
+  const payload = await hoverWithoutScrolling(workbench, 2, collidingPayload().slice(0, 12), /Ping payload/);
   assert.match(payload, /^Ping payload: 300 sessions, 40 share a Java hash/);
   await workbench.screenshot('hover-ping-payload');
 
@@ -155,14 +155,14 @@ export default async (open) => {
   const size = { width: 1366, height: 768 };
   const samples = await open();
   await samples.page.setViewportSize(size);
-  await inSamples(samples);
+  await checkSampleHovers(samples);
 
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-hover-'));
   try {
     writeWorstCase(folder);
     const workbench = await open({ folder, openFile: path.join(LONG_HOST, 'zookeeper.log'), line: 1 });
     await workbench.page.setViewportSize(size);
-    await inWorstCase(workbench);
+    await checkWorstCaseHovers(workbench);
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }

@@ -22,9 +22,9 @@ export const hoverSize = (page) =>
  * @param {RegExp} containing waits for a hover that matches
  */
 export async function hoverWithoutScrolling(workbench, line, text, containing) {
-  const shown = await workbench.hoverText(line, text, containing);
+  const hoverText = await workbench.hoverText(line, text, containing);
   const size = await hoverSize(workbench.page);
   const fits = size.scrollHeight <= size.clientHeight + 1 && size.scrollWidth <= size.clientWidth + 1;
-  assert.ok(fits, `The hover on ${text} scrolls: ${JSON.stringify(size)}\n${shown}`);
-  return shown;
+  assert.ok(fits, `The hover on ${text} scrolls: ${JSON.stringify(size)}\n${hoverText}`);
+  return hoverText;
 }

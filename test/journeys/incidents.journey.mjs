@@ -51,24 +51,24 @@ export default async (open) => {
   // A click opens the incident's page, and leaves the focus in the list.
   await page.setViewportSize({ width: 1366, height: 768 });
   await workbench.clickTreeRow('Incidents', pause.label);
-  const shown = workbench.webview();
-  await shown.getByRole('heading', { name: 'Full GC 12.9 s · server 8' }).waitFor();
+  const incidentPage = workbench.webview();
+  await incidentPage.getByRole('heading', { name: 'Full GC 12.9 s · server 8' }).waitFor();
   assert.equal(await page.locator('[role="tree"][aria-label="Incidents"]:focus').count(), 1);
-  const advice = shown.locator('tr', { hasText: 'What to do' });
+  const advice = incidentPage.locator('tr', { hasText: 'What to do' });
   await assertEventually(async () => {
-    assert.ok(await advice.evaluate(isWholeInView), 'the whole advice is visible');
+    assert.ok(await advice.evaluate(isFullyVisible), 'the whole advice is visible');
   });
   await workbench.screenshot('incident-page');
 
-  await shown.getByRole('link', { name: 'gc.log.0.current' }).first().click();
+  await incidentPage.getByRole('link', { name: 'gc.log.0.current' }).first().click();
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('gc.log.0.current'), 'the GC log');
   assert.equal((await workbench.visibleEditors()).length, 2);
   await workbench.screenshot('incident-page-with-log');
 
-  await shown.getByRole('link', { name: 'Next' }).click();
-  await shown.getByRole('heading', { name: 'Packet loss · server 8' }).waitFor();
-  await shown.getByRole('link', { name: 'Summary' }).click();
-  await shown.getByRole('heading', { name: 'Summary' }).waitFor();
+  await incidentPage.getByRole('link', { name: 'Next' }).click();
+  await incidentPage.getByRole('heading', { name: 'Packet loss · server 8' }).waitFor();
+  await incidentPage.getByRole('link', { name: 'Summary' }).click();
+  await incidentPage.getByRole('heading', { name: 'Summary' }).waitFor();
   await workbench.screenshot('summary-page');
 
   await workbench.clickTreeRow('Incidents', 'Server 8 rejoined');
@@ -97,7 +97,7 @@ export default async (open) => {
   await workbench.screenshot('incidents-correlated');
 };
 
-function isWholeInView(element) {
+function isFullyVisible(element) {
   const { top, bottom } = element.getBoundingClientRect();
   return (
     top >= 0 &&

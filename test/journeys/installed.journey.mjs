@@ -28,8 +28,8 @@ export default async (open) => {
       line: timeout.line,
     });
     await workbench.waitForLanguageMode('ZooKeeper Log');
-    const stamp = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
-    assert.match(stamp, /06:17:48\.213 UTC/);
+    const hover = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
+    assert.match(hover, /06:17:48\.213 UTC/);
     await workbench.press('Escape');
     await workbench.press('Control+Alt+k');
     // The pick may open before the incidents are known.
@@ -39,7 +39,7 @@ export default async (open) => {
       'the cause',
     );
 
-    await opensTheSample(
+    await checkSampleOpens(
       await open({ extension: vsix, folder: fs.mkdtempSync(path.join(folder, 'empty-')) }),
     );
   } finally {
@@ -48,7 +48,7 @@ export default async (open) => {
 };
 
 /** Checks that the empty view offers the packaged sample. */
-async function opensTheSample(workbench) {
+async function checkSampleOpens(workbench) {
   await workbench.runCommand('Focus on Incidents View');
   const { page } = workbench;
   await page.locator('.welcome-view-content', { hasText: 'No ZooKeeper server log found' }).waitFor();

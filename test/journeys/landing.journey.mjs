@@ -5,15 +5,16 @@ import path from 'node:path';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
-export const name = 'A landing can be read in a small window, and the starting editor does not scroll';
+export const name =
+  'The target of a jump is readable in a small window, and the starting editor does not scroll';
 
 export default async (open) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-landing-'));
   try {
     const recorded = path.join(folder, 'recorded');
     fs.cpSync(path.join(samplesFolder, 'recorded/incident'), recorded, { recursive: true });
-    await landsBelow(open, recorded);
-    await landsBeside(open, path.join(folder, 'short'));
+    await checkJumpBelow(open, recorded);
+    await checkJumpBeside(open, path.join(folder, 'short'));
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
@@ -21,7 +22,7 @@ export default async (open) => {
 
 const [UPPER, LOWER] = [0, 1];
 
-async function landsBelow(open, folder) {
+async function checkJumpBelow(open, folder) {
   const file = 'zk-5/zookeeper.log';
   const lines = fs.readFileSync(path.join(folder, file), 'utf8').split('\n');
   const line = lines.findIndex((text) => text.includes('Unexpected exception in LearnerHandler')) + 1;
@@ -33,16 +34,17 @@ async function landsBelow(open, folder) {
   await workbench.goToLine(line);
   await page.waitForTimeout(700);
   const before = await workbench.editorGroups();
-  const canRead = (text) => eventually(() => workbench.isReadable(text, LOWER), Boolean, `${text} in view`);
+  const waitUntilReadable = (text) =>
+    eventually(() => workbench.isReadable(text, LOWER), Boolean, `${text} in view`);
   const assertUnscrolled = async () => {
     const [{ firstLine, textLeft }] = await workbench.editorGroups();
     assert.deepEqual([firstLine, textLeft], [before[UPPER].firstLine, before[UPPER].textLeft]);
   };
 
   await workbench.press('Control+Alt+k');
-  await canRead('Pause Full (Allocation Failure) 8167M->7799M(8176M) 15747.018ms');
+  await waitUntilReadable('Pause Full (Allocation Failure) 8167M->7799M(8176M) 15747.018ms');
   // The first preview is folded too: the timestamp is in view, and the uptime after it is not.
-  await canRead('17:49:53.335+0800');
+  await waitUntilReadable('17:49:53.335+0800');
   assert.equal(await workbench.isReadable('85.503s', LOWER), false);
   const [upper, lower] = await workbench.editorGroups();
   assert.equal(lower.left, upper.left);
@@ -53,7 +55,7 @@ async function landsBelow(open, folder) {
 
   // A line of the same file.
   await workbench.fillInput('Expiring session');
-  await canRead('Expiring session 0x400021d7c6d0000');
+  await waitUntilReadable('Expiring session 0x400021d7c6d0000');
   await assertUnscrolled();
   await workbench.press('Escape');
   await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'the lower group to close');
@@ -61,16 +63,16 @@ async function landsBelow(open, folder) {
     assert.deepEqual(await workbench.editorGroups(), before);
   });
 
-  await eventually(workbench.cursorPosition, (at) => at.line === line, 'the cursor where it was');
+  await eventually(workbench.cursorPosition, (cursor) => cursor.line === line, 'the cursor where it was');
   await workbench.press('Control+Alt+k');
   await workbench.pickItems();
   await workbench.fillInput('Exception when following');
-  await canRead('Exception when following the leader');
+  await waitUntilReadable('Exception when following the leader');
   await workbench.press('Enter');
   await page.waitForTimeout(700);
-  await canRead('17:49:53,336');
-  await canRead('Exception when following the leader');
-  await canRead('java.net.SocketException: Broken pipe');
+  await waitUntilReadable('17:49:53,336');
+  await waitUntilReadable('Exception when following the leader');
+  await waitUntilReadable('java.net.SocketException: Broken pipe');
   await eventually(
     () => workbench.isReadable('Expiring session 0x400021d7c6d0000', UPPER),
     Boolean,
@@ -83,7 +85,7 @@ async function landsBelow(open, folder) {
   assert.equal(await workbench.isReadable('QuorumPeer[myid=4]', LOWER), false);
   await workbench.clickText((await workbench.cursorPosition()).line, 'WARN');
   for (let step = 0; step < 5; step++) await workbench.press('ArrowRight');
-  await canRead('QuorumPeer[myid=4]');
+  await waitUntilReadable('QuorumPeer[myid=4]');
 
   const visited = await stepBackToStart(workbench);
   const transactionLogs = visited.filter((tab) => tab.startsWith('log.'));
@@ -117,14 +119,14 @@ async function stepBackToStart({ page, press, activeTab }) {
   }
 }
 
-async function landsBeside(open, folder) {
+async function checkJumpBeside(open, folder) {
   for (const [node, messages] of Object.entries(MESSAGES)) {
     fs.mkdirSync(path.join(folder, node), { recursive: true });
     fs.writeFileSync(path.join(folder, node, 'zookeeper.log'), messages.map(record).join(''));
   }
-  const inTrace = 6;
+  const stackTraceLine = 6;
   const settings = { 'logLens.correlate.openLogs': 'beside' };
-  const workbench = await open({ folder, openFile: 'zk-1/zookeeper.log', line: inTrace, settings });
+  const workbench = await open({ folder, openFile: 'zk-1/zookeeper.log', line: stackTraceLine, settings });
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.runCommand('View: Split Editor Right');
   await eventually(workbench.visibleEditors, (editors) => editors.length === 2, 'two columns');
@@ -155,11 +157,11 @@ async function landsBeside(open, folder) {
 
   await workbench.runCommand('View: Focus Next Editor Group');
   await workbench.runCommand('Fold All');
-  const isShown = async () => (await workbench.lineText(inTrace)) !== undefined;
+  const isShown = async () => (await workbench.lineText(stackTraceLine)) !== undefined;
   await eventually(isShown, (shown) => !shown, 'the trace to be folded');
   await workbench.press('Control+Alt+h');
   await eventually(isShown, Boolean, 'the fold to open on the way back');
-  await eventually(workbench.cursorPosition, (at) => at?.line === inTrace, 'the way back');
+  await eventually(workbench.cursorPosition, (cursor) => cursor?.line === stackTraceLine, 'the way back');
 }
 
 const MESSAGES = {

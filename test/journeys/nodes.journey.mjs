@@ -21,7 +21,7 @@ export default async (open) => {
   await eventually(atCursor, (text) => /9 · .*leader/.test(text) && text !== status, 'another distance');
   await workbench.goToLine(timeout.line);
 
-  // A badge is drawn behind the name.
+  // A badge is drawn after the name.
   const badge = () =>
     page
       .locator('.tab.active .monaco-icon-label')
@@ -50,7 +50,7 @@ export default async (open) => {
   });
   await workbench.expandTreeRow('Nodes', '8 · 10.20.0.141 · follower');
   await eventually(labels, (rows) => rows.includes('Roles'), 'the details of the node');
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('nodes');
 
   // Collapses the leaders, so that the row below comes into view.
@@ -81,7 +81,7 @@ export default async (open) => {
   });
 
   await workbench.expandTreeRow('Nodes', '9 · 10.9.9.9 · looking');
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('nodes-in-conflict');
 
   await page.locator('.monaco-editor .view-line').nth(5).click();
@@ -93,12 +93,12 @@ export default async (open) => {
     'the nodes in the pick',
   );
   assert.ok(rows.length > 5);
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('nodes-in-pick');
   await workbench.press('Enter');
   await workbench.showCorrelatedLogs();
   await eventually(atCursor, (text) => /\d · .*(?:leader|follower)/.test(text), 'the node landed on');
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.screenshot('nodes-beside-correlated-logs');
 };
 
@@ -120,4 +120,4 @@ function writeExtraLogs(folder) {
 }
 
 /** Waits for animations to end before a screenshot. */
-const settled = (workbench) => workbench.page.waitForTimeout(900);
+const waitForAnimations = (workbench) => workbench.page.waitForTimeout(900);

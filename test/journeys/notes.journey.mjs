@@ -10,9 +10,9 @@ export const name = 'Hovers, correlates and explains in Markdown notes and paste
 
 const sample = path.join(projectRoot, 'samples/recorded/incident');
 const FENCE = '```';
-/** Lines of the notes. */
-const ID = 4;
-const TIMED_OUT = 9;
+/** Line numbers in the notes. */
+const SESSION_ID_LINE = 4;
+const TIMEOUT_LINE = 9;
 
 const TRACE = `WARN ClientCnxn: Session 0x0 for server localhost/127.0.0.1:2181, unexpected error, closing socket connection and attempting reconnect
 java.net.ConnectException: Connection refused
@@ -76,29 +76,29 @@ function languageServersIn(folder) {
 
 async function answersInNotes(workbench) {
   const { page } = workbench;
-  await workbench.openFile('notes.md', ID);
+  await workbench.openFile('notes.md', SESSION_ID_LINE);
   await workbench.waitForLanguageMode('Markdown');
-  const hover = await workbench.hoverText(ID, '0x400021d7c6d0000', /myid/);
+  const hover = await workbench.hoverText(SESSION_ID_LINE, '0x400021d7c6d0000', /myid/);
   assert.match(hover, /myid\s+0x04\s+4\b[^]*timestamp[^]*counter\s+0x0000\s+0\b/);
   assert.equal(languageServersIn(workbench.folder).length, 1);
   await workbench.screenshot('notes-hover');
   await workbench.press('Escape');
 
   await assertEventually(async () => {
-    const prose = await colourOf(page, TIMED_OUT + 4, 'ERROR');
-    const level = await colourOf(page, TIMED_OUT, 'ERROR');
-    const colours = [prose, level, await colourOf(page, TIMED_OUT, ':49:')];
+    const prose = await colourOf(page, TIMEOUT_LINE + 4, 'ERROR');
+    const level = await colourOf(page, TIMEOUT_LINE, 'ERROR');
+    const colours = [prose, level, await colourOf(page, TIMEOUT_LINE, ':49:')];
     assert.equal(new Set(colours).size, 3, colours.join(' '));
-    assert.notEqual(await colourOf(page, TIMED_OUT + 1, 'SocketTimeoutException'), prose);
+    assert.notEqual(await colourOf(page, TIMEOUT_LINE + 1, 'SocketTimeoutException'), prose);
   });
 }
 
 async function correlatesInNotes(workbench) {
-  await workbench.clickText(TIMED_OUT, 'ERROR');
+  await workbench.clickText(TIMEOUT_LINE, 'ERROR');
   // The key and the menu item depend on the same context key, which follows the active editor with a delay.
   await eventually(
     async () => {
-      await workbench.rightClickLineNumber(TIMED_OUT);
+      await workbench.rightClickLineNumber(TIMEOUT_LINE);
       const labels = await workbench.contextMenuItems();
       await workbench.press('Escape');
       return labels;
@@ -106,7 +106,7 @@ async function correlatesInNotes(workbench) {
     (labels) => labels.includes('Correlate Around This Line'),
     'Correlate to be offered in the notes',
   );
-  await workbench.clickText(TIMED_OUT, 'ERROR');
+  await workbench.clickText(TIMEOUT_LINE, 'ERROR');
   await workbench.press('Control+Alt+k');
   await eventually(
     workbench.pickItems,

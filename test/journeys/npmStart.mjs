@@ -5,7 +5,7 @@ import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { eventually } from './eventually.mjs';
 
 /** The time limit for a window to open on a busy machine. */
-export const slowLimitMs = 90_000;
+export const windowLimitMs = 90_000;
 
 /**
  * Runs what `npm start` runs, without opening a browser.
@@ -21,14 +21,14 @@ export async function npmStart(args = []) {
     child.kill('SIGINT');
     assert.equal(await exited, 0);
   };
-  let printed = '';
-  child.stdout.on('data', (chunk) => (printed += chunk));
+  let output = '';
+  child.stdout.on('data', (chunk) => (output += chunk));
   try {
     const [address] = await eventually(
-      () => /http:\/\/127\.0\.0\.1:\S+/.exec(printed) ?? [],
+      () => /http:\/\/127\.0\.0\.1:\S+/.exec(output) ?? [],
       ([url]) => url !== undefined,
       'the address',
-      slowLimitMs,
+      windowLimitMs,
     );
     return { address, stop };
   } catch (error) {

@@ -6,15 +6,15 @@ import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'Separates five servers in one file, and lists other programs after them';
 
-const run = path.join(import.meta.dirname, '..', 'fixtures', 'incidents', 'quorum-lost');
+const recording = path.join(import.meta.dirname, '..', 'fixtures', 'incidents', 'quorum-lost');
 
 /** Returns the lines of all servers in time order, as `docker compose logs` prints them. */
 function composeLog() {
   const records = fs
-    .readdirSync(run)
+    .readdirSync(recording)
     .filter((server) => server.startsWith('zk-'))
     .flatMap((server) => {
-      const text = fs.readFileSync(path.join(run, server, 'zookeeper.log'), 'utf8').trimEnd();
+      const text = fs.readFileSync(path.join(recording, server, 'zookeeper.log'), 'utf8').trimEnd();
       return text.split(/\n(?=\d{4}-)/).map((record) => ({
         time: record.slice(0, 23),
         lines: record.split('\n').map((line) => `${server}  | ${line}`),

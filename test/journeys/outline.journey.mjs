@@ -9,8 +9,8 @@ export const name = 'Shows the outline, the hovers and the language status of a 
 
 export default async (open) => {
   const following = event('first.following');
-  const within = following.line + 60;
-  const workbench = await open({ openFile: inIncident(following.file), line: within });
+  const lineInRole = following.line + 60;
+  const workbench = await open({ openFile: inIncident(following.file), line: lineInRole });
   const { page } = workbench;
   await workbench.waitForLanguageMode('ZooKeeper Log');
 
@@ -19,11 +19,11 @@ export default async (open) => {
   await page.locator('.pane-header', { hasText: 'samples' }).first().click();
   const rows = await eventually(
     () => outlineRows(page),
-    (found) => found.some(({ label, level }) => /^Leader lost/.test(label) && level > 1),
+    (shownRows) => shownRows.some(({ label, level }) => /^Leader lost/.test(label) && level > 1),
     'an event within a role in the outline',
   );
   assert.ok(rows.some(({ label, level }) => /^Became follower/.test(label) && level === 1));
-  await settled(page);
+  await waitForAnimations(page);
   await workbench.screenshot('outline');
 
   // The breadcrumbs name the role that a line is in, so no log line needs to stick to the top.
@@ -37,13 +37,13 @@ export default async (open) => {
   const goodbye = event('first.goodbye');
   await workbench.openFile(inIncident(goodbye.file), goodbye.line);
   await workbench.hoverText(goodbye.line, 'LearnerHandler-', /Leader's handler for one learner/);
-  await settled(page);
+  await waitForAnimations(page);
   await workbench.screenshot('hover-thread');
   await workbench.press('Escape');
   const [address] = /10[.\d]+:\d+ \*/.exec(await workbench.lineText(goodbye.line)) ?? [];
   const addressHover = await workbench.hoverText(goodbye.line, address, /\d+ \(ephemeral port\)/);
   assert.match(addressHover, /a learner of this leader/);
-  await settled(page);
+  await waitForAnimations(page);
   await workbench.screenshot('hover-address');
   await workbench.press('Escape');
 
@@ -54,7 +54,7 @@ export default async (open) => {
     (text) => /ZooKeeper server log/.test(text) && /\+08:00/.test(text),
     'the format of the log',
   );
-  await settled(page);
+  await waitForAnimations(page);
   await workbench.screenshot('language-status');
   await status.getByText('Details').first().click();
   await assertEventually(async () => {
@@ -62,14 +62,14 @@ export default async (open) => {
     assert.ok(items.some(({ label }) => /3\.5/.test(label)));
     assert.ok(items.some(({ description }) => /Set the Clock/.test(description)));
   });
-  await settled(page);
+  await waitForAnimations(page);
   await workbench.screenshot('language-status-details');
   await workbench.press('Escape');
 
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-fold-'));
   try {
     fs.writeFileSync(path.join(folder, 'notes.txt'), 'a note\n');
-    fs.writeFileSync(path.join(folder, 'gc.log'), wrapped);
+    fs.writeFileSync(path.join(folder, 'gc.log'), MULTI_LINE_GC_LOG);
     await workbench.openFile(path.join(folder, 'gc.log'), 2);
     await workbench.waitForLanguageMode('JVM GC Log');
     await eventually(
@@ -80,7 +80,7 @@ export default async (open) => {
       (text) => text === 'folded',
       'the lines of a collection to be folded',
     );
-    await settled(page);
+    await waitForAnimations(page);
     await workbench.screenshot('folded-collection');
     await workbench.openFile(path.join(folder, 'notes.txt'), 1);
     await page.locator('#status\\.languageStatus').hover();
@@ -89,14 +89,14 @@ export default async (open) => {
       (text) => /Not a supported log format/.test(text),
       'the status of a file that is not a log',
     );
-    await settled(page);
+    await waitForAnimations(page);
     await workbench.screenshot('language-status-foreign');
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
 };
 
-const wrapped = `2023-10-25T09:34:50.761+0000: 3176.004: [GC (Allocation Failure) [PSYoungGen: 232448K->147728K(412160K)] 1461234K->1376394K(1640960K), 0.0120000 secs] [Times: user=0.04 sys=0.00, real=0.01 secs]
+const MULTI_LINE_GC_LOG = `2023-10-25T09:34:50.761+0000: 3176.004: [GC (Allocation Failure) [PSYoungGen: 232448K->147728K(412160K)] 1461234K->1376394K(1640960K), 0.0120000 secs] [Times: user=0.04 sys=0.00, real=0.01 secs]
 2023-10-25T09:34:55.761+0000: 3181.004: [GC pause (G1 Evacuation Pause) (young), 0.0110000 secs]
    [Parallel Time: 10.4 ms, GC Workers: 4]
       [GC Worker Start (ms): Min: 3181004.1, Avg: 3181004.1, Max: 3181004.2, Diff: 0.1]
@@ -107,12 +107,12 @@ const wrapped = `2023-10-25T09:34:50.761+0000: 3176.004: [GC (Allocation Failure
 `;
 
 const outlineRows = (page) =>
-  page.locator('.outline-pane .monaco-list-row, .outline-tree .monaco-list-row').evaluateAll((found) =>
-    found.map((row) => ({
+  page.locator('.outline-pane .monaco-list-row, .outline-tree .monaco-list-row').evaluateAll((elements) =>
+    elements.map((row) => ({
       label: row.querySelector('.label-name, .outline-element-label')?.textContent ?? '',
       level: Number(row.getAttribute('aria-level')),
     })),
   );
 
 /** Waits for animations to end before a screenshot. */
-const settled = (page) => page.waitForTimeout(700);
+const waitForAnimations = (page) => page.waitForTimeout(700);

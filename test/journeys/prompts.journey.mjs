@@ -20,13 +20,13 @@ export default async (open) => {
     const title = () => workbench.page.locator('.quick-input-title:visible').innerText();
     const message = () => workbench.page.locator('.quick-input-message:visible').innerText();
 
-    for (const [command, asks] of [
+    for (const [command, expectedTitle] of [
       ['Set the Clock of This Log…', 'Set the Clock of a Log'],
       ['Search in the Past Hour…', 'Search in the Past Hour'],
       ['Open Around This Time', 'Open Around This Time'],
     ]) {
       await workbench.runCommand(command);
-      await eventually(title, (text) => text === asks, `the title of ${command}`);
+      await eventually(title, (text) => text === expectedTitle, `the title of ${command}`);
       await assertEventually(async () => {
         const labels = (await workbench.pickItems()).map(({ label }) => label).sort();
         assert.deepEqual(labels, ['zk-1/gc.log', 'zk-1/zookeeper.log', 'zk-2/zookeeper.log']);

@@ -20,8 +20,8 @@ export function quickInput(page) {
 
   /** @returns {Promise<PickItem[]>} the rows in view */
   const visibleItems = () =>
-    page.locator(rows).evaluateAll((found) =>
-      found.map((row) => {
+    page.locator(rows).evaluateAll((elements) =>
+      elements.map((row) => {
         const text = (selector) => row.querySelector(selector)?.textContent?.replaceAll('\u00a0', ' ') ?? '';
         return {
           label: text('.quick-input-list-row .label-name'),
@@ -41,7 +41,7 @@ export function quickInput(page) {
     return page.locator(rows).filter({ has: labelled }).first().click({ timeout });
   };
 
-  const closed = (timeout) =>
+  const closesWithin = (timeout) =>
     page
       .locator(widget)
       .waitFor({ state: 'hidden', timeout })
@@ -62,7 +62,7 @@ export function quickInput(page) {
           await page.keyboard.press('F1');
           return input
             .fill(`>${title}`, { timeout: 5_000 })
-            .then(() => choose(new RegExp(`^(.*: )?${escaped(title)}$`), 10_000))
+            .then(() => choose(new RegExp(`^(.*: )?${escapeRegExp(title)}$`), 10_000))
             .then(
               () => true,
               async () => {
@@ -90,7 +90,7 @@ export function quickInput(page) {
     pickItems: () => eventually(visibleItems, (items) => items.length > 0, 'the items of a pick'),
 
     /** @param {string} label of the item to choose in the pick that is open */
-    choosePickItem: (label) => choose(new RegExp(`^${escaped(label)}$`)),
+    choosePickItem: (label) => choose(new RegExp(`^${escapeRegExp(label)}$`)),
 
     /** @param {string} text replaces the value of the open input */
     fillInput: (text) => input.fill(text),
@@ -107,12 +107,12 @@ export function quickInput(page) {
       // The dialog overwrites what is typed while it is still listing its first folder.
       for (let attempt = 0; attempt < 10; attempt++) {
         // A busy machine closes it late.
-        if (attempt > 0 && (await closed(100))) return;
+        if (attempt > 0 && (await closesWithin(100))) return;
         await input.fill(file, { timeout: 3_000 }).catch(() => undefined);
         await page.waitForTimeout(300);
         if ((await input.inputValue({ timeout: 3_000 }).catch(() => '')) !== file) continue;
         await page.keyboard.press('Enter');
-        if (await closed(3_000)) return;
+        if (await closesWithin(3_000)) return;
       }
       throw new Error(`The dialog does not accept ${file}`);
     },
@@ -136,11 +136,11 @@ export function quickInput(page) {
         'the input for a line number',
       );
       await page.keyboard.press('Enter');
-      if (!(await closed(10_000))) throw new Error(`Cannot go to line ${line}`);
+      if (!(await closesWithin(10_000))) throw new Error(`Cannot go to line ${line}`);
     },
   };
 }
 
-function escaped(text) {
+function escapeRegExp(text) {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

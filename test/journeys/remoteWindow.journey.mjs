@@ -12,8 +12,8 @@ export default async (open) => {
     writeLog(folder, 'zk-1', 200);
     const bytes = writeLog(folder, 'zk-2', 120_000);
     assert.ok(bytes > 11e6 && bytes < 20e6, `${bytes} bytes`);
-    const manyBytes = writeLog(folder, 'zk-3', 650_000);
-    assert.ok(manyBytes > 60e6, `${manyBytes} bytes`);
+    const largerBytes = writeLog(folder, 'zk-3', 650_000);
+    assert.ok(largerBytes > 60e6, `${largerBytes} bytes`);
     // Undefined leaves the setting out, so that VS Code's own limit applies.
     const settings = { 'workbench.editorLargeFileConfirmation': undefined };
     const workbench = await open({ folder, settings, openFile: 'zk-1/zookeeper.log', line: 120 });
@@ -54,11 +54,11 @@ const textsInView = async (page) => {
 /** Writes a log with ten records a second, and returns its size. */
 function writeLog(folder, node, count) {
   const start = Date.UTC(2023, 9, 25, 6);
-  const stamp = (index) => new Date(start + index * 100).toISOString().slice(0, 23).replace('.', ',');
+  const timestamp = (index) => new Date(start + index * 100).toISOString().slice(0, 23).replace('.', ',');
   const lines = Array.from(
     { length: count },
     (_, index) =>
-      `${stamp(index)} [myid:] - INFO  [SyncThread:1:FileTxnLog@${index % 900}] - ${node} writes entry ${index}\n`,
+      `${timestamp(index)} [myid:] - INFO  [SyncThread:1:FileTxnLog@${index % 900}] - ${node} writes entry ${index}\n`,
   );
   fs.mkdirSync(path.join(folder, node));
   const file = path.join(folder, node, 'zookeeper.log');

@@ -16,8 +16,8 @@ export default async (open) => {
   });
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await eventually(workbench.statusBarText, (text) => /Restricted Mode/.test(text), 'Restricted Mode');
-  const stamp = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
-  assert.match(stamp, /2023-10-25 14:17:48\.213 \+08:00/);
+  const hover = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
+  assert.match(hover, /2023-10-25 14:17:48\.213 \+08:00/);
   await workbench.press('Escape');
   await workbench.press('Control+Alt+k');
   await assertEventually(async () => {

@@ -37,8 +37,8 @@ async function runAll({ latest = false, files, only = '' }) {
   await ensureChromium();
   const result = { passed: 0, failed: 0, failures: [] };
   const windows = new Windows(latest);
-  const giveUp = () => void windows.stop().then(() => process.exit(130));
-  for (const signal of signals) process.once(signal, giveUp);
+  const stopAndExit = () => void windows.stop().then(() => process.exit(130));
+  for (const signal of signals) process.once(signal, stopAndExit);
   for (const file of names.sort()) {
     const journey = await import(pathToFileURL(path.join(journeysFolder, file)).href);
     const started = Date.now();
@@ -51,19 +51,19 @@ async function runAll({ latest = false, files, only = '' }) {
     result.failures.push(`${file}: ${journey.name}\n${reason}`);
   }
   await windows.stop();
-  for (const signal of signals) process.removeListener(signal, giveUp);
+  for (const signal of signals) process.removeListener(signal, stopAndExit);
   return result;
 }
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
 async function runJourney(journey, fileName, windows) {
   let timer;
-  const late = new Promise((_, reject) => {
+  const timeout = new Promise((_, reject) => {
     const message = `${journey.name} did not end within ${journeyLimitMs / 1000} s`;
     timer = setTimeout(() => reject(new Error(message)), journeyLimitMs);
   });
   try {
-    await Promise.race([journey.default(windows.open), late]);
+    await Promise.race([journey.default(windows.open), timeout]);
     await windows.close();
     return undefined;
   } catch (error) {

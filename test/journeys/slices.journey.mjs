@@ -12,9 +12,9 @@ export default async (open) => {
   try {
     writeLogs(folder);
     const workbench = await open({ folder, settings: { 'logLens.correlate.scope': 'open' } });
-    const crumbs = () => workbench.activeTab().then((tab) => tab?.name ?? '');
+    const tabName = () => workbench.activeTab().then((tab) => tab?.name ?? '');
 
-    // The small log makes the extension known to the menu before the large one is shown.
+    // Opening the small log first activates the extension, so that the menu has its items for the large one.
     await workbench.openFile('zk-2/zookeeper.log', 3);
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await assertEventually(async () => {
@@ -39,13 +39,17 @@ export default async (open) => {
     );
     await workbench.screenshot('large-file-landing');
     await workbench.press('Control+Alt+h');
-    await eventually(workbench.cursorPosition, (at) => at?.line === 120, 'the way back to the large log');
+    await eventually(
+      workbench.cursorPosition,
+      (cursor) => cursor?.line === 120,
+      'the way back to the large log',
+    );
 
     // From the line numbers of the whole file to a slice around one of them.
     await workbench.goToLine(300_000);
     await openMenu(workbench, 300_000, 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
-    await eventually(crumbs, (tab) => /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/.test(tab), 'the slice');
+    await eventually(tabName, (tab) => /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/.test(tab), 'the slice');
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await eventually(
       workbench.statusBarText,
@@ -56,7 +60,7 @@ export default async (open) => {
     assert.ok(line < 20_000, `line ${line} of the slice`);
     const hover = await workbench.hoverText(line, '06:49:59', /UTC/);
     assert.match(hover, /2023-10-25 06:49:59\.990/);
-    await settled(workbench);
+    await waitForAnimations(workbench);
     await workbench.screenshot('slice-hover');
     await workbench.press('Escape');
 
@@ -74,35 +78,35 @@ export default async (open) => {
       ([pivot]) => /Around 06:49:59\.990 UTC · (?:server 1|zk-1)/.test(pivot?.label ?? ''),
       'the answer around the line of the slice',
     );
-    await settled(workbench);
+    await waitForAnimations(workbench);
     await workbench.screenshot('slice-correlated');
     await workbench.press('Control+Alt+h');
-    await eventually(crumbs, (tab) => /^zookeeper\.log \(lines/.test(tab), 'the way back to the slice');
+    await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'the way back to the slice');
     await workbench.press('Control+j');
 
     // A lens at each end opens the next slice.
-    const first = await crumbs();
+    const first = await tabName();
     await workbench.goToLine(1);
     await eventually(
       () => lensTitles(workbench),
       (titles) => titles.includes('Earlier'),
       'the lens of its start',
     );
-    await settled(workbench);
+    await waitForAnimations(workbench);
     await workbench.screenshot('slice-start');
     await workbench.page.locator('.codelens-decoration a', { hasText: 'Earlier' }).first().click();
     await eventually(
-      crumbs,
+      tabName,
       (tab) => tab !== first && /^zookeeper\.log \(lines/.test(tab),
       'the slice before',
     );
     await workbench.runCommand('Show in the Whole Log');
-    await eventually(crumbs, (tab) => tab === 'zookeeper.log', 'the whole log');
+    await eventually(tabName, (tab) => tab === 'zookeeper.log', 'the whole log');
 
     // A search in the past hour, without opening the whole log.
     await openMenu(workbench, await lineInView(workbench), 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
-    await eventually(crumbs, (tab) => /^zookeeper\.log \(lines/.test(tab), 'a slice again');
+    await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'a slice again');
     await workbench.runCommand('Search in the Past Hour…');
     await workbench.fillInput('marked');
     await workbench.press('Enter');
@@ -115,21 +119,21 @@ export default async (open) => {
       rows.slice(0, -1).map(({ description }) => description.includes('marked')),
       [true, true],
     );
-    await settled(workbench);
+    await waitForAnimations(workbench);
     await workbench.screenshot('slice-search');
     await workbench.press('Escape');
 
     // Raw data opens as text, without a page that calls it binary.
-    const seen = watchForBinaryPage(workbench);
+    const watcher = watchForBinaryPage(workbench);
     await workbench.chooseFile(path.join(folder, 'zk-3/tcpmon-dataf-1'));
     await eventually(
-      crumbs,
+      tabName,
       (tab) => /^tcpmon-dataf-1 \(zk-3, decoded/.test(tab),
       'the text of the raw data',
     );
     await workbench.waitForLanguageMode('tcpmon Export');
-    await settled(workbench);
-    assert.deepEqual(await seen.stop(), []);
+    await waitForAnimations(workbench);
+    assert.deepEqual(await watcher.stop(), []);
     await workbench.screenshot('slice-raw');
     const tabs = await workbench.page.locator('.tab').evaluateAll((all) => all.map((tab) => tab.textContent));
     assert.equal(tabs.filter((tab) => tab.includes('tcpmon-dataf-1')).length, 1, tabs.join(' | '));
@@ -139,7 +143,7 @@ export default async (open) => {
 };
 
 /** Waits for animations to end before a screenshot. */
-const settled = (workbench) => workbench.page.waitForTimeout(700);
+const waitForAnimations = (workbench) => workbench.page.waitForTimeout(700);
 
 /** Opens the menu of a line number until it has an item. An open menu does not follow changes of context keys. */
 const openMenu = (workbench, line, label) =>
@@ -155,7 +159,7 @@ const openMenu = (workbench, line, label) =>
 
 /** Waits before the click, because a menu ignores clicks just after it has opened. */
 async function chooseFromMenu(workbench, label) {
-  await settled(workbench);
+  await waitForAnimations(workbench);
   await workbench.chooseContextMenuItem(label);
 }
 
@@ -175,9 +179,9 @@ const lineInView = async (workbench) => {
 /** Checks every 20 ms whether the editor shows its placeholder for binary files. */
 function watchForBinaryPage({ page }) {
   const texts = new Set();
-  let going = true;
+  let isWatching = true;
   const done = (async () => {
-    while (going) {
+    while (isWatching) {
       const shown = await page.locator('.monaco-editor-pane-placeholder:visible').allInnerTexts();
       for (const text of shown) texts.add(text);
       await page.waitForTimeout(20);
@@ -185,7 +189,7 @@ function watchForBinaryPage({ page }) {
   })();
   return {
     stop: async () => {
-      going = false;
+      isWatching = false;
       await done;
       return [...texts];
     },
@@ -221,10 +225,10 @@ function netRecord(second) {
   ];
   const metric = Buffer.concat(counters);
   const body = Buffer.concat([Buffer.from([(3 << 3) | 2]), varint(metric.length), metric]);
-  const head = Buffer.alloc(6);
-  head.writeUInt16LE(0xadde, 0);
-  head.writeUInt32LE(body.length, 2);
-  return Buffer.concat([head, body]);
+  const header = Buffer.alloc(6);
+  header.writeUInt16LE(0xadde, 0);
+  header.writeUInt32LE(body.length, 2);
+  return Buffer.concat([header, body]);
 }
 
 const field = (number, value) => Buffer.concat([varint(number << 3), varint(value)]);

@@ -5,7 +5,7 @@ import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { editorArea } from './editorArea.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
-import { npmStart, slowLimitMs } from './npmStart.mjs';
+import { npmStart, windowLimitMs } from './npmStart.mjs';
 import { quickInput } from './quickInput.mjs';
 
 export const name = 'npm start opens the sample at a read timeout, where one key finds the cause';
@@ -15,65 +15,69 @@ const NO_BUILD = '--no-build';
 
 export default async () => {
   const runFolder = createRunFolder();
-  let started = await npmStart([NO_BUILD]);
+  let server = await npmStart([NO_BUILD]);
   let page;
   try {
-    await refusesWrongToken(started.address);
+    await checkWrongTokenRefused(server.address);
     page = await openPage(runFolder);
-    await page.goto(started.address);
-    await isAtReadTimeout(page);
+    await page.goto(server.address);
+    await checkAtReadTimeout(page);
     await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start.png') });
     await page.keyboard.press('Control+Alt+k');
-    await showsWhoPaused(page);
+    await checkCauseShown(page);
     await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-answer.png') });
 
     await page.keyboard.press('Enter');
     await page.locator('.statusbar-item', { hasText: 'Correlated Logs' }).waitFor();
 
     // The browser remembers the open editors of this port. A second start must still open the same place.
-    const { port } = new URL(started.address);
-    await started.stop();
-    started = await npmStart([NO_BUILD, '--port', port]);
-    await page.goto(started.address);
-    await isAtReadTimeout(page);
-    await goesOnToTcpmon(page);
+    const { port } = new URL(server.address);
+    await server.stop();
+    server = await npmStart([NO_BUILD, '--port', port]);
+    await page.goto(server.address);
+    await checkAtReadTimeout(page);
+    await checkTcpmonSample(page);
   } finally {
     await page?.context().browser().close();
-    await started.stop();
+    await server.stop();
     removeRunFolder(runFolder);
   }
 };
 
-async function goesOnToTcpmon(page) {
+async function checkTcpmonSample(page) {
   await page.getByText('Next: a sample with tcpmon').click();
-  await page.getByText('Back: the sample with packets').waitFor({ timeout: slowLimitMs });
+  await page.getByText('Back: the sample with packets').waitFor({ timeout: windowLimitMs });
   const incidents = page.locator('[role="tree"][aria-label="Incidents"]');
   await incidents
     .locator('.monaco-list-row', { hasText: 'server 8' })
     .first()
-    .waitFor({ timeout: slowLimitMs });
+    .waitFor({ timeout: windowLimitMs });
   await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-tcpmon.png') });
 }
 
-async function refusesWrongToken(address) {
+async function checkWrongTokenRefused(address) {
   const guessed = new URL(address);
   guessed.searchParams.set('tkn', 'guessed');
   assert.equal((await fetch(guessed)).status, 403);
 }
 
-async function isAtReadTimeout(page) {
+async function checkAtReadTimeout(page) {
   const { visibleEditors, activeTab, cursorPosition, lineText } = editorArea(page, quickInput(page));
   const incidents = page.locator('[role="tree"][aria-label="Incidents"]');
   await incidents
     .locator('.monaco-list-row', { hasText: 'Full GC' })
     .first()
-    .waitFor({ timeout: slowLimitMs });
+    .waitFor({ timeout: windowLimitMs });
   await incidents.locator('.monaco-list-row', { hasText: 'quorum.pcap' }).first().waitFor();
 
   const timeout = { file: 'zk-5/zookeeper.log', line: 286 };
   await eventually(activeTab, (tab) => tab?.path.endsWith(timeout.file), 'the focus in the log');
   // "Read timed out" is on the record's second line.
-  const { line } = await eventually(cursorPosition, (at) => at.line === timeout.line + 1, 'the cursor');
+  const { line } = await eventually(
+    cursorPosition,
+    (cursor) => cursor.line === timeout.line + 1,
+    'the cursor',
+  );
   await assertEventually(async () => {
     assert.match(await lineText(line), /Read timed out/);
   });
@@ -88,22 +92,22 @@ async function isAtReadTimeout(page) {
     ['zookeeper.log'],
   );
   await assertEventually(async () => {
-    const [editor, lineInFront] = await Promise.all([
+    const [editor, timeoutLine] = await Promise.all([
       page.locator('.monaco-editor').first().boundingBox(),
       page.locator('.monaco-editor .view-line', { hasText: 'Read timed out' }).first().boundingBox(),
     ]);
-    const height = (lineInFront.y - editor.y) / editor.height;
+    const height = (timeoutLine.y - editor.y) / editor.height;
     assert.ok(height > 0.3 && height < 0.7, `the line is in the middle, not at ${height} of the height`);
   });
 }
 
-async function showsWhoPaused(page) {
+async function checkCauseShown(page) {
   const { visibleEditors } = editorArea(page, quickInput(page));
   await eventually(
     () => page.locator('.quick-input-widget:visible .monaco-list-row').allInnerTexts(),
     ([first]) => /Full GC 15\.7 s · server 4/.test(first ?? ''),
     'the GC pause',
-    slowLimitMs,
+    windowLimitMs,
   );
   await eventually(
     visibleEditors,

@@ -5,7 +5,7 @@ import { openPage } from '../../scripts/editor/chromium.mjs';
 import { projectRoot, samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { eventually } from './eventually.mjs';
-import { npmStart, slowLimitMs } from './npmStart.mjs';
+import { npmStart, windowLimitMs } from './npmStart.mjs';
 import { quickInput } from './quickInput.mjs';
 import { workbenchParts } from './workbenchParts.mjs';
 
@@ -13,28 +13,28 @@ export const name = 'npm start -- FOLDER shows the incidents and the timeline of
 
 export default async () => {
   const runFolder = createRunFolder();
-  const own = path.join(runFolder, 'own');
+  const ownLogs = path.join(runFolder, 'own');
   for (const server of ['zk-8-node-141', 'zk-9-node-143'])
-    fs.cpSync(path.join(samplesFolder, 'incident', server), path.join(own, server), { recursive: true });
-  const started = await npmStart([own]);
+    fs.cpSync(path.join(samplesFolder, 'incident', server), path.join(ownLogs, server), { recursive: true });
+  const editor = await npmStart([ownLogs]);
   let page;
   try {
     page = await openPage(runFolder);
-    await page.goto(started.address);
-    await page.locator('[role="tree"][aria-label="Incidents"]').waitFor({ timeout: slowLimitMs });
+    await page.goto(editor.address);
+    await page.locator('[role="tree"][aria-label="Incidents"]').waitFor({ timeout: windowLimitMs });
     const { tree, webview } = workbenchParts(page, quickInput(page));
     await eventually(
       () => tree('Incidents'),
       (rows) => rows.some(({ label }) => label.includes('Full GC')),
       'the incidents',
-      slowLimitMs,
+      windowLimitMs,
     );
-    await webview().locator('#said', { hasText: '2 incidents' }).waitFor({ timeout: slowLimitMs });
+    await webview().locator('#said', { hasText: '2 incidents' }).waitFor({ timeout: windowLimitMs });
     assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), ['Timeline']);
     await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-own-logs.png') });
   } finally {
     await page?.context().browser().close();
-    await started.stop();
+    await editor.stop();
     removeRunFolder(runFolder);
   }
 };

@@ -10,8 +10,8 @@ export default async (open) => {
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   await workbench.runCommand('Show Timeline');
   const timeline = workbench.webview();
-  const said = () => timeline.locator('#said').innerText();
-  await eventually(said, (text) => text.startsWith('2 incidents among 5 servers'), 'the timeline');
+  const statusText = () => timeline.locator('#said').innerText();
+  await eventually(statusText, (text) => text.startsWith('2 incidents among 5 servers'), 'the timeline');
   await workbench.screenshot('timeline');
 
   assert.match(await timeline.locator('#legend').innerText(), /Leader\s+Follower/);
@@ -20,7 +20,10 @@ export default async (open) => {
   await timeline.locator('#stage').focus();
   await page.keyboard.press('n');
   await assertEventually(async () => {
-    assert.match(await said(), /^Incident 1 of 2 · 14:17:38\.\d{3} · Server 8 paused for 12\.9 s \(Full GC/);
+    assert.match(
+      await statusText(),
+      /^Incident 1 of 2 · 14:17:38\.\d{3} · Server 8 paused for 12\.9 s \(Full GC/,
+    );
   });
   await workbench.screenshot('timeline-incident');
   // The incident fills the middle of the view. Its tooltip quotes lines, each with its time.
@@ -38,7 +41,7 @@ export default async (open) => {
   await eventually(workbench.visibleEditors, (names) => names.length > 0, 'a log beside the timeline');
   // The timeline keeps the focus, and VS Code's own keys still work.
   await page.keyboard.press('n');
-  await eventually(said, (text) => text.startsWith('Incident 2 of 2'), 'the next incident');
+  await eventually(statusText, (text) => text.startsWith('Incident 2 of 2'), 'the next incident');
   await workbench.screenshot('timeline-beside');
   await page.keyboard.press('F1');
   await page.locator('.quick-input-widget:visible').waitFor();
@@ -49,7 +52,7 @@ export default async (open) => {
   await workbench.goToLine(228);
   await workbench.runCommand('Show in Timeline');
   await eventually(
-    said,
+    statusText,
     (text) => text.startsWith('14:17:48.213 · Server 9, leader'),
     'the moment of the line',
   );

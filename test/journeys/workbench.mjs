@@ -4,7 +4,7 @@ import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { copySamples } from '../support/workspaceCopy.mjs';
 import { editorArea } from './editorArea.mjs';
 import { startEditorHost } from './editorHost.mjs';
-import { eventually, patienceMs } from './eventually.mjs';
+import { eventually, waitLimitMs } from './eventually.mjs';
 import { quickInput } from './quickInput.mjs';
 import { workbenchParts } from './workbenchParts.mjs';
 
@@ -35,23 +35,27 @@ export async function openWorkbench({ latest, extension, ...options } = {}) {
  */
 export async function openWindow(host, { folder, openFile, line, settings, language } = {}) {
   const { server, runFolder, latest } = host;
-  const opened = folder ? path.resolve(folder) : copySamples(fs.mkdtempSync(path.join(runFolder, 'w')));
-  const inFolder = (name) => path.resolve(opened, name);
+  const workspaceFolder = folder
+    ? path.resolve(folder)
+    : copySamples(fs.mkdtempSync(path.join(runFolder, 'w')));
+  const inFolder = (name) => path.resolve(workspaceFolder, name);
   const page = await host.newPage(settings);
   try {
-    page.setDefaultTimeout(patienceMs);
+    page.setDefaultTimeout(waitLimitMs);
     if (language)
       await page.addInitScript((name) => {
         globalThis._VSCODE_NLS_LANGUAGE = name;
       }, language);
     const payload = openFile ? filePayload(server, inFolder(openFile), line) : [];
-    await page.goto(server.urlFor({ folder: opened, payload }));
+    await page.goto(server.urlFor({ folder: workspaceFolder, payload }));
     await page.locator('.statusbar-item').nth(3).waitFor();
 
     const input = quickInput(page);
     const area = editorArea(page, input);
     const waitForTab = (file) =>
-      eventually(area.activeTab, (tab) => tab?.path === file, `the tab of ${file}`).then(() => drawn(page));
+      eventually(area.activeTab, (tab) => tab?.path === file, `the tab of ${file}`).then(() =>
+        waitUntilRendered(page),
+      );
     if (openFile) await waitForTab(inFolder(openFile));
 
     return {
@@ -60,7 +64,7 @@ export async function openWindow(host, { folder, openFile, line, settings, langu
       ...workbenchParts(page, input),
       /** For anything that has no helper yet. */
       page,
-      folder: opened,
+      folder: workspaceFolder,
 
       /**
        * @param {string} file absolute, or relative to the folder
@@ -98,7 +102,7 @@ function filePayload(server, file, line) {
 }
 
 /** Waits until the editor shows its first line, and the status bar its cursor. */
-async function drawn(page) {
+async function waitUntilRendered(page) {
   await page.locator('.editor-group-container.active .monaco-editor .view-line').first().waitFor();
   await page.locator('#status\\.editor\\.selection').waitFor();
 }

@@ -6,7 +6,10 @@ import type { Step } from '../../server/src/protocol/incidents.ts';
 const NAME_LIKE =
   /(?<![\w./*$-])(?:-D)?((?:[a-z4][\w-]{0,40}\.){1,8}[a-zA-Z][\w-]{0,60}|[a-z]{1,30}[A-Z][A-Za-z]{0,40}|zk_\w+|AdminServer|reconfig\b|cons\b|mntr\b)/g;
 
-/** Such words that are files, fields or families of settings, or that belong to Java, Linux or Kubernetes. */
+/**
+ * Words that match NAME_LIKE but are files, fields or families of settings, or belong to Java, Linux or
+ * Kubernetes.
+ */
 const OTHER_WORDS = new Set(
   `zoo.cfg zoo_sample.cfg zoo.cfg.txt zoo.cfg.dynamic zookeeper.out server.N authProvider.N quorum.auth ssl.quorum acceptedEpoch currentEpoch currentEpoch.tmp java.env
   committedLog minCommittedLog lastProcessedZxid peerLastZxid queuedPacketLength n.leader n.sid
@@ -16,25 +19,25 @@ const OTHER_WORDS = new Set(
   traffic.sidecar.istio.io excludeOutboundPorts`.split(/\s+/),
 );
 
-const wordsIn = (text: string): string[] =>
+const nameLikeWords = (text: string): string[] =>
   [...text.replaceAll(/“[^”]*”|\]\([^)]*\)/g, '').matchAll(NAME_LIKE)].map(([, word = '']) => word);
 
-const isName = (word: string): word is Name => Object.hasOwn(NAMES, word);
+const isListedName = (word: string): word is Name => Object.hasOwn(NAMES, word);
 
-/** Returns the names in one of our texts that the table lacks. */
+/** Returns the names in one of our texts that are missing from advice/names.ts. */
 export const unlistedNames = (text: string): string[] =>
-  wordsIn(text).filter((word) => !isName(word) && !OTHER_WORDS.has(word));
+  nameLikeWords(text).filter((word) => !isListedName(word) && !OTHER_WORDS.has(word));
 
 /**
- * Returns the names that steps advise although a version lacks them. Steps after an upgrade are for the new
- * version.
+ * Returns the settings, scripts and metrics that the steps name but the version lacks. Steps after an upgrade
+ * are ignored.
  */
-export function namesLacking(version: string, steps: readonly Step[]): Name[] {
+export function namesMissingIn(version: string, steps: readonly Step[]): Name[] {
   const upgrade = steps.findIndex(({ words }) => /\bupgrade (?:the servers )?to\b/i.test(words));
   const parsed = parseVersion(version) ?? [0, 0, 0];
   return steps
     .slice(0, upgrade < 0 ? undefined : upgrade)
-    .flatMap(({ words, command = '' }) => wordsIn(`${words} ${command}`))
-    .filter(isName)
+    .flatMap(({ words, command = '' }) => nameLikeWords(`${words} ${command}`))
+    .filter(isListedName)
     .filter((name) => sinceOf(name).length > 0 && !hasChange(parsed, sinceOf(name)));
 }

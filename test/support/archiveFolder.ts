@@ -19,8 +19,8 @@ export function zookeeperLines(from: number, count: number, message = 'Committin
 /** A temporary folder that can also address the entries of its archives. */
 export class ArchiveFolder extends LogFolder {
   /** Returns the URI of an entry in the archive `name`. */
-  entryUri(name: string, ...inside: string[]): string {
-    return bundleUri({ file: pathToFileURL(this.at(name)).href, inside });
+  entryUri(name: string, ...entryPath: string[]): string {
+    return bundleUri({ file: pathToFileURL(this.at(name)).href, inside: entryPath });
   }
 }
 

@@ -11,9 +11,9 @@ export interface CaptureOptions {
   readonly wrap?: (packet: Buffer) => Buffer;
 }
 
-const LINKS = { ethernet: 1, raw: 101 };
+const LINK_TYPES = { ethernet: 1, raw: 101 };
 const DAY = Date.UTC(2026, 11, 18);
-const FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.': 16 };
+const TCP_FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.': 16 };
 
 /**
  * Writes a capture of 2026-12-18. Each line is a packet, optionally followed by its messages:
@@ -21,14 +21,14 @@ const FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.': 1
  *     00:50:09.109123 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 win 501 PING 0x1000000a5 + ACK 0x1
  *     00:50:09.109200 arp
  */
-export function captureOf(lines: string, storage: CaptureOptions = {}): Uint8Array {
+export function captureOf(lines: string, options: CaptureOptions = {}): Uint8Array {
   const packets = lines
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '')
-    .map((line) => packetOf(line, storage))
-    .map(({ micros, bytes }) => ({ micros, bytes: storage.wrap?.(bytes) ?? bytes }));
-  return Buffer.concat(storage.kind === 'pcapng' ? pcapng(packets, storage) : pcap(packets, storage));
+    .map((line) => parsePacket(line, options))
+    .map(({ micros, bytes }) => ({ micros, bytes: options.wrap?.(bytes) ?? bytes }));
+  return Buffer.concat(options.kind === 'pcapng' ? pcapng(packets, options) : pcap(packets, options));
 }
 
 interface Packet {
@@ -37,7 +37,7 @@ interface Packet {
   readonly bytes: Buffer;
 }
 
-function packetOf(line: string, { link = 'ethernet' }: CaptureOptions): Packet {
+function parsePacket(line: string, { link = 'ethernet' }: CaptureOptions): Packet {
   const [, time = '', fraction = '', rest = ''] = /^(\d\d:\d\d:\d\d)\.(\d{6}) (.*)$/.exec(line) ?? [];
   const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
   const micros = (DAY + seconds * 1000) * 1000 + Number(fraction);
@@ -52,41 +52,41 @@ function packetOf(line: string, { link = 'ethernet' }: CaptureOptions): Packet {
   tcp.writeUInt16BE(Number(toPort), 2);
   tcp.writeUInt32BE(Number(sequence), 4);
   tcp[12] = 8 << 4;
-  tcp[13] = Array.from(flags).reduce((sum, flag) => sum | (FLAGS[flag] ?? 0), 0);
+  tcp[13] = Array.from(flags).reduce((sum, flag) => sum | (TCP_FLAGS[flag] ?? 0), 0);
   tcp.writeUInt16BE(Number(window), 14);
-  const data = payload === '' ? [] : payload.split(' + ').map(messageOf);
-  return { micros, bytes: ip(link, from, to, Buffer.concat([tcp, ...data])) };
+  const data = payload === '' ? [] : payload.split(' + ').map(encodeMessage);
+  return { micros, bytes: ipPacket(link, from, to, Buffer.concat([tcp, ...data])) };
 }
 
-function ip(link: keyof typeof LINKS, from: string, to: string, segment: Buffer): Buffer {
+function ipPacket(link: keyof typeof LINK_TYPES, from: string, to: string, segment: Buffer): Buffer {
   if (from.includes('[')) {
-    const head = Buffer.alloc(40);
-    head[0] = 0x60;
-    head.writeUInt16BE(segment.length, 4);
-    head[6] = 6;
+    const header = Buffer.alloc(40);
+    header[0] = 0x60;
+    header.writeUInt16BE(segment.length, 4);
+    header[6] = 6;
     [from, to].forEach((address, side) => {
       const groups = address.slice(1, -1).split(':');
-      groups.forEach((group, at) => head.writeUInt16BE(parseInt(group, 16), 8 + side * 16 + at * 2));
+      groups.forEach((group, at) => header.writeUInt16BE(parseInt(group, 16), 8 + side * 16 + at * 2));
     });
-    return frame(link, 0x86dd, Buffer.concat([head, segment]));
+    return frame(link, 0x86dd, Buffer.concat([header, segment]));
   }
-  const head = Buffer.alloc(20);
-  head[0] = 0x45;
-  head.writeUInt16BE(20 + segment.length, 2);
-  head[9] = 6;
-  head.set([...from.split('.'), ...to.split('.')].map(Number), 12);
-  return frame(link, 0x0800, Buffer.concat([head, segment]));
+  const header = Buffer.alloc(20);
+  header[0] = 0x45;
+  header.writeUInt16BE(20 + segment.length, 2);
+  header[9] = 6;
+  header.set([...from.split('.'), ...to.split('.')].map(Number), 12);
+  return frame(link, 0x0800, Buffer.concat([header, segment]));
 }
 
-/** An Ethernet frame is padded to 60 bytes. */
-function frame(link: keyof typeof LINKS, type: number, packet: Buffer): Buffer {
+/** Wraps a packet in a link-layer frame. An Ethernet frame is padded to 60 bytes. */
+function frame(link: keyof typeof LINK_TYPES, type: number, packet: Buffer): Buffer {
   if (link === 'raw') return packet;
-  const head = Buffer.alloc(14);
-  head.writeUInt16BE(type, 12);
-  return Buffer.concat([head, packet, Buffer.alloc(Math.max(0, 46 - packet.length))]);
+  const header = Buffer.alloc(14);
+  header.writeUInt16BE(type, 12);
+  return Buffer.concat([header, packet, Buffer.alloc(Math.max(0, 46 - packet.length))]);
 }
 
-const TYPES: Readonly<Record<string, number>> = {
+const MESSAGE_TYPES: Readonly<Record<string, number>> = {
   REQUEST: 1,
   PROPOSAL: 2,
   ACK: 3,
@@ -100,26 +100,30 @@ const TYPES: Readonly<Record<string, number>> = {
  * Encodes `PING 0x1`, `PROPOSAL 0x2 session 0x3`, `HELLO 3`, `VOTE LOOKING for 3 at 0x1 in 1`, or `500 bytes`
  * of filler.
  */
-function messageOf(text: string): Buffer {
-  const meaningless = /^(\d+) bytes$/.exec(text);
-  if (meaningless) return Buffer.alloc(Number(meaningless[1]), 0xee);
+function encodeMessage(text: string): Buffer {
+  const filler = /^(\d+) bytes$/.exec(text);
+  if (filler) return Buffer.alloc(Number(filler[1]), 0xee);
   const [, server] = /^HELLO (\d+)$/.exec(text) ?? [];
   if (server !== undefined) return longs(server);
   const [, vote = 0, at = 0, round = 0] =
     /^VOTE LOOKING for (\d+) at (0x[\da-f]+) in (\d+)$/.exec(text) ?? [];
   if (text.startsWith('VOTE'))
-    return Buffer.concat([numbers(true, 44, 0), longs(vote, at, round, 0), numbers(true, 2, 0)]);
+    return Buffer.concat([
+      encodeIntegers(true, 44, 0),
+      longs(vote, at, round, 0),
+      encodeIntegers(true, 2, 0),
+    ]);
   const [, name = '', zxid = '0', session] =
     /^([A-Z]+)(?: (0x[\da-f]+))?(?: (?:session|server) (0x[\da-f]+))?$/.exec(text) ?? [];
   const data = Buffer.alloc(
     session === undefined ? 0 : name === 'PING' ? 12 : name === 'FOLLOWERINFO' ? 20 : 40,
   );
   if (session !== undefined) data.writeBigUInt64BE(BigInt(session));
-  const head = Buffer.alloc(16);
-  head.writeInt32BE(TYPES[name] ?? 0);
-  head.writeBigUInt64BE(name === 'REQUEST' ? 2n ** 64n - 1n : BigInt(zxid), 4);
-  head.writeInt32BE(data.length === 0 ? -1 : data.length, 12);
-  return Buffer.concat([head, data, Buffer.alloc(4)]);
+  const header = Buffer.alloc(16);
+  header.writeInt32BE(MESSAGE_TYPES[name] ?? 0);
+  header.writeBigUInt64BE(name === 'REQUEST' ? 2n ** 64n - 1n : BigInt(zxid), 4);
+  header.writeInt32BE(data.length === 0 ? -1 : data.length, 12);
+  return Buffer.concat([header, data, Buffer.alloc(4)]);
 }
 
 const longs = (...values: readonly (number | string)[]): Buffer =>
@@ -132,7 +136,7 @@ const longs = (...values: readonly (number | string)[]): Buffer =>
   );
 
 /** Encodes 32-bit numbers, or 16-bit ones if they are in a nested list. */
-function numbers(isBigEndian: boolean, ...values: readonly (number | readonly number[])[]): Buffer {
+function encodeIntegers(isBigEndian: boolean, ...values: readonly (number | readonly number[])[]): Buffer {
   return Buffer.concat(
     values.flatMap((value) => {
       if (typeof value !== 'number') {
@@ -147,38 +151,55 @@ function numbers(isBigEndian: boolean, ...values: readonly (number | readonly nu
   );
 }
 
-function pcap(packets: readonly Packet[], storage: CaptureOptions): Buffer[] {
-  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = storage;
+function pcap(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
+  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = options;
   const magic = isNano ? 0xa1b23c4d : 0xa1b2c3d4;
   return [
-    numbers(isBigEndian, magic, [2, 4], 0, 0, snapLength, LINKS[link]),
+    encodeIntegers(isBigEndian, magic, [2, 4], 0, 0, snapLength, LINK_TYPES[link]),
     ...packets.flatMap(({ micros, bytes }) => {
-      const kept = bytes.subarray(0, snapLength);
+      const captured = bytes.subarray(0, snapLength);
       const fraction = (micros % 1e6) * (isNano ? 1000 : 1);
-      return [numbers(isBigEndian, Math.floor(micros / 1e6), fraction, kept.length, bytes.length), kept];
+      return [
+        encodeIntegers(isBigEndian, Math.floor(micros / 1e6), fraction, captured.length, bytes.length),
+        captured,
+      ];
     }),
   ];
 }
 
-function pcapng(packets: readonly Packet[], storage: CaptureOptions): Buffer[] {
-  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = storage;
+function pcapng(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
+  const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = options;
   const block = (type: number, body: Buffer): Buffer => {
     const padded = Buffer.concat([body, Buffer.alloc(-body.length & 3)]);
     const length = padded.length + 12;
-    return Buffer.concat([numbers(isBigEndian, type, length), padded, numbers(isBigEndian, length)]);
+    return Buffer.concat([
+      encodeIntegers(isBigEndian, type, length),
+      padded,
+      encodeIntegers(isBigEndian, length),
+    ]);
   };
-  const resolution = Buffer.concat([numbers(isBigEndian, [9, 1]), Buffer.from([isNano ? 9 : 6, 0, 0, 0])]);
+  const resolution = Buffer.concat([
+    encodeIntegers(isBigEndian, [9, 1]),
+    Buffer.from([isNano ? 9 : 6, 0, 0, 0]),
+  ]);
   return [
-    block(0x0a0d0d0a, numbers(isBigEndian, 0x1a2b3c4d, [1, 0], 0xffffffff, 0xffffffff)),
+    block(0x0a0d0d0a, encodeIntegers(isBigEndian, 0x1a2b3c4d, [1, 0], 0xffffffff, 0xffffffff)),
     block(
       1,
-      Buffer.concat([numbers(isBigEndian, [LINKS[link], 0], snapLength), resolution, Buffer.alloc(4)]),
+      Buffer.concat([
+        encodeIntegers(isBigEndian, [LINK_TYPES[link], 0], snapLength),
+        resolution,
+        Buffer.alloc(4),
+      ]),
     ),
     ...packets.map(({ micros, bytes }) => {
-      const kept = bytes.subarray(0, snapLength);
+      const captured = bytes.subarray(0, snapLength);
       const ticks = BigInt(micros) * (isNano ? 1000n : 1n);
       const time = [Number(ticks >> 32n), Number(ticks & 0xffffffffn)];
-      return block(6, Buffer.concat([numbers(isBigEndian, 0, ...time, kept.length, bytes.length), kept]));
+      return block(
+        6,
+        Buffer.concat([encodeIntegers(isBigEndian, 0, ...time, captured.length, bytes.length), captured]),
+      );
     }),
   ];
 }

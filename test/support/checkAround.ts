@@ -34,15 +34,15 @@ export async function correlateAround(
   const { files, formats, cursor } = logLiteral(text);
   const folder = new LogFolder(files);
   const catalogue = new LogCatalogue();
-  const found = await Promise.all([...files.keys()].map((name) => catalogue.find(folder.uri(name))));
-  const logs = found.filter(isLog);
+  const opened = await Promise.all([...files.keys()].map((name) => catalogue.find(folder.uri(name))));
+  const logs = opened.filter(isLog);
   for (const log of logs) {
     const name = relative(folder.path, log.path ?? '');
     assert.equal(log.recognition.format.id, formats.get(name), name);
   }
   await setup.beforeQuery?.(folder, logs);
   const settings = { ...DEFAULT_SETTINGS, ...setup.settings };
-  const unusable = found.filter((file): file is Unusable => !isLog(file));
+  const unusable = opened.filter((file): file is Unusable => !isLog(file));
   const servers =
     setup.nodes && new Map(Object.entries(setup.nodes).map(([name, node]) => [folder.uri(name), node]));
   const scope = scopeOf(logs, settings, { unusable, servers });
@@ -62,10 +62,10 @@ export async function checkAround(text: string, expected: string, setup: AroundO
 
 function render({ pivot, logs }: Correlation, folder: LogFolder, zones = false): string {
   const nameOf = (uri: string): string => relative(folder.path, fileURLToPath(uri));
-  const place = pivot.uri === undefined ? '' : `${nameOf(pivot.uri)}:${pivot.line! + 1} `;
+  const location = pivot.uri === undefined ? '' : `${nameOf(pivot.uri)}:${pivot.line! + 1} `;
   const reason = pivot.reason === undefined ? '' : ` (${pivot.reason})`;
   const lines = [
-    `at ${place}${formatTime(pivot.instant as Instant, pivot.zone.name)}: ${pivot.text}${reason}`,
+    `at ${location}${formatTime(pivot.instant as Instant, pivot.zone.name)}: ${pivot.text}${reason}`,
   ];
   for (const log of logs) lines.push(...renderLog(log, nameOf(log.uri), zones));
   return lines.join('\n');

@@ -21,7 +21,8 @@ export const serversWithSessions = (
 };
 
 /**
- * Writes a log in the given layout from lines such as `10:00:05.120 text`. Other lines are left unchanged.
+ * Returns a function that writes lines such as `10:00:05.120 text` in the given layout. Other lines are left
+ * unchanged.
  */
 export const logWriter =
   (layout: (time: string, fraction: string, text: string) => string) =>

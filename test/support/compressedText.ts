@@ -1,10 +1,10 @@
-/** The text that was compressed with external programs, since Node cannot write these formats. */
+/** The text of {@link COMPRESSED}. */
 export const UNCOMPRESSED_TEXT = Array.from(
   { length: 300 },
   (_, line) => `line ${line} of a log ${'-'.repeat(line % 40)}\n`,
 ).join('');
 
-/** {@link UNCOMPRESSED_TEXT} as xz, bzip2, lz4 and pzstd write it. */
+/** {@link UNCOMPRESSED_TEXT} as xz, bzip2, lz4 and pzstd wrote it. Node cannot write these formats. */
 export const COMPRESSED = {
   xz: fromBase64(
     '/Td6WFoAAATm1rRGAgAhARwAAAAQz1jM4CvnAqldADYaSh8IoCYDTQad7+2Kpwb/oxWbIWAo7yGR18XAbw8HgMceTfMjlVssJj7r' +

@@ -10,9 +10,9 @@ export function countedLog(log: LogFile): { readonly log: LogFile; readonly read
         use({
           size: source.size,
           read: async (into, position) => {
-            const filled = await source.read(into, position);
-            read += filled;
-            return filled;
+            const count = await source.read(into, position);
+            read += count;
+            return count;
           },
         }),
       ),

@@ -5,13 +5,13 @@ import fc from 'fast-check';
 type Damage = (lines: readonly string[], choose: (count: number) => number) => string[];
 
 const DATE = /^\d{4}-\d\d-\d\d /;
-const STAMP = /^\d{4}-\d\d-\d\d [\d:,]{12} /;
+const TIMESTAMP = /^\d{4}-\d\d-\d\d [\d:,]{12} /;
 
 export const DAMAGES = {
   'no dates': (lines) => lines.map((line) => line.replace(DATE, '')),
-  'no timestamps': (lines) => lines.map((line) => line.replace(STAMP, '')),
+  'no timestamps': (lines) => lines.map((line) => line.replace(TIMESTAMP, '')),
   'only messages': (lines) =>
-    lines.map((line) => (STAMP.test(line) ? line.replace(/^.{0,300}?@\d+\] - /, '') : line)),
+    lines.map((line) => (TIMESTAMP.test(line) ? line.replace(/^.{0,300}?@\d+\] - /, '') : line)),
   'a cut first line': ([first = '', ...rest], choose) => [first.slice(1 + choose(60)), ...rest],
   'hard wrapping': (lines, choose) => {
     const pieces = new RegExp(`.{1,${80 + choose(60)}}`, 'g');
@@ -21,10 +21,10 @@ export const DAMAGES = {
   'an uneven prefix': (lines) => lines.map((line, index) => (index === 0 ? line : `zk_1    | ${line}`)),
   'masked hosts': (lines) => lines.map((line) => line.replace(/\b10\.\d{1,3}\.\d{1,3}\./g, 'x.x.x.')),
   'a line out of order': (lines, choose) => {
-    const single = lines.flatMap((line, index) =>
-      STAMP.test(line) && STAMP.test(lines[index + 1] ?? '') ? index : [],
+    const singleLineRecords = lines.flatMap((line, index) =>
+      TIMESTAMP.test(line) && TIMESTAMP.test(lines[index + 1] ?? '') ? index : [],
     );
-    const moved = single[choose(single.length)];
+    const moved = singleLineRecords[choose(singleLineRecords.length)];
     return moved === undefined ? [...lines] : [lines[moved] ?? '', ...lines.toSpliced(moved, 1)];
   },
   'errors in another language': (lines) =>
@@ -40,6 +40,6 @@ export type DamageName = keyof typeof DAMAGES;
 
 /** Damages a text in one way. The same seed gives the same result. */
 export function applyDamage(text: string, name: DamageName, seed = 1): string {
-  const [number = 0] = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1 });
-  return `${DAMAGES[name](text.trimEnd().split('\n'), (count) => number % Math.max(1, count)).join('\n')}\n`;
+  const [random = 0] = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1 });
+  return `${DAMAGES[name](text.trimEnd().split('\n'), (count) => random % Math.max(1, count)).join('\n')}\n`;
 }

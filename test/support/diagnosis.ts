@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import type { Certainty, IncidentCause, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { namesLacking } from './adviceNames.ts';
+import { namesMissingIn } from './adviceNames.ts';
 import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { LogFolder } from './logFolder.ts';
 import { padLogs } from './padding.ts';
@@ -20,10 +20,10 @@ export const serverLog = (myid: number, ...lines: readonly string[]): string =>
   lines
     .flatMap((text) => text.split('\n'))
     .map((line) => {
-      const [head, time, fraction = '000', level = '', name] =
+      const [prefix, time, fraction = '000', level = '', name] =
         /^(\d\d:\d\d:\d\d)(?:\.(\d{3}))? ([A-Z]+) ([\w$]+): /.exec(line) ?? [];
-      if (head === undefined) return `${line}\n`;
-      return `2026-03-02 ${time},${fraction} [myid:${myid}] - ${level.padEnd(5)} [main:${name}@100] - ${line.slice(head.length)}\n`;
+      if (prefix === undefined) return `${line}\n`;
+      return `2026-03-02 ${time},${fraction} [myid:${myid}] - ${level.padEnd(5)} [main:${name}@100] - ${line.slice(prefix.length)}\n`;
     })
     .join('');
 
@@ -82,7 +82,7 @@ export interface Expected {
   readonly servers?: readonly number[];
   /** Must match the description of the incident or problem. */
   readonly words: RegExp;
-  /** Must match the text of one of its lines. */
+  /** Must match the text of one of its evidence lines. */
   readonly evidence: RegExp;
   readonly fix?: RegExp;
   /** Must match the command of a step. */
@@ -93,9 +93,9 @@ export interface Expected {
 export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expected): Promise<void> {
   const { incidents, problems } = await diagnose(files);
   const all = [...incidents, ...problems];
-  const found = all.find(({ cause }) => cause.id === id);
-  assert.ok(found, `No ${id}, but: ${all.map(({ cause, words }) => `${cause.id}: ${words}`).join('\n')}`);
-  const { cause, words, lines } = found;
+  const finding = all.find(({ cause }) => cause.id === id);
+  assert.ok(finding, `No ${id}, but: ${all.map(({ cause, words }) => `${cause.id}: ${words}`).join('\n')}`);
+  const { cause, words, lines } = finding;
   assert.equal(cause.certainty, expected.certainty);
   assert.match(words, expected.words);
   if (cause.certainty !== 'proven') assert.match(words, /probably|possibly|Cause.* unknown/i);
@@ -124,11 +124,12 @@ export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expe
 const DAMAGE_EVERY = Number(process.env['DAMAGE_EVERY'] ?? 4);
 
 /**
- * For a seeded sample of cases, checks that damaging the only log gives no other cause and no stand-in date.
+ * For a seeded sample of cases, checks that damaging the only log gives no other cause, and shows no made-up
+ * date.
  */
 async function checkDamaged(
   files: AnyFiles,
-  found: readonly { readonly cause: IncidentCause }[],
+  findings: readonly { readonly cause: IncidentCause }[],
 ): Promise<void> {
   const [[name, text] = [], ...others] = Object.entries(files);
   if (name === undefined || typeof text !== 'string' || others.length > 0 || !text.includes(' [myid:'))
@@ -138,14 +139,14 @@ async function checkDamaged(
     .digest()
     .readUInt32LE();
   if (seed % DAMAGE_EVERY !== 0) return;
-  const known = new Set(found.map(({ cause }) => cause.id.split('/')[0]));
+  const categories = new Set(findings.map(({ cause }) => cause.id.split('/')[0]));
   for (const damage of Object.keys(DAMAGES) as DamageName[]) {
     const { incidents, problems, notes } = await diagnose({ [name]: applyDamage(text, damage, seed) });
     const all = [...incidents, ...problems];
     // Saying that a server ended or failed to start is a description, not a wrong cause.
     const wrong = all.filter(
       ({ cause: { id } }) =>
-        !/^(?:unknown\/|ended\/(?:start-failed|crashed))/.test(id) && !known.has(id.split('/')[0]),
+        !/^(?:unknown\/|ended\/(?:start-failed|crashed))/.test(id) && !categories.has(id.split('/')[0]),
     );
     assert.deepEqual(
       wrong.map(({ cause, words }) => `${cause.id}: ${words}`),
@@ -164,13 +165,14 @@ const PAD_BYTES = 3_000_000;
 /** Checks that a seeded sample of cases has the same causes when harmless lines make its logs large. */
 async function checkPadded(
   files: AnyFiles,
-  found: readonly { readonly cause: IncidentCause }[],
+  findings: readonly { readonly cause: IncidentCause }[],
 ): Promise<void> {
   const hash = createHash('sha1').update(`${process.env['PAD_SEED'] ?? ''}${JSON.stringify(files)}`);
   if (hash.digest().readUInt32BE() % PAD_EVERY !== 0) return;
   const { incidents, problems } = await diagnose(padLogs(files, PAD_BYTES));
-  const causesOf = (all: typeof found): string[] => all.map(({ cause }) => `${cause.id} ${cause.certainty}`);
-  assert.deepEqual(causesOf([...incidents, ...problems]), causesOf(found), 'Other causes in large logs.');
+  const causesOf = (all: typeof findings): string[] =>
+    all.map(({ cause }) => `${cause.id} ${cause.certainty}`);
+  assert.deepEqual(causesOf([...incidents, ...problems]), causesOf(findings), 'Other causes in large logs.');
 }
 
 const OLD_VERSIONS = ['3.4.14', '3.5.9'];
@@ -189,14 +191,14 @@ async function checkVersions({ id, steps = [] }: IncidentCause, files: AnyFiles)
   if (text.includes('zookeeper.version=')) return;
   const unquoted = (names: readonly string[]): string[] => names.filter((name) => !text.includes(name));
   for (const version of OLD_VERSIONS) {
-    if (version < first || unquoted(namesLacking(version, steps)).length === 0) continue;
+    if (version < first || unquoted(namesMissingIn(version, steps)).length === 0) continue;
     const { incidents, problems } = await diagnose(withVersion(files, version));
-    const again = [...incidents, ...problems].find(({ cause }) => cause.id === id)?.cause;
-    assert.ok(again?.steps, `No ${id} on ${version}.`);
+    const rerun = [...incidents, ...problems].find(({ cause }) => cause.id === id)?.cause;
+    assert.ok(rerun?.steps, `No ${id} on ${version}.`);
     assert.deepEqual(
-      unquoted(namesLacking(version, again.steps)),
+      unquoted(namesMissingIn(version, rerun.steps)),
       [],
-      `${version} lacks these: ${again.fix}`,
+      `${version} lacks these: ${rerun.fix}`,
     );
   }
 }

@@ -23,8 +23,8 @@ export class ServerLog {
     );
   }
 
-  line(time: string, place: string, message: string, level = 'INFO'): this {
-    this.#text += `2023-10-24 ${time} [myid:] - ${level.padEnd(5)} [${place}@100] - ${message}\n`;
+  line(time: string, threadAndClass: string, message: string, level = 'INFO'): this {
+    this.#text += `2023-10-24 ${time} [myid:] - ${level.padEnd(5)} [${threadAndClass}@100] - ${message}\n`;
     return this;
   }
 

@@ -40,8 +40,8 @@ export async function hoverProvider(
     correlateLink: (line: number) => `${LINK}?${line}`,
   };
   return (line, character) => {
-    const found = hover(context, { line, character });
-    return found && (found.contents as { value: string }).value;
+    const result = hover(context, { line, character });
+    return result && (result.contents as { value: string }).value;
   };
 }
 
@@ -52,8 +52,8 @@ export async function checkHover(
   settings: Partial<Settings> = {},
 ): Promise<void> {
   const { files, cursor } = logLiteral(text);
-  const at = await hoverProvider(files, cursor!.name, settings);
-  const markdown = at(cursor!.line, cursor!.character);
+  const hoverAt = await hoverProvider(files, cursor!.name, settings);
+  const markdown = hoverAt(cursor!.line, cursor!.character);
   if (expected === undefined) {
     assert.equal(markdown, undefined);
     return;
@@ -61,15 +61,15 @@ export async function checkHover(
   assert.ok(markdown !== undefined, 'there is a hover');
   const lines = visibleLines(markdown);
   const parts = expected.split('…').map((part) => part.trim());
-  const seen = lines.join('\n');
+  const actual = lines.join('\n');
   if (parts.length === 1) {
-    assert.equal(seen, parts[0]);
+    assert.equal(actual, parts[0]);
     return;
   }
   let from = 0;
   for (const part of parts) {
-    const found = seen.indexOf(part, from);
-    assert.ok(found >= 0, `${JSON.stringify(part)} in\n${seen}`);
-    from = found + part.length;
+    const index = actual.indexOf(part, from);
+    assert.ok(index >= 0, `${JSON.stringify(part)} in\n${actual}`);
+    from = index + part.length;
   }
 }

@@ -7,8 +7,11 @@ import { type CommandOptions, lens, type CommandResult } from './terminal.ts';
  * Runs `log-lens incidents --json` and formats each incident on rows that never wrap, so that tests do not
  * depend on the layout. Times are in the time zone of `--zone`, or UTC. The notes are appended to `err`.
  */
-export async function incidentRows(args: readonly string[], around?: CommandOptions): Promise<CommandResult> {
-  const { code, out, err } = await lens(['incidents', ...args, '--json'], around);
+export async function incidentRows(
+  args: readonly string[],
+  options?: CommandOptions,
+): Promise<CommandResult> {
+  const { code, out, err } = await lens(['incidents', ...args, '--json'], options);
   const { incidents, notes } = JSON.parse(out) as IncidentsAnswer;
   const zone = args.find((_, index) => args[index - 1] === '--zone') ?? 'UTC';
   const rows = incidents.flatMap(({ from, words, effect, lines }, index) => [

@@ -1,4 +1,6 @@
-/** A head line of a ZooKeeper log: `zookeeperLine('10:32:31,666', 'Read timed out', 'WARN')`. */
+/**
+ * The first line of a record in a ZooKeeper log: `zookeeperLine('10:32:31,666', 'Read timed out', 'WARN')`.
+ */
 export function zookeeperLine(time: string, message: string, level = 'INFO', day = '2023-10-24'): string {
   return `${day} ${time} [myid:] - ${level.padEnd(5)} [main:QuorumPeer@1000] - ${message}\n`;
 }

@@ -35,9 +35,9 @@ export function logLiteral(text: string): LogLiteral {
   return { files, formats, cursor };
 }
 
-const made: string[] = [];
+const createdFolders: string[] = [];
 process.once('exit', () => {
-  for (const folder of made) rmSync(folder, { recursive: true, force: true });
+  for (const folder of createdFolders) rmSync(folder, { recursive: true, force: true });
 });
 
 /** A temporary folder that is deleted when the test process exits. */
@@ -46,13 +46,13 @@ export class LogFolder {
 
   constructor(files: ReadonlyMap<string, string> | Readonly<Record<string, string | Uint8Array>> = {}) {
     this.path = mkdtempSync(join(tmpdir(), 'log-lens-'));
-    made.push(this.path);
+    createdFolders.push(this.path);
     const entries: Iterable<readonly [string, string | Uint8Array]> =
       files instanceof Map ? (files as ReadonlyMap<string, string>) : Object.entries(files);
     for (const [name, text] of entries) this.write(name, text);
   }
 
-  /** The absolute path of a file called `name` here. */
+  /** Returns the absolute path of a file in this folder. */
   at(name: string): string {
     return join(this.path, name);
   }

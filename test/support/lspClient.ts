@@ -32,7 +32,10 @@ export interface EditorOptions {
   readonly capabilities?: ClientCapabilities;
   /** How long the editor takes to reply with its configuration, in ms. */
   readonly configurationDelayMs?: number;
-  /** The script for a workspace thread, which then handles requests about all logs however few there are. */
+  /**
+   * The script of a workspace thread. If set, that thread answers the requests about all logs, even for a
+   * few.
+   */
   readonly thread?: string;
 }
 
@@ -58,19 +61,22 @@ export interface Client {
  * listening.
  */
 export function connectInMemory(thread?: string): { connection: ProtocolConnection; dispose: () => void } {
-  const [up, down] = [new PassThrough(), new PassThrough()];
+  const [toServer, toClient] = [new PassThrough(), new PassThrough()];
   const server = createConnection(
     ProposedFeatures.all,
-    new StreamMessageReader(up),
-    new StreamMessageWriter(down),
+    new StreamMessageReader(toServer),
+    new StreamMessageWriter(toClient),
   );
   serve(server, thread ? { delegateFor: (editor) => new WorkspaceThread(thread, server, editor, 0) } : {});
   server.listen();
-  const connection = createProtocolConnection(new StreamMessageReader(down), new StreamMessageWriter(up));
+  const connection = createProtocolConnection(
+    new StreamMessageReader(toClient),
+    new StreamMessageWriter(toServer),
+  );
   // Neither that thread nor in-memory streams keep the process alive.
-  const alive = thread ? setInterval(() => undefined, 60_000) : undefined;
+  const keepAlive = thread ? setInterval(() => undefined, 60_000) : undefined;
   const dispose = (): void => {
-    clearInterval(alive);
+    clearInterval(keepAlive);
     connection.dispose();
     server.dispose();
   };
@@ -117,8 +123,8 @@ export async function initialize(
     close: (uri) => connection.sendNotification('textDocument/didClose', { textDocument: { uri } }),
     async hover(uri, line, character) {
       const params = { textDocument: { uri }, position: { line, character } };
-      const found = await connection.sendRequest<Hover | null>('textDocument/hover', params);
-      return found ? (found.contents as { value: string }).value : undefined;
+      const result = await connection.sendRequest<Hover | null>('textDocument/hover', params);
+      return result ? (result.contents as { value: string }).value : undefined;
     },
     execute: (command, argument) =>
       connection.sendRequest('workspace/executeCommand', {

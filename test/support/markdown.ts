@@ -25,11 +25,11 @@ export function visibleLines(markdown: string): string[] {
     .replace(/(?:&nbsp;|\u00a0)?<\/t[dh]>\s*<t[dh][^>]*>/g, ' | ')
     .replace(/<hr\s*\/?>/g, '')
     .split(/\n|<\/(?:p|h\d|tr)>/)
-    .map((line) => decoded(line.replace(/<[^>]*>/g, '')).trim())
+    .map((line) => decodeEntities(line.replace(/<[^>]*>/g, '')).trim())
     .filter((line) => /[^|\s]/.test(line));
 }
 
-const decoded = (html: string): string =>
+const decodeEntities = (html: string): string =>
   html
     .replace(/&lt;/g, '<')
     .replace(/&gt;/g, '>')
@@ -38,7 +38,7 @@ const decoded = (html: string): string =>
     .replace(/&amp;/g, '&');
 
 /** The elements that our own Markdown uses. */
-const PLAIN = new Set(
+const ALLOWED_ELEMENTS = new Set(
   'p strong em code hr table thead tbody tr td th h1 h2 h3 h4 ul ol li pre br'.split(' '),
 );
 
@@ -50,10 +50,10 @@ export function assertHarmless(markdown: string, allowed: readonly string[] = []
   for (const [element, name] of html.matchAll(/<\/?([a-zA-Z][\w:-]*)[^>]*>/g)) {
     if (name === 'a') {
       const target = /^<a href="([^"]*)"/.exec(element)?.[1];
-      assert.ok(target === undefined || allowed.includes(decoded(target)), `${element} in ${html}`);
+      assert.ok(target === undefined || allowed.includes(decodeEntities(target)), `${element} in ${html}`);
       continue;
     }
-    assert.ok(PLAIN.has(name!.toLowerCase()), `${element} in ${html}`);
+    assert.ok(ALLOWED_ELEMENTS.has(name!.toLowerCase()), `${element} in ${html}`);
     assert.ok(!/\s(?:on\w+|src|href|style=(?!"text-align))/i.test(element), `${element} in ${html}`);
   }
   assert.doesNotMatch(

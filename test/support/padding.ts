@@ -1,5 +1,5 @@
 /** The timestamp and the myid of a line in ZooKeeper's own layout. */
-const HEAD = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d,\d{3}(?: \[myid:\d*\])? - (?=[A-Z]{4})/;
+const LINE_PREFIX = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d,\d{3}(?: \[myid:\d*\])? - (?=[A-Z]{4})/;
 const FILLER =
   'INFO  [NIOWorkerThread-1:ExamplePlugin@100] - Looked up an entry in the cache of the plugin\n';
 
@@ -24,14 +24,14 @@ export function padLogs<Content extends string | Buffer>(
 
 function paddedLog(text: string, bytes: number): string {
   const lines = text.split(/(?<=\n)/);
-  const records = lines.filter((line) => HEAD.test(line)).length;
+  const records = lines.filter((line) => LINE_PREFIX.test(line)).length;
   let filler = '';
   return lines
     .map((line) => {
-      const head = HEAD.exec(line)?.[0];
-      if (head === undefined) return line;
+      const prefix = LINE_PREFIX.exec(line)?.[0];
+      if (prefix === undefined) return line;
       const before = filler;
-      filler = (head + FILLER).repeat(Math.ceil(bytes / records / (head + FILLER).length));
+      filler = (prefix + FILLER).repeat(Math.ceil(bytes / records / (prefix + FILLER).length));
       return before + line;
     })
     .join('');

@@ -10,27 +10,28 @@ import { lens } from './terminal.ts';
 const FIXTURES = join(import.meta.dirname, '../fixtures/hangsAndCuts');
 
 /**
- * An injected fault: what, when, on which servers, how long until recovery, and the description that complete
- * logs give.
+ * An injected fault: its title, time, servers, seconds until recovery, and the description expected from
+ * complete logs.
  */
 type Fault = readonly [
-  what: string,
+  title: string,
   time: string,
   servers: readonly number[],
   seconds: number,
-  words: string,
+  description: string,
 ];
 
 /** Selects the records that were collected from each server. */
 export type RecordFilter = (records: readonly string[], myid: number) => readonly string[];
 
 export const instantOf = (minuteAndSecond: string): number => Date.parse(`2026-12-25T18:${minuteAndSecond}Z`);
-const writtenAt = (record: string): number => instantOf(record.slice(14, 19));
+const timeOfRecord = (record: string): number => instantOf(record.slice(14, 19));
 
+/** Keeps the records between two instants. */
 export const between =
   (from: number, to: number): RecordFilter =>
   (records) =>
-    records.filter((record) => writtenAt(record) >= from && writtenAt(record) <= to);
+    records.filter((record) => timeOfRecord(record) >= from && timeOfRecord(record) <= to);
 
 /** Kafka's layout, which has no thread names, and so does not show which learner a leader drops. */
 const withoutThreads: RecordFilter = (records) =>
@@ -41,12 +42,13 @@ const withoutThreads: RecordFilter = (records) =>
     ),
   );
 
-export function collectLogs(run: string, steps: readonly RecordFilter[]): string {
+/** Writes the filtered logs of a recording to a new folder, and returns its path. */
+export function collectLogs(recording: string, filters: readonly RecordFilter[]): string {
   const files: Record<string, string> = {};
   for (const myid of [1, 2, 3, 4, 5]) {
-    const log = gunzipSync(readFileSync(join(FIXTURES, run, `zk-${myid}.log.gz`))).toString();
-    const records = steps.reduce<readonly string[]>(
-      (selected, step) => step(selected, myid),
+    const log = gunzipSync(readFileSync(join(FIXTURES, recording, `zk-${myid}.log.gz`))).toString();
+    const records = filters.reduce<readonly string[]>(
+      (selected, filter) => filter(selected, myid),
       log.split(/^(?=2026-)/m),
     );
     if (records.length === 0) continue;
@@ -58,51 +60,54 @@ export function collectLogs(run: string, steps: readonly RecordFilter[]): string
 }
 
 export async function incidentsIn(
-  run: string,
-  steps: readonly RecordFilter[],
+  recording: string,
+  filters: readonly RecordFilter[],
 ): Promise<IncidentsAnswer['incidents']> {
-  const { out } = await lens(['incidents', collectLogs(run, steps), '--zone', 'UTC', '--json']);
+  const { out } = await lens(['incidents', collectLogs(recording, filters), '--zone', 'UTC', '--json']);
   return (JSON.parse(out) as IncidentsAnswer).incidents;
 }
 
-function waysToCollect([, time, [atFault], seconds]: Fault): Record<string, readonly RecordFilter[]> {
+function collectionScenarios([, time, [faultyServer], seconds]: Fault): Record<
+  string,
+  readonly RecordFilter[]
+> {
   const at = instantOf(time);
-  const over = between(0, at + 1_000 * seconds);
-  const midst = between(0, at + 7_000);
+  const untilRecovered = between(0, at + 1_000 * seconds);
+  const untilMidFault = between(0, at + 7_000);
   const rotated = between(at - 4_000, Infinity);
-  const quiet: RecordFilter = (records) => records.filter((record) => !record.includes('srvr'));
-  const missing: RecordFilter = (records, myid) => (myid === atFault ? [] : records);
+  const withoutProbes: RecordFilter = (records) => records.filter((record) => !record.includes('srvr'));
+  const withoutFaultyServer: RecordFilter = (records, myid) => (myid === faultyServer ? [] : records);
   const sinceStart: RecordFilter = (records, myid) =>
-    myid === atFault
+    myid === faultyServer
       ? records.slice(records.findLastIndex((record) => record.includes('Reading configuration')))
       : records;
   return {
-    whole: [over],
-    'in a layout without threads': [over, withoutThreads],
-    'in its midst': [midst],
-    'rotated just before': [over, rotated],
-    'rotated by its first line': [over, rotated, quiet],
-    'rotated, in its midst': [midst, rotated, quiet],
-    'rotated, without the server': [over, rotated, missing],
-    'the server since its last start': [over, sinceStart],
+    whole: [untilRecovered],
+    'in a layout without threads': [untilRecovered, withoutThreads],
+    'collected during the fault': [untilMidFault],
+    'rotated just before': [untilRecovered, rotated],
+    'rotated, without srvr probes': [untilRecovered, rotated, withoutProbes],
+    'rotated, collected during the fault': [untilMidFault, rotated, withoutProbes],
+    'rotated, without the server': [untilRecovered, rotated, withoutFaultyServer],
+    'the server since its last start': [untilRecovered, sinceStart],
   };
 }
 
 /** Checks each fault of a recording with every way of collecting its logs. */
-export function checkPartialLogs(run: string, faults: readonly Fault[]): void {
-  describe('however the logs were collected, one incident names the server where', () => {
+export function checkPartialLogs(recording: string, faults: readonly Fault[]): void {
+  describe('complete and partial logs give one incident that names the faulty server when', () => {
     for (const fault of faults) {
-      const [what, time, servers, , words] = fault;
-      it(what, async () => {
+      const [name, time, servers, , expectedDescription] = fault;
+      it(name, async () => {
         const at = instantOf(time);
-        for (const [way, steps] of Object.entries(waysToCollect(fault))) {
-          const found = (await incidentsIn(run, steps)).filter(({ to }) => to >= at);
-          const label = `${way}: ${found.map(({ title }) => title).join('; ')}`;
-          const [only, ...more] = found;
+        for (const [scenario, filters] of Object.entries(collectionScenarios(fault))) {
+          const incidents = (await incidentsIn(recording, filters)).filter(({ to }) => to >= at);
+          const label = `${scenario}: ${incidents.map(({ title }) => title).join('; ')}`;
+          const [only, ...more] = incidents;
           assert.ok(only && more.length === 0 && servers.includes(only.first.myid ?? NaN), label);
           // A server that is cut off serves until its timeout of 5 s.
           assert.ok(only.from > at - 1_000 && only.from < at + 6_000, `${label} at ${only.from - at} ms`);
-          if (way === 'whole') assert.ok(only.words.startsWith(words), only.words);
+          if (scenario === 'whole') assert.ok(only.words.startsWith(expectedDescription), only.words);
         }
       });
     }

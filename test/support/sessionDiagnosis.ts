@@ -21,7 +21,7 @@ interface Expected {
   readonly certainty: Certainty;
   readonly outcome: SessionOutcome;
   readonly words: RegExp;
-  /** Must match the text of one of its lines. */
+  /** Must match the text of one of its evidence lines. */
   readonly evidence: RegExp;
   readonly fix?: RegExp;
 }
@@ -29,12 +29,12 @@ interface Expected {
 /** Checks that the rule `id` gives the cause of a disruption. */
 export async function checkDiagnosisOfSession(id: string, files: Files, expected: Expected): Promise<void> {
   const { disruptions = [] } = await explainSession(files);
-  const found = disruptions.find(({ cause }) => cause.id === id);
+  const disruption = disruptions.find(({ cause }) => cause.id === id);
   assert.ok(
-    found,
+    disruption,
     `No ${id}, but: ${disruptions.map(({ cause, words }) => `${cause.id}: ${words}`).join('\n')}`,
   );
-  const { cause, outcome, words, lines } = found;
+  const { cause, outcome, words, lines } = disruption;
   assert.deepEqual([cause.certainty, outcome], [expected.certainty, expected.outcome]);
   assert.match(words, expected.words);
   if (cause.certainty !== 'proven') assert.match(words, /probably|possibly|unknown/);

@@ -4,14 +4,14 @@ import { ServerLog } from './ensemble.ts';
 export const BOOT_8 = Date.parse('2023-10-20T05:11:02.319+08:00');
 export const BOOT_9 = Date.parse('2023-10-01T00:00:00.000+08:00');
 
-/** Builds the id of a session from the role that began at a time on 2023-10-24, such as `10:30:05.230`. */
-export function sessionId(myid: number, boot: number, began: string, counter = 0): string {
-  const stamp = BigInt(Date.parse(`2023-10-24T${began}+08:00`) - boot);
-  return `0x${((BigInt(myid) << 56n) | (stamp << 16n) | BigInt(counter)).toString(16)}`;
+/** Builds a session id for a server whose role began at a time on 2023-10-24, such as `10:30:05.230`. */
+export function sessionId(myid: number, boot: number, roleStart: string, counter = 0): string {
+  const uptime = BigInt(Date.parse(`2023-10-24T${roleStart}+08:00`) - boot);
+  return `0x${((BigInt(myid) << 56n) | (uptime << 16n) | BigInt(counter)).toString(16)}`;
 }
 
 export const ids = {
-  /** The first session of server 8, where its client closes it. */
+  /** The first session of server 8. Its client closes it on that server. */
   closed: sessionId(8, BOOT_8, '10:30:05.230'),
   /** Moves from server 8 to server 9, which expires it as the legitimate leader. */
   expired: sessionId(8, BOOT_8, '10:30:05.230', 1),

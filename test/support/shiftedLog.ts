@@ -14,15 +14,15 @@ export interface SimulatedClock {
 export function shiftTimestamps(text: string, { aheadMs = 0, zone }: SimulatedClock, offset = 8): string {
   return text.replace(
     /^(\[?)(\d{4}-\d\d-\d\d)([ T])(\d\d:\d\d:\d\d)([,.])(\d{3})(?:([+-])(\d\d)(\d\d))?/gm,
-    (_all, bracket: string, day, between, time, comma, ms, sign: string | undefined) => {
+    (_all, bracket: string, day, separator, time, comma, ms, sign: string | undefined) => {
       const instant = Date.parse(`${day}T${time}.${ms}Z`) - offset * 3_600_000;
       const wallTime = instant + (typeof aheadMs === 'number' ? aheadMs : aheadMs(instant));
       const minutes = zone === undefined ? offset * 60 : offsetMinutes(zone, wallTime);
       const [date, clock] = new Date(wallTime + minutes * 60_000).toISOString().slice(0, -1).split('T');
       const [seconds, thousandths] = clock!.split('.');
       const hours = String(Math.abs(minutes) / 60).padStart(2, '0');
-      const written = sign === undefined ? '' : `${minutes < 0 ? '-' : '+'}${hours}00`;
-      return `${bracket}${date}${between}${seconds}${comma}${thousandths}${written}`;
+      const offsetText = sign === undefined ? '' : `${minutes < 0 ? '-' : '+'}${hours}00`;
+      return `${bracket}${date}${separator}${seconds}${comma}${thousandths}${offsetText}`;
     },
   );
 }

@@ -1,16 +1,16 @@
 import { type Profiler, Session } from 'node:inspector';
 import { analyse } from 'scslre';
 
-/* eslint-disable @typescript-eslint/unbound-method -- each is called with what it is a method of */
+/* eslint-disable @typescript-eslint/unbound-method -- each method is called with an explicit `this` */
 
 /* Measures work in steps instead of time, so that the result is the same on every machine, however busy. */
 
 /** Every regular expression that `work` runs. */
 export function expressionsIn(work: () => unknown): RegExp[] {
-  const found = new Set<RegExp>();
+  const expressions = new Set<RegExp>();
   const { exec } = RegExp.prototype;
   RegExp.prototype.exec = function (this: RegExp, text: string): RegExpExecArray | null {
-    found.add(this);
+    expressions.add(this);
     return exec.call(this, text);
   };
   try {
@@ -18,7 +18,7 @@ export function expressionsIn(work: () => unknown): RegExp[] {
   } finally {
     RegExp.prototype.exec = exec;
   }
-  return [...new Map([...found].map((expression) => [expression.source, expression])).values()];
+  return [...new Map([...expressions].map((expression) => [expression.source, expression])).values()];
 }
 
 /** The pattern with which `@vscode/l10n` fills in our own texts, which are short. */
@@ -31,14 +31,14 @@ export function isSlow({ source, flags }: RegExp): boolean {
 }
 
 /** Counts the characters that `work` scans for each search string. */
-function searchesOf(work: () => unknown): Map<string, number> {
+function countSearches(work: () => unknown): Map<string, number> {
   const searched = new Map<string, number>();
   const { indexOf, includes } = String.prototype;
   const find = (text: string, word: string, from: number): number => {
-    const place = indexOf.call(text, word, from);
+    const index = indexOf.call(text, word, from);
     const name = `a search for ${word}`;
-    searched.set(name, (searched.get(name) ?? 0) + (place < 0 ? text.length : place) - from);
-    return place;
+    searched.set(name, (searched.get(name) ?? 0) + (index < 0 ? text.length : index) - from);
+    return index;
   };
   String.prototype.indexOf = function (this: string, word: string, from = 0): number {
     return find(this, word, from);
@@ -71,10 +71,10 @@ export function countSteps(work: () => unknown): Map<string, number> {
   }
   // Discard the counts of earlier code.
   session.post('Profiler.takePreciseCoverage');
-  const steps = searchesOf(work);
-  let taken: Profiler.TakePreciseCoverageReturnType | undefined;
-  session.post('Profiler.takePreciseCoverage', (_, coverage) => (taken = coverage));
-  for (const { url, functions } of taken?.result ?? []) {
+  const steps = countSearches(work);
+  let coverageResult: Profiler.TakePreciseCoverageReturnType | undefined;
+  session.post('Profiler.takePreciseCoverage', (_, coverage) => (coverageResult = coverage));
+  for (const { url, functions } of coverageResult?.result ?? []) {
     for (const { functionName, ranges } of functions) {
       const sum = ranges.reduce((total, { count }) => total + count, 0);
       steps.set(`${functionName} at ${ranges[0]?.startOffset ?? 0} of ${url}`, sum);
@@ -98,8 +98,8 @@ export function findSuperlinear(
 ): string[] {
   let growing: string[] | undefined;
   for (const length of lengths) {
-    const here = growingAt(length, work, count);
-    growing = growing?.filter((name) => here.includes(name)) ?? here;
+    const growingHere = growingAt(length, work, count);
+    growing = growing?.filter((name) => growingHere.includes(name)) ?? growingHere;
     if (growing.length === 0) break;
   }
   return growing ?? [];

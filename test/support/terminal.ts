@@ -24,17 +24,22 @@ let lastCommand: Promise<unknown> = Promise.resolve();
 
 /** Runs `log-lens` in this process, one command at a time. With `input`, it runs in a separate process. */
 export function lens(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
-  if (options.input !== undefined) return spawned(process.execPath, [bundle('cli.js'), ...args], options);
-  const result = lastCommand.then(() => runHere(args, options.cwd));
+  if (options.input !== undefined)
+    return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options);
+  const result = lastCommand.then(() => runInProcess(args, options.cwd));
   lastCommand = result.catch(() => undefined);
   return result;
 }
 
 /** Runs a shell command line in which `log_lens` starts the command in a separate process. */
 export const shell = (line: string, options: CommandOptions = {}): Promise<CommandResult> =>
-  spawned('sh', ['-c', `log_lens() { "${process.execPath}" "${bundle('cli.js')}" "$@"; }; ${line}`], options);
+  spawnCommand(
+    'sh',
+    ['-c', `log_lens() { "${process.execPath}" "${bundle('cli.js')}" "$@"; }; ${line}`],
+    options,
+  );
 
-async function runHere(args: readonly string[], cwd = process.cwd()): Promise<CommandResult> {
+async function runInProcess(args: readonly string[], cwd = process.cwd()): Promise<CommandResult> {
   const [out, err]: [Buffer[], string[]] = [[], []];
   const before = process.cwd();
   const warnings = mock.method(process.stderr, 'write', (text: string) => Boolean(err.push(text)));
@@ -48,7 +53,7 @@ async function runHere(args: readonly string[], cwd = process.cwd()): Promise<Co
   }
 }
 
-function spawned(
+function spawnCommand(
   program: string,
   args: readonly string[],
   { cwd, input = '' }: CommandOptions,

@@ -31,18 +31,18 @@ export async function openEditor(
     ...(clientCommands === undefined ? {} : { clientCommands }),
   });
   for (const [name, text] of Object.entries(files)) await client.open(folder.uri(name), text);
-  const at = (name: string, line: number, word: string) => {
+  const positionOf = (name: string, line: number, word: string) => {
     const character = ((files[name] ?? '').split('\n')[line] ?? '').indexOf(word);
     assert.ok(character >= 0, `${word} on line ${line} of ${name}`);
     return { textDocument: { uri: folder.uri(name) }, position: { line, character: character + 1 } };
   };
-  const named = (places: readonly Location[]): string[] =>
-    places.map(({ uri, range }) => `${uri.slice(folder.uri().length + 1)}:${range.start.line}`);
+  const describeLocations = (locations: readonly Location[]): string[] =>
+    locations.map(({ uri, range }) => `${uri.slice(folder.uri().length + 1)}:${range.start.line}`);
   return {
     client,
     folder,
     async hover(name, line, word) {
-      const { position } = at(name, line, word);
+      const { position } = positionOf(name, line, word);
       for (let tries = 0; ; tries++) {
         const text = (await client.hover(folder.uri(name), line, position.character)) ?? '';
         const lines = visibleLines(text).join('\n');
@@ -51,12 +51,14 @@ export async function openEditor(
       }
     },
     async references(name, line, word) {
-      const params = { ...at(name, line, word), context: { includeDeclaration: true } };
-      const found = await client.connection.sendRequest<Location[]>('textDocument/references', params);
-      return [...new Set(named(found))].sort();
+      const params = { ...positionOf(name, line, word), context: { includeDeclaration: true } };
+      const references = await client.connection.sendRequest<Location[]>('textDocument/references', params);
+      return [...new Set(describeLocations(references))].sort();
     },
     async definition(name, line, word) {
-      return named(await client.connection.sendRequest('textDocument/definition', at(name, line, word)));
+      return describeLocations(
+        await client.connection.sendRequest('textDocument/definition', positionOf(name, line, word)),
+      );
     },
   };
 }

@@ -9,7 +9,7 @@ import { adler32 } from '../../server/src/transactions/adler32.ts';
 export function transactionLog(text: string, padding = 0): Buffer {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return Buffer.concat([
-    fileHead('ZKLG', 0n),
+    fileHeader('ZKLG', 0n),
     ...lines.map((line) => entry(line.trim())),
     Buffer.alloc(padding),
   ]);
@@ -22,10 +22,11 @@ export function snapshot(text: string): Buffer {
     const [id = '', timeout = ''] = line.trim().split(' ');
     return Buffer.concat([long(BigInt(id)), int(Number(timeout))]);
   });
-  return Buffer.concat([fileHead('ZKSN', -1n), int(rows.length), ...rows, int(0)]);
+  return Buffer.concat([fileHeader('ZKSN', -1n), int(rows.length), ...rows, int(0)]);
 }
 
-const fileHead = (magic: string, id: bigint): Buffer => Buffer.concat([Buffer.from(magic), int(2), long(id)]);
+const fileHeader = (magic: string, id: bigint): Buffer =>
+  Buffer.concat([Buffer.from(magic), int(2), long(id)]);
 
 /** Encodes a transaction, with its checksum and length before it and its end marker after it. */
 export function entry(line: string): Buffer {

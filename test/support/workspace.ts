@@ -39,8 +39,8 @@ export function correlateAt(
   folder: Pick<LogFolder, 'uri'>,
   name: string,
   line: number,
-  more: Partial<CorrelateParams> = {},
+  overrides: Partial<CorrelateParams> = {},
   workspace = createWorkspace(folder),
 ): Promise<Correlation> {
-  return correlateIn(workspace, { uri: folder.uri(name), line, provisional: false, ...more });
+  return correlateIn(workspace, { uri: folder.uri(name), line, provisional: false, ...overrides });
 }

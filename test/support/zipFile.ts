@@ -22,8 +22,8 @@ export interface ZipMember {
 export function zipFile(members: readonly ZipMember[], isLarge = false): Buffer {
   const bodies: Buffer[] = [];
   const directory: Buffer[] = [];
-  let at = 0;
-  let last = 0;
+  let offset = 0;
+  let previousOffset = 0;
   for (const {
     name,
     bytes,
@@ -33,57 +33,57 @@ export function zipFile(members: readonly ZipMember[], isLarge = false): Buffer 
     flags = 0,
     isShared,
   } of members) {
-    const packed = isStored ? bytes : deflateRawSync(bytes);
-    const named = Buffer.from(name);
+    const compressed = isStored ? bytes : deflateRawSync(bytes);
+    const nameBytes = Buffer.from(name);
     const common = Buffer.alloc(26);
     common.writeUInt16LE(20, 0);
     common.writeUInt16LE(flags | (typeof name === 'string' ? 0x800 : 0), 2);
     common.writeUInt16LE(isStored ? 0 : 8, 4);
     common.writeUInt32LE(crc32(bytes), 10);
-    common.writeUInt32LE(packed.length, 14);
+    common.writeUInt32LE(compressed.length, 14);
     common.writeUInt32LE(declaredSize ?? bytes.length, 18);
-    common.writeUInt16LE(named.length, 22);
-    const start = isShared ? last : at;
+    common.writeUInt16LE(nameBytes.length, 22);
+    const start = isShared ? previousOffset : offset;
     if (!isShared) {
-      const body = Buffer.concat([Buffer.from('PK\x03\x04', 'latin1'), common, named, packed]);
+      const body = Buffer.concat([Buffer.from('PK\x03\x04', 'latin1'), common, nameBytes, compressed]);
       bodies.push(body);
-      last = at;
-      at += body.length;
+      previousOffset = offset;
+      offset += body.length;
     }
     const tail = Buffer.alloc(14);
     tail.writeUInt32LE((mode << 16) >>> 0, 6);
     tail.writeUInt32LE(start, 10);
     const madeBy = Buffer.from([20, 3]);
-    directory.push(Buffer.concat([Buffer.from('PK\x01\x02', 'latin1'), madeBy, common, tail, named]));
+    directory.push(Buffer.concat([Buffer.from('PK\x01\x02', 'latin1'), madeBy, common, tail, nameBytes]));
   }
-  const listed = Buffer.concat(directory);
+  const directoryBytes = Buffer.concat(directory);
   return Buffer.concat([
     ...bodies,
-    listed,
-    ...(isLarge ? [end64(members.length, listed.length, at)] : []),
-    end(members.length, listed.length, at),
+    directoryBytes,
+    ...(isLarge ? [zip64EndRecord(members.length, directoryBytes.length, offset)] : []),
+    endRecord(members.length, directoryBytes.length, offset),
   ]);
 }
 
-function end(count: number, size: number, at: number): Buffer {
+function endRecord(count: number, size: number, offset: number): Buffer {
   const bytes = Buffer.alloc(22);
   bytes.write('PK\x05\x06', 0, 'latin1');
   bytes.writeUInt16LE(Math.min(count, 0xffff), 8);
   bytes.writeUInt16LE(Math.min(count, 0xffff), 10);
   bytes.writeUInt32LE(size, 12);
-  bytes.writeUInt32LE(at, 16);
+  bytes.writeUInt32LE(offset, 16);
   return bytes;
 }
 
-function end64(count: number, size: number, at: number): Buffer {
+function zip64EndRecord(count: number, size: number, offset: number): Buffer {
   const bytes = Buffer.alloc(76);
   bytes.write('PK\x06\x06', 0, 'latin1');
   bytes.writeBigUInt64LE(44n, 4);
   bytes.writeBigUInt64LE(BigInt(count), 24);
   bytes.writeBigUInt64LE(BigInt(count), 32);
   bytes.writeBigUInt64LE(BigInt(size), 40);
-  bytes.writeBigUInt64LE(BigInt(at), 48);
+  bytes.writeBigUInt64LE(BigInt(offset), 48);
   bytes.write('PK\x06\x07', 56, 'latin1');
-  bytes.writeBigUInt64LE(BigInt(at + size), 64);
+  bytes.writeBigUInt64LE(BigInt(offset + size), 64);
   return bytes;
 }

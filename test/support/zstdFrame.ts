@@ -21,23 +21,23 @@ export function zstdFrame(
   { exponent = 13, checksum, repeated = 0 }: FrameOptions = {},
 ): Buffer {
   const parts: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x04, exponent << 3)];
-  const sum = new Checksum();
+  const hash = new Checksum();
   const block = (type: number, size: number, bytes: Uint8Array, isLast: boolean): void => {
-    const head = (size << 3) | (type << 1) | Number(isLast);
-    parts.push(Uint8Array.of(head & 255, (head >> 8) & 255, head >> 16), bytes);
+    const header = (size << 3) | (type << 1) | Number(isLast);
+    parts.push(Uint8Array.of(header & 255, (header >> 8) & 255, header >> 16), bytes);
   };
   for (let at = 0; at < data.length; at += MAX_BLOCK_BYTES) {
     const bytes = data.subarray(at, at + MAX_BLOCK_BYTES);
     block(0, bytes.length, bytes, false);
-    sum.add(bytes);
+    hash.add(bytes);
   }
-  const same = new Uint8Array(MAX_BLOCK_BYTES).fill(0x78);
+  const run = new Uint8Array(MAX_BLOCK_BYTES).fill(0x78);
   for (let left = repeated; left > 0; left -= MAX_BLOCK_BYTES) {
-    block(1, Math.min(left, MAX_BLOCK_BYTES), same.subarray(0, 1), false);
-    sum.add(same.subarray(0, left));
+    block(1, Math.min(left, MAX_BLOCK_BYTES), run.subarray(0, 1), false);
+    hash.add(run.subarray(0, left));
   }
   block(0, 0, new Uint8Array(), true);
   const end = Buffer.alloc(4);
-  end.writeUInt32LE(checksum ?? sum.low);
+  end.writeUInt32LE(checksum ?? hash.low);
   return Buffer.concat([...parts, end]);
 }
