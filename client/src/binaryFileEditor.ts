@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { BUNDLE_SCHEME, bundleOf, bundleUri, visibleText } from '#protocol';
+import { BUNDLE_SCHEME, parseBundleUri, bundleUri, visibleText } from '#protocol';
 import { isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
 import type { Slices } from './slices.ts';
@@ -116,7 +116,7 @@ const COMPRESSED_BINARY =
 function uriToDecode(uri: vscode.Uri): string {
   const name = COMPRESSED_BINARY.exec(uri.path)?.[1];
   if (name === undefined) return uri.toString();
-  const { file, inside } = bundleOf(uri.toString()) ?? { file: uri.toString(), inside: [] };
+  const { file, inside } = parseBundleUri(uri.toString()) ?? { file: uri.toString(), inside: [] };
   return bundleUri({ file, inside: [...inside, name] });
 }
 

@@ -1,5 +1,11 @@
 import * as vscode from 'vscode';
-import { awaitedUris, type Correlation, LOGS_IN_PART, type MemberAt, type Settled } from '#protocol';
+import {
+  awaitedUris,
+  type Correlation,
+  LOGS_PER_PARTIAL_RESULT,
+  type MemberAt,
+  type SettledParams,
+} from '#protocol';
 import type { Correlations, CurrentCorrelation } from './correlations.ts';
 import type { ServerProcess } from './languageClient.ts';
 import { requestCorrelationSilently, requestMembers } from './serverRequests.ts';
@@ -28,7 +34,7 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
 function requestUpdate(
   server: ServerProcess,
   { answer, params }: CurrentCorrelation,
-  { uris, clocks, members }: Settled,
+  { uris, clocks, members }: SettledParams,
 ): Promise<Correlation | null | undefined> | undefined {
   if (clocks) return involvesAny(answer, uris) ? requestCorrelationSilently(server, params) : undefined;
   const wasRead = awaitedUris(answer).some((uri) => uris.includes(uri));
@@ -46,7 +52,7 @@ const requestServers = (
   server: ServerProcess,
   { answer, params }: Pick<CurrentCorrelation, 'answer' | 'params'>,
 ): Promise<Correlation | null> =>
-  answer.logs.length > LOGS_IN_PART
+  answer.logs.length > LOGS_PER_PARTIAL_RESULT
     ? requestCorrelationSilently(server, { ...params, provisional: false })
     : requestMembers(server, answer);
 

@@ -14,7 +14,7 @@ import {
   TextDocumentSyncKind,
   TransportKind,
 } from 'vscode-languageclient/node';
-import { type InitializationOptions, notifications, type Settled } from '#protocol';
+import { type InitializationOptions, notifications, type SettledParams } from '#protocol';
 import { COPY_FILTER, COPY_TEXT, CORRELATE, FIND_REFERENCES, SESSION_HISTORY } from './commands/ids.ts';
 import { hasKnownKeywords, hasLogLines, quotesLogs } from './contentChecks.ts';
 
@@ -71,7 +71,7 @@ export const isServerCrashError = (error: unknown): boolean =>
 export class ServerProcess implements vscode.Disposable {
   readonly #context: vscode.ExtensionContext;
   readonly #log: vscode.LogOutputChannel;
-  readonly #learnedMore = new vscode.EventEmitter<Settled>();
+  readonly #learnedMore = new vscode.EventEmitter<SettledParams>();
   /** Fires when the server has new information that may improve an earlier answer. */
   readonly onDidLearnMore = this.#learnedMore.event;
   readonly #restarted = new vscode.EventEmitter<void>();
@@ -122,7 +122,7 @@ export class ServerProcess implements vscode.Disposable {
 
   async #start(): Promise<LanguageClient> {
     const client = await start(this.#context, this.#log, this.#extraDocuments, () => this.#onCrash());
-    client.onNotification(notifications.settled, (settled: Settled) => this.#learnedMore.fire(settled));
+    client.onNotification(notifications.settled, (settled: SettledParams) => this.#learnedMore.fire(settled));
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Running) this.#restarted.fire();
     });

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { BUNDLE_SCHEME, notifications, type OpenTabs, SLICE_SCHEME, sourceOf } from '#protocol';
+import { BUNDLE_SCHEME, notifications, type OpenTabs, SLICE_SCHEME, sourceUriOf } from '#protocol';
 import { isHandledLog, type ServerProcess } from './languageClient.ts';
 
 const SCHEMES = new Set(['file', 'untitled', SLICE_SCHEME, BUNDLE_SCHEME]);
@@ -19,7 +19,7 @@ export function filesInTabs(): string[] {
         : [],
     )
     .filter(({ scheme }) => SCHEMES.has(scheme))
-    .map((uri) => vscode.Uri.parse(sourceOf(uri.toString())).toString());
+    .map((uri) => vscode.Uri.parse(sourceUriOf(uri.toString())).toString());
   return [...new Set(uris)];
 }
 

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { SLICE_SCHEME, sliceOf } from '#protocol';
+import { SLICE_SCHEME, parseSliceUri } from '#protocol';
 import { type FileReader, serveReadOnly } from './readOnlyFiles.ts';
 import type { Slices } from './slices.ts';
 
@@ -12,7 +12,7 @@ export function serveSlices(slices: Slices): vscode.Disposable {
   // A slice never changes. A note above it reports changes to its log.
   const files: FileReader = {
     stat: (uri) => {
-      const slice = sliceOf(uri.toString());
+      const slice = parseSliceUri(uri.toString());
       if (!slice) throw vscode.FileSystemError.FileNotFound(uri);
       return {
         type: vscode.FileType.File,

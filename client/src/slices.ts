@@ -2,12 +2,12 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   requests,
-  type Showing,
-  type ShowingParams,
+  type LogDisplayInfo,
+  type LogDisplayInfoParams,
   type Slice,
   SLICE_SCHEME,
   type SliceAnswer,
-  sliceOf,
+  parseSliceUri,
   type SliceParams,
   type SliceState,
   type SliceStateParams,
@@ -126,10 +126,10 @@ export class Slices implements vscode.Disposable {
   }
 
   /** Asks the server for a log's size, and whether it is text. */
-  async requestLogInfo(uri: vscode.Uri): Promise<Showing> {
+  async requestLogInfo(uri: vscode.Uri): Promise<LogDisplayInfo> {
     const client = await this.#server.client();
-    const params: ShowingParams = { uri: uri.toString() };
-    return client.sendRequest<Showing>(requests.showing, params);
+    const params: LogDisplayInfoParams = { uri: uri.toString() };
+    return client.sendRequest<LogDisplayInfo>(requests.showing, params);
   }
 
   /**
@@ -175,10 +175,10 @@ export class Slices implements vscode.Disposable {
 
   /** Finds the line that starts at a byte offset, which may scan the log. Rejects if the user cancels. */
   async #lineAt(uri: vscode.Uri, byte: number): Promise<number> {
-    const params: ShowingParams = { uri: uri.toString(), byte };
+    const params: LogDisplayInfoParams = { uri: uri.toString(), byte };
     const answer = await withProgress(t('Reading the log…'), async (token) => {
       const client = await this.#server.client();
-      return client.sendRequest<Showing>(requests.showing, params, token);
+      return client.sendRequest<LogDisplayInfo>(requests.showing, params, token);
     });
     if (answer?.line === undefined) throw new vscode.CancellationError();
     return answer.line;
@@ -189,7 +189,7 @@ const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfig
 
 /** Translates a line of a document, which may be a slice, to the line of its log. */
 export function locationInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri; line: number } {
-  const slice = sliceOf(uri.toString());
+  const slice = parseSliceUri(uri.toString());
   if (!slice) return { uri, line };
   const last = Math.max(slice.fromLine, slice.toLine - 1);
   return { uri: vscode.Uri.parse(slice.source), line: Math.min(slice.fromLine + line, last) };
@@ -199,7 +199,7 @@ export function locationInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri;
  * Returns the log line at which a document starts: 0 unless it is a slice. Undefined if it shows another log.
  */
 export function firstLineShown(document: vscode.Uri, log: string): number | undefined {
-  const slice = sliceOf(document.toString());
+  const slice = parseSliceUri(document.toString());
   const shownLog = slice ? vscode.Uri.parse(slice.source) : document;
   return shownLog.toString() === vscode.Uri.parse(log).toString() ? (slice?.fromLine ?? 0) : undefined;
 }
@@ -215,7 +215,7 @@ function tabsOf(
   log: vscode.Uri,
 ): { uri: vscode.Uri; viewColumn: vscode.ViewColumn; slice: Slice | undefined }[] {
   return textTabs()
-    .map((tab) => ({ ...tab, slice: sliceOf(tab.uri.toString()) }))
+    .map((tab) => ({ ...tab, slice: parseSliceUri(tab.uri.toString()) }))
     .filter(({ uri, slice }) => (slice ? vscode.Uri.parse(slice.source) : uri).toString() === log.toString());
 }
 

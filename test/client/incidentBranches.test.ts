@@ -15,7 +15,7 @@ import {
 import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
 import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { targetOf } from '../../server/src/protocol/page.ts';
+import { pageTargetOf } from '../../server/src/protocol/page.ts';
 import { inChinese } from '../support/inChinese.ts';
 
 const at = (time: string): number => Date.parse(`2023-10-25T${time}+08:00`);
@@ -238,14 +238,14 @@ describe('the page', () => {
   const earlier = { ...pause, from: pause.from - 60_000 };
 
   it('keeps its incident when the list changes, and has none if that is gone', () => {
-    assert.deepEqual(subjectOf(targetOf(pause), { ...answer, incidents: [earlier, pause] }), {
+    assert.deepEqual(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] }), {
       incident: pause,
     });
-    assert.equal(subjectOf(targetOf(pause), { ...answer, incidents: [earlier] }), undefined);
+    assert.equal(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier] }), undefined);
   });
 
   it('links to the summary and to its neighbours', () => {
-    const bar = pageBar(targetOf(pause), { ...answer, incidents: [earlier, pause] });
+    const bar = pageBar(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] });
     assert.deepEqual(
       [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, words]) => words),
       ['Summary', '‹', 'Timeline', 'Correlate', 'Copy'],

@@ -19,7 +19,7 @@ import {
   requests,
   type SearchPastAnswer,
   type SearchPastParams,
-  type Showing,
+  type LogDisplayInfo,
   type SliceAnswer,
   type SliceParams,
   type SliceState,
@@ -569,14 +569,17 @@ describe('an editor can request', () => {
     folder.write('notes.txt', 'nothing\n');
     const client = await editorWith({ folders: [folder] });
     const uri = folder.uri('node1/zookeeper.log');
-    const showing: Showing = await client.connection.sendRequest(requests.showing, { uri });
+    const showing: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri });
     assert.deepEqual(showing, { bytes: LARGE.length, isText: true });
     for (const line of [0, 1, 9_000, LINES.length - 1]) {
       const byte = LINES.slice(0, line).reduce((sum, text) => sum + text.length + 1, 0);
-      const found: Showing = await client.connection.sendRequest(requests.showing, { uri, byte });
+      const found: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri, byte });
       assert.equal(found.line, line);
     }
-    const past: Showing = await client.connection.sendRequest(requests.showing, { uri, byte: LARGE.length });
+    const past: LogDisplayInfo = await client.connection.sendRequest(requests.showing, {
+      uri,
+      byte: LARGE.length,
+    });
     assert.equal(past.line, undefined);
     const named: NamedLog[] = await client.connection.sendRequest(requests.logs, {});
     assert.deepEqual(

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import type { Settled } from '../../server/src/protocol/methods.ts';
+import type { SettledParams } from '../../server/src/protocol/methods.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { shiftTimestamps } from '../support/shiftedLog.ts';
@@ -32,7 +32,10 @@ function clocksSettled({ connection }: Awaited<ReturnType<typeof connectClient>>
   // The server's own timer does not keep the process alive.
   const alive = setInterval(() => undefined, 1_000);
   return new Promise((resolve) =>
-    connection.onNotification('logLens/settled', (settled: Settled) => settled.clocks && resolve(settled)),
+    connection.onNotification(
+      'logLens/settled',
+      (settled: SettledParams) => settled.clocks && resolve(settled),
+    ),
   ).finally(() => clearInterval(alive));
 }
 

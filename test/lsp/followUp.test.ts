@@ -6,7 +6,12 @@ import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import { Background } from '../../server/src/lsp/background.ts';
 import { FollowUp } from '../../server/src/lsp/followUp.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
-import { awaitedUris, requests, type Settled, type Showing } from '../../server/src/protocol/index.ts';
+import {
+  awaitedUris,
+  requests,
+  type SettledParams,
+  type LogDisplayInfo,
+} from '../../server/src/protocol/index.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import type { Connection } from 'vscode-languageserver/node';
 import { generateLog } from '../reading/generatedLog.ts';
@@ -89,7 +94,7 @@ describe('a large log that was never read', () => {
     assert.deepEqual(read && texts(read), texts(probed));
     assert.ok(probed.hits.length > 1);
     for (const [at, { byteOffset: byte }] of probed.hits.entries()) {
-      const { line } = await client.connection.sendRequest<Showing>(requests.showing, { uri, byte });
+      const { line } = await client.connection.sendRequest<LogDisplayInfo>(requests.showing, { uri, byte });
       assert.equal(line, read?.hits[at]?.line);
     }
     client.dispose();
@@ -104,7 +109,7 @@ describe('a large log that was never read', () => {
     const answer = await answerOf(snapshot, argument);
     assert.equal(answer.logs[0]?.provisional, true);
     const notified: unknown[] = [];
-    const sendNotification = (_method: string, settled: Settled): Promise<void> =>
+    const sendNotification = (_method: string, settled: SettledParams): Promise<void> =>
       Promise.resolve(void notified.push(settled.uris));
     const connection = { sendNotification } as unknown as Connection;
     const followUp = new FollowUp(connection, new Background());
@@ -151,8 +156,8 @@ describe('the incidents of the cluster', () => {
     const workspace = new Workspace({ unsaved: () => undefined });
     workspace.folders = [folder.uri('')];
     const snapshot = await workspace.snapshot();
-    const notified: Settled[] = [];
-    const sendNotification = (_method: string, settled: Settled): Promise<void> =>
+    const notified: SettledParams[] = [];
+    const sendNotification = (_method: string, settled: SettledParams): Promise<void> =>
       Promise.resolve(void notified.push(settled));
     const followUp = new FollowUp({ sendNotification } as unknown as Connection, new Background());
     await findIncidents(snapshot);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
-import { type Correlation, type LogHits, LOGS_IN_PART } from '../../server/src/protocol/index.ts';
+import { type Correlation, type LogHits, LOGS_PER_PARTIAL_RESULT } from '../../server/src/protocol/index.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
@@ -8,7 +8,10 @@ import { type Client, connectClient } from '../support/lspClient.ts';
 const TEXT = zookeeperLine('10:32:31,100', 'LOOKING');
 
 describe('a correlation among hundreds of logs', () => {
-  const names = Array.from({ length: LOGS_IN_PART + 3 }, (_, at) => `zk-${at % 5}/zookeeper.log.${at}`);
+  const names = Array.from(
+    { length: LOGS_PER_PARTIAL_RESULT + 3 },
+    (_, at) => `zk-${at % 5}/zookeeper.log.${at}`,
+  );
   const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, TEXT])));
   const question = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
   let client: Client;
@@ -39,7 +42,7 @@ describe('a correlation among hundreds of logs', () => {
     assert.deepEqual(whole.parts, []);
     assert.deepEqual(
       [...parts, answer.logs].map(({ length }) => length),
-      [LOGS_IN_PART, 2, 0],
+      [LOGS_PER_PARTIAL_RESULT, 2, 0],
     );
     assert.deepEqual({ ...answer, logs: parts.flat() }, whole.answer);
   });

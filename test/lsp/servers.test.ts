@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { CursorAnswer } from '../../server/src/protocol/cursor.ts';
 import { memberLabel, type OwnersAnswer } from '../../server/src/protocol/member.ts';
-import type { InventoryAnswer, Settled } from '../../server/src/protocol/methods.ts';
+import type { InventoryAnswer, SettledParams } from '../../server/src/protocol/methods.ts';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -14,11 +14,11 @@ const PIVOT = 'node9/zookeeper.log';
 const GOODBYE = incident[PIVOT].split('\n').findIndex((line) => line.includes('GOODBYE'));
 const settings = { zones: { '*': '+08:00' } };
 
-const known = (client: Client): Promise<Settled> =>
+const known = (client: Client): Promise<SettledParams> =>
   new Promise((resolve) => {
     // Background work alone does not keep the process alive.
     const waiting = setInterval(() => undefined, 1_000);
-    client.connection.onNotification('logLens/settled', (settled: Settled) => {
+    client.connection.onNotification('logLens/settled', (settled: SettledParams) => {
       if (!settled.members) return;
       clearInterval(waiting);
       resolve(settled);

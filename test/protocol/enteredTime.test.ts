@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { readEnteredTime, type LogTimes } from '../../server/src/protocol/enteredTime.ts';
+import { parseEnteredTime, type LogTimes } from '../../server/src/protocol/enteredTime.ts';
 
 const at = (time: string): number => Date.parse(`${time}+08:00`);
 const here: LogTimes = {
@@ -10,7 +10,7 @@ const here: LogTimes = {
 const same = { name: 'Asia/Shanghai', reason: 'used by all logs', assumed: false };
 
 function read(entered: string, zone: typeof same | null = null, times = here): string {
-  const answer = readEnteredTime(entered, zone, times);
+  const answer = parseEnteredTime(entered, zone, times);
   return 'time' in answer ? answer.time : answer.problem;
 }
 

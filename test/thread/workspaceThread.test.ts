@@ -10,7 +10,7 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { MANY_FILES } from '../../server/src/files/discover.ts';
-import type { Correlation, LogHits, Settled } from '../../server/src/protocol/index.ts';
+import type { Correlation, LogHits, SettledParams } from '../../server/src/protocol/index.ts';
 import { bundle } from '../support/bundles.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
@@ -85,9 +85,9 @@ describe('the workspace thread', () => {
   it('notifies the editor of what it finds after an answer', async (context) => {
     const client = await opened(bundle('server.js'));
     context.after(() => client.dispose());
-    const notified = new Promise<Settled>((resolve) =>
+    const notified = new Promise<SettledParams>((resolve) =>
       // On a busy machine, the notification that a log was read may come first.
-      client.connection.onNotification('logLens/settled', (settled: Settled) => {
+      client.connection.onNotification('logLens/settled', (settled: SettledParams) => {
         if (settled.members) resolve(settled);
       }),
     );

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { Location } from 'vscode-languageserver/node';
 import { session } from '../../server/src/features/sessions/session.ts';
-import { sourceOf } from '../../server/src/protocol/documentUris.ts';
+import { sourceUriOf } from '../../server/src/protocol/documentUris.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -81,7 +81,7 @@ describe('references', () => {
     });
     const own = found.filter(({ uri }) => uri.startsWith('log-lens-slice:'));
     assert.deepEqual(
-      own.map(({ uri, range }) => [sourceOf(uri), range.start.line, range.start.character]),
+      own.map(({ uri, range }) => [sourceUriOf(uri), range.start.line, range.start.character]),
       [0, 1].map((line) => [folder.uri('zk-1/version-2/log.100000001'), line, 33]),
     );
     const { text: shown } = await client.connection.sendRequest<{ text: string }>('logLens/slice', {

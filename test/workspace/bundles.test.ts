@@ -8,7 +8,7 @@ import { isLog } from '../../server/src/files/logFile.ts';
 import { logsInside } from '../../server/src/files/packed/bundleDiscovery.ts';
 import { Bundles } from '../../server/src/files/packed/bundles.ts';
 import { UnpackedStore, STORE_LIMITS } from '../../server/src/files/packed/unpackedStore.ts';
-import { bundleOf, bundleUri } from '../../server/src/protocol/documentUris.ts';
+import { parseBundleUri, bundleUri } from '../../server/src/protocol/documentUris.ts';
 import { BUNDLE_LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
@@ -28,13 +28,13 @@ async function listed(
 ): Promise<{ uris: string[]; notes: string[] }> {
   const inside = await logsInside(bundles, { named: [folder.uri(name)] });
   return {
-    uris: inside.uris.map((uri) => bundleOf(uri)?.inside.join('!/') ?? uri),
+    uris: inside.uris.map((uri) => parseBundleUri(uri)?.inside.join('!/') ?? uri),
     notes: [...inside.notes.map(({ words }) => words), ...inside.unusable.map(({ reason }) => reason)],
   };
 }
 
 async function textOf(uri: string, bundles = new Bundles()): Promise<string> {
-  const place = bundleOf(uri);
+  const place = parseBundleUri(uri);
   assert.ok(place);
   const volume = await bundles.contentOf(place);
   return volume.withSource(async ({ source }) => (await readAll(source)).toString());
@@ -54,8 +54,8 @@ describe('URIs of archive entries', () => {
   for (const place of places) {
     it(`round-trip ${place.file} and ${JSON.stringify(place.inside)}, also in another encoding`, () => {
       const uri = bundleUri(place);
-      assert.deepEqual(bundleOf(uri), place);
-      assert.equal(bundleUri(bundleOf(uri.replaceAll('%21', '!').replaceAll('%28', '('))!), uri);
+      assert.deepEqual(parseBundleUri(uri), place);
+      assert.equal(bundleUri(parseBundleUri(uri.replaceAll('%21', '!').replaceAll('%28', '('))!), uri);
     });
   }
 
@@ -66,7 +66,7 @@ describe('URIs of archive entries', () => {
       'log-lens-bundle:/c/a.zip',
       'log-lens-bundle:',
     ]) {
-      assert.equal(bundleOf(uri), undefined);
+      assert.equal(parseBundleUri(uri), undefined);
     }
   });
 });
@@ -165,7 +165,7 @@ describe('malicious archives', () => {
     folder.write('same.tar.gz', gzipSync(await tarball({ 'a.log': bytes(LOG), 'b.log': same })));
     const bundles = new Bundles();
     const words = `the uncompressed size exceeds 500 times the compressed size${EXTRACT_HINT}`;
-    const volume = await bundles.contentOf(bundleOf(folder.entryUri('same.gz', 'same'))!);
+    const volume = await bundles.contentOf(parseBundleUri(folder.entryUri('same.gz', 'same'))!);
     const [size, problem] = await volume.withSource((held) =>
       Promise.resolve([held.source.size, held.problem] as const),
     );
@@ -211,7 +211,7 @@ describe('malicious archives', () => {
     folder.write('large.gz', gzipSync(zookeeperLines(0, 20_000)));
     const log = await small.openLog(
       folder.entryUri('large.gz', 'large'),
-      bundleOf(folder.entryUri('large.gz', 'large'))!,
+      parseBundleUri(folder.entryUri('large.gz', 'large'))!,
       undefined,
     );
     assert.ok(isLog(log));
@@ -222,7 +222,7 @@ describe('malicious archives', () => {
   it('stops a zip entry at its declared size', async () => {
     const folder = new ArchiveFolder();
     folder.write('a.zip', zipFile([{ name: 'a.log', bytes: Buffer.alloc(50 << 20), declaredSize: 10 }]));
-    const volume = await new Bundles().contentOf(bundleOf(folder.entryUri('a.zip', 'a.log'))!);
+    const volume = await new Bundles().contentOf(parseBundleUri(folder.entryUri('a.zip', 'a.log'))!);
     const [size, problem] = await volume.withSource((held) =>
       Promise.resolve([held.source.size, held.problem] as const),
     );

@@ -6,7 +6,7 @@ import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { Bundles } from '../../server/src/files/packed/bundles.ts';
 import { UnpackedStore } from '../../server/src/files/packed/unpackedStore.ts';
 import { searchLog } from '../../server/src/files/searchLog.ts';
-import { bundleOf } from '../../server/src/protocol/documentUris.ts';
+import { parseBundleUri } from '../../server/src/protocol/documentUris.ts';
 import { ArchiveFolder, tarGz } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -69,7 +69,7 @@ describe('packet captures among logs', () => {
     folder.write('trace.pcap0.gz', gzipSync(FIRST));
     const store = new UnpackedStore();
     const uri = folder.entryUri('trace.pcap0.gz', 'trace.pcap0');
-    const log = await new Bundles(store).openLog(uri, bundleOf(uri)!, undefined);
+    const log = await new Bundles(store).openLog(uri, parseBundleUri(uri)!, undefined);
     assert.ok(isLog(log));
     assert.equal(log.compressed?.firstStamp, Date.UTC(2026, 11, 18, 0, 50, 9) + 109.123);
     assert.deepEqual(store.usage, { memory: 0, disk: 0 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { foldCopies, foldParts } from '../../server/src/protocol/foldParts.ts';
+import { foldCopies, foldRotatedFiles } from '../../server/src/protocol/foldLogs.ts';
 import { correlateAround } from '../support/checkAround.ts';
 
 /** Generates a rotated log on each of these servers, with one hour per part and the newest last. */
@@ -22,7 +22,7 @@ async function rows(text: string, time: string | undefined): Promise<string[]> {
   const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
   const { answer } = await correlateAround(text, { settings, ...(time === undefined ? {} : { time }) });
   const names = (uri: string): string => uri.split('/').slice(-2).join('/');
-  const folded = foldParts(answer.logs);
+  const folded = foldRotatedFiles(answer.logs);
   const shown = folded.flatMap((row) => ('parts' in row ? row.parts : [row]));
   assert.deepEqual(
     shown.map(({ uri }) => uri).sort(),

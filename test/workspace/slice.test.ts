@@ -5,7 +5,7 @@ import { cutAround, type SliceRange } from '../../server/src/files/slices/sliceC
 import { readSliceText } from '../../server/src/files/slices/sliceText.ts';
 import { viewThrough } from '../../server/src/files/slices/sliceView.ts';
 import { gc as gcFormat } from '../../server/src/formats/gc/index.ts';
-import { type Slice, sliceOf, sliceUri, sourceOf } from '../../server/src/protocol/documentUris.ts';
+import { type Slice, parseSliceUri, sliceUri, sourceUriOf } from '../../server/src/protocol/documentUris.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { datedDialect } from '../../server/src/workspace/dating/datedDialect.ts';
 import { dialect, generateLog, sourceOf as bytesOf } from '../reading/generatedLog.ts';
@@ -202,12 +202,12 @@ describe('the URI of a slice', () => {
       'file://host/share/gc.log',
     ]) {
       const uri = sliceUri({ source, ...slice }, '(line 2)');
-      assert.deepEqual(sliceOf(uri), { source, ...slice });
+      assert.deepEqual(parseSliceUri(uri), { source, ...slice });
       // VS Code encodes more characters in a query, some of them in lower case.
       const query = decodeURIComponent(uri.slice(uri.indexOf('?') + 1));
       const respelled = `${uri.slice(0, uri.indexOf('?'))}?${[...Buffer.from(query)].map((byte) => `%${byte.toString(16).padStart(2, '0')}`).join('')}`;
-      assert.deepEqual(sliceOf(respelled), { source, ...slice });
-      assert.equal(sourceOf(respelled), source);
+      assert.deepEqual(parseSliceUri(respelled), { source, ...slice });
+      assert.equal(sourceUriOf(respelled), source);
       assert.match(decodeURIComponent(new URL(uri).pathname), /\.log \(line 2\)$/);
     }
   });
@@ -221,9 +221,9 @@ describe('the URI of a slice', () => {
       good.replace('%22toByte%22%3A20', '%22toByte%22%3A2'),
       good.replace('%22source%22', '%22sauce%22'),
     ]) {
-      assert.equal(sliceOf(uri), undefined, uri);
-      assert.equal(sourceOf(uri), uri);
+      assert.equal(parseSliceUri(uri), undefined, uri);
+      assert.equal(sourceUriOf(uri), uri);
     }
-    assert.ok(sliceOf(good));
+    assert.ok(parseSliceUri(good));
   });
 });

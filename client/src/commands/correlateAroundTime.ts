@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { offsetText, readEnteredTime, requests, type ZoneOfLog } from '#protocol';
+import { offsetText, parseEnteredTime, requests, type LogTimeZone } from '#protocol';
 import type { Services } from '../services.ts';
 import { correlateAndPick } from './correlate.ts';
 
@@ -15,7 +15,7 @@ export async function correlateAroundTime(services: Services): Promise<void> {
 async function askForTime({ server, incidents }: Services): Promise<string | undefined> {
   const box = vscode.window.createInputBox();
   // Undefined until the server has answered, and null if the logs use several time zones.
-  let zone: ZoneOfLog | null | undefined;
+  let zone: LogTimeZone | null | undefined;
   box.title = t('Correlate Around a Time');
   const { zoneOffsetMinutes } = incidents.answer ?? {};
   box.prompt =
@@ -29,7 +29,7 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
   box.ignoreFocusOut = true;
   void server
     .client()
-    .then((client) => client.sendRequest<ZoneOfLog | null>(requests.zone, {}))
+    .then((client) => client.sendRequest<LogTimeZone | null>(requests.zone, {}))
     .then(
       (answer) => {
         zone = answer;
@@ -42,7 +42,7 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
     return await new Promise<string | undefined>((resolve) => {
       box.onDidChangeValue(() => (box.validationMessage = undefined));
       box.onDidAccept(() => {
-        const parsed = readEnteredTime(box.value, zone, incidents.answer ?? {});
+        const parsed = parseEnteredTime(box.value, zone, incidents.answer ?? {});
         if ('time' in parsed) resolve(parsed.time);
         else box.validationMessage = parsed.problem;
       });
@@ -54,7 +54,7 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
   }
 }
 
-const promptForZone = ({ name, assumed }: ZoneOfLog): string =>
+const promptForZone = ({ name, assumed }: LogTimeZone): string =>
   assumed
     ? t('Enter a date and time. The default time zone is {0}, which is also assumed for the logs.', name)
     : t('Enter a date and time. The default time zone is {0}, which all logs use.', name);

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type SliceAnswer, type SliceParams, type SlicePosition, sliceOf } from '#protocol';
+import { type SliceAnswer, type SliceParams, type SlicePosition, parseSliceUri } from '#protocol';
 import { locationOfHit } from '../correlations.ts';
 import { escapeLabel, escapeNotification, timeWithOffsetText } from '../labels.ts';
 import { isHandledLog } from '../languageClient.ts';
@@ -35,7 +35,7 @@ export async function stepSlice(
 ): Promise<void> {
   const uri = uriOf(argument);
   const slice = uri && services.slices.get(uri);
-  if (!uri || !sliceOf(uri.toString())) {
+  if (!uri || !parseSliceUri(uri.toString())) {
     void vscode.window.showInformationMessage(
       t('The active editor is not a log slice. Run "Open Around This Time" first.'),
     );
@@ -58,7 +58,7 @@ export async function showInWholeLog(
   argument: { readonly uri: string; readonly line?: number } | vscode.Uri | undefined,
 ): Promise<void> {
   const uri = uriOf(argument);
-  if (!uri || !sliceOf(uri.toString())) {
+  if (!uri || !parseSliceUri(uri.toString())) {
     void vscode.window.showInformationMessage(t('The active editor is not a log slice.'));
     return;
   }

@@ -1,6 +1,12 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type PastMatch, requests, type SearchPastAnswer, type SearchPastParams, sliceOf } from '#protocol';
+import {
+  type PastMatch,
+  requests,
+  type SearchPastAnswer,
+  type SearchPastParams,
+  parseSliceUri,
+} from '#protocol';
 import { escapeLabel, timeWithOffsetText } from '../labels.ts';
 import { isHandledLog } from '../languageClient.ts';
 import { openLine } from '../openAt.ts';
@@ -94,7 +100,7 @@ async function listMatches(
   // A search from a slice opens slices, and one from the log itself opens the log.
   const open = (line: number, options: OpenOptions): Promise<unknown> => {
     if (!source) return Promise.resolve();
-    return sliceOf(start.uri)
+    return parseSliceUri(start.uri)
       ? services.slices.showLine(source, line, options)
       : openLine(services.slices, { uri: source, line }, options);
   };

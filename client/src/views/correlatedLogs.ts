@@ -3,8 +3,8 @@ import * as vscode from 'vscode';
 import {
   type Correlation,
   displayText,
-  type FoldedParts,
-  foldParts,
+  type FoldedLogs,
+  foldRotatedFiles,
   formatDelta,
   type GcVerdict,
   type Highlight,
@@ -45,7 +45,7 @@ type CorrelationBranch =
       readonly logs: readonly LogHits[];
     }
   | { readonly kind: 'log'; readonly log: LogHits }
-  | { readonly kind: 'parts'; readonly folded: FoldedParts }
+  | { readonly kind: 'parts'; readonly folded: FoldedLogs }
   | { readonly kind: 'hit'; readonly log: LogHits; readonly hit: Hit }
   | { readonly kind: 'gc'; readonly verdict: GcVerdict }
   | { readonly kind: 'note'; readonly text: string }
@@ -112,7 +112,7 @@ function children(
 
 /** Returns a branch for each log, and one for all parts of a rotated log that have nothing at this time. */
 const logBranches = (logs: readonly LogHits[]): CorrelationBranch[] =>
-  foldParts(logs).map((entry) =>
+  foldRotatedFiles(logs).map((entry) =>
     'parts' in entry ? { kind: 'parts', folded: entry } : { kind: 'log', log: entry },
   );
 
@@ -266,7 +266,7 @@ function logItem(log: LogHits): vscode.TreeItem {
   return item;
 }
 
-function partsItem({ parts, words, key }: FoldedParts): vscode.TreeItem {
+function partsItem({ parts, words, key }: FoldedLogs): vscode.TreeItem {
   const item = new vscode.TreeItem(visibleText(words), vscode.TreeItemCollapsibleState.Collapsed);
   item.id = `parts of ${key}`;
   item.iconPath = new vscode.ThemeIcon('files');

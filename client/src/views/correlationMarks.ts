@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { formatDelta, sliceOf, visibleText } from '#protocol';
+import { formatDelta, parseSliceUri, visibleText } from '#protocol';
 import type { Correlations } from '../correlations.ts';
 import { fileAndLine } from '../labels.ts';
 import { firstLineShown } from '../slices.ts';
@@ -80,7 +80,7 @@ function marksIn(document: vscode.TextDocument, { current, isMarked: isShown }: 
   const { pivot, logs, incident, keyLines = [] } = current.answer;
   const isThisLog = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
-  const firstLine = sliceOf(document.uri.toString())?.fromLine ?? 0;
+  const firstLine = parseSliceUri(document.uri.toString())?.fromLine ?? 0;
   const add = (lineOfLog: number, endLineOfLog: number, label: string): void => {
     const [line, endLine] = [lineOfLog - firstLine, endLineOfLog - firstLine];
     const isMarked = marks.records.some(({ start }) => start.line === line);

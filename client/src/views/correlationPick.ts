@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type Correlation, type Incident, targetOf } from '#protocol';
+import { type Correlation, type Incident, pageTargetOf } from '#protocol';
 import { OPEN_AROUND, SET_CLOCK, SHOW_PAGE } from '../commands/ids.ts';
 import type { EditorLocation } from '../correlations.ts';
 import { correlationTitle } from '../labels.ts';
@@ -144,7 +144,7 @@ export async function pickCorrelatedLog(
   }
   if (incidentToShow) {
     await restore();
-    await vscode.commands.executeCommand(SHOW_PAGE, targetOf(incidentToShow));
+    await vscode.commands.executeCommand(SHOW_PAGE, pageTargetOf(incidentToShow));
     return undefined;
   }
   if (rowToSlice?.location) {

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type Merged, type MergedParams, requests, visibleText } from '#protocol';
+import { type MergedLog, type MergedParams, requests, visibleText } from '#protocol';
 import { MERGE_AROUND, OPEN_HIT } from '../commands/ids.ts';
 import type { ServerProcess } from '../languageClient.ts';
 import type { Slices } from '../slices.ts';
@@ -12,7 +12,7 @@ export class MergedLogs implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #slices: Slices;
   /** The open merged texts, by uri. */
-  readonly #documents = new Map<string, Merged>();
+  readonly #documents = new Map<string, MergedLog>();
   readonly #providers: vscode.Disposable;
   #colourProvider: vscode.Disposable | undefined;
 
@@ -60,7 +60,7 @@ export class MergedLogs implements vscode.Disposable {
     const client = await this.#server.client();
     const { semanticTokensProvider } = client.initializeResult?.capabilities ?? {};
     if (semanticTokensProvider) this.#colourProvider ??= this.#registerColours(semanticTokensProvider.legend);
-    const merged = await client.sendRequest<Merged>(requests.merged, paramsOf(uri), token);
+    const merged = await client.sendRequest<MergedLog>(requests.merged, paramsOf(uri), token);
     this.#documents.set(uri.toString(), merged);
     return [...merged.notes, merged.text || t('No log has lines in this time range.')].join('\n');
   }

@@ -2,11 +2,11 @@ import { t } from '@vscode/l10n';
 import {
   type Correlation,
   foldCopies,
-  type FoldedParts,
-  foldParts,
+  type FoldedLogs,
+  foldRotatedFiles,
   formatSpan,
   type Hit,
-  isSilent,
+  hasNothingToShow,
   type KeyLine,
   type LogHits,
   rankLogs,
@@ -19,7 +19,7 @@ export const HIDDEN_LOGS = 'hidden logs';
 
 /** The logs below the key lines. */
 export interface OtherLogs {
-  readonly shown: readonly (LogHits | FoldedParts)[];
+  readonly shown: readonly (LogHits | FoldedLogs)[];
   /** Logs with nothing near the correlated time. */
   readonly silent: readonly LogHits[];
   /** Logs whose nearest line is the same as that of a log that is shown. */
@@ -38,12 +38,12 @@ export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<st
     (keyLines ?? []).some((key) => key.uri === uri && (format === 'gc' || key.line === nearest?.line));
   const logs = rankLogs(answer).filter((log) => !isKeyLine(log));
   // Until the key lines are known, every log is listed.
-  const silentLogs = keyLines ? logs.filter(isSilent) : [];
+  const silentLogs = keyLines ? logs.filter(hasNothingToShow) : [];
   // If there is nothing else to jump to, the nearest silent log keeps its row.
   const silent =
     silentLogs.length === logs.length && keyLines?.length === 0 ? silentLogs.slice(1) : silentLogs;
   const hidden = new Set(silent.length > 1 ? silent : []);
-  const rows = foldParts(logs.filter((log) => !hidden.has(log)));
+  const rows = foldRotatedFiles(logs.filter((log) => !hidden.has(log)));
   const listed = new Set(foldCopies(rows));
   const shown = foldRoutineGc(
     rows.filter((row) => listed.has(row)),
@@ -51,7 +51,7 @@ export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<st
   );
   const copies = rows.filter((row): row is LogHits => !listed.has(row) && !('parts' in row));
   if (!expandedKeys.has(HIDDEN_LOGS)) return { shown, silent: [...hidden], copies };
-  return { shown: [...shown, ...copies, ...foldParts([...hidden])], silent: [], copies: [] };
+  return { shown: [...shown, ...copies, ...foldRotatedFiles([...hidden])], silent: [], copies: [] };
 }
 
 /** The number of rows that fit above the previewed log, not counting the cause and the last row. */
@@ -60,7 +60,7 @@ const MAX_ROWS = 10;
 /**
  * Shortens a long list: GC logs without a notable pause are folded into one row, where the first of them was.
  */
-function foldRoutineGc(rows: (LogHits | FoldedParts)[], answer: Correlation): (LogHits | FoldedParts)[] {
+function foldRoutineGc(rows: (LogHits | FoldedLogs)[], answer: Correlation): (LogHits | FoldedLogs)[] {
   if (rows.length + (answer.keyLines?.length ?? 0) <= MAX_ROWS) return rows;
   const { gc = [], overlappingPauses = [] } = answer;
   const longGcPauses = gc.flatMap(({ pauses }) => pauses).filter(({ from, to }) => to - from >= 1_000);
@@ -77,7 +77,7 @@ function foldRoutineGc(rows: (LogHits | FoldedParts)[], answer: Correlation): (L
     key: 'routine GC',
     words: t('{0} GC logs show no long pause near this time', parts.length),
   };
-  const routine = new Set<LogHits | FoldedParts>(parts);
+  const routine = new Set<LogHits | FoldedLogs>(parts);
   return rows.flatMap((row) => (row === parts[0] ? [folded] : routine.has(row) ? [] : [row]));
 }
 

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type Correlation,
-  type FoldedParts,
+  type FoldedLogs,
   isDebug,
   isError,
   type KeyLine,
@@ -169,7 +169,7 @@ function logRow(log: LogHits, answer: Correlation, buttons: readonly vscode.Quic
   };
 }
 
-function foldedRow({ parts, words, key }: FoldedParts, answer: Correlation): PickRow {
+function foldedRow({ parts, words, key }: FoldedLogs, answer: Correlation): PickRow {
   const [first] = parts;
   const isSingleServer = first && parts.every(({ node }) => node === first.node);
   const label = [isSingleServer && serverNameOf(first.uri, answer), words].filter(Boolean).join('  ');

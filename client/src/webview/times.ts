@@ -1,6 +1,6 @@
 import { scaleUtc } from 'd3-scale';
 import { utcFormat } from 'd3-time-format';
-import { offsetText, type ShownZone } from '#protocol';
+import { offsetText, type DisplayTimeZone } from '#protocol';
 import { lengthOf, type TimeSpan } from './span.ts';
 
 const SECOND = 1_000;
@@ -22,9 +22,9 @@ export interface Tick {
 
 /** Formats times in the displayed time zone. */
 export class TimeFormatter {
-  readonly #zone: ShownZone;
+  readonly #zone: DisplayTimeZone;
 
-  constructor(zone: ShownZone) {
+  constructor(zone: DisplayTimeZone) {
     this.#zone = zone;
   }
 

@@ -4,7 +4,7 @@ import { ATTACHMENT_FORMATS, type AttachmentType, recogniseAttachment } from '..
 import { causeOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { type Instant, instant } from '../log/instant.ts';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import type { LineLocation } from '../protocol/incidents.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { statOf } from '../reading/source/smallCalls.ts';
@@ -66,7 +66,7 @@ function serverFolderOf(path: string): Attachment['folder'] {
 /** Returns when the file, or the archive that contains it, was last modified. */
 export async function modifiedAt({ uri }: Pick<Attachment, 'uri'>): Promise<Instant> {
   try {
-    return instant(Math.floor((await statOf(pathOfUri(bundleOf(uri)?.file ?? uri))).mtimeMs));
+    return instant(Math.floor((await statOf(pathOfUri(parseBundleUri(uri)?.file ?? uri))).mtimeMs));
   } catch {
     return instant(Date.now());
   }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { bundleOf, sliceOf } from '../protocol/documentUris.ts';
+import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { fingerprintOf } from '../reading/source/smallCalls.ts';
 import { notesLog } from './excerpts/notesLog.ts';
@@ -40,7 +40,7 @@ export class LogCatalogue {
    * file is returned as {@link Unusable}.
    */
   async find(uri: string, bundles = this.bundles): Promise<LogFile | Unusable> {
-    const slice = sliceOf(uri);
+    const slice = parseSliceUri(uri);
     if (slice) {
       const log = orDated(await this.find(slice.source));
       return isLog(log) ? viewThrough(log, slice) : log;
@@ -54,7 +54,7 @@ export class LogCatalogue {
 
   async #find(uri: string, bundles: Bundles): Promise<LogFile | Unusable> {
     const known = this.#known.get(uri);
-    const inside = bundleOf(uri);
+    const inside = parseBundleUri(uri);
     if (inside) return this.#remember(await bundles.openLog(uri, inside, known, this.reader));
     const text = this.#texts.unsaved(uri);
     if (text) {
@@ -114,7 +114,7 @@ export class LogCatalogue {
   async #pruneDeleted(): Promise<void> {
     this.#pruneAbove = Infinity;
     await mapConcurrently([...this.#known.keys()], CONCURRENCY, async (uri) => {
-      const file = bundleOf(uri)?.file ?? uri;
+      const file = parseBundleUri(uri)?.file ?? uri;
       if (!file.startsWith('file:')) return;
       await fingerprintOf(pathOfUri(file)).catch((error: unknown) => {
         if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#known.delete(uri);

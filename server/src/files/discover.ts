@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Dirent, readdirSync, type Stats } from 'node:fs';
 import { readdir, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, sep } from 'node:path';
-import { BUNDLE_ENDING } from '../protocol/documentUris.ts';
+import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { QuickFileCalls, statOf } from '../reading/source/smallCalls.ts';
@@ -58,7 +58,7 @@ export interface Discovery {
 }
 
 /** Whether a file name is that of an archive or compressed file. */
-export const isPacked = (name: string): boolean => BUNDLE_ENDING.test(name) && !isTcpmonArchive(name);
+export const isPacked = (name: string): boolean => BUNDLE_EXTENSION.test(name) && !isTcpmonArchive(name);
 
 /** The contents of one folder when it was listed, as paths. */
 export interface FolderListing {

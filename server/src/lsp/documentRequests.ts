@@ -23,7 +23,7 @@ import {
   type CursorParams,
   type DetectionAnswer,
   type DetectionParams,
-  sliceOf,
+  parseSliceUri,
 } from '../protocol/index.ts';
 import type { Context } from './context.ts';
 import { dated, documentInLog } from './documents.ts';
@@ -96,7 +96,7 @@ export async function lenses(
 export async function detect({ editor }: Context, { uri }: DetectionParams): Promise<DetectionAnswer | null> {
   const source = editor.documents.lines(uri);
   if (!source) return null;
-  const slice = sliceOf(uri);
+  const slice = parseSliceUri(uri);
   const log = await editor.workspace.catalogue.find(slice?.source ?? uri);
   if (!isLog(log)) return { reason: log.reason, clues: [] };
   const datedDocument = await dated(

@@ -7,7 +7,7 @@ import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
 import type { Clock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
-import { type Slice, sliceOf } from '../protocol/documentUris.ts';
+import { type Slice, parseSliceUri } from '../protocol/documentUris.ts';
 import { within } from '../reading/promises.ts';
 import { datedAs, type DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -91,7 +91,7 @@ export async function documentInLog(
   const source = documents.lines(uri);
   // Outline, folding and colours of Markdown are left to the editor.
   if (!source || (line === undefined && documents.all.get(uri)?.languageId === 'markdown')) return undefined;
-  const slice = sliceOf(uri);
+  const slice = parseSliceUri(uri);
   const found = await workspace.catalogue.find(slice?.source ?? uri);
   // The same goes for another program's log.
   const file = line === undefined ? found : orDated(found);
@@ -123,7 +123,7 @@ export async function dated(document: DocumentInLog, snapshot: Snapshot): Promis
   if (!datedLog) return undefined;
   const { clock } = datedLog;
   const log = document.log.parts ? document.log : datedLog.log;
-  const dialect = dialectIn(log, sliceOf(document.uri));
+  const dialect = dialectIn(log, parseSliceUri(document.uri));
   return { ...document, snapshot, log, dialect, clock, zones: logs.map((entry) => entry.clock.zone.name) };
 }
 

@@ -13,12 +13,12 @@ import { uriOfFile } from '../files/fileUris.ts';
 import { LogReader } from '../files/logReader.ts';
 import { useLanguage } from '../language.ts';
 import {
-  bundleOf,
+  parseBundleUri,
   commands,
   type InitializationOptions,
   notifications,
   type OpenTabs,
-  sourceOf,
+  sourceUriOf,
 } from '../protocol/index.ts';
 import { parseSettings } from '../workspace/settings.ts';
 import { Workspace } from '../workspace/workspace.ts';
@@ -84,7 +84,7 @@ export class Editor {
       // instead.
       if (
         document.languageId === 'markdown' ||
-        (!document.uri.startsWith('file:') && !bundleOf(document.uri))
+        (!document.uri.startsWith('file:') && !parseBundleUri(document.uri))
       )
         this.workspace.catalogue.forget(document.uri);
       this.#openUris();
@@ -195,7 +195,7 @@ export class Editor {
    * A slice counts as its log.
    */
   #openUris(): void {
-    this.workspace.openUris = (this.#tabs ?? this.documents.all.keys()).map(sourceOf);
+    this.workspace.openUris = (this.#tabs ?? this.documents.all.keys()).map(sourceUriOf);
   }
 }
 

@@ -10,7 +10,7 @@ import {
   type Correlation,
   type MemberAt,
   notifications,
-  type Settled,
+  type SettledParams,
 } from '../protocol/index.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -188,7 +188,7 @@ export class FollowUp {
     await this.#notify({ uris });
   }
 
-  async #notify(settled: Settled): Promise<void> {
+  async #notify(settled: SettledParams): Promise<void> {
     try {
       await this.#connection.sendNotification(notifications.settled, settled);
     } catch {

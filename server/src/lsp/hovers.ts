@@ -6,7 +6,7 @@ import type { HoverContext } from '../features/hover/context.ts';
 import { hover, zoneIndependentHover } from '../features/hover/hover.ts';
 import { copyFilterLink, copyLink, correlateLink } from '../features/text/markdown.ts';
 import { plainText, tablesAsLists } from '../features/text/plainText.ts';
-import { sliceOf } from '../protocol/documentUris.ts';
+import { parseSliceUri } from '../protocol/documentUris.ts';
 import type { Incident, Problem } from '../protocol/incidents.ts';
 import { within } from '../reading/promises.ts';
 import type { Context } from './context.ts';
@@ -99,4 +99,4 @@ const withCauseExplanation = (
     : found;
 
 /** Converts a line number of a document, which may be a slice, to that of its log. */
-const lineInLog = (uri: string, line: number): number => line + (sliceOf(uri)?.fromLine ?? 0);
+const lineInLog = (uri: string, line: number): number => line + (parseSliceUri(uri)?.fromLine ?? 0);

@@ -1,14 +1,19 @@
 import { ProgressType } from 'vscode-languageserver/node';
 import { incidents } from '../features/incidents/incidents.ts';
 import { isSlowToAnalyse, newestIncidents } from '../features/incidents/newestIncidents.ts';
-import type { IncidentsAnswer, IncidentsParams, InParts, NewestIncidents } from '../protocol/index.ts';
+import type {
+  IncidentsAnswer,
+  IncidentsParams,
+  PartialResultOptions,
+  NewestIncidents,
+} from '../protocol/index.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
 
 /** Answers `logLens.incidents`. With large logs and a `partialResultToken`, it sends the newest incidents first. */
 export async function listIncidents(
   { editor, followUp, connection }: Context,
-  { partialResultToken, ...params }: IncidentsParams & InParts,
+  { partialResultToken, ...params }: IncidentsParams & PartialResultOptions,
   signal: AbortSignal,
 ): Promise<IncidentsAnswer> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);

@@ -38,10 +38,10 @@ import {
   type ClocksAnswer,
   type CorrelateParams,
   type Correlation,
-  type InParts,
+  type PartialResultOptions,
   type InventoryAnswer,
   type LogHits,
-  LOGS_IN_PART,
+  LOGS_PER_PARTIAL_RESULT,
   type MembersParams,
   type NamedLog,
   type NodesAnswer,
@@ -56,9 +56,9 @@ import {
   type SessionParams,
   type SessionsAnswer,
   type SessionsParams,
-  sourceOf,
+  sourceUriOf,
   type UnreadFile,
-  type ZoneOfLog,
+  type LogTimeZone,
 } from '../protocol/index.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import { FileNames } from '../workspace/fileNames.ts';
@@ -93,14 +93,14 @@ async function correlateLine(
  */
 export async function correlateInParts(
   context: Context,
-  { partialResultToken, ...params }: CorrelateParams & InParts,
+  { partialResultToken, ...params }: CorrelateParams & PartialResultOptions,
   signal: AbortSignal,
 ): Promise<Correlation> {
   const answer = await correlateLine(context, params, signal);
-  if (partialResultToken === undefined || answer.logs.length <= LOGS_IN_PART) return answer;
-  for (let from = 0; from < answer.logs.length; from += LOGS_IN_PART) {
+  if (partialResultToken === undefined || answer.logs.length <= LOGS_PER_PARTIAL_RESULT) return answer;
+  for (let from = 0; from < answer.logs.length; from += LOGS_PER_PARTIAL_RESULT) {
     signal.throwIfAborted();
-    const part = answer.logs.slice(from, from + LOGS_IN_PART);
+    const part = answer.logs.slice(from, from + LOGS_PER_PARTIAL_RESULT);
     await context.connection.sendProgress(LOGS, partialResultToken, part);
     await new Promise((resolve) => setImmediate(resolve));
   }
@@ -159,7 +159,7 @@ export function answerAssistant(
 /** Returns the URI of the log that a request names, directly or through a slice. '' if it names none. */
 function logOf(params: object): string {
   const { uri } = params as { readonly uri?: unknown };
-  return typeof uri === 'string' ? sourceOf(uri) : '';
+  return typeof uri === 'string' ? sourceUriOf(uri) : '';
 }
 
 /** Lists the servers, and continues reading logs of which only the ends were read. */
@@ -206,7 +206,7 @@ export async function findCommonZone(
   { editor }: Context,
   _params: unknown,
   signal: AbortSignal,
-): Promise<ZoneOfLog | null> {
+): Promise<LogTimeZone | null> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
   return commonZone(await snapshot.datedWithin(ZONE_MS)) ?? null;
 }

@@ -19,7 +19,7 @@ import {
   type MergedParams,
   requests as own,
   type PageParams,
-  type ShowingParams,
+  type LogDisplayInfoParams,
   type SliceParams,
   type SliceStateParams,
   type EnsembleChoice,
@@ -125,7 +125,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [own.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
     sliceState(editor.workspace, params, signal),
   ),
-  [own.showing]: request(({ editor }, params: ShowingParams, signal) =>
+  [own.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
     showing(editor.workspace, params, signal),
   ),
 

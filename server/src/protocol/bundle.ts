@@ -1,4 +1,7 @@
-/** Custom requests about archives, from client to server. All but the last take a {@link BundleParams}. */
+/**
+ * Custom requests about archives (bundles), from client to server. `read` takes {@link BundleReadParams}, and
+ * the others {@link BundleParams}.
+ */
 export const bundleRequests = {
   /** Opens an archive, and includes its logs in later answers. */
   open: 'logLens/bundle/open',

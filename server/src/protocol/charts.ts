@@ -2,7 +2,10 @@ import type { PackedTimes } from './packedTimes.ts';
 
 /** Values that are drawn over time, with a line for each server. */
 export interface Chart {
-  /** `heap-after-gc`, `transactions`, `sent-again`, `silent`, or the name of a field. */
+  /**
+   * `heap-after-gc`, `transactions`, `sent-again` (TCP retransmissions), `silent` (time without data on a
+   * quorum connection), or the name of a record field.
+   */
   name: string;
   unit: string;
   /** True if each value is an amount per second, so that several seconds add up. */

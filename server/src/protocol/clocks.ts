@@ -1,4 +1,4 @@
-import type { ZoneOfLog } from './correlation.ts';
+import type { LogTimeZone } from './correlation.ts';
 import type { RecordLocation } from './recordLocation.ts';
 import type { UnreadFile } from './unread.ts';
 
@@ -17,6 +17,7 @@ export interface ClocksAnswer {
   unread: UnreadFile[];
 }
 
+/** The state of one server's clock. */
 export interface NodeClock {
   node: string;
   /**
@@ -24,7 +25,7 @@ export interface NodeClock {
    */
   ensemble?: string;
   myid?: number;
-  logs: ClockOfLog[];
+  logs: LogClock[];
   /**
    * The configured offset: how far its clock is ahead, in ms. It is subtracted from the instants of its logs.
    */
@@ -49,12 +50,13 @@ export interface NodeClock {
   words: string;
 }
 
-export interface ClockOfLog {
+export interface LogClock {
   uri: string;
-  zone: ZoneOfLog;
+  zone: LogTimeZone;
   offsetMs: number;
 }
 
+/** The measured offset between two clocks, as a lower and an upper bound. */
 export interface Skew {
   /** The bounds, in ms. One is absent if only the other is known. */
   from?: number;
@@ -70,13 +72,15 @@ export interface Skew {
  * after it arrived.
  */
 export interface SkewEvidence {
+  /** The name of the message. */
   what: string;
   sent: RecordLocation & { node: string };
   received: RecordLocation & { node: string };
-  /** The most that the receiver's clock can be ahead of the sender's, in ms. */
+  /** An upper bound on how far the receiver's clock is ahead of the sender's, in ms. */
   atMost: number;
 }
 
+/** A period in which a server's clock was not changed, so that its skew is constant. */
 export interface ClockEra {
   /** Instants, on the server's own clock. */
   from: number;
@@ -84,8 +88,10 @@ export interface ClockEra {
   skew?: Skew;
 }
 
+/** A sudden change of a server's clock. */
 export interface ClockStep {
-  /**
+  /** The kind of step.
+   *
    * - `back`: the timestamps of a file go back.
    * - `moved`: the change shows relative to other servers.
    * - `order`: a jump of a day or more, as in concatenated files.

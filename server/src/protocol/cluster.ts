@@ -7,25 +7,25 @@ export interface ClusterHistory {
   voters: number;
   /** The time zone that most servers use. */
   zone: string;
-  /** In time order, without gaps. Empty if no log shows a cluster. */
-  stretches: ClusterPeriod[];
+  /** The periods, in time order and without gaps. Empty if no log shows a cluster. */
+  stretches: ClusterHistoryEntry[];
 }
 
 /** A period in which the state of the cluster did not change. Instants are in ms since the Unix epoch. */
-export interface ClusterPeriod {
+export interface ClusterHistoryEntry {
   from: number;
   to: number;
   /**
-   * Writes are possible only in `led`. In `no-leader`, enough servers were up to elect one. In `no-quorum`,
-   * too few were.
+   * `led` means that there was a leader, and only then are writes possible. In `no-leader`, enough servers
+   * were up to elect one. In `no-quorum`, too few were.
    */
   state: 'led' | 'no-leader' | 'no-quorum' | 'unknown';
   /** For `led`. Absent if only followers have logs. */
   leader?: ServerName;
   epoch?: number;
   /**
-   * For `led`: the fewest voters that served together for at least a second, the most, and the number whose
-   * state is unknown (`untold`).
+   * For `led`: the lowest and highest number of voters that were available together for at least a second.
+   * `untold` is the number of voters whose state is unknown.
    */
   served?: { fewest: number; most: number; untold: number };
   /**

@@ -9,16 +9,19 @@ import type { UnreadFile } from './unread.ts';
 export type CorrelateParams = CorrelateOptions &
   ({ uri: string; line: number; text?: string } | { time: string });
 
-/** Asks for partial results, as `$/progress` with this token: the `logs` of a long correlation, or the newest incidents. */
-export interface InParts {
+/**
+ * Asks for partial results, which are sent as `$/progress` with this token. They hold the `logs` of a long
+ * correlation, or the newest incidents.
+ */
+export interface PartialResultOptions {
   partialResultToken?: string | number;
 }
 
 /**
- * An answer with more logs is sent in parts of this size, if the client asks for that. Its own `logs` is then
+ * The number of logs in one partial result. If the logs are sent that way, the final answer's `logs` is
  * empty.
  */
-export const LOGS_IN_PART = 500;
+export const LOGS_PER_PARTIAL_RESULT = 500;
 
 export interface CorrelateOptions {
   /** Half the width of the window, in ms. Default: 5,000. */
@@ -36,6 +39,7 @@ export interface CorrelateOptions {
   scope?: 'open' | 'workspace';
 }
 
+/** What all logs recorded around one line or time, which is called the pivot. */
 export interface Correlation {
   /** The record that the line belongs to. A stack trace belongs to its first line. */
   pivot: PivotHit;
@@ -59,15 +63,24 @@ export interface Correlation {
   packets?: PacketVerdict[];
   /** The incident that the pivot belongs to. */
   incident?: Incident;
-  /** What a limit or a damaged file kept out of the analysis of this time; `window.notes` repeats it. */
+  /**
+   * Sentences about data that was not analysed, because of a limit or a damaged file. `window.notes` repeats
+   * them.
+   */
   omissions?: string[];
   /** Every server that was paused or frozen during the window, longest first. */
   still?: PauseOrFreeze[];
   /** The sessions that wrote most in the window, the busiest first; absent without transaction logs. */
   writers?: Writer[];
-  /** The few lines that explain this moment and the incident, the most important first. The incident has the line of its cause. */
+  /**
+   * The few lines that explain this moment and the incident, the most important first. The line that shows
+   * the cause is in `incident` instead.
+   */
   highlights?: Highlight[];
-  /** The five most important lines at most, the cause included, in time order. Their times are on corrected clocks. */
+  /**
+   * Up to five of the most important lines, including the cause, in time order. Their times are on corrected
+   * clocks.
+   */
   keyLines?: KeyLine[];
   /** Present if the pivot reports a duration that pauses overlap: one for each server, the pivot's own server first. */
   overlappingPauses?: OverlappingPause[];
@@ -83,20 +96,22 @@ export interface KeyLine extends Highlight {
   brief?: string;
 }
 
+/** A pause that overlaps a duration which the pivot reports, such as that of a slow fsync. */
 export interface OverlappingPause extends Pause {
   overlapMs: number;
   /** Whether it paused the server that reported the duration. */
   sameServer: boolean;
   /** Whether it paused that server for at least half of the duration. */
   isCause: boolean;
-  /** `covers 0.463 s of the reported 0.468 s`. */
+  /** The overlap as text: `covers 0.463 s of the reported 0.468 s`. */
   words: string;
 }
 
+/** The time range around the pivot that was searched. */
 export interface CorrelationWindow {
   from: number;
   to: number;
-  /** `±5 s`, or `10 s before: tickTime 2000 × syncLimit 5`. */
+  /** Why it has this width: `±5 s`, or `10 s before: tickTime 2000 × syncLimit 5`. */
   reason: string;
   /** The assumptions behind the window, as complete clauses. */
   notes?: string[];
@@ -107,11 +122,11 @@ export interface CorrelationWindow {
 /** A server that stopped sending to another one, according to packet captures. */
 export interface PacketVerdict {
   kind: 'process-stopped' | 'link-cut' | 'link-cut-or-host-gone' | 'packet-loss';
-  /** Both ends, `address:port`. */
+  /** The end that stopped sending, and its peer, as `address:port`. */
   silent: string;
   other: string;
   from: number;
-  /** When it sent again, or the end of what the capture shows. */
+  /** When it resumed sending, or the end of the capture. */
   to: number;
   /** One sentence with what happened and the evidence. */
   words: string;
@@ -138,7 +153,7 @@ export interface GcVerdict {
   verdict: 'paused' | 'none' | 'unknown';
   /** The text shown after the server's name: `no pause over 50 ms in the 10 s before`. */
   words: string;
-  /** What the GC logs alone show, if a freeze or a quiet log changed `words`. */
+  /** The text based on the GC logs alone. Present if a freeze or a quiet server log changed `words`. */
   gcWords?: string;
   /** The pauses over 50 ms, in time order. Their number is limited. */
   pauses: Pause[];
@@ -154,17 +169,18 @@ export interface Pause {
   byteOffset: number;
   from: number;
   to: number;
-  /** `Full GC (Ergonomics)`. */
+  /** The kind of pause: `Full GC (Ergonomics)`. */
   text: string;
 }
 
+/** The record or time that a correlation starts from. */
 export interface PivotHit extends Hit {
   /** Absent if the correlation is around a time instead of a line. */
   uri?: string;
   node?: string;
   /** The server of this log, and its role at this instant. Absent if unknown. */
   member?: MemberAt;
-  zone: ZoneOfLog;
+  zone: LogTimeZone;
   /** How far its server's clock is ahead, in ms. Already subtracted from its instant. */
   offsetMs?: number;
   /** As {@link LogHits.clockAheadMs}. */
@@ -173,11 +189,12 @@ export interface PivotHit extends Hit {
   resolutionMs?: number;
   /** The UTC offset of that time zone at the pivot, in minutes. */
   zoneOffsetMinutes: number;
-  /** Present when the record is not the one that was asked for. */
+  /** Why this record was used. Present if it is not the one on the requested line. */
   reason?: string;
 }
 
-export interface ZoneOfLog {
+/** A log's time zone, and how it was determined. It is `assumed` if there is no evidence for it. */
+export interface LogTimeZone {
   name: string;
   reason: string;
   assumed: boolean;
@@ -185,6 +202,10 @@ export interface ZoneOfLog {
   plusMinusMs?: number;
 }
 
+/**
+ * Where a log's nearest record is relative to the pivot. `silent` means that the log covers the pivot but has
+ * no record in the window, and `no-time` that it has no dates.
+ */
 export type Landing =
   | 'exact'
   | 'before'
@@ -196,7 +217,7 @@ export type Landing =
   | 'unreadable';
 
 /** The position of a file among the parts of a rotated log. */
-export interface PartOfLog {
+export interface RotationPosition {
   /** The name of the active file: `zookeeper.log`. */
   name: string;
   /** 1 for the oldest part. */
@@ -207,13 +228,14 @@ export interface PartOfLog {
   newest: string;
 }
 
+/** The records of one log around the pivot. */
 export interface LogHits {
   uri: string;
   node?: string;
   /** The server of this log, and its role at the pivot's instant. Absent if unknown. */
   member?: MemberAt;
   format: string;
-  zone: ZoneOfLog;
+  zone: LogTimeZone;
   /** How far this server's clock is ahead of true time, in ms. Already subtracted from all instants here. */
   offsetMs: number;
   landing: Landing;
@@ -232,7 +254,7 @@ export interface LogHits {
    */
   clockAheadMs?: number;
   /** Present when the log is one part of a rotated log. */
-  set?: PartOfLog;
+  set?: RotationPosition;
   nearest?: Hit;
   /** In time order, ties in file order. */
   hits: Hit[];
@@ -245,6 +267,7 @@ export interface LogHits {
   provisional?: true;
 }
 
+/** A log record near the pivot. */
 export interface Hit {
   line?: number;
   /** Last line of the record. */
@@ -272,7 +295,7 @@ export interface Hit {
  */
 export function awaitedUris({ logs, gc = [], window, pivot }: Correlation): string[] {
   const probed = logs.filter(({ provisional }) => provisional).map(({ uri }) => uri);
-  const unread = gc.filter(({ provisional }) => provisional).flatMap((verdict) => verdict.logs);
+  const unreadGcLogs = gc.filter(({ provisional }) => provisional).flatMap((verdict) => verdict.logs);
   const pivotUris = window.provisional && pivot.uri !== undefined ? [pivot.uri] : [];
-  return [...new Set([...probed, ...unread, ...pivotUris])];
+  return [...new Set([...probed, ...unreadGcLogs, ...pivotUris])];
 }

@@ -1,7 +1,7 @@
-import type { ZoneOfLog } from './correlation.ts';
+import type { LogTimeZone } from './correlation.ts';
 import type { MemberAt } from './member.ts';
 
-/** Asks what is known at the cursor. */
+/** Asks for the server and time at the cursor. */
 export interface CursorParams {
   uri: string;
   /** 0-based, where the cursor is. */
@@ -19,7 +19,7 @@ export interface CursorAnswer {
   /** When the record at the cursor was written; absent for one without a date. */
   instant?: number;
   /** Absent for a log without dates. */
-  zone?: ZoneOfLog & {
+  zone?: LogTimeZone & {
     /** `+08:00`, at the cursor. */
     offset: string;
     /** A brief form of the reason: `from GC log`. */

@@ -13,6 +13,6 @@ export interface DetectionAnswer {
   /** Each format's reason for rejecting the file, if all did. */
   refusals?: string[];
   zone?: { name: string; reason: string; assumed: boolean };
-  /** What individual lines reveal about the software versions, most important first. */
+  /** The software versions and similar facts that individual lines show, the most important first. */
   clues: { what: string; value: string; line: number }[];
 }

@@ -27,7 +27,7 @@ export function sliceUri(slice: Slice, title: string): string {
 }
 
 /** Parses a slice URI in any encoding. Undefined for any other URI. */
-export function sliceOf(uri: string): Slice | undefined {
+export function parseSliceUri(uri: string): Slice | undefined {
   if (!uri.startsWith(`${SLICE_SCHEME}:`)) return undefined;
   try {
     const query = /\?([^#]*)/.exec(uri)?.[1] ?? '';
@@ -49,13 +49,13 @@ export function sliceOf(uri: string): Slice | undefined {
 }
 
 /** Returns the URI of a slice's log, or any other URI unchanged. */
-export const sourceOf = (uri: string): string => sliceOf(uri)?.source ?? uri;
+export const sourceUriOf = (uri: string): string => parseSliceUri(uri)?.source ?? uri;
 
 /** Scheme of the entries in an archive. */
 export const BUNDLE_SCHEME = 'log-lens-bundle';
 
 /** File extensions of archives and compressed files. */
-export const BUNDLE_ENDING = /\.(?:gz|tgz|zst|tzst|xz|txz|bz2|tbz2?|lz4|snappy|tar|zip|7z|rar)$/i;
+export const BUNDLE_EXTENSION = /\.(?:gz|tgz|zst|tzst|xz|txz|bz2|tbz2?|lz4|snappy|tar|zip|7z|rar)$/i;
 
 /** An archive and a location in it. */
 export interface BundleLocation {
@@ -72,39 +72,41 @@ export interface BundleLocation {
  */
 export function bundleUri({ file, inside }: BundleLocation): string {
   const [, authority = '', path = ''] = /^file:(?:\/\/([^/?#]*))?([^?#]*)/.exec(file) ?? [];
-  const outer = path.split('/').map((segment) => doubleMarks(decoded(segment)));
-  const inner = inside.map((innerPath) => innerPath.split('/').map(doubleMarks).map(encodeSegment).join('/'));
+  const outer = path.split('/').map((segment) => escapeTrailingBangs(tryDecode(segment)));
+  const inner = inside.map((innerPath) =>
+    innerPath.split('/').map(escapeTrailingBangs).map(encodeSegment).join('/'),
+  );
   const fullPath = [outer.map(encodeSegment).join('/'), ...inner].join(`${encodeSegment('!')}/`);
   return `${BUNDLE_SCHEME}:${authority === '' ? '' : `//${authority}`}${fullPath}`;
 }
 
 /** Parses an archive URI in any encoding. Undefined for any other URI. */
-export function bundleOf(uri: string): BundleLocation | undefined {
+export function parseBundleUri(uri: string): BundleLocation | undefined {
   const match = /^log-lens-bundle:(?:\/\/([^/?#]*))?(\/[^?#]*)/.exec(uri);
   if (!match) return undefined;
-  const places: string[][] = [[]];
-  for (const segment of (match[2] ?? '').split('/').map(decoded)) {
-    const marks = countMarks(segment);
-    const name = segment.slice(0, segment.length - marks) + '!'.repeat(Math.floor(marks / 2));
-    places.at(-1)?.push(name);
-    if (marks % 2 === 1) places.push([]);
+  const levels: string[][] = [[]];
+  for (const segment of (match[2] ?? '').split('/').map(tryDecode)) {
+    const bangCount = countTrailingBangs(segment);
+    const name = segment.slice(0, segment.length - bangCount) + '!'.repeat(Math.floor(bangCount / 2));
+    levels.at(-1)?.push(name);
+    if (bangCount % 2 === 1) levels.push([]);
   }
-  const [outer = [], ...inside] = places.map((names) => names.join('/'));
+  const [outer = [], ...inside] = levels.map((names) => names.join('/'));
   if (inside.length === 0) return undefined;
   const path = String(outer).split('/').map(encodeSegment).join('/');
   return { file: `file://${match[1] ?? ''}${path}`, inside };
 }
 
-const doubleMarks = (name: string): string => name + '!'.repeat(countMarks(name));
+const escapeTrailingBangs = (name: string): string => name + '!'.repeat(countTrailingBangs(name));
 
 /** Counts the trailing `!` of a name. */
-function countMarks(name: string): number {
+function countTrailingBangs(name: string): number {
   let start = name.length;
   while (name[start - 1] === '!') start--;
   return name.length - start;
 }
 
-function decoded(text: string): string {
+function tryDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -116,5 +118,5 @@ function decoded(text: string): string {
 const encodeSegment = (name: string): string =>
   encodeURIComponent(name.replace(/\p{Surrogate}/gu, '\ufffd')).replace(
     /[!'()*]/g,
-    (mark) => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );

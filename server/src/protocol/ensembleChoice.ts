@@ -1,4 +1,7 @@
-/** Selects the ensemble to draw: the one with this name, or else that of this log, or else the first. */
+/**
+ * Selects the ensemble to draw: the one named `ensemble`, or else the one that the log `uri` belongs to, or
+ * else the first.
+ */
 export interface EnsembleChoice {
   ensemble?: string | undefined;
   uri?: string | undefined;

@@ -22,17 +22,20 @@ export interface IncidentsAnswer {
   incidents: Incident[];
   /** Present if only the latest incidents are listed: the number of outages in the requested span. */
   totalOutages?: number;
-  /** Harm or misconfiguration without a lost role, in time order. */
+  /** Harm or misconfiguration that caused no outage, in time order. */
   problems: Problem[];
   /** Repeated warnings and errors, most notable first. */
   patterns: Pattern[];
   /** The ensembles that the logs belong to. */
   ensembles: EnsembleName[];
-  /** What was changed since these logs begin, in time order. Absent if neither notes nor logs show a change. */
+  /**
+   * The changes that operators made since these logs begin, in time order. Absent if neither notes nor logs
+   * show one.
+   */
   changes?: Change[];
   /**
-   * Sentences about what a limit or a damaged file kept out of the analysis. `notes` repeats them. Absent if
-   * there are none.
+   * Sentences about data that was not analysed, because of a limit or a damaged file. `notes` repeats them.
+   * Absent if there are none.
    */
   omissions?: string[];
   /** Sentences that say what is unknown, and which span and servers the answer covers. */
@@ -60,14 +63,14 @@ export const otherNotes = ({
   notes.filter((note) => !omissions.includes(note));
 
 /**
- * What an incident or problem cost, the most serious first: data lost or diverged, a server still down, writes stopped, clients harmed, a cause
- * that recurs, anything else, an orderly restart.
+ * The impact of an incident or problem. From most to least serious: data lost or diverged, a server still
+ * down, writes stopped, clients affected, a recurring cause, anything else, an orderly restart.
  */
 export type Harm = 'data' | 'down' | 'writes' | 'clients' | 'recurring' | 'other' | 'restart';
 
 /** An incident with its repeats, or a problem. */
 export interface SummaryEntry {
-  /** What happened, and what it cost. */
+  /** What happened, and its impact. */
   words: string;
   cause: IncidentCause;
   harm: Harm;
@@ -96,6 +99,7 @@ export interface Recurrence {
   ruledOut: string[];
 }
 
+/** Something that most occurrences of a recurrence share, such as a message that precedes them. */
 export interface CommonTrait {
   words: string;
   /** For a message: its text, with numbers, ids and addresses masked. */
@@ -104,10 +108,10 @@ export interface CommonTrait {
   at?: LineLocation;
 }
 
-/** Something that was changed, as notes or the logs show. */
+/** A change that an operator made, according to notes or logs. */
 export interface Change extends LineLocation {
   instant: number;
-  /** `systemctl restart zookeeper on node-41` */
+  /** The change as text: `systemctl restart zookeeper on node-41`. */
   words: string;
   /** The parts of `words`, if it names a host. */
   command?: { text: string; host: string };
@@ -115,7 +119,7 @@ export interface Change extends LineLocation {
   heading?: string;
   /** The difference that the logs show afterwards: `Server 8: maximum heap 92MB → 185MB`. */
   logged?: string;
-  /** How many incidents there were before it, and since. */
+  /** The number of incidents before the change, and after it. */
   before: number;
   after: number;
   /** Its effect on the most frequent recurrence, up to the next change. */
@@ -126,6 +130,7 @@ export interface Change extends LineLocation {
   observedAfterMs: number;
 }
 
+/** The effect of a change on a recurring fault. */
 export type Verdict = 'helped' | 'no-effect' | 'worse' | 'too-early' | 'unknown';
 
 /** A period in which servers of the cluster were unavailable, or many sessions were lost. */
@@ -151,9 +156,9 @@ export interface Incident {
   first: ServerName;
   /** The name of one of the answer's `ensembles`. */
   ensemble: string;
-  /** What the operator must act on. */
+  /** The main cause, which the operator must act on. */
   cause: IncidentCause;
-  /** What else is proven, such as the restart before a DNS failure. */
+  /** Other findings, such as the restart before a DNS failure. */
   alsoSeen: IncidentCause[];
   /** The outage of each affected server: the one at fault first, then the others in time order. */
   outages: Outage[];
@@ -188,7 +193,7 @@ export interface EnsembleName {
   servers: ServerName[];
 }
 
-/** Something that is wrong although no server lost its role. Repeats are one problem. */
+/** A fault that caused no outage. All its repeats count as one problem. */
 export interface Problem {
   ensemble: string;
   from: number;
@@ -266,7 +271,7 @@ export type CauseCategory =
   | 'internal-error'
   | 'unknown';
 
-/** In the texts of a cause, and of its incident or problem, whatever is between “ and ” is log text. */
+/** The cause of an incident or problem. In the texts of all three, anything between “ and ” is log text. */
 export interface IncidentCause {
   /** `category/detail`, stable: `dns/peer-unresolved`. docs/causes.md lists them. */
   id: string;
@@ -277,8 +282,9 @@ export interface IncidentCause {
   fix?: string;
   /** The same advice as ordered steps, with commands and risks. */
   steps?: Step[];
+  /** A coarser grouping than the category in `id`. `stood-still` is a freeze, and `ended` a stop or kill. */
   kind: 'stood-still' | 'jvm-pause' | 'ended' | 'crashed' | 'disk' | 'network' | 'clients' | 'unknown';
-  /** `Full GC (Ergonomics) lasting 12.9 s`. */
+  /** A short description: `Full GC (Ergonomics) lasting 12.9 s`. */
   words: string;
   at?: LineLocation;
   /** Present if the logs show that the fault was fixed by this time. `steps` then has no repair. */
@@ -298,10 +304,10 @@ export interface KnownBug {
   at: LineLocation;
 }
 
-/** What a step can cost: data, an outage, or security. */
+/** What a step puts at risk: data, availability or security. */
 export type Risk = 'data' | 'outage' | 'security';
 
-/** One thing to do about a cause. */
+/** One step of the advice for a cause. */
 export interface Step {
   words: string;
   /** For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `NEW_DIR` are placeholders. */
@@ -313,12 +319,13 @@ export interface Step {
   servers?: ServerName[];
 }
 
+/** A period in which one server was unavailable. */
 export interface Outage extends ServerName {
   from: number;
   to: number;
   /** Present when the logs do not show when the server rejoined. `to` then equals `from`. */
   endUnknown?: true;
-  /** What the server did, to follow its name: `froze for 7 s`, `lost the connection to the leader`. */
+  /** A verb phrase that follows the server's name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;
   at?: LineLocation;
 }
@@ -329,6 +336,7 @@ export interface LineLocation {
   line: number;
 }
 
+/** A log line that is quoted as evidence. */
 export interface IncidentLine extends LineLocation {
   /** When its event began. For a pause or a slow fsync, that is before the line was logged. */
   instant: number;
@@ -337,7 +345,7 @@ export interface IncidentLine extends LineLocation {
   node?: string;
   myid?: number;
   level?: string;
-  /** What it proves, in our words: `server 8 rejoined`. Every line of an incident has one. */
+  /** Our summary of what the line proves: `server 8 rejoined`. Every line of an incident has one. */
   title?: string;
   /** The line's own message. */
   text: string;
@@ -373,14 +381,17 @@ export interface Highlight extends LineLocation, Partial<ServerName> {
   count: number;
 }
 
-/** What one session wrote in a span, according to a transaction log. */
+/** The writes of one session in a time range, according to a transaction log. */
 export interface Writer {
   session: string;
   /** The address of its client, if a server's log names it. */
   client?: string;
   transactions: number;
   bytes: number;
-  /** The totals of all sessions. Only the first 100,000 transactions are counted. */
+  /**
+   * The transactions (`ofAll`) and bytes of all sessions together. Only the first 100,000 transactions are
+   * counted.
+   */
   ofAll: number;
   allBytes: number;
   /** The znode paths that got most of its bytes. `*` replaces a number. */

@@ -1,6 +1,9 @@
 /**
  * The messages between clients and the server: plain data that survives JSON. Imports nothing from other
  * folders. Lines are 0-based. Instants are milliseconds since the Unix epoch, and may have fractions.
+ *
+ * Field names are released in the JSON output, so they stay as they are. `words` is a translated text for the
+ * user, `node` is a server's name, and `at` is the log line that shows something.
  */
 export type * from './assistants.ts';
 export type * from './bundle.ts';
@@ -24,21 +27,21 @@ export type * from './session.ts';
 export type * from './slice.ts';
 export type * from './timeline.ts';
 export type * from './unread.ts';
-export { awaitedUris, LOGS_IN_PART } from './correlation.ts';
+export { awaitedUris, LOGS_PER_PARTIAL_RESULT } from './correlation.ts';
 export { bundleRequests } from './bundle.ts';
 export {
-  BUNDLE_ENDING,
+  BUNDLE_EXTENSION,
   BUNDLE_SCHEME,
-  bundleOf,
+  parseBundleUri,
   bundleUri,
   SLICE_SCHEME,
-  sliceOf,
-  sourceOf,
+  parseSliceUri,
+  sourceUriOf,
 } from './documentUris.ts';
 export { commands, requests, notifications } from './methods.ts';
 export { memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
-export { readEnteredTime, type LogTimes } from './enteredTime.ts';
-export { foldCopies, type FoldedParts, foldParts, isSilent } from './foldParts.ts';
+export { parseEnteredTime, type LogTimes } from './enteredTime.ts';
+export { foldCopies, type FoldedLogs, foldRotatedFiles, hasNothingToShow } from './foldLogs.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayText, offsetText, zoneLabel } from './zoneTexts.ts';
 export { formatDelta, formatSpan, formatDuration } from './spans.ts';
@@ -46,5 +49,5 @@ export type * from './methods.ts';
 export * from './page.ts';
 export { stepText } from './steps.ts';
 export { visibleText } from './visibleText.ts';
-export { type PacketQuestion, wiresharkFilter } from './wireshark.ts';
+export { type PacketSelection, wiresharkFilter } from './wireshark.ts';
 export { isDebug, isError, rankLogs } from './rankLogs.ts';

@@ -23,14 +23,16 @@ const ROLE_NAMES: Readonly<Record<string, string>> = {
   observing: 'observer',
 };
 
-/** `leader` for `leading`, `looking` for `looking`, and `joining` for a learner that has not synced. */
+/**
+ * Returns the display name of a role: `leader` for `leading`, or `joining` for a learner that has not synced.
+ */
 export const roleLabel = (role: string, unsynced = false): string =>
   unsynced ? 'joining' : (ROLE_NAMES[role] ?? role);
 
 /** Formats the known parts of `8 · 10.255.0.141 · leader`. The result contains untrusted log text. */
 export function memberLabel({ myid, name, address, role, unsynced }: MemberAt): string {
-  const second = address ?? (myid === undefined || name === `server ${myid}` ? undefined : name);
-  const parts = [myid ?? name, second, role === undefined ? undefined : roleLabel(role, unsynced)];
+  const addressOrName = address ?? (myid === undefined || name === `server ${myid}` ? undefined : name);
+  const parts = [myid ?? name, addressOrName, role === undefined ? undefined : roleLabel(role, unsynced)];
   return parts.filter((part) => part !== undefined).join(' · ');
 }
 
@@ -44,12 +46,15 @@ export const nodeLabel = ({ member, node }: { member?: MemberAt; node?: string }
 export const displayText = ({ text, named }: { text: string; named?: string }): string => named ?? text;
 
 /** The content of the badge on a log's tab. */
-export interface OwnerOfLog {
+export interface LogOwner {
   uri: string;
   myid?: number;
   /** `8 · 10.255.0.141 · leader at the end`. */
   label: string;
 }
 
-/** Null while the servers are unknown. This request does not start identifying them. */
-export type OwnersAnswer = OwnerOfLog[] | null;
+/**
+ * The answer to `logLens/owners`. Null while the servers are unknown: the request does not start identifying
+ * them.
+ */
+export type OwnersAnswer = LogOwner[] | null;

@@ -7,15 +7,15 @@ export interface MergedParams {
 }
 
 /** The records of all logs as one text, with one line per record. */
-export interface Merged {
+export interface MergedLog {
   text: string;
-  /** The logs it is made of. */
+  /** The URIs of the merged logs. */
   uris: string[];
   /** For each line of the text: an index into `uris`, and the 0-based line in that log. */
   places: [log: number, line: number][];
   /** The line of the text that is nearest to `around`. */
   nearest: number;
-  /** Characters in front of each message. */
+  /** The number of characters before the message on each line. */
   prefixLength: number;
   /** For each line of the text, the column of its message in the log. -1 if the text is not from the log. */
   columns: number[];

@@ -13,7 +13,7 @@ export const commands = {
 
 /** Custom requests from client to server. */
 export const requests = {
-  /** Which of our languages a text belongs to. */
+  /** The language id for a text, if it is a log. */
   recognise: 'logLens/recognise',
   /** The format of an open file, and the lines that show it. */
   detection: 'logLens/detection',
@@ -59,7 +59,7 @@ export const requests = {
 export const notifications = {
   /** All tabs that show a file, including those too large to be synchronised. */
   openTabs: 'logLens/openTabs',
-  /** From server to client: an earlier answer may have improved. See {@link Settled}. */
+  /** From server to client: an earlier answer may have improved. See {@link SettledParams}. */
   settled: 'logLens/settled',
 } as const;
 
@@ -79,7 +79,7 @@ export interface InitializationOptions {
 export interface RecogniseParams {
   /** The file's name without its folder. */
   name: string;
-  /** Its first lines. */
+  /** The first lines of the file. */
   head: string;
   /** Its location. A file may be recognised by later lines, or by the files next to it. */
   uri?: string;
@@ -117,8 +117,11 @@ export interface OpenTabs {
   uris: string[];
 }
 
-/** Says what has changed. Without `clocks` or `members`, these logs have now been read in full. */
-export interface Settled {
+/**
+ * The content of `logLens/settled`. Without `clocks` or `members`, it means that these logs have now been
+ * read in full.
+ */
+export interface SettledParams {
   uris: string[];
   /** True if the clocks of these logs were found to be wrong. */
   clocks?: true;

@@ -1,5 +1,5 @@
 import type { ClusterHistory } from './cluster.ts';
-import type { ZoneOfLog } from './correlation.ts';
+import type { LogTimeZone } from './correlation.ts';
 import type { RecordLocation } from './recordLocation.ts';
 import type { UnreadFile } from './unread.ts';
 
@@ -35,6 +35,7 @@ export interface EnsembleNodes {
   nodes: Node[];
 }
 
+/** Splits an answer into its ensembles. */
 export const byEnsemble = ({ cluster, ensembles, nodes }: NodesAnswer): EnsembleNodes[] =>
   ensembles?.map((entry) => ({
     ...entry,
@@ -60,7 +61,7 @@ export interface Node {
   /** The format of each log, in the same order. */
   formats: string[];
   /** The time zone of its first server log, if it has one. */
-  zone?: ZoneOfLog;
+  zone?: LogTimeZone;
   /** In order of first appearance. An upgraded server has two. */
   versions: { zookeeper: string[]; jdk: string[] };
   /** Milliseconds. */
@@ -87,7 +88,7 @@ export interface LastRole {
   to: number;
   /** When its process ended, if it did not restart. */
   downSince?: number;
-  /** `leader until shutdown`. */
+  /** A short description: `leader until shutdown`. */
   words: string;
 }
 
@@ -117,6 +118,7 @@ export interface NodeRole {
   zoneOffsetMinutes?: number;
 }
 
+/** A contradiction between the facts about a server, with the lines that show it. */
 export interface NodeConflict {
   words: string;
   at: RecordLocation[];

@@ -9,7 +9,7 @@ export interface ExplainParams {
 
 /**
  * The argument of the client's command `logLens.showSummary`. It identifies a page so that it can be found
- * again in a newer answer.
+ * again in a newer answer. `is` is the kind of page, and `began` the start of its subject.
  */
 export type PageTarget =
   | { readonly is: 'summary' }
@@ -19,10 +19,10 @@ export type PageTarget =
   | { readonly is: 'session'; readonly id: string }
   | { readonly is: 'lines'; readonly lines: ExplainParams };
 
-export const targetOf = (found: Incident | Problem): PageTarget =>
-  'kind' in found
-    ? { is: 'incident', began: found.from, ensemble: found.ensemble }
-    : { is: 'problem', began: found.from, title: found.title };
+export const pageTargetOf = (finding: Incident | Problem): PageTarget =>
+  'kind' in finding
+    ? { is: 'incident', began: finding.from, ensemble: finding.ensemble }
+    : { is: 'problem', began: finding.from, title: finding.title };
 
 /**
  * The subject of a page. The client sends its own data, so that the page agrees with the list that it shows.

@@ -4,7 +4,10 @@ export const isError = (level: string | undefined): boolean => level === 'ERROR'
 
 export const isDebug = (level: string | undefined): boolean => level === 'DEBUG' || level === 'TRACE';
 
-/** A shorter GC pause is routine, unless it covers the moment or a reported duration. In ms. */
+/**
+ * The minimum length of a notable GC pause. A shorter one matters only if it covers the pivot or a reported
+ * duration.
+ */
 export const LONG_PAUSE_MS = 1_000;
 
 /**
@@ -13,8 +16,8 @@ export const LONG_PAUSE_MS = 1_000;
  * nearest first.
  */
 export function rankLogs({ pivot, logs, gc = [], overlappingPauses = [] }: Correlation): LogHits[] {
-  const overlapping = new Set(overlappingPauses.map(({ uri }) => uri));
-  const paused = new Set(
+  const overlappingUris = new Set(overlappingPauses.map(({ uri }) => uri));
+  const longPauseUris = new Set(
     gc.flatMap(({ pauses }) =>
       pauses.filter(({ from, to }) => to - from >= LONG_PAUSE_MS).map(({ uri }) => uri),
     ),
@@ -22,9 +25,9 @@ export function rankLogs({ pivot, logs, gc = [], overlappingPauses = [] }: Corre
   const rankOf = ({ uri, format, nearest, hits, remark }: LogHits): number => {
     // The original of a line that is quoted in notes.
     if (uri === pivot.uri) return -1;
-    if (overlapping.has(uri) || (remark !== undefined && paused.has(uri))) return 0;
+    if (overlappingUris.has(uri) || (remark !== undefined && longPauseUris.has(uri))) return 0;
     if (hits.length === 0) return 5;
-    if (format === 'gc') return paused.has(uri) || remark !== undefined ? 2 : 3;
+    if (format === 'gc') return longPauseUris.has(uri) || remark !== undefined ? 2 : 3;
     if (isError(nearest?.level)) return 1;
     return isDebug(nearest?.level) ? 4 : 2;
   };

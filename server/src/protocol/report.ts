@@ -40,7 +40,7 @@ export interface Report {
   to: number;
   /** The time zone in which all times are shown. */
   zone: string;
-  /** The indexes in these two refer to this report's lists. */
+  /** The indexes in `summary` and `recurrences` refer to this report's lists. */
   summary: SummaryEntry[];
   recurrences: Recurrence[];
   /** The incidents of this period, in time order. */
@@ -59,9 +59,11 @@ export interface Report {
   pauses: ReportedPauses[];
   /** One sentence for each lost connection that the logs have measurements of. */
   connections: string[];
-  /** How the times of each log were read. */
+  /** The time zone and clock correction that were applied to each log. */
   clocks: ReportedClock[];
-  /** What a limit or a damaged file kept out of the analysis; `notes` repeats it. */
+  /**
+   * Sentences about data that was not analysed, because of a limit or a damaged file. `notes` repeats them.
+   */
   omissions?: string[];
   /** Sentences that say what is unknown. */
   notes: string[];
@@ -82,6 +84,7 @@ export interface ReportedServer extends ServerName {
   address?: string;
   /** Its roles in time order, clipped to the period. */
   roles: RoleSpan[];
+  /** Its pauses and freezes. */
   still: PauseOrFreeze[];
   /** Its key lines, in time order. */
   lines: ReportedLine[];
@@ -101,7 +104,7 @@ export interface ReportedPauses {
 
 export interface ReportedLine extends LineLocation {
   instant: number;
-  /** The time as the log has it, on its own clock. */
+  /** The timestamp as the log wrote it, on its own clock. */
   written: string;
   /** Our summary of the line. */
   title?: string;

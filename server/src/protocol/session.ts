@@ -13,6 +13,7 @@ export interface SessionAnswer {
   /** Set if {@link myid} does not identify the server, because any server may have created the id. */
   isOfAnyServer?: true;
   counter: number;
+  /** The timestamp in the id. `clock` says which clock it is from, and `reason` how that is known. */
   stampMs: number;
   clock: 'monotonic' | 'epoch' | 'unknown';
   reason: string;
@@ -20,7 +21,7 @@ export interface SessionAnswer {
   roleStart?: { instant: number; plusMinusMs: number; reason: string };
   /** Java's `Long.hashCode`, signed. */
   hash: number;
-  /** What the logs add. Absent if no log was read, or none names sessions. */
+  /** The history of the session. Absent if no log was read, or none mentions sessions. */
   logs?: SessionInLogs;
   /** The application that owns it, as far as the logs show. `log` is a URI. */
   client?: { name?: string; address?: string; log?: string; library?: string };
@@ -42,13 +43,13 @@ export interface SessionDisruption {
   from: number;
   to: number;
   outcome: SessionOutcome;
-  /** Its `words` are one clause: `the client paused 56 s for GC`. */
+  /** The cause, described in one clause: `the client paused 56 s for GC`. */
   cause: IncidentCause;
   /** A short label, cause first: `Client GC 56 s · broker-1`. */
   title: string;
   /** What happened, in a few sentences. */
   words: string;
-  /** What the expiry deleted, and who took over: whole sentences. */
+  /** Sentences about the znodes that the expiry deleted, and which client took them over. */
   impact?: string[];
   /** The ephemeral znodes that the expiry deleted; at most 20. Transaction logs list them from ZooKeeper 3.6 on. */
   ephemerals?: string[];
@@ -57,7 +58,9 @@ export interface SessionDisruption {
 }
 
 export interface SessionInLogs {
-  /** What a limit or a damaged file kept out of the search; `notes` repeats it. Absent if nothing was. */
+  /**
+   * Sentences about data that was not searched, because of a limit or a damaged file. `notes` repeats them.
+   */
   omissions?: string[];
   /** The server that created it. Absent if no log or configuration has a server with that id. */
   mintedBy?: { name: string; myid?: number; addresses: string[]; logs: string[] };
@@ -65,11 +68,11 @@ export interface SessionInLogs {
   noRoleStart?: string;
   /** The origin of `stampMs`: when the creating server's host booted, or when its wall clock was last set. */
   boot?: { instant: number; plusMinusMs: number; reason: string };
-  /** Where it is named. Absent if no log names it. */
+  /** How often and where the logs mention it. Absent if none does. */
   seen?: { logs: number; lines: number; first?: SessionLocation; last?: SessionLocation };
   /** Other ids in the logs with the same Java hash. */
   sharesHashWith: string[];
-  /** The steps of its life, in time order. */
+  /** The steps of its history, in time order. */
   life: SessionStep[];
   /** Why it expired, if the logs show that: `server 4 paused for 15.7 s (Full GC)`. */
   expiryCause?: { words: string; at?: LineLocation };
@@ -89,7 +92,7 @@ export interface SessionLocation {
   node?: string;
 }
 
-/** A step of a session's life, merged across all logs that record it. */
+/** A step in a session's history, merged across all logs that record it. */
 export interface SessionStep extends SessionLocation {
   /**
    * `created`, `established`, `requested`, `renewing`, `upgraded`, `moved`, `refused`, `password-wrong`, `expired`, `ended`, `closing`,
@@ -113,10 +116,10 @@ export interface SessionsParams {
   limit?: number;
 }
 
-/** The sessions that the logs name. */
+/** The sessions that the logs mention. */
 export interface SessionsAnswer {
   /** In the order of their ids. */
-  sessions: SessionListed[];
+  sessions: ListedSession[];
   /** How many more there are. */
   more: number;
   /** Groups of ids that have the same Java `Long.hashCode`. */
@@ -128,7 +131,7 @@ export interface SessionsAnswer {
   pending: string[];
 }
 
-export interface SessionListed {
+export interface ListedSession {
   id: string;
   /** The low 8 bits of the id of the server that created it. */
   myid: number;
@@ -150,9 +153,9 @@ export interface ClientLane {
     session?: string;
     /** When the servers expired the session, which is often before `to`. */
     expiredAt?: number;
-    /** `Client GC 56 s`. */
+    /** A short label: `Client GC 56 s`. */
     label: string;
-    /** `the client paused 56 s for GC`. */
+    /** The cause: `the client paused 56 s for GC`. */
     words: string;
     /** The line that shows the cause. */
     at?: LineLocation;

@@ -53,14 +53,14 @@ export interface SliceState {
   words?: string;
 }
 
-export interface ShowingParams {
+export interface LogDisplayInfoParams {
   uri: string;
   /** The byte offset of a hit without a line number, to look up its line. */
   byte?: number;
 }
 
-/** What an editor needs to know to choose between a log and a slice of it. */
-export interface Showing {
+/** The answer to `logLens/showing`. An editor uses it to decide whether to open a log or a slice of it. */
+export interface LogDisplayInfo {
   /** The size of the file. */
   bytes: number;
   /** False for a log that is not a text file on disk. It can only be shown as slices. */

@@ -1,18 +1,24 @@
 /** Formats a duration without its sign: `21 ms`, `0.6 s`, `19.2 s`, `12 min`, `3 h 5 min`, `2 d 4 h`. */
 export function formatSpan(ms: number): string {
   const span = Math.abs(ms);
-  if (span < 99.5) return `${trimmed(span, span < 10 ? 1 : 0)} ms`;
-  if (span < 9999.5) return `${trimmed(span / 1000, 3)} s`;
-  if (span < 59_950) return `${trimmed(span / 1000, 1)} s`;
+  if (span < 99.5) return `${roundedText(span, span < 10 ? 1 : 0)} ms`;
+  if (span < 9999.5) return `${roundedText(span / 1000, 3)} s`;
+  if (span < 59_950) return `${roundedText(span / 1000, 1)} s`;
   const seconds = Math.round(span / 1000) * 1000;
-  if (seconds < 3_600_000) return twoUnits(seconds, 60_000, 'min', 1000, 's');
-  if (seconds < 86_400_000) return twoUnits(seconds, 3_600_000, 'h', 60_000, 'min');
-  return twoUnits(seconds, 86_400_000, 'd', 3_600_000, 'h');
+  if (seconds < 3_600_000) return formatInTwoUnits(seconds, 60_000, 'min', 1000, 's');
+  if (seconds < 86_400_000) return formatInTwoUnits(seconds, 3_600_000, 'h', 60_000, 'min');
+  return formatInTwoUnits(seconds, 86_400_000, 'd', 3_600_000, 'h');
 }
 
-function twoUnits(span: number, large: number, largeName: string, small: number, smallName: string): string {
-  const whole = Math.floor(span / large);
-  const rest = Math.floor((span - whole * large) / small);
+function formatInTwoUnits(
+  span: number,
+  largeUnitMs: number,
+  largeName: string,
+  smallUnitMs: number,
+  smallName: string,
+): string {
+  const whole = Math.floor(span / largeUnitMs);
+  const rest = Math.floor((span - whole * largeUnitMs) / smallUnitMs);
   return rest === 0 ? `${whole} ${largeName}` : `${whole} ${largeName} ${rest} ${smallName}`;
 }
 
@@ -27,7 +33,7 @@ export function formatDelta(ms: number): string {
 }
 
 /** Rounds a number and drops trailing zeros: `0.60` gives `0.6`. */
-function trimmed(value: number, digits: number): string {
+function roundedText(value: number, digits: number): string {
   return String(Number(value.toFixed(digits)));
 }
 

@@ -5,5 +5,5 @@ const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f
 export const textWidth = (text: string): number => text.length + (text.match(WIDE)?.length ?? 0);
 
 /** Pads a text with spaces to a width in terminal columns. */
-export const padded = (text: string, width: number): string =>
+export const padToWidth = (text: string, width: number): string =>
   text + ' '.repeat(Math.max(0, width - textWidth(text)));

@@ -6,27 +6,31 @@ import type { ClientLane } from './session.ts';
 export interface Timeline {
   from: number;
   to: number;
-  zone: ShownZone;
+  zone: DisplayTimeZone;
   incidents: Incident[];
-  /** What is wrong without causing an incident. */
+  /** Faults that caused no incident. */
   problems: Problem[];
   /** The changes that operators made. */
   changes: Change[];
   lanes: Lane[];
   /** The clients whose connection was disrupted. */
   clients?: ClientLane[];
-  /** Cluster-wide event counts. Kinds that never occurred are omitted. */
+  /**
+   * The times of frequent events across the cluster, by kind (`is`). Kinds that never occurred are omitted.
+   */
   counted: { is: 'sessions-expired' | 'disk-slow'; times: PackedTimes }[];
   /** URIs of logs that are still being read. `logLens/settled` signals when to ask again. */
   pending: string[];
-  /** What a limit or a damaged file kept out of the analysis; `notes` repeats it. */
+  /**
+   * Sentences about data that was not analysed, because of a limit or a damaged file. `notes` repeats them.
+   */
   omissions?: string[];
   /** Sentences that say what is unknown. */
   notes: string[];
 }
 
 /** The time zone in which times are shown. */
-export interface ShownZone {
+export interface DisplayTimeZone {
   name: string;
   /**
    * UTC offsets in minutes, each valid from an instant. Daylight saving time may begin within the timeline.
@@ -34,7 +38,7 @@ export interface ShownZone {
   offsets: { from: number; minutes: number }[];
 }
 
-/** A server, and what happened to it. */
+/** One server's row on the timeline. */
 export interface Lane extends ServerName {
   address?: string;
   /** Its roles, in time order. */

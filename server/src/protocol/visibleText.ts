@@ -1,4 +1,4 @@
-/* eslint-disable no-control-regex, no-misleading-character-class -- those are what has to go */
+/* eslint-disable no-control-regex, no-misleading-character-class -- the pattern must match these characters */
 
 /**
  * Control characters (which start terminal escapes), line breaks, text direction marks, and invisible
@@ -14,10 +14,12 @@ export const visibleText = (text: string): string => text.replace(HIDDEN, ' ');
  * Serialises JSON with hidden characters escaped, so that a terminal shows them and the data is unchanged.
  */
 export const visibleJson = (value: unknown, indent?: number): string =>
-  JSON.stringify(value, null, indent).replace(HIDDEN, (mark) => (mark === '\n' ? mark : escaped(mark)));
+  JSON.stringify(value, null, indent).replace(HIDDEN, (character) =>
+    character === '\n' ? character : toUnicodeEscapes(character),
+  );
 
-const escaped = (mark: string): string =>
+const toUnicodeEscapes = (character: string): string =>
   Array.from(
-    { length: mark.length },
-    (_, at) => `\\u${mark.charCodeAt(at).toString(16).padStart(4, '0')}`,
+    { length: character.length },
+    (_, index) => `\\u${character.charCodeAt(index).toString(16).padStart(4, '0')}`,
   ).join('');

@@ -1,5 +1,5 @@
 /** The packets of a connection in a period, or one packet by its number in the capture. */
-export type PacketQuestion = ConnectionPackets | { readonly frame: number };
+export type PacketSelection = ConnectionPackets | { readonly frame: number };
 
 interface ConnectionPackets {
   /** One endpoint, or both. */
@@ -14,7 +14,7 @@ const IPV6 = /^[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7}$/i;
 
 /**
  * Builds a Wireshark display filter, such as `tcp.port == 2888 && ip.addr == 10.255.0.143 && frame.time_epoch
- * >= 1698313944.304 && …`. Undefined if the argument is not a valid {@link PacketQuestion}.
+ * >= 1698313944.304 && …`. Undefined if the argument is not a valid {@link PacketSelection}.
  */
 export function wiresharkFilter(question: unknown): string | undefined {
   const { ends, from, to, frame } = (question ?? {}) as Partial<

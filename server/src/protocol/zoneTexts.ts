@@ -2,12 +2,12 @@
 export const dayText = (instant: number, offsetMinutes: number): string =>
   new Date(instant + offsetMinutes * 60_000).toISOString().slice(0, 10);
 
-/** `+08:00`, or `UTC` for no offset. */
+/** Formats a UTC offset as `+08:00`, or as `UTC` if it is zero. */
 export function offsetText(minutes: number): string {
   if (minutes === 0) return 'UTC';
   const absolute = Math.abs(minutes);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return `${minutes < 0 ? '-' : '+'}${two(Math.floor(absolute / 60))}:${two(absolute % 60)}`;
+  const twoDigits = (value: number): string => String(value).padStart(2, '0');
+  return `${minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(absolute / 60))}:${twoDigits(absolute % 60)}`;
 }
 
 /** The name of a time zone for display. A zero offset is called UTC, as in timestamps. */

@@ -5,7 +5,7 @@ import { formatMoment } from '../log/zone.ts';
 import type { ClocksAnswer, ClockStep, NodeClock, Skew } from '../protocol/clocks.ts';
 import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatDelta } from '../protocol/spans.ts';
-import { padded } from '../protocol/textWidth.ts';
+import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -82,7 +82,7 @@ function stepText({ words, after, before, at }: ClockStep, zone: string): string
   return `${t('{0}: {1}', words, times)}${at ? `  ${describePlace(at)}` : ''}`;
 }
 
-const row = (label: string, text: string): string => `  ${padded(label, 11)}${visibleText(text)}`;
+const row = (label: string, text: string): string => `  ${padToWidth(label, 11)}${visibleText(text)}`;
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: ClocksAnswer): ClocksAnswer {

@@ -10,7 +10,7 @@ import { isPacked } from '../files/discover.ts';
 import { isLog } from '../files/logFile.ts';
 import { parseIso } from '../log/zone.ts';
 import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
 import { resolveLine } from '../workspace/resolveLine.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
@@ -95,7 +95,7 @@ function placeOf(at: string, paths: readonly string[]): PathAndLine | undefined 
   ];
   const onDisk = candidates.find((candidate) => existsSync(candidate) && statSync(candidate).isFile());
   const within = paths.filter((path) => isPacked(path)).map((path) => `${resolve(path)}!/${name}`);
-  const inside = [...candidates, ...within].filter((candidate) => bundleOf(uriOfPath(candidate)));
+  const inside = [...candidates, ...within].filter((candidate) => parseBundleUri(uriOfPath(candidate)));
   const [path, ...others] = onDisk === undefined ? inside : [onDisk];
   if (path === undefined) {
     if (/^(?:\d{4}-\d\d-\d\d[T ]\d\d|\d\d):\d\d/.test(at)) return undefined;

@@ -4,7 +4,7 @@ import { LogCatalogue } from '../files/catalogue.ts';
 import { isPacked } from '../files/discover.ts';
 import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
 import { HEAD_BYTES, headOf } from '../formats/detect.ts';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import { clocksOf } from '../workspace/clocks/zones.ts';
 import type { Settings } from '../workspace/settings.ts';
 import { filesUnder, uriOfPath } from './insidePath.ts';
@@ -12,12 +12,12 @@ import { warn, shownPath } from './shown.ts';
 
 /** Detects the files in an archive, or one of them. Returns undefined for any other path. */
 export async function detectInside(path: string, settings: Settings): Promise<Detection[] | undefined> {
-  if (!isPacked(basename(path)) && !bundleOf(uriOfPath(path))) return undefined;
+  if (!isPacked(basename(path)) && !parseBundleUri(uriOfPath(path))) return undefined;
   const catalogue = new LogCatalogue();
   const { uris, unusable } = await filesUnder(path, catalogue.bundles);
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', shownPath(uri), reason));
   // The file is not an archive despite its name, so it is read directly.
-  if (uris.some((uri) => !bundleOf(uri))) return undefined;
+  if (uris.some((uri) => !parseBundleUri(uri))) return undefined;
   const { logs, unusable: others } = await catalogue.findAll(uris);
   const clocks = await clocksOf(logs, settings);
   const detected = await Promise.all(

@@ -2,7 +2,7 @@ import { incidents } from '../features/incidents/incidents.ts';
 import { localClock } from '../log/clock.ts';
 import { type Instant, instant, stamp } from '../log/instant.ts';
 import { formatIso, parseIso, parseLocalIso } from '../log/zone.ts';
-import { readEnteredTime } from '../protocol/enteredTime.ts';
+import { parseEnteredTime } from '../protocol/enteredTime.ts';
 import { offsetText } from '../protocol/zoneTexts.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -51,7 +51,7 @@ async function timeWithZone(
     );
   }
   if (local === undefined) {
-    const parsed = readEnteredTime(given, undefined, await incidents(snapshot));
+    const parsed = parseEnteredTime(given, undefined, await incidents(snapshot));
     if ('problem' in parsed) throw new UsageError(`${option} ${given}: ${parsed.problem}`);
     return parsed.time;
   }

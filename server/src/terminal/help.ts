@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { padded } from '../protocol/textWidth.ts';
+import { padToWidth } from '../protocol/textWidth.ts';
 
 /** The arguments and the description of each command. `docs/terminal.md` repeats them. */
 export const COMMANDS = {
@@ -123,6 +123,6 @@ function overview(): string {
 function rows(pairs: readonly (readonly [string, string])[]): string {
   const width = Math.max(...pairs.map(([left]) => left.length)) + 2;
   return pairs
-    .map(([left, right], index) => `${index === 0 ? '\n' : ''}  ${padded(left, width)}${t(right)}\n`)
+    .map(([left, right], index) => `${index === 0 ? '\n' : ''}  ${padToWidth(left, width)}${t(right)}\n`)
     .join('');
 }

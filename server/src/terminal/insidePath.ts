@@ -6,7 +6,7 @@ import { expandPath, isPacked } from '../files/discover.ts';
 import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts';
 import { leftOut, logsInside, notOpenedText } from '../files/packed/bundleDiscovery.ts';
 import type { Bundles } from '../files/packed/bundles.ts';
-import { bundleOf, bundleUri } from '../protocol/documentUris.ts';
+import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { UsageError } from './arguments.ts';
 import { warn, shownPath } from './shown.ts';
@@ -57,7 +57,7 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
       leftOut: [],
     };
   }
-  const place = bundleOf(uri);
+  const place = parseBundleUri(uri);
   if (place && place.inside.join('') !== '')
     return { uris: [uri], unusable: [], notes: [], isTruncated: false, leftOut: [] };
   const { uris, isTruncated, archives, notes, deniedFolders, links } = await expandPath(

@@ -4,7 +4,7 @@ import { formatMoment } from '../log/zone.ts';
 import type { ClusterHistory } from '../protocol/cluster.ts';
 import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import { padded, textWidth } from '../protocol/textWidth.ts';
+import { padToWidth, textWidth } from '../protocol/textWidth.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 
 /** Formats the leaders over time, one line per period. Returns '' if the logs show none. */
@@ -17,7 +17,7 @@ export function leadersText(
   const lines = stretches.map(({ from, to, title, details, at }) =>
     [
       `  ${formatMoment(from as Instant, zone)}`,
-      padded(title, widest),
+      padToWidth(title, widest),
       formatSpan(to - from).padStart(11),
       details,
       ...(at ? [describePlace(at)] : []),

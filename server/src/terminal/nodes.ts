@@ -12,7 +12,7 @@ import {
 } from '../protocol/nodes.ts';
 import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import { padded } from '../protocol/textWidth.ts';
+import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -99,7 +99,7 @@ function rowsOf(node: Node): string[] {
 const INDENT = 13;
 
 const row = (label: string, text: string): string =>
-  `  ${padded(label, INDENT - 2)}${text.split('\n').map(visibleText).join('\n')}`;
+  `  ${padToWidth(label, INDENT - 2)}${text.split('\n').map(visibleText).join('\n')}`;
 
 /** Formats the first line that states a fact: `  (node8/zookeeper.log:88)`. */
 function sourceOf({ evidence }: Node, what: string): string {

@@ -4,8 +4,8 @@ import { countText } from '../features/sessions/session.ts';
 import { sessions as listSessions } from '../features/sessions/sessions.ts';
 import { instant } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
-import type { SessionListed, SessionsAnswer } from '../protocol/session.ts';
-import { padded } from '../protocol/textWidth.ts';
+import type { ListedSession, SessionsAnswer } from '../protocol/session.ts';
+import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { openSessions } from './openPaths.ts';
@@ -37,9 +37,9 @@ function asText({ sessions: all, collisions }: SessionsAnswer, zone: (uri: strin
   return `${rows}\n${count} ${collisionText}`;
 }
 
-function rowOf({ id, myid, logs, lines, first }: SessionListed, zone: (uri: string) => string): string {
+function rowOf({ id, myid, logs, lines, first }: ListedSession, zone: (uri: string) => string): string {
   const server = t('server {0}', String(myid).padEnd(3));
-  const words = `${id.padEnd(18)}  ${server}  ${padded(countText(logs, lines), 20)}`;
+  const words = `${id.padEnd(18)}  ${server}  ${padToWidth(countText(logs, lines), 20)}`;
   if (!first) return words.trimEnd();
   return `${words}  ${formatMoment(instant(first.instant), zone(first.uri))}  ${visibleText(shownPath(first.uri))}:${first.line + 1}`;
 }

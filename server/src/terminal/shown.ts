@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { nameOfText } from '../workspace/pastedText.ts';
@@ -22,7 +22,7 @@ export const describePlace = ({ uri, line, byteOffset }: RecordLocation): string
  * shows as the file.
  */
 export function shownPath(uri: string): string {
-  const inside = bundleOf(uri);
+  const inside = parseBundleUri(uri);
   if (inside) return [shownPath(inside.file), ...inside.inside].join('!/');
   if (!uri.startsWith('file:')) return nameOfText(uri) ?? uri;
   const path = fileURLToPath(uri);

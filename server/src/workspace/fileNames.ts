@@ -1,7 +1,7 @@
 import nodePath, { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileOf } from '../files/partAt.ts';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import { nameOfText } from './pastedText.ts';
 
 /** Names files by their path relative to the common ancestor of all readable folders. */
@@ -17,7 +17,7 @@ export class FileNames {
 
   /** Returns a name such as `zk-8/zookeeper.log`, or `node8.tar.gz!/zookeeper.log` within an archive. */
   readonly nameOf = (uri: string): string => {
-    const inside = bundleOf(uri);
+    const inside = parseBundleUri(uri);
     if (inside) return [this.nameOf(inside.file), ...inside.inside].join('!/');
     if (!uri.startsWith('file:')) return nameOfText(uri) ?? uri;
     const path = fileURLToPath(fileOf(uri));

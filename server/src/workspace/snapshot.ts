@@ -4,7 +4,7 @@ import type { LogReader } from '../files/logReader.ts';
 import type { Bundles } from '../files/packed/bundles.ts';
 import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
-import { bundleOf } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import { mapConcurrently, within } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { findApplications } from './clients/findApplications.ts';
@@ -381,4 +381,4 @@ export class Snapshot {
 }
 
 /** A tab may show a document that is not on this machine's disk. That is not an error. */
-const isOnDisk = (uri: string): boolean => uri.startsWith('file:') || bundleOf(uri) !== undefined;
+const isOnDisk = (uri: string): boolean => uri.startsWith('file:') || parseBundleUri(uri) !== undefined;

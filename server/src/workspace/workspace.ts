@@ -6,7 +6,7 @@ import { deniedFolder, isFromOtherProgram, type LogFile } from '../files/logFile
 import type { LogReader } from '../files/logReader.ts';
 import { leftOut, type LogsInside, logsInside, notOpenedText } from '../files/packed/bundleDiscovery.ts';
 import { fileOf } from '../files/partAt.ts';
-import { bundleOf, bundleUri } from '../protocol/documentUris.ts';
+import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
 import { within } from '../reading/promises.ts';
 import { LatestSnapshot } from './latestSnapshot.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
@@ -93,7 +93,7 @@ export class Workspace {
       typeof target !== 'string' && target.uri === uri && !isFromOtherProgram(target) ? target : undefined;
     const { uris: walked, isTruncated, archives, notes, deniedFolders, links } = await this.#walkFolders();
     this.#checkFileLimit(walked.length);
-    const file = bundleOf(uri)?.file ?? uri;
+    const file = parseBundleUri(uri)?.file ?? uri;
     const siblings = this.#isInFolders(file)
       ? NOTHING
       : await discoverNearby(canonicalKey(file), this.#listings);
@@ -207,7 +207,7 @@ export class Workspace {
 
   /** Returns the display name of a URI: its path within its workspace folder. */
   shownPath(uri: string): string {
-    const inside = bundleOf(uri);
+    const inside = parseBundleUri(uri);
     if (inside) return [this.shownPath(inside.file), ...inside.inside].join('!/');
     const key = canonicalKey(uri);
     const folder = this.folders.map(canonicalKey).find((root) => key.startsWith(root + sep));
@@ -293,7 +293,7 @@ function localPath(uri: string): string | undefined {
 
 /** Returns a canonical key for a URI, because editors and Node encode the same `file:` URI differently. */
 function canonicalKey(uri: string): string {
-  const inside = bundleOf(uri);
+  const inside = parseBundleUri(uri);
   if (inside) return bundleUri(inside);
   return (uri.startsWith('file:') ? localPath(uri) : undefined) ?? uri;
 }

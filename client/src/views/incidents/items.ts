@@ -5,7 +5,7 @@ import {
   type LineLocation,
   type PageTarget,
   type Pattern,
-  targetOf,
+  pageTargetOf,
   visibleText,
 } from '#protocol';
 import { OPEN_EVIDENCE, SHOW_PAGE } from '../../commands/ids.ts';
@@ -136,7 +136,7 @@ function incidentItem({
   item.description = joinParts(showsEnsemble && ensemble, startText(from, timeFormat));
   item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
   item.contextValue = 'incident';
-  return withPageCommand(item, targetOf(incident));
+  return withPageCommand(item, pageTargetOf(incident));
 }
 
 const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
@@ -158,7 +158,7 @@ function problemItem({
   item.tooltip = [visibleText(words), problem.undated ? [] : periodText(problem, timeFormat)]
     .flat()
     .join('\n');
-  return withPageCommand(item, targetOf(problem));
+  return withPageCommand(item, pageTargetOf(problem));
 }
 
 function patternItem(pattern: Pattern, timeFormat: TimeFormat): vscode.TreeItem {

@@ -7,7 +7,7 @@ import {
   type PageTarget,
   type Problem,
   type Step,
-  targetOf,
+  pageTargetOf,
 } from '#protocol';
 
 /** A cause as the Problems panel shows it, on one line of one file. */
@@ -49,7 +49,7 @@ export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMar
             id: cause.id,
             severity: severityOf(entry),
             title,
-            page: targetOf(entry),
+            page: pageTargetOf(entry),
             steps: cause.steps ?? [],
             occurrences,
             related: lines.filter((line) => line !== at),

@@ -1,6 +1,13 @@
 import * as vscode from 'vscode';
 import { fileOf } from '../../correlations.ts';
-import { type OwnerOfLog, type OwnersAnswer, requests, SLICE_SCHEME, sourceOf, visibleText } from '#protocol';
+import {
+  type LogOwner,
+  type OwnersAnswer,
+  requests,
+  SLICE_SCHEME,
+  sourceUriOf,
+  visibleText,
+} from '#protocol';
 import type { ServerProcess } from '../../languageClient.ts';
 import { badgeOf } from './badgeText.ts';
 
@@ -10,7 +17,7 @@ import { badgeOf } from './badgeText.ts';
  */
 export function badgeLogs(server: ServerProcess): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>();
-  let owners: ReadonlyMap<string, OwnerOfLog> = new Map();
+  let owners: ReadonlyMap<string, LogOwner> = new Map();
   const refresh = async (): Promise<void> => {
     const client = await server.client();
     const answer = await client.sendRequest<OwnersAnswer>(requests.owners, {});
@@ -41,7 +48,7 @@ const SETTING = 'logLens.nodes.badges';
 const isOn = (): boolean => vscode.workspace.getConfiguration().get<boolean>(SETTING, true);
 
 /** Maps each file to its server. A file with logs of several servers is left out. */
-function ownersByFile(owners: readonly OwnerOfLog[]): ReadonlyMap<string, OwnerOfLog> {
+function ownersByFile(owners: readonly LogOwner[]): ReadonlyMap<string, LogOwner> {
   const entries = owners.map((owner) => [fileOf(owner.uri).toString(), owner] as const);
   const byFile = new Map(entries);
   for (const [file, { label }] of entries) if (byFile.get(file)?.label !== label) byFile.delete(file);
@@ -50,9 +57,9 @@ function ownersByFile(owners: readonly OwnerOfLog[]): ReadonlyMap<string, OwnerO
 
 /** Returns the uri of a log, or of the log that a slice comes from. */
 const logUriOf = (uri: vscode.Uri): string =>
-  uri.scheme === SLICE_SCHEME ? vscode.Uri.parse(sourceOf(uri.toString())).toString() : uri.toString();
+  uri.scheme === SLICE_SCHEME ? vscode.Uri.parse(sourceUriOf(uri.toString())).toString() : uri.toString();
 
-function decoration(owner: OwnerOfLog | undefined): vscode.FileDecoration | undefined {
+function decoration(owner: LogOwner | undefined): vscode.FileDecoration | undefined {
   if (!owner) return undefined;
   return new vscode.FileDecoration(badgeOf(owner.myid), visibleText(owner.label));
 }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import {
   byEnsemble,
   type ClusterHistory,
-  type ClusterPeriod,
+  type ClusterHistoryEntry,
   type EnsembleNodes,
   type Node,
   type NodeConflict,
@@ -20,7 +20,7 @@ export type NodeBranch =
   | { readonly kind: 'cluster'; readonly cluster: ClusterHistory; readonly ensemble?: string }
   | {
       readonly kind: 'period';
-      readonly period: ClusterPeriod;
+      readonly period: ClusterHistoryEntry;
       readonly isOneDay: boolean;
       /** True before the first leader. */
       readonly isStart: boolean;

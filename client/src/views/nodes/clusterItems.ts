@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type ClusterHistory,
-  type ClusterPeriod,
+  type ClusterHistoryEntry,
   dayText,
   formatSpan,
   offsetText,
@@ -44,7 +44,7 @@ export function clusterItem({ stretches }: ClusterHistory, ensemble = ''): vscod
   return item;
 }
 
-const ICONS: Readonly<Record<ClusterPeriod['state'], readonly [icon: string, colour?: string]>> = {
+const ICONS: Readonly<Record<ClusterHistoryEntry['state'], readonly [icon: string, colour?: string]>> = {
   led: ['star-full', 'charts.yellow'],
   'no-leader': ['search', 'charts.orange'],
   'no-quorum': ['circle-slash', 'charts.red'],

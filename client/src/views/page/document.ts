@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type EditorPage, type IncidentsAnswer, type PageTarget, targetOf } from '#protocol';
+import { type EditorPage, type IncidentsAnswer, type PageTarget, pageTargetOf } from '#protocol';
 import { COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_PAGE, SHOW_TIMELINE } from '../../commands/ids.ts';
 import { findingsOf, indexOfTarget, needsIncidents, SUMMARY } from './subjects.ts';
 
@@ -35,7 +35,9 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
   const finding = findings[index];
   const pagerLink = (toIndex: number, arrow: string, name: string): string => {
     const other = findings[toIndex];
-    return other ? link(arrow, SHOW_PAGE, targetOf(other), name) : `<span aria-hidden="true">${arrow}</span>`;
+    return other
+      ? link(arrow, SHOW_PAGE, pageTargetOf(other), name)
+      : `<span aria-hidden="true">${arrow}</span>`;
   };
   const parts = [
     target.is !== 'summary' && link(t('Summary'), SHOW_PAGE, SUMMARY),

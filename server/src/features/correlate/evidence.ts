@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Correlation, Hit, LogHits } from '../../protocol/correlation.ts';
-import { isSilent } from '../../protocol/foldParts.ts';
+import { hasNothingToShow } from '../../protocol/foldLogs.ts';
 import { type MemberAt, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
@@ -67,7 +67,7 @@ function correlationPage(answer: Correlation, format: Format, layout: OutputStyl
   const top = [{ list: notes }, { code: quotedIn(format, pivot) }, ...summary];
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   if (summary.length > 0 && !all && lines > MAX_LINES) return { title, blocks: top };
-  const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(isSilent);
+  const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
   const shownServers = new Set<string>();
   const pauses = gc.map(({ node, logs, words }) => [node ?? layout.nameOf(logs[0] ?? ''), words]);

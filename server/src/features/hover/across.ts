@@ -1,6 +1,6 @@
 import type { ConnectionsAround } from '../../correlation/connections/connectionsAround.ts';
 import type { ConnectionHistory } from '../../facts/links/connectionHistory.ts';
-import type { PacketQuestion } from '../../protocol/wireshark.ts';
+import type { PacketSelection } from '../../protocol/wireshark.ts';
 import type { ServerAt } from '../../workspace/nodes/addressBook.ts';
 import type { EpochReading } from './epoch.ts';
 import type { PingGc } from './pingDelay.ts';
@@ -24,5 +24,5 @@ export interface AcrossLogs {
   /** Returns the display name of a log. */
   readonly nameOf: (uri: string) => string;
   /** Builds the link that copies a filter for these packets. Present if the editor has the command. */
-  readonly filterLink?: (packets: PacketQuestion) => string;
+  readonly filterLink?: (packets: PacketSelection) => string;
 }

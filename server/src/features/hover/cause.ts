@@ -9,7 +9,7 @@ import type { LogRecord } from '../../log/record.ts';
 import type { Explanation } from '../../log/token.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, Problem, Step } from '../../protocol/incidents.ts';
-import { targetOf } from '../../protocol/page.ts';
+import { pageTargetOf } from '../../protocol/page.ts';
 import { stepText } from '../../protocol/steps.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { incidents } from '../incidents/incidents.ts';
@@ -54,7 +54,9 @@ export function withCause(
   const { title, cause } = found;
   return {
     ...explanation,
-    ...(hasPage && { links: [`[${t('Details')}](${commandLink('logLens.showSummary', targetOf(found))})`] }),
+    ...(hasPage && {
+      links: [`[${t('Details')}](${commandLink('logLens.showSummary', pageTargetOf(found))})`],
+    }),
     rows: [
       [t('Cause'), title],
       ...(cause.knownBug ? [[t('Known bug'), cause.knownBug.words] as const] : []),

@@ -10,7 +10,12 @@ import type {
   BundleStat,
   OpenedBundle,
 } from '../../protocol/bundle.ts';
-import { BUNDLE_ENDING, bundleOf, type BundleLocation, bundleUri } from '../../protocol/documentUris.ts';
+import {
+  BUNDLE_EXTENSION,
+  parseBundleUri,
+  type BundleLocation,
+  bundleUri,
+} from '../../protocol/documentUris.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
@@ -74,7 +79,7 @@ export async function listBundle(
       const slash = rest.indexOf('/');
       const child = slash < 0 ? rest : rest.slice(0, slash);
       if (slash < 0 && entries.has(child)) continue;
-      const kind = slash >= 0 ? 'folder' : BUNDLE_ENDING.test(child) ? 'bundle' : 'file';
+      const kind = slash >= 0 ? 'folder' : BUNDLE_EXTENSION.test(child) ? 'bundle' : 'file';
       const inside = [...outer.inside, `${start}${child}`, ...(kind === 'bundle' ? [''] : [])];
       const bytes = kind === 'file' ? volume.size : 0;
       entries.set(child, { uri: bundleUri({ file: place.file, inside }), name: child, kind, bytes });
@@ -122,9 +127,10 @@ export async function readBundle(
 }
 
 function placeOf({ uri }: BundleParams): BundleLocation {
-  const place = bundleOf(uri);
+  const place = parseBundleUri(uri);
   if (place) return place;
-  if (uri.startsWith('file:')) return bundleOf(bundleUri({ file: uri, inside: [''] })) as BundleLocation;
+  if (uri.startsWith('file:'))
+    return parseBundleUri(bundleUri({ file: uri, inside: [''] })) as BundleLocation;
   throw new CannotAnswer(t("{0}: only archives on this machine's disk can be opened.", uri));
 }
 

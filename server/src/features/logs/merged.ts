@@ -5,7 +5,7 @@ import type { ColourKind } from '../../log/colour.ts';
 import { instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { formatMoment, formatTime } from '../../log/zone.ts';
-import type { Merged, MergedParams } from '../../protocol/merged.ts';
+import type { MergedLog, MergedParams } from '../../protocol/merged.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -49,7 +49,7 @@ export async function merged(
   snapshot: Snapshot,
   { from, to, around }: MergedParams,
   control: TaskControl = {},
-): Promise<Merged> {
+): Promise<MergedLog> {
   const ensemble = await snapshot.ensemble(control.signal);
   const zone = mostCommonZone(ensemble);
   const logs = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
@@ -90,7 +90,7 @@ export async function merged(
   const sources = sourceColumns(shown, logs, snapshot, (uri) => ensemble.memberOf(uri)?.node.myid);
   const lines: string[] = [];
   let nearest = { line: 0, distance: Infinity };
-  const places: Merged['places'] = [];
+  const places: MergedLog['places'] = [];
   const columns: number[] = [];
   const tokens = new TokenList(true);
   for (const [index, { at, log, record, head }] of shown.entries()) {

@@ -1,6 +1,6 @@
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
-import { padded, textWidth } from '../../protocol/textWidth.ts';
+import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { type OutputBlock, type Cell, type Entry, placeAndCount, type Quote } from './blocks.ts';
 
@@ -42,7 +42,7 @@ function entryLines({ lead, title, text, fields }: Entry): string[] {
   return [
     ...wrapped(`${lead}  `, text || title, indent),
     ...fields.flatMap((field) => {
-      const label = indent + padded(field.label, width);
+      const label = indent + padToWidth(field.label, width);
       if ('quotes' in field)
         return quoteLines(field.quotes).map((line, index) => (index === 0 ? label : below) + line);
       if (field.list)
@@ -90,7 +90,7 @@ function tableLines(rows: readonly (readonly Cell[])[]): string[] {
         const width = widths[column] ?? 0;
         return typeof cell !== 'string' && 'time' in cell
           ? cell.time.padStart(width)
-          : padded(textOf(cell), width);
+          : padToWidth(textOf(cell), width);
       })
       .join('  '),
   );

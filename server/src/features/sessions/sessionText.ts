@@ -9,7 +9,7 @@ import type {
   SessionLocation,
 } from '../../protocol/session.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { padded, textWidth } from '../../protocol/textWidth.ts';
+import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { OutputBlock } from '../render/blocks.ts';
 import { disruptionBlocks, layoutIn } from '../render/incidentBlocks.ts';
@@ -143,7 +143,7 @@ function aligned(rows: readonly SessionRow[]): string[] {
     row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, textWidth(cell))));
   return rows.map((row) =>
     row
-      .map((cell, column) => (column < row.length - 1 ? padded(cell, widths[column] ?? 0) : cell))
+      .map((cell, column) => (column < row.length - 1 ? padToWidth(cell, widths[column] ?? 0) : cell))
       .join('  '),
   );
 }

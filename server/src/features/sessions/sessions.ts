@@ -1,5 +1,5 @@
 import { formatSessionId, readSessionId } from '../../cluster/ids.ts';
-import type { SessionListed, SessionsAnswer, SessionsParams } from '../../protocol/session.ts';
+import type { ListedSession, SessionsAnswer, SessionsParams } from '../../protocol/session.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { toProtocolPlace, type SessionLookup, catalogueNotes } from './session.ts';
 
@@ -22,7 +22,7 @@ export async function sessions(
     query === undefined || query.trim() === ''
       ? Array.from(ids.subarray(0, limit))
       : catalogue.beginningWith(query, Math.max(limit, ids.length));
-  const listed: SessionListed[] = [];
+  const listed: ListedSession[] = [];
   for (const id of matching.slice(0, limit)) {
     if (listed.length % BATCH_SIZE === BATCH_SIZE - 1) {
       await new Promise((resolve) => setImmediate(resolve));

@@ -8,7 +8,7 @@ import type { Clock } from '../../log/clock.ts';
 import { instant, type Instant, stamp } from '../../log/instant.ts';
 import { parseIso, parseLocalIso } from '../../log/zone.ts';
 import type { Landing } from '../../protocol/correlation.ts';
-import { type Slice, sliceOf, sliceUri } from '../../protocol/documentUris.ts';
+import { type Slice, parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
 import { lookAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
@@ -37,7 +37,7 @@ export async function slice(
   params: SliceParams,
   control: TaskControl = {},
 ): Promise<SliceAnswer> {
-  const given = 'slice' in params ? sliceOf(params.slice) : undefined;
+  const given = 'slice' in params ? parseSliceUri(params.slice) : undefined;
   const tooLong = given && given.toByte - given.fromByte > 2 * MAX_BYTES;
   if ('slice' in params && (!given || tooLong))
     throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));

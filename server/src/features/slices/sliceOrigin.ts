@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile, type Unusable } from '../../files/logFile.ts';
 import { isSliceCurrent } from '../../files/slices/sliceText.ts';
-import { type Slice, sliceOf } from '../../protocol/documentUris.ts';
+import { type Slice, parseSliceUri } from '../../protocol/documentUris.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function fromSliceToLog<Params>(
   signal?: AbortSignal,
 ): Promise<Params> {
   const given = (params ?? {}) as { uri?: unknown; line?: unknown; fromLine?: unknown; toLine?: unknown };
-  const slice = typeof given.uri === 'string' ? sliceOf(given.uri) : undefined;
+  const slice = typeof given.uri === 'string' ? parseSliceUri(given.uri) : undefined;
   if (!slice) return params;
   await checkSlice(slice, snapshot.findAny(slice.source), snapshot.nameOf(slice.source), signal);
   const place = { uri: slice.source, line: lineInSource(slice, given.line) };

@@ -2,8 +2,14 @@ import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, orDated } from '../../files/logFile.ts';
 import { lineOfHit, sizeOf, isSliceCurrent } from '../../files/slices/sliceText.ts';
-import { sliceOf, sourceOf } from '../../protocol/documentUris.ts';
-import type { NamedLog, Showing, ShowingParams, SliceState, SliceStateParams } from '../../protocol/slice.ts';
+import { parseSliceUri, sourceUriOf } from '../../protocol/documentUris.ts';
+import type {
+  NamedLog,
+  LogDisplayInfo,
+  LogDisplayInfoParams,
+  SliceState,
+  SliceStateParams,
+} from '../../protocol/slice.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { replacedText, unusableReason } from './sliceOrigin.ts';
@@ -17,7 +23,7 @@ export async function sliceState(
   params: SliceStateParams,
   signal?: AbortSignal,
 ): Promise<SliceState> {
-  const slice = sliceOf(params.slice);
+  const slice = parseSliceUri(params.slice);
   if (!slice) throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
   const name = workspace.shownPath(slice.source);
   const log = orDated(await workspace.catalogue.find(slice.source));
@@ -41,14 +47,14 @@ export async function sliceState(
  */
 export async function showing(
   workspace: Workspace,
-  { uri, byte }: ShowingParams,
+  { uri, byte }: LogDisplayInfoParams,
   signal?: AbortSignal,
-): Promise<Showing> {
-  const log = orDated(await workspace.catalogue.find(sourceOf(uri)));
+): Promise<LogDisplayInfo> {
+  const log = orDated(await workspace.catalogue.find(sourceUriOf(uri)));
   // Other files are left to the editor.
   if (!isLog(log)) return { bytes: 0, isText: true, refusal: unusableReason(log) };
   const { timeBase, writtenOffset } = log.dialect;
-  const answer: Showing = {
+  const answer: LogDisplayInfo = {
     bytes: log.size,
     isText: log.decoded === undefined,
     ...(timeBase === 'utc' && writtenOffset !== undefined ? { writtenOffset } : {}),

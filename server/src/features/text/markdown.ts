@@ -1,5 +1,5 @@
 import { visibleText } from '../../protocol/visibleText.ts';
-import type { PacketQuestion } from '../../protocol/wireshark.ts';
+import type { PacketSelection } from '../../protocol/wireshark.ts';
 
 /** Escapes log text for Markdown: nothing in it becomes a link, an image, HTML or a command. */
 export function escapeMarkdown(text: string): string {
@@ -84,10 +84,10 @@ export const referencesLink = (uri: string, line: number, character: number): st
 export const historyLink = (id: string): string => commandLink('logLens.showSessionHistory', { id });
 
 export const copyLink = (text: string): string => commandLink(COPY_COMMAND, { text });
-/** The client command that copies a Wireshark display filter. Its argument is a {@link PacketQuestion}. */
+/** The client command that copies a Wireshark display filter. Its argument is a {@link PacketSelection}. */
 const COPY_FILTER_COMMAND = 'logLens.copyWiresharkFilter';
 
-export const copyFilterLink = (packets: PacketQuestion): string => commandLink(COPY_FILTER_COMMAND, packets);
+export const copyFilterLink = (packets: PacketSelection): string => commandLink(COPY_FILTER_COMMAND, packets);
 
 /** Builds a link that runs a client command with one argument. */
 export function commandLink(command: string, argument: object): string {

@@ -1,4 +1,4 @@
-import { sourceOf } from '../../protocol/documentUris.ts';
+import { sourceUriOf } from '../../protocol/documentUris.ts';
 import type { EnsembleChoice } from '../../protocol/ensembleChoice.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
@@ -15,6 +15,6 @@ export async function chosenEnsemble(
 ): Promise<Snapshot> {
   await readServerLogs(snapshot);
   const all = await snapshot.ensembles(signal);
-  const around = snapshot.around(uri && sourceOf(uri));
+  const around = snapshot.around(uri && sourceUriOf(uri));
   return all.find(({ ensembleName }) => ensembleName === ensemble) ?? around.ensemblesKnown[0] ?? snapshot;
 }

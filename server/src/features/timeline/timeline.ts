@@ -12,7 +12,13 @@ import { offsetMinutes } from '../../log/zone.ts';
 import type { Hit } from '../../protocol/correlation.ts';
 import type { ChosenEnsemble, EnsembleChoice } from '../../protocol/ensembleChoice.ts';
 import { type PackedTimes, packTimes } from '../../protocol/packedTimes.ts';
-import type { Lane, ShownZone, Timeline, TimelineLine, TimelineLineParams } from '../../protocol/timeline.ts';
+import type {
+  Lane,
+  DisplayTimeZone,
+  Timeline,
+  TimelineLine,
+  TimelineLineParams,
+} from '../../protocol/timeline.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
@@ -142,7 +148,7 @@ const countedIn = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
 const DAY = 86_400_000;
 
 /** Lists the UTC offsets of a time zone in a span. At most one change per day is detected. */
-function zoneOver(name: string, { from, to }: Interval): ShownZone {
+function zoneOver(name: string, { from, to }: Interval): DisplayTimeZone {
   const offsets = [{ from: from as number, minutes: offsetMinutes(name, from) }];
   for (let at = from + DAY; at < to + DAY; at += DAY) {
     const minutes = offsetMinutes(name, Math.min(at, to));

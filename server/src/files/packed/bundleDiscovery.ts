@@ -1,7 +1,12 @@
 import { t } from '@vscode/l10n';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename } from 'node:path';
-import { BUNDLE_ENDING, bundleOf, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
+import {
+  BUNDLE_EXTENSION,
+  parseBundleUri,
+  bundleUri,
+  type BundleLocation,
+} from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../unpack/limits.ts';
@@ -45,7 +50,7 @@ export async function logsInside(
   const unasked = others.map(normalised).filter((uri) => !requested.has(uri));
   const candidates = unasked.slice(0, MAX_AUTO_FILES);
   const costs = await mapConcurrently(candidates, CONCURRENT_HEADS, (uri) =>
-    BUNDLE_ENDING.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
+    BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
   );
   let bytesLeft = MAX_AUTO_BYTES;
   const chosen = candidates.filter((_, index) => {
@@ -69,7 +74,7 @@ export async function logsInside(
 }
 
 /** Encodes a `file:` URI in the same way as the URIs of archive entries. */
-const normalised = (file: string): string => bundleOf(bundleUri({ file, inside: [''] }))?.file ?? file;
+const normalised = (file: string): string => parseBundleUri(bundleUri({ file, inside: [''] }))?.file ?? file;
 
 /** Describes each archive that was skipped, in whole or in part. */
 export const leftOut = ({ notes, notOpened }: LogsInside): UnreadFile[] => [
@@ -118,7 +123,7 @@ async function logsIn(
     for (const path of [...files.keys()].sort()) {
       const inside = { file: place.file, inside: [...place.inside, path] };
       if (mayBeLog(basename(path))) uris.push(bundleUri(inside));
-      else if (BUNDLE_ENDING.test(path)) parts.push(await logsInNested(bundles, inside, control));
+      else if (BUNDLE_EXTENSION.test(path)) parts.push(await logsInNested(bundles, inside, control));
     }
     parts.push({ ...none, uris });
     return {

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { BUNDLE_ENDING } from '../../protocol/documentUris.ts';
+import { BUNDLE_EXTENSION } from '../../protocol/documentUris.ts';
 
 /** Follows the name of an archive that is used as a folder in a path: `node8.tar.gz!`. */
 export const BUNDLE_MARK = '!';
@@ -11,7 +11,7 @@ const DATE = /(?:^|[-_.])\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d[-_.:]?\d\d(?:[-
 
 /** Removes archive and compression extensions from a name: `zk.log.gz` gives `zk.log`. */
 export function unpackedName(name: string): string {
-  const unpacked = name.replace(/\.t(?:gz|zst|xz|bz2?)$/i, '.tar').replace(BUNDLE_ENDING, '');
+  const unpacked = name.replace(/\.t(?:gz|zst|xz|bz2?)$/i, '.tar').replace(BUNDLE_EXTENSION, '');
   return unpacked.replace(/\.tar$/i, '');
 }
 
@@ -21,7 +21,7 @@ export function unpackedName(name: string): string {
  */
 export function ownerOf(folder: string): string {
   const name = basename(folder);
-  if (!name.endsWith(BUNDLE_MARK) || !BUNDLE_ENDING.test(name.slice(0, -1))) return name;
+  if (!name.endsWith(BUNDLE_MARK) || !BUNDLE_EXTENSION.test(name.slice(0, -1))) return name;
   const parts = unpackedName(name.slice(0, -1))
     .replace(DATE, '')
     .split(/([-_.])/);

@@ -10,7 +10,7 @@ import {
   needsServerPrefixes,
 } from '../../formats/detect.ts';
 import type { Dialect, FileHead } from '../../log/format.ts';
-import { bundleOf, bundleUri } from '../../protocol/documentUris.ts';
+import { parseBundleUri, bundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { LimitReached, mebibytes } from '../../unpack/limits.ts';
@@ -125,7 +125,7 @@ async function uriOfLogIn(
   { uri, name, source }: ExportCandidate,
   kind: ExportKind,
 ): Promise<string | undefined> {
-  const place = bundleOf(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
+  const place = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
   if (!place || exportKindOf(await bytesAt(source, 0, HEAD_BYTES)) !== kind) return undefined;
   return bundleUri({ ...place, inside: [...place.inside, kind.logName(name)] });
 }

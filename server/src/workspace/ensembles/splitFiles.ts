@@ -3,7 +3,7 @@ import { pathOfUri } from '../../files/fileUris.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { BUNDLE_MARK } from '../../files/packed/bundleName.ts';
 import { only } from '../../log/listsBy.ts';
-import { bundleOf } from '../../protocol/documentUris.ts';
+import { parseBundleUri } from '../../protocol/documentUris.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import type { Roster } from '../nodes/roster.ts';
 import { type Candidate, firstCandidates, locationOf } from './candidate.ts';
@@ -76,7 +76,7 @@ function ownersAmong(
 
 /** Returns the path of a file. Like a log's path, it leads through archives. */
 function pathOf(uri: string): string | undefined {
-  const { file, inside } = bundleOf(uri) ?? { file: uri, inside: [] };
+  const { file, inside } = parseBundleUri(uri) ?? { file: uri, inside: [] };
   return file.startsWith('file:///')
     ? normalize([pathOfUri(file), ...inside].join(`${BUNDLE_MARK}/`))
     : undefined;

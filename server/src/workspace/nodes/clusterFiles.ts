@@ -10,7 +10,7 @@ import { fileOf } from '../../files/partAt.ts';
 import { cached } from '../../log/cached.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { LocatedFact, ServerFact, Trait } from '../../log/server.ts';
-import { bundleOf } from '../../protocol/documentUris.ts';
+import { parseBundleUri } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { decodeText, readText } from '../../reading/text/decodeText.ts';
 
@@ -86,12 +86,12 @@ function withoutBackups(files: readonly ClusterFile[]): ClusterFile[] {
 }
 
 const nameOf = (uri: string): string => {
-  const inside = bundleOf(uri)?.inside.at(-1);
+  const inside = parseBundleUri(uri)?.inside.at(-1);
   return basename(inside ?? decodeURIComponent(uri));
 };
 
 async function textOf(uri: string, bundles: Bundles): Promise<{ path: string; text: string } | undefined> {
-  const place = bundleOf(uri);
+  const place = parseBundleUri(uri);
   if (place) {
     const volume = await bundles.contentOf(place);
     const bytes = await volume.head(MAX_BYTES + 1);
