@@ -6,6 +6,7 @@ import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../message
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { keepNewest } from '../omissions.ts';
+import { impliedLeaderships } from '../roles/impliedLeader.ts';
 import { failedJoins } from './failedStarts.ts';
 import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 
@@ -90,9 +91,31 @@ const UNAVAILABLE: readonly MessageKind[] = [
   'unrecoverable-error',
 ];
 
-const showsUnavailable = ({ kind, text, exceptions }: Message): boolean =>
-  (kind !== undefined && UNAVAILABLE.includes(kind)) ||
+const refusesClient = ({ kind, text, exceptions }: Message): boolean =>
+  kind === 'server-not-ready' ||
   [text, exceptions[0]?.message].some((words) => words?.includes('ZooKeeperServer not running'));
+
+const showsUnavailable = (message: Message): boolean =>
+  (message.kind !== undefined && UNAVAILABLE.includes(message.kind)) || refusesClient(message);
+
+/**
+ * Adds the lines of followers that show that a server had become their leader. Removes the clients that it refused as the leader,
+ * which it does with leaderServes=no.
+ */
+async function withLeaderships(
+  messages: readonly Message[],
+  server: Server,
+  cluster: Cluster,
+): Promise<Message[]> {
+  if (!messages.some(showsUnavailable)) return [...messages];
+  const leaderships = await impliedLeaderships(server, cluster);
+  const isLeading = (at: number): boolean =>
+    leaderships.some(({ firstWrite, to }) => firstWrite.at <= at && at < to);
+  return [
+    ...messages.filter((message) => !(refusesClient(message) && isLeading(message.at))),
+    ...leaderships.map(({ firstWrite }) => firstWrite),
+  ].sort((a, b) => a.at - b.at);
+}
 
 /** The timeout of an election doubles each time, so the server has waited about as long already. */
 const waitedMs = ({ text }: Message): number => Number(/^Notification time out: (\d+)/.exec(text)?.[1] ?? 0);
@@ -135,13 +158,14 @@ function signsIn(run: readonly Message[]): { signs: Message[]; shownMs: number }
 }
 
 /** Finds the waits in a log without roles by its warnings. */
-async function waitsByMessages(server: Server, { span }: Cluster): Promise<Wait[]> {
+async function waitsByMessages(server: Server, cluster: Cluster): Promise<Wait[]> {
+  const { span } = cluster;
   const { timeoutMs } = server;
   const others = await messagesOf(server, [...AVAILABLE, ...UNAVAILABLE], ALL_TIME);
   const messages = [...(await messagesOf(server, 'warnings', ALL_TIME)), ...others].sort(
     (a, b) => a.at - b.at,
   );
-  const runs = runsOf(messages, server);
+  const runs = runsOf(await withLeaderships(messages, server, cluster), server);
   const wasAvailable = others.some(showsAvailable);
   const logged = loggedSpan(server, messages);
   const waits = runs.flatMap((run): Wait[] => {

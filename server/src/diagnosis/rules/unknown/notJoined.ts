@@ -9,6 +9,7 @@ import { firstWarning, longestElection } from '../../../facts/outages/elections.
 import { failedJoins } from '../../../facts/outages/failedStarts.ts';
 import { failuresIn, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { fullText } from '../../../facts/peers/joinLog.ts';
+import { impliedLeaderships } from '../../../facts/roles/impliedLeader.ts';
 import { allServers, leaderDuring } from '../../../facts/roles/leaders.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { problemOf, repeatsOf } from '../../repeats.ts';
@@ -60,15 +61,21 @@ export const notJoined: ExcerptRule = {
       evidence: [asEvidence(warning, t('{0} found no leader', name))],
     };
   },
-  async inExcerpt(server) {
+  async inExcerpt(server, cluster) {
     const closed = await messagesWhileOut(server, [
       'client-connection-failed',
       'client-hung-up',
       'client-channel-error',
       'server-not-ready',
     ]);
+    // With leaderServes=no, the leader refuses clients in the same words.
+    const ledUntil = (await impliedLeaderships(server, cluster)).at(-1)?.to ?? -Infinity;
     const found = repeatsOf(
-      closed.filter((message) => /ZooKeeperServer not running|ZK down|server is not/.test(fullText(message))),
+      closed.filter(
+        (message) =>
+          /ZooKeeperServer not running|ZK down|server is not/.test(fullText(message)) &&
+          message.at > ledUntil,
+      ),
       false,
     );
     if (!found) return undefined;
