@@ -201,3 +201,47 @@ describe('a connection that is reset, at level WARN', () => {
     await checkNoDiagnosis('network/reset', lost(TIMED_OUT));
   });
 });
+
+describe('slow fsyncs at level WARN', () => {
+  const fsync = (second: number, ms = 2_000): string =>
+    `10:01:${second} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:1 took ${ms}ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide`;
+  const fsyncs = [10, 20, 30, 40, 50].map((second) => fsync(second));
+  const probably = {
+    certainty: 'likely',
+    servers: [1],
+    words: /probably slow/,
+    evidence: /fsync-ing/,
+  } as const;
+  const possibly = {
+    ...probably,
+    certainty: 'possible',
+    words: /too little CPU/,
+    command: /vmstat/,
+  } as const;
+
+  it('may be freezes if nothing shows that the process ran meanwhile', () =>
+    checkDiagnosis('disk/slow-fsync', atWarn({ 1: fsyncs }), possibly));
+
+  it('may be freezes even if there are too few for a series', () =>
+    checkDiagnosis('disk/slow-fsync', atWarn({ 1: fsyncs.slice(2) }), {
+      ...probably,
+      certainty: 'possible',
+      words: /possibly/,
+    }));
+
+  it('may be freezes if the process logged only as it resumed', () =>
+    checkDiagnosis(
+      'disk/slow-fsync',
+      atWarn({ 1: [warns('10:01:09.998'), ...fsyncs, warns('10:01:56'), fsync(58, 4_000)] }),
+      possibly,
+    ));
+
+  it('are a slow disk if the process logged during one', () =>
+    checkDiagnosis('disk/slow-fsync', atWarn({ 1: [warns('10:01:09'), ...fsyncs] }), probably));
+
+  it('are a slow disk if a short GC ran during one', () => {
+    const gcLog = `[2026-03-02T10:00:00.010+0000][0.010s][info][gc] Using G1
+[2026-03-02T10:01:29.000+0000][89.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 6.100ms\n`;
+    return checkDiagnosis('disk/slow-fsync', { ...atWarn({ 1: fsyncs }), 'zk-1/gc.log': gcLog }, probably);
+  });
+});

@@ -1,7 +1,10 @@
 import { countBelow } from '../../log/bisect.ts';
 import { shift } from '../../log/instant.ts';
-import type { Server } from '../cluster.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import { isWarnLog } from '../links/warnLogs.ts';
+import { ALL_TIME, messagesOf } from '../messages/messages.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
+import { hasRecordIn } from '../pauses/logSilences.ts';
 import { gcPausesOf } from '../pauses/serverPauses.ts';
 
 /** ZooKeeper warns from this length on, unless fsync.warningthresholdms is lower, in ms. */
@@ -26,4 +29,31 @@ export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
   const left = unexplained.filter((fsync) => !paused.has(fsync));
   // If pauses explain most, the others were probably too short to be logged.
   return left.length * 2 < slow.length ? [] : left;
+}
+
+/** A freeze may begin this long after the fsync that it interrupts, and end this long before it, in ms. */
+const EDGE_MS = 250;
+
+/**
+ * Whether freezes that the log level hides could explain some slow fsyncs. The pause monitor reports those below 10 s at level
+ * INFO. A line or a GC in the middle of an fsync shows that the process was running.
+ */
+export async function mayBeHiddenFreezes(
+  fsyncs: readonly TroubleMessage[],
+  server: Server,
+  cluster: Cluster,
+): Promise<boolean> {
+  if (!server.logs.every(({ log }) => isWarnLog(log.uri, cluster))) return false;
+  // Slow fsyncs alone are a selection of lines, which says nothing about the level.
+  if ((await messagesOf(server, 'warnings', ALL_TIME)).every(({ kind }) => kind === 'fsync-slow'))
+    return false;
+  const gcLogs = server.gcLogs.filter(({ log }) => ['local', 'utc'].includes(log.dialect.timeBase));
+  const logs = [...server.logs, ...gcLogs];
+  const shortestMs = fsyncs.reduce((shortest, { ms = 0 }) => Math.min(shortest, ms), Infinity);
+  for (const { at, ms = 0 } of fsyncs) {
+    // A longer fsync may span two freezes, with a moment of activity between them.
+    if (ms >= 2 * shortestMs - EDGE_MS) continue;
+    if (await hasRecordIn(logs, { from: shift(at, EDGE_MS - ms), to: shift(at, -EDGE_MS) })) return false;
+  }
+  return true;
 }

@@ -7,7 +7,7 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { sampledSpans } from '../../../facts/messages/scannedRows.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
-import { slowFsyncsOf } from '../../../facts/storage/slowDisk.ts';
+import { mayBeHiddenFreezes, slowFsyncsOf } from '../../../facts/storage/slowDisk.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
@@ -22,7 +22,7 @@ export const slowFsync: ExcerptRule = {
     evidence:
       '`fsync-ing the write ahead log` took most of tickTime × syncLimit, and the process was not paused meanwhile. Without an outage, five fsyncs of 1 s or more, or three if one took half that timeout, are a problem. In a short excerpt, one is enough.',
     lookalike:
-      'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot.',
+      'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot. Level WARN hides the monitor’s reports below 10 s, so the cause is then only possible, unless a line or a GC during an fsync shows that the process ran.',
     fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [move the transaction logs](#move-the-transaction-logs) to a disk of their own.',
   },
   async whyDown(outage, cluster) {
@@ -41,9 +41,9 @@ export const slowFsync: ExcerptRule = {
       evidence: [troubleEvidence(fsync, cluster)],
     };
   },
-  async problems({ servers }) {
+  async problems(cluster) {
     const problems: ProblemFinding[] = [];
-    for (const server of servers) {
+    for (const server of cluster.servers) {
       const fsyncs = await slowFsyncsOf(server);
       const [first, last] = [fsyncs[0], fsyncs.at(-1)];
       const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
@@ -53,37 +53,44 @@ export const slowFsync: ExcerptRule = {
       const name = serverName(server);
       const { length: count } = fsyncs;
       const isCut = sampledSpans(server.logs, 'fsync-slow').length > 0;
+      const isDoubtful = await mayBeHiddenFreezes(fsyncs, server, cluster);
       problems.push({
         // A host that gets no CPU time also prolongs an fsync.
-        certainty: 'likely',
+        certainty: isDoubtful ? 'possible' : 'likely',
         servers: [server],
         from: first.at,
         to: last.at,
         count,
         ...(isCut && { atLeast: true }),
         label: t('Slow fsync'),
-        text: isCut
-          ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
-          : t(
-              'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
+        text: isDoubtful
+          ? t(
+              'At least {1} fsyncs on {0} took 1 s or more, possibly because its disk is slow. A process that gets too little CPU looks the same at level WARN.',
               name,
               count,
-              formatDuration(ms),
-            ),
-        fix: slowDiskFix,
+            )
+          : isCut
+            ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
+            : t(
+                'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
+                name,
+                count,
+                formatDuration(ms),
+              ),
+        fix: isDoubtful ? diskOrCpuFix : slowDiskFix,
         evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, formatDuration(ms)), count)],
       });
     }
     return problems;
   },
-  async inExcerpt(server) {
+  async inExcerpt(server, cluster) {
     const fsyncs = await slowFsyncsOf(server);
     const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
     if (!longest) return undefined;
     const [name, span] = [serverName(server), formatDuration(longest.ms ?? 0)];
-    const isRepeated = fsyncs.length >= MIN_LONG_COUNT;
+    const isLikely = fsyncs.length >= MIN_LONG_COUNT && !(await mayBeHiddenFreezes(fsyncs, server, cluster));
     return {
-      certainty: isRepeated ? 'likely' : 'possible',
+      certainty: isLikely ? 'likely' : 'possible',
       servers: [server],
       from: fsyncs[0]?.at ?? longest.at,
       to: fsyncs.at(-1)?.at ?? longest.at,
@@ -93,10 +100,10 @@ export const slowFsync: ExcerptRule = {
         '{0} stalled for {1} in fsync, {2} because its disk is slow. It acknowledged no write meanwhile. A pause of the process would look the same.',
         capitalised(name),
         span,
-        isRepeated ? t('probably') : t('possibly'),
+        isLikely ? t('probably') : t('possibly'),
       ),
       fix: (deployment, servers) => [
-        !isRepeated &&
+        !isLikely &&
           t(
             'Check the GC log of {0} for a pause at that time. If it has one, the disk is not the cause.',
             name,
@@ -123,4 +130,16 @@ const slowDiskFix: Advice = (deployment, servers) => [
     servers,
   },
   moveLogs(deployment, servers),
+];
+
+const diskOrCpuFix: Advice = (site, servers) => [
+  {
+    text: t(
+      'Check nr_throttled in cpu.stat of {0}, and steal time and swapping in vmstat. If they are high, give it more CPU or memory, and leave the disk as it is.',
+      namesOf(site, servers),
+    ),
+    command: 'vmstat 5 3',
+    servers,
+  },
+  slowDiskFix(site, servers),
 ];
