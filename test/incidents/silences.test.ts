@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { WITHOUT_LOGS } from '../../server/src/facts/cluster.ts';
+import { Omissions } from '../../server/src/facts/omissions.ts';
 import { silencesIn } from '../../server/src/facts/pauses/logSilences.ts';
+import { silencesOf } from '../../server/src/facts/pauses/serverPauses.ts';
 import { isLog, openLogText } from '../../server/src/files/logFile.ts';
 import { utcClock } from '../../server/src/log/clock.ts';
 import { instant } from '../../server/src/log/instant.ts';
@@ -54,6 +57,26 @@ describe('the silences of a log', () => {
       (await silencesIn({ log, clock, node: undefined }, span)).map(({ from, to }) => [from, to]),
       [[at('10:08:20'), at('10:08:25')]],
     );
+  });
+
+  it('are named as incomplete only if an unread part is long enough to hide one', async () => {
+    const notesFor = async (stepMs: number): Promise<string[]> => {
+      const lines = Array.from({ length: 12_000 }, (_, index) => {
+        const time = new Date(at('10:00:00') + stepMs * index).toISOString().slice(11, 23).replace('.', ',');
+        return zookeeperLine(time, 'x'.repeat(400));
+      });
+      const log = await openLogText(`untitled:every-${stepMs}`, 1, lines.join(''));
+      assert.ok(isLog(log));
+      const omissions = new Omissions();
+      const span = { from: at('10:00:00'), to: at('10:10:00') };
+      const logs = [{ log, clock, node: undefined }];
+      await silencesOf({ ...WITHOUT_LOGS, node: 'zk-1', myid: 1, logs, omissions }, span, {});
+      return omissions.within(span).map(({ note }) => note);
+    };
+    assert.deepEqual(await notesFor(40), [
+      'The log of server 1 is too large to examine every gap in it. Freezes may be missing.',
+    ]);
+    assert.deepEqual(await notesFor(2), []);
   });
 
   it("are not searched outside the log's time range, so nothing is read", async () => {

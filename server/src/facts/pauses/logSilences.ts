@@ -1,12 +1,13 @@
 import { blockAt } from '../../files/blockCache.ts';
 import { bisect, countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
-import { instant, type Instant, type Interval, shift, stamp } from '../../log/instant.ts';
+import { instant, type Instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
+import { hullOf } from '../omissions.ts';
 
 /** A period in which nothing was logged: from one record to the next. */
 export interface LogSilence extends Interval {
@@ -27,11 +28,15 @@ const TIMES_LONGER = 2;
 /** Blocks of a log that are read for one question: 4 MiB. Those that cover the most time are chosen, since they hold the longest silences. */
 const MAX_BLOCKS = 128;
 
-/** Finds the silences of a log that overlap a span, longest first. Rejects with an I/O error or the signal's reason. */
+/**
+ * Finds the silences of a log that overlap a span, longest first. `onUnread` gets the part of the span in which the limit may have
+ * hidden some. Rejects with an I/O error or the signal's reason.
+ */
 export async function silencesIn(
   dated: DatedLog,
   span: Interval,
   control: TaskControl = {},
+  onUnread?: (span: Span) => void,
 ): Promise<LogSilence[]> {
   const { log, clock } = dated;
   const timeIndex = await log.timeIndex(control);
@@ -41,6 +46,8 @@ export async function silencesIn(
     return timesOf(dated, timeIndex, blocksBetween(timeIndex, clock.toStamp(from), clock.toStamp(to)));
   };
   const { sorted: near, unread } = await instantsBetween(span.from, span.to);
+  const hidden = unread.filter((block) => touches(block, span));
+  if (hidden.length > 0) onUnread?.(hullOf(hidden));
   const silences: LogSilence[] = [];
   for (let at = 1; at < near.length; at++) {
     const [from, to] = [near[at - 1] ?? 0, near[at] ?? 0];

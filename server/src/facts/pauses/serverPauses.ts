@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Instant, instant, type Interval, shift, stamp } from '../../log/instant.ts';
+import { type Instant, instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -131,10 +131,18 @@ export async function silencesOf(
   control: TaskControl,
 ): Promise<readonly LogSilence[]> {
   const all: LogSilence[] = [];
+  const onUnread = (unread: Span): void =>
+    server.omissions?.add(
+      t(
+        'The log of {0} is too large to examine every gap in it. Freezes may be missing.',
+        serverName(server),
+      ),
+      unread,
+    );
   for (const log of logsReaching(server.logs, span)) {
     if (server.excerpts?.has(log.log.uri)) continue;
     try {
-      all.push(...(await silencesIn(log, span, control)));
+      all.push(...(await silencesIn(log, span, control, onUnread)));
     } catch {
       control.signal?.throwIfAborted();
     }
