@@ -196,7 +196,7 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('provisionally has the usual width while the servers are being identified', () => {
-    const reach = { halfMs: 5_000, isAsked: false, ensemble: undefined, isPending: true };
+    const reach = { halfWidthMs: 5_000, isUserWidth: false, ensemble: undefined, isPending: true };
     const at = instant(Date.parse('2023-10-24T02:32:31.666Z'));
     const uri = 'file:///node9/zookeeper.log';
     const quorum = causeWindow({ instant: at, uri, timeout: { kind: 'quorum', silent: 'learner' } }, reach);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { after, before, describe, it } from 'node:test';
-import { correlateLogs, type Start } from '../../server/src/correlation/correlateLogs.ts';
+import { correlateLogs, type CorrelationStart } from '../../server/src/correlation/correlateLogs.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import type { LogFile } from '../../server/src/files/logFile.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
@@ -134,7 +134,7 @@ describe('the recipe for DuckDB', () => {
     assert.ok(logs.length >= 11, `${logs.length} logs`);
     const byUri = new Map(logs.map((log) => [log.uri, log]));
     const nearestOf = async ({ record, instant }: Pivot): Promise<string[]> => {
-      const start: Start = record
+      const start: CorrelationStart = record
         ? { log: byUri.get(uriOf(record.file)) as LogFile, line: record.line - 1 }
         : { time: new Date(instant).toISOString() };
       const answer = await correlateLogs(start, scopeOf(logs, SETTINGS));

@@ -1,4 +1,4 @@
-import type { Scope } from '../../server/src/correlation/correlateLogs.ts';
+import type { CorrelationScope } from '../../server/src/correlation/correlateLogs.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import type { LogFile, Unusable } from '../../server/src/files/logFile.ts';
 import { Bundles } from '../../server/src/files/packed/bundles.ts';
@@ -22,7 +22,7 @@ export function scopeOf(
   logs: readonly LogFile[],
   settings: Settings = DEFAULT_SETTINGS,
   { unusable = [], servers }: { unusable?: readonly Unusable[]; servers?: ServerOfLog | undefined } = {},
-): Scope {
+): CorrelationScope {
   const context = { settings, bundles: new Bundles(), nameOf: (uri: string) => uri };
   const snapshot = new Snapshot({ logs, unusable }, { ...context, servers: { serverOfLog: servers } });
   return { snapshot, logs, unusable, scope: { name: 'paths', reason: 'the logs of this test' } };

@@ -19,33 +19,36 @@ import { withClockNotes } from '../workspace/clocks/clockNotes.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { archivesNotNeeded } from './archivesNotNeeded.ts';
-import { askLog, byNearness, isUnread, unreadable } from './askLog.ts';
-import { findCutRecord } from './cutRecord.ts';
 import { hitOf } from './logAnswer.ts';
 import { CannotAnswer, pivotAt } from './pivot.ts';
-import { pivotTime } from './pivotTime.ts';
-import type { Question } from './question.ts';
+import { parsePivotTime } from './pivotTime.ts';
+import type { CorrelationQuery } from './query.ts';
+import { queryLog, byDistanceFromPivot, isWorthProbing, unreadableLogHits } from './queryLog.ts';
 import { withRotationParts } from './rotationParts.ts';
+import { findSkippableArchives } from './skippableArchives.ts';
+import { findSplitRecord } from './splitRecord.ts';
 import { type GetEnsemble, type LookBack, pivotWindow } from './window/pivotWindow.ts';
 
-/** Logs read concurrently. Each needs an open file and a buffer. */
+/** The number of logs read concurrently. Each needs an open file and a buffer. */
 const CONCURRENCY = 8;
 
 /**
  * Where a correlation starts: a line of a log, or a time. A time needs a time zone if the logs use several.
  */
-export type Start =
+export type CorrelationStart =
   | {
       readonly log: LogFile;
       readonly line: number;
-      /** Set if the user asked from a quotation of this line in notes. Its own log is then listed too. */
+      /**
+       * Set if the user started from a copy of this line in Markdown notes. The original log is then listed
+       * too.
+       */
       readonly isCopy?: true;
     }
   | { readonly time: string };
 
 /** The logs that a correlation covers. */
-export interface Scope extends Pick<Correlation, 'scope'> {
+export interface CorrelationScope extends Pick<Correlation, 'scope'> {
   /** All known logs. Those that are not queried still help to identify time zones and servers. */
   readonly snapshot: Snapshot;
   /** The logs to query. They may or may not include the pivot's own log. */
@@ -58,34 +61,34 @@ export interface Scope extends Pick<Correlation, 'scope'> {
 }
 
 /**
- * Finds what each log in scope recorded around a start. Rejects with {@link CannotAnswer}, an I/O error
- * or the signal's reason.
+ * Finds what each log in scope recorded around a line or a time. Rejects with {@link CannotAnswer}, an I/O
+ * error or the signal's reason.
  */
 export async function correlateLogs(
-  start: Start,
-  { snapshot, logs, unusable, ensemble, scope, lookBack }: Scope,
+  start: CorrelationStart,
+  { snapshot, logs, unusable, ensemble, scope, lookBack }: CorrelationScope,
   options: CorrelateOptions = {},
   control: TaskControl = {},
 ): Promise<Correlation> {
   const { settings } = snapshot;
   const queriedUris = new Set([...logs, ...('log' in start ? [start.log] : [])].map(({ uri }) => uri));
-  const all = await snapshot.dated(control);
-  const others = await snapshot.dateOtherLogs();
+  const allLogs = await snapshot.dated(control);
+  const otherProgramLogs = await snapshot.dateOtherLogs();
   const excerpt =
     'log' in start && snapshot.unusedExcerpts.includes(start.log)
-      ? await snapshot.datedExcerpt(start.log, all)
+      ? await snapshot.datedExcerpt(start.log, allLogs)
       : undefined;
-  const datedLogs = [...all, ...others, ...(excerpt ? [excerpt] : [])].filter(({ log }) =>
+  const datedLogs = [...allLogs, ...otherProgramLogs, ...(excerpt ? [excerpt] : [])].filter(({ log }) =>
     queriedUris.has(log.uri),
   );
-  const pivot = await pivotOf(start, datedLogs, all, control);
+  const pivot = await resolvePivot(start, datedLogs, allLogs, control);
   const { windowMs } = options;
   const window = await pivotWindow(
     pivot,
     { windowMs, usualMs: settings.windowMs, logs: datedLogs, ensemble, lookBack },
     control,
   );
-  const question: Question = {
+  const query: CorrelationQuery = {
     pivot: pivot.instant,
     window: { from: instant(window.from), to: instant(window.to) },
     zone: pivot.hit.zone.name,
@@ -94,39 +97,44 @@ export async function correlateLogs(
     provisional: options.provisional ?? false,
   };
   const isCopy = 'log' in start && start.isCopy === true;
-  const toAsk = datedLogs.filter(
+  const logsToQuery = datedLogs.filter(
     ({ log }) => (isCopy || log.uri !== pivot.hit.uri) && !log.dialect.describesState,
   );
-  const notNeeded = await archivesNotNeeded(datedLogs, question);
-  const answers = await mapConcurrently(toAsk, CONCURRENCY, (datedLog) =>
-    askLog(datedLog, question, control, notNeeded),
+  const skippedArchives = await findSkippableArchives(datedLogs, query);
+  const answers = await mapConcurrently(logsToQuery, CONCURRENCY, (datedLog) =>
+    queryLog(datedLog, query, control, skippedArchives),
   );
   // With thousands of logs, each of the following steps takes long enough to yield in between.
   const yielder = new Yielder(control);
-  const parts = await withRotationParts(answers, datedLogs, pivot.instant, notNeeded);
+  const logResults = await withRotationParts(answers, datedLogs, pivot.instant, skippedArchives);
   await yielder.yieldIfDue();
   const verdicts = await gcVerdicts(
-    all,
-    { ...question, pivot: pivot.instant },
+    allLogs,
+    { ...query, pivot: pivot.instant },
     control,
     snapshot.serverOfLog,
   );
   const gc = withoutIdleClients(verdicts, snapshot.ensembleKnown, pivot.hit.uri);
   // A log that was only probed is queried again once it has been indexed.
   const captures = datedLogs.filter(
-    ({ log }) => !notNeeded.has(log.uri) && !(question.provisional && isUnread(log)),
+    ({ log }) => !skippedArchives.has(log.uri) && !(query.provisional && isWorthProbing(log)),
   );
-  const hasPackets = isTrouble(pivot) && captures.some(({ log }) => log.dialect.connections?.segment);
-  const known = hasPackets ? await ensemble?.() : undefined;
-  const servers = typeof known === 'object' ? { ensemble: known, logs: all } : undefined;
-  const packets = hasPackets ? await packetVerdicts(captures, question.window, servers, control) : [];
+  const hasPackets =
+    mayBeNetworkTrouble(pivot) && captures.some(({ log }) => log.dialect.connections?.segment);
+  const ensembleResult = hasPackets ? await ensemble?.() : undefined;
+  const servers =
+    typeof ensembleResult === 'object' ? { ensemble: ensembleResult, logs: allLogs } : undefined;
+  const packets = hasPackets ? await packetVerdicts(captures, query.window, servers, control) : [];
   await yielder.yieldIfDue();
   // Logs of other programs come after those of the servers.
-  const isOther = new Set(others.map(({ log }) => log.uri));
-  const nearestFirst = [...parts, ...unusable.map(unreadable)].sort(
-    (a, b) => Number(isOther.has(a.uri)) - Number(isOther.has(b.uri)) || byNearness(a, b),
+  const otherProgramUris = new Set(otherProgramLogs.map(({ log }) => log.uri));
+  const nearestFirst = [...logResults, ...unusable.map(unreadableLogHits)].sort(
+    (a, b) =>
+      Number(otherProgramUris.has(a.uri)) - Number(otherProgramUris.has(b.uri)) || byDistanceFromPivot(a, b),
   );
-  const pauses = pausesOverDuration(pivot, gc, all, snapshot).filter(({ uri }) => queriedUris.has(uri));
+  const pauses = pausesOverlappingDuration(pivot, gc, allLogs, snapshot).filter(({ uri }) =>
+    queriedUris.has(uri),
+  );
   const answer = {
     pivot: pivot.hit,
     window,
@@ -142,7 +150,7 @@ export async function correlateLogs(
 }
 
 /** Finds the pauses that overlap the duration which the pivot reports. Empty if it reports none. */
-function pausesOverDuration(
+function pausesOverlappingDuration(
   { hit, timeout, instant: to }: ResolvedPivot,
   gc: readonly GcVerdict[],
   logs: readonly DatedLog[],
@@ -159,21 +167,21 @@ function pausesOverDuration(
 }
 
 /** Whether network silence could explain the pivot. A pivot that is only a time could be about anything. */
-const isTrouble = ({ hit, timeout }: ResolvedPivot): boolean =>
+const mayBeNetworkTrouble = ({ hit, timeout }: ResolvedPivot): boolean =>
   hit.uri === undefined || timeout !== undefined || /WARN|ERROR|FATAL/.test(hit.level ?? '');
 
 interface ResolvedPivot extends PivotFacts {
   readonly hit: PivotHit;
 }
 
-async function pivotOf(
-  start: Start,
+async function resolvePivot(
+  start: CorrelationStart,
   datedLogs: readonly DatedLog[],
-  all: readonly DatedLog[],
+  allLogs: readonly DatedLog[],
   control: TaskControl,
 ): Promise<ResolvedPivot> {
   if ('time' in start) {
-    const { instant: moment, zone } = pivotTime(start.time, all);
+    const { instant: moment, zone } = parsePivotTime(start.time, allLogs);
     const zoneOffsetMinutes = offsetMinutes(zone.name, moment);
     return {
       instant: moment,
@@ -186,16 +194,16 @@ async function pivotOf(
     );
   const pivotLog = datedLogs.find(({ log }) => log.uri === start.log.uri);
   if (!pivotLog) throw new CannotAnswer(t("This line's log is not among the logs being searched."));
-  const found = await pivotAt(pivotLog.log, pivotLog.clock, start.line, control);
+  const linePivot = await pivotAt(pivotLog.log, pivotLog.clock, start.line, control);
   const cut =
-    start.line < found.record.line
-      ? await findCutRecord(pivotLog, datedLogs, found.record.byteOffset, control)
+    start.line < linePivot.record.line
+      ? await findSplitRecord(pivotLog, datedLogs, linePivot.record.byteOffset, control)
       : undefined;
   const datedLog = cut?.dated ?? pivotLog;
   const { record, instant: moment } = cut
     ? await pivotAt(cut.dated.log, cut.dated.clock, cut.line, control)
-    : found;
-  const reason = cut?.reason ?? found.reason;
+    : linePivot;
+  const reason = cut?.reason ?? linePivot.reason;
   const { eventPeriod, timeout } = record;
   const { resolution } = datedLog.log.dialect;
   return {
@@ -229,10 +237,10 @@ function withoutIdleClients(
   ensemble: Ensemble | undefined,
   pivotUri: string | undefined,
 ): GcVerdict[] {
-  const others = ensemble?.clients?.filter(({ parts, gcLogs }) =>
+  const otherClients = ensemble?.clients?.filter(({ parts, gcLogs }) =>
     [...parts, ...gcLogs].every(({ log }) => log.uri !== pivotUri),
   );
-  const uris = new Set(others?.flatMap(({ gcLogs }) => gcLogs.map(({ log }) => log.uri)));
+  const uris = new Set(otherClients?.flatMap(({ gcLogs }) => gcLogs.map(({ log }) => log.uri)));
   const isFromClient = (uri: string): boolean => uris.has(uri) && !ensemble?.memberOf(uri);
   return verdicts.filter(({ verdict, logs }) => verdict === 'paused' || !logs.some(isFromClient));
 }

@@ -6,8 +6,8 @@ import { formatMoment } from '../log/zone.ts';
 import type { Landing } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 
-/** How close a log's nearest record is to an instant, with an explanation. */
-export interface Landed {
+/** Where a log's nearest record is relative to the pivot (its landing), with an explanation. */
+export interface LandingDescription {
   readonly landing: Landing;
   readonly explanation: string;
   /** The part of the explanation that is not about the distance. */
@@ -26,51 +26,58 @@ export interface Surroundings {
   readonly resolution: number;
   /** How the log was dated, if it has no dates of its own. */
   readonly dating?: { readonly plusMinusMs: number; readonly reason: string } | undefined;
-  /** How far the window reaches to both sides of the pivot. */
+  /** How far the window extends before and after the pivot. */
   readonly reach: { readonly before: number; readonly after: number };
 }
 
-/** The texts for a landing on the last or the first record of a log. */
-export const lastOfLog = (): string => t('the last entry in this log');
-export const firstOfLog = (): string => t('the first entry in this log');
+/** The texts for a nearest record that is the last or the first of its log. */
+export const lastEntryText = (): string => t('the last entry in this log');
+export const firstEntryText = (): string => t('the first entry in this log');
 
 /**
- * Describes where a jump to the pivot lands in a log. If the log was dated from other logs, it says how, and
- * the landing is never exact.
+ * Describes where a log's nearest record is relative to the pivot. If the log was dated from other logs, the
+ * explanation says how, and the landing is never `exact`.
  */
-export function land(surroundings: Surroundings): Landed {
+export function describeLanding(surroundings: Surroundings): LandingDescription {
   const { dating, before = Infinity, after = Infinity } = surroundings;
-  if (!dating) return landing(surroundings);
+  if (!dating) return describeDistance(surroundings);
   const { plusMinusMs, reason } = dating;
-  const min = Math.min(before, after);
-  const landed: Landed =
-    min <= plusMinusMs
+  const nearestMs = Math.min(before, after);
+  const description: LandingDescription =
+    nearestMs <= plusMinusMs
       ? {
           landing: before <= after ? 'before' : 'after',
           explanation: t('same time, within the margin of error'),
         }
-      : landing({ ...surroundings, resolution: 0 });
-  return { ...landed, explanation: [landed.explanation, reason].join(t('; ')) };
+      : describeDistance({ ...surroundings, resolution: 0 });
+  return { ...description, explanation: [description.explanation, reason].join(t('; ')) };
 }
 
-function landing({ pivot, zone, before, after, resolution, reach }: Surroundings): Landed {
-  const min = Math.min(before ?? Infinity, after ?? Infinity);
-  if (min < resolution) {
+function describeDistance({
+  pivot,
+  zone,
+  before,
+  after,
+  resolution,
+  reach,
+}: Surroundings): LandingDescription {
+  const nearestMs = Math.min(before ?? Infinity, after ?? Infinity);
+  if (nearestMs < resolution) {
     return { landing: 'exact', explanation: resolution >= 1000 ? t('same second') : t('same millisecond') };
   }
   if (after === undefined && before !== undefined) {
     if (before > reach.before) {
-      const end = timeSeenFrom(pivot, shift(pivot, -before), zone);
+      const end = formatRelativeTo(pivot, shift(pivot, -before), zone);
       return { landing: 'ends-before', explanation: t('ends {0} earlier ({1})', formatSpan(before), end) };
     }
-    return { landing: 'before', explanation: t('{0} before, {1}', formatSpan(before), lastOfLog()) };
+    return { landing: 'before', explanation: t('{0} before, {1}', formatSpan(before), lastEntryText()) };
   }
   if (before === undefined && after !== undefined) {
     if (after > reach.after) {
-      const start = timeSeenFrom(pivot, shift(pivot, after), zone);
+      const start = formatRelativeTo(pivot, shift(pivot, after), zone);
       return { landing: 'starts-after', explanation: t('starts {0} later ({1})', formatSpan(after), start) };
     }
-    return { landing: 'after', explanation: t('{0} after, {1}', formatSpan(after), firstOfLog()) };
+    return { landing: 'after', explanation: t('{0} after, {1}', formatSpan(after), firstEntryText()) };
   }
   const [past, future] = [before ?? Infinity, after ?? Infinity];
   if (past > reach.before && future > reach.after) {
@@ -90,45 +97,45 @@ function landing({ pivot, zone, before, after, resolution, reach }: Surroundings
 }
 
 /** Formats a time as `10:20:14 +08:00`, with the date if that differs from the pivot's. */
-function timeSeenFrom(pivot: Instant, moment: Instant, zone: string): string {
+function formatRelativeTo(pivot: Instant, moment: Instant, zone: string): string {
   const [day = '', time = '', offset = ''] = formatMoment(moment, zone).split(' ');
   const shown = `${time.replace(/\.\d+$/, '')} ${offset}`;
   return formatMoment(pivot, zone).startsWith(day) ? shown : `${day} ${shown}`;
 }
 
 /**
- * Notes in a landing that the pivot falls within a pause, even if the pause's record is far away. It says
- * "may" if the margin of error of the log's dates leaves that open.
+ * Adds a remark if the pivot falls within a pause, even if the pause's record is far away. The remark says
+ * "may" if the margin of error of the log's dates leaves that uncertain.
  */
-export function landInside(
+export function withPauseRemark(
   records: readonly LogRecord[],
   clock: Clock,
   pivot: Instant,
-  landed: Landed,
-): Landed {
+  description: LandingDescription,
+): LandingDescription {
   const { plusMinusMs = 0 } = clock.zone;
-  let inside: { start: Instant; end: Instant; isSure: boolean } | undefined;
+  let coveringPause: { start: Instant; end: Instant; isSure: boolean } | undefined;
   for (const { eventPeriod, kind } of records) {
     if (!eventPeriod || (kind !== 'pause' && kind !== 'stop')) continue;
     const [start, end] = [clock.toInstant(eventPeriod.start), clock.toInstant(eventPeriod.end)];
     if (start - plusMinusMs > pivot || end + plusMinusMs < pivot) continue;
     const isSure = start + plusMinusMs <= pivot && pivot <= end - plusMinusMs;
-    if (!inside || (isSure && !inside.isSure)) inside = { start, end, isSure };
+    if (!coveringPause || (isSure && !coveringPause.isSure)) coveringPause = { start, end, isSure };
   }
-  if (!inside) return landed;
-  const { start, end, isSure } = inside;
+  if (!coveringPause) return description;
+  const { start, end, isSure } = coveringPause;
   const span = formatSpan(end - start);
   const remark = isSure
     ? t('this time falls within a pause of {0}', span)
     : t('this time may fall within a pause of {0}', span);
-  const { landing, explanation } = landed;
+  const { landing, explanation } = description;
   if (landing !== 'silent' && landing !== 'ends-before' && landing !== 'starts-after') {
-    return { ...landed, explanation: [explanation, remark].join(t('; ')), remark };
+    return { ...description, explanation: [explanation, remark].join(t('; ')), remark };
   }
-  const away = formatSpan(pivot - start);
+  const distanceText = formatSpan(pivot - start);
   const [side, distance] =
     start <= pivot
-      ? (['before', t('{0} before', away)] as const)
-      : (['after', t('{0} after', away)] as const);
+      ? (['before', t('{0} before', distanceText)] as const)
+      : (['after', t('{0} after', distanceText)] as const);
   return { landing: side, explanation: [distance, remark].join(t('; ')), remark };
 }

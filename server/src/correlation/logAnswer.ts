@@ -5,10 +5,10 @@ import type { LogRecord } from '../log/record.ts';
 import type { Hit, LogHits } from '../protocol/correlation.ts';
 import type { Neighbourhood } from '../reading/around/neighbourhood.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
-import { land, landInside, type Surroundings } from './landing.ts';
-import type { Question } from './question.ts';
+import { describeLanding, withPauseRemark, type Surroundings } from './landing.ts';
+import type { CorrelationQuery } from './query.ts';
 
-/** The records of a log around the pivot, and where it lands. */
+/** The records of a log around the pivot, and how near the closest one is. */
 export interface LogAnswer extends Pick<LogHits, 'landing' | 'explanation' | 'hits' | 'more'> {
   readonly remark?: string | undefined;
   readonly nearest?: Hit | undefined;
@@ -23,9 +23,12 @@ export const emptyAnswer = (landing: LogHits['landing'], explanation: string): L
   more: 0,
 });
 
-/** Adds the log's own data to its answer. Written out field by field: spreading objects of many shapes is slow here. */
-export function toLogHits({ log, clock, node }: DatedLog, from: LogAnswer): LogHits {
-  const { landing, explanation, remark, nearest, hits, more, provisional } = from;
+/**
+ * Adds a log's URI, format and clock to its answer. The fields are copied one by one, because spreading
+ * objects of many shapes is slow here.
+ */
+export function toLogHits({ log, clock, node }: DatedLog, result: LogAnswer): LogHits {
+  const { landing, explanation, remark, nearest, hits, more, provisional } = result;
   const answer: LogHits = {
     uri: log.uri,
     format: log.recognition.format.id,
@@ -46,7 +49,7 @@ export function toLogHits({ log, clock, node }: DatedLog, from: LogAnswer): LogH
 /** Describes the records around the pivot. `damage` is appended to the explanation. */
 export function describeAnswer(
   { log, clock }: DatedLog,
-  { pivot, window, zone }: Question,
+  { pivot, window, zone }: CorrelationQuery,
   around: { readonly stamp: Stamp },
   records: Neighbourhood,
   damage: readonly string[] = [],
@@ -55,13 +58,18 @@ export function describeAnswer(
   const surroundings: Surroundings = {
     pivot,
     zone,
-    before: trueDistance(clock, around.stamp, records.before, -1),
-    after: trueDistance(clock, around.stamp, records.after, 1),
+    before: elapsedMs(clock, around.stamp, records.before, -1),
+    after: elapsedMs(clock, around.stamp, records.after, 1),
     resolution: log.dialect.resolution,
     reach: { before: pivot - window.from, after: window.to - pivot },
     dating: plusMinusMs === undefined ? undefined : { plusMinusMs, reason },
   };
-  const { landing, explanation, remark } = landInside(records.hits, clock, pivot, land(surroundings));
+  const { landing, explanation, remark } = withPauseRemark(
+    records.hits,
+    clock,
+    pivot,
+    describeLanding(surroundings),
+  );
   return {
     landing,
     explanation: [explanation, ...damage].join(t('; ')),
@@ -76,7 +84,7 @@ export function describeAnswer(
 /**
  * Converts a distance between timestamps to elapsed time. The two differ if the clock was changed in between.
  */
-function trueDistance(
+function elapsedMs(
   clock: Clock,
   from: Stamp,
   distance: number | undefined,
@@ -93,7 +101,7 @@ export function hitOf(record: LogRecord, clock: Clock, pivot: Instant): Hit {
   const instant = clock.toInstant(record.stamp);
   const deltaMs = instant - pivot;
   const exception = fields['exception'];
-  const text = shortened(typeof exception === 'string' ? `${message} · ${exception}` : message);
+  const text = truncate(typeof exception === 'string' ? `${message} · ${exception}` : message);
   // A probe does not know the line.
   const hit: Hit = Number.isNaN(line)
     ? { byteOffset, instant, deltaMs, text }
@@ -104,4 +112,4 @@ export function hitOf(record: LogRecord, clock: Clock, pivot: Instant): Hit {
 }
 
 /** Shortens a text for a row of a list: a record may be megabytes long. */
-const shortened = (text: string): string => (text.length > 500 ? `${text.slice(0, 500)}…` : text);
+const truncate = (text: string): string => (text.length > 500 ? `${text.slice(0, 500)}…` : text);

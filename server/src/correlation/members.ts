@@ -16,10 +16,14 @@ const MAX_ROLE_CHANGES = 10;
  * Adds each log's server, and its role at the pivot, to an answer. Without an ensemble, marks the servers as
  * pending.
  */
-export async function withMembers(found: Correlation, all: Ensemble | undefined): Promise<Correlation> {
-  if (!all) return { ...found, membersPending: true };
-  const ensemble = ensembleAround(all, found.pivot.uri ?? '') ?? all;
-  const answer = ensemble === all ? found : withoutOtherEnsembles(found, ensemble, all);
+export async function withMembers(
+  correlation: Correlation,
+  allServers: Ensemble | undefined,
+): Promise<Correlation> {
+  if (!allServers) return { ...correlation, membersPending: true };
+  const ensemble = ensembleAround(allServers, correlation.pivot.uri ?? '') ?? allServers;
+  const answer =
+    ensemble === allServers ? correlation : withoutOtherEnsembles(correlation, ensemble, allServers);
   const { pivot, window, logs } = answer;
   const at = pivot.instant as Instant;
   const members = new Map<Member, MemberAt>();
@@ -28,7 +32,7 @@ export async function withMembers(found: Correlation, all: Ensemble | undefined)
     if (!member) return undefined;
     const described = members.get(member) ?? memberWithRoleChanges(member, at, window);
     members.set(member, described);
-    // A description with only a name adds nothing to `node`.
+    // A description that has only a name would just repeat `node`.
     if (isNameOnly(described)) return undefined;
     return node === undefined || node === described.name ? described : { ...described, name: node };
   };
@@ -57,10 +61,10 @@ export async function withMembers(found: Correlation, all: Ensemble | undefined)
 export function withoutOtherEnsembles(
   answer: Correlation,
   logEnsemble: Ensemble,
-  all: Ensemble,
+  allServers: Ensemble,
 ): Correlation {
   const isOwn = (uri: string): boolean =>
-    logEnsemble.memberOf(uri) !== undefined || all.memberOf(uri) === undefined;
+    logEnsemble.memberOf(uri) !== undefined || allServers.memberOf(uri) === undefined;
   const { logs, gc, overlappingPauses, scope } = answer;
   const note = t('ensemble {0} only', logEnsemble.name);
   return {
@@ -72,17 +76,17 @@ export function withoutOtherEnsembles(
   };
 }
 
-/** Whether a server has nothing but a name. */
+/** Whether a server's description has no field but its name. */
 function isNameOnly(member: MemberAt): boolean {
   for (const key in member) if (key !== 'name') return false;
   return true;
 }
 
 /** Describes a server and its role at an instant. */
-export const memberAt = (member: Member, at: Instant): MemberAt => memberIn(member, roleAt(member, at));
+export const memberAt = (member: Member, at: Instant): MemberAt => memberInPeriod(member, roleAt(member, at));
 
 /** Describes a server and its role in a period, or only the server if there is no period. */
-export function memberIn({ node, periods }: Member, period: RolePeriod | undefined): MemberAt {
+export function memberInPeriod({ node, periods }: Member, period: RolePeriod | undefined): MemberAt {
   const { myid, name, addresses } = node;
   const described: MemberAt = { name };
   if (myid !== undefined) described.myid = myid;

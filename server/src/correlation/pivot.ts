@@ -14,7 +14,7 @@ export interface Pivot {
   readonly reason?: string;
 }
 
-/** Thrown when a question has no answer. The message is a sentence that says what to do. */
+/** Thrown when a request cannot be answered. The message is a sentence that tells the user what to do. */
 export class CannotAnswer extends Error {
   override name = 'CannotAnswer';
 }
@@ -29,9 +29,9 @@ export async function pivotAt(
   const timeIndex = await log.timeIndex(control);
   const lineCount = timeIndex.lines[timeIndex.count] ?? 0;
   // Editors show an empty line after the last line end.
-  const wanted = line === lineCount ? line - 1 : line;
-  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, wanted));
-  if (wanted >= lineCount)
+  const targetLine = line === lineCount ? line - 1 : line;
+  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, targetLine));
+  if (targetLine >= lineCount)
     throw new CannotAnswer(
       t('Line {0} is past the end of the log, which has {1} lines.', line + 1, lineCount),
     );

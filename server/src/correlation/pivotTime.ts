@@ -10,7 +10,10 @@ import { CannotAnswer } from './pivot.ts';
  * Parses a time that a user entered. Without a time zone, it uses the one that all logs share. Throws
  * {@link CannotAnswer} if there is none, or the time is invalid.
  */
-export function pivotTime(time: string, logs: readonly DatedLog[]): { instant: Instant; zone: ZoneSource } {
+export function parsePivotTime(
+  time: string,
+  logs: readonly DatedLog[],
+): { instant: Instant; zone: ZoneSource } {
   const moment = parseIso(time);
   if (moment !== undefined)
     return {
@@ -34,6 +37,6 @@ export function pivotTime(time: string, logs: readonly DatedLog[]): { instant: I
 }
 
 function zoneNameOf(time: string): string {
-  const written = /([+-]\d\d)(?::?(\d\d))?$/.exec(time.trim());
-  return written ? `${written[1]}:${written[2] ?? '00'}` : 'UTC';
+  const offset = /([+-]\d\d)(?::?(\d\d))?$/.exec(time.trim());
+  return offset ? `${offset[1]}:${offset[2] ?? '00'}` : 'UTC';
 }

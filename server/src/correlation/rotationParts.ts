@@ -4,6 +4,7 @@ import { merged } from '../log/merged.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import {
   missingBetween,
   overlap,
@@ -11,9 +12,8 @@ import {
   type RotatedLog,
   rotatedLogs,
 } from '../workspace/rotation/rotationParts.ts';
-import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
-import type { ArchivesNotNeeded } from './question.ts';
-import { firstOfLog, lastOfLog } from './landing.ts';
+import { firstEntryText, lastEntryText } from './landing.ts';
+import type { SkippedArchives } from './query.ts';
 
 /**
  * Adds to the answer of each rotated file its position in the rotation, and which other file covers the
@@ -23,60 +23,60 @@ export async function withRotationParts(
   answers: readonly LogHits[],
   logs: readonly DatedLog[],
   pivot: Instant,
-  notNeeded: ArchivesNotNeeded,
+  skippedArchives: SkippedArchives,
 ): Promise<LogHits[]> {
-  const places = new Map<string, PlaceInRotation>();
+  const positions = new Map<string, PartPosition>();
   for (const log of await rotatedLogs(logs.filter((dated) => !dated.log.quoted))) {
     const covering = log.parts.flatMap((_, index) => (covers(log.parts, index, pivot) ? [index] : []));
-    log.parts.forEach(({ dated }, index) => places.set(dated.log.uri, { log, index, covering }));
+    log.parts.forEach(({ dated }, index) => positions.set(dated.log.uri, { log, index, covering }));
   }
   const quoted = new Set(logs.flatMap(({ log }) => (log.quoted ? [log.uri] : [])));
   return mapConcurrently(answers, 1, (answer) => {
     if (quoted.has(answer.uri))
       return merged(answer, {
         explanation: answer.explanation
-          .replace(lastOfLog(), t('the last quoted entry'))
-          .replace(firstOfLog(), t('the first quoted entry')),
+          .replace(lastEntryText(), t('the last quoted entry'))
+          .replace(firstEntryText(), t('the first quoted entry')),
       });
-    const place = places.get(answer.uri);
-    if (!place || answer.landing === 'unreadable' || answer.landing === 'no-time') return answer;
-    const { log, index } = place;
+    const position = positions.get(answer.uri);
+    if (!position || answer.landing === 'unreadable' || answer.landing === 'no-time') return answer;
+    const { log, index } = position;
     const set = {
       name: log.name,
       part: index + 1,
       of: log.parts.length,
       newest: log.parts.at(-1)?.dated.log.uri ?? answer.uri,
     };
-    const other = notNeeded.has(answer.uri) ? '' : describeOtherPart(place, pivot);
-    if (other === '') return merged(answer, { set });
+    const otherPartNote = skippedArchives.has(answer.uri) ? '' : describeOtherPart(position, pivot);
+    if (otherPartNote === '') return merged(answer, { set });
     const explanation = answer.explanation
-      .replace(lastOfLog(), t('the last entry in this file'))
-      .replace(firstOfLog(), t('the first entry in this file'));
-    return merged(answer, { explanation: [explanation, other].join(t('; ')), set });
+      .replace(lastEntryText(), t('the last entry in this file'))
+      .replace(firstEntryText(), t('the first entry in this file'));
+    return merged(answer, { explanation: [explanation, otherPartNote].join(t('; ')), set });
   });
 }
 
 /** A part of a rotated log by its index, and the indexes of the parts that cover the pivot. */
-interface PlaceInRotation {
+interface PartPosition {
   readonly log: RotatedLog<DatedLog>;
   readonly index: number;
   readonly covering: readonly number[];
 }
 
 /** Says which other part covers the pivot. Returns '' if only this one does. */
-function describeOtherPart({ log, index, covering }: PlaceInRotation, pivot: Instant): string {
+function describeOtherPart({ log, index, covering }: PartPosition, pivot: Instant): string {
   const { parts } = log;
   const part = parts[index];
   if (!part) return '';
   if (pivot < part.from) return describeEarlierPart(log, index, pivot, covering.at(-1));
   if (!covering.includes(index)) return describeLaterPart(log, index, pivot, covering[0]);
-  const also = covering.flatMap((at) => {
-    const other = parts[at];
-    if (at === index || !other) return [];
-    const shared = at < index ? overlap(other, part) : overlap(part, other);
+  const overlapNotes = covering.flatMap((otherIndex) => {
+    const other = parts[otherIndex];
+    if (otherIndex === index || !other) return [];
+    const shared = otherIndex < index ? overlap(other, part) : overlap(part, other);
     return [t('{0} also covers this time (the files overlap by {1})', other.name, formatSpan(shared))];
   });
-  return also.join(t('; '));
+  return overlapNotes.join(t('; '));
 }
 
 /** Whether a part covers the pivot. A part without a known end extends to the next part. */
@@ -93,11 +93,11 @@ function describeLaterPart(log: RotatedLog, index: number, pivot: Instant, cover
   const [part, next] = [parts[index], parts[index + 1]];
   if (!part || !next) return '';
   if (covering > index + 1) return t('this time is in {0}', parts[covering]?.name ?? '');
-  const words =
+  const text =
     next.from <= pivot
       ? t('continues in {0}', next.name)
       : t('continues in {0}, which starts {1} after this time', next.name, formatSpan(next.from - pivot));
-  return withMissing(words, log, part, next);
+  return withMissingParts(text, log, part, next);
 }
 
 function describeEarlierPart(log: RotatedLog, index: number, pivot: Instant, covering = -1): string {
@@ -106,19 +106,19 @@ function describeEarlierPart(log: RotatedLog, index: number, pivot: Instant, cov
   if (!part || !before || !first) return '';
   if (covering >= 0) return t('this time is in {0}', parts[covering]?.name ?? '');
   if (before.from > pivot) return t('the oldest rotated file is {0}', first.name);
-  const words =
+  const text =
     before.to === undefined
       ? t('continued from {0}', before.name)
       : t('continued from {0}, which ends {1} before this time', before.name, formatSpan(pivot - before.to));
-  return withMissing(words, log, before, part);
+  return withMissingParts(text, log, before, part);
 }
 
 /** Appends the names of the parts that are missing between two others. */
-function withMissing(words: string, log: RotatedLog, before: RotatedFile, after: RotatedFile): string {
+function withMissingParts(text: string, log: RotatedLog, before: RotatedFile, after: RotatedFile): string {
   const names = missingBetween(log, before, after);
   const [first, last] = [names[0], names.at(-1)];
-  if (first === undefined || last === undefined) return words;
+  if (first === undefined || last === undefined) return text;
   return first === last
-    ? t('{0}; {1} is missing', words, first)
-    : t('{0}; {1} to {2} are missing', words, first, last);
+    ? t('{0}; {1} is missing', text, first)
+    : t('{0}; {1} to {2} are missing', text, first, last);
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Start } from '../correlation/correlateLogs.ts';
+import type { CorrelationStart } from '../correlation/correlateLogs.ts';
 import { withMembers } from '../correlation/members.ts';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import { correlateInEnsemble, withWhatHappenedAround } from '../features/correlate/correlateInEnsemble.ts';
@@ -114,7 +114,7 @@ function placeOf(at: string, paths: readonly string[]): PathAndLine | undefined 
 async function lineStart(
   { path, others, line }: PathAndLine,
   { snapshot, unusable }: OpenedPaths,
-): Promise<Start> {
+): Promise<CorrelationStart> {
   const uris = [path, ...others].map(uriOfPath);
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
   if (log && isLog(log)) return resolveLine(snapshot, log, line);

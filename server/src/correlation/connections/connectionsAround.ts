@@ -6,10 +6,10 @@ import { type Endpoint, isSameEndpoint, showEndpoint } from '../../log/endpoint.
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { type DatedValues, type MeasuredSockets, readSockets, type SocketQuestion } from './readSockets.ts';
+import { type ConnectionSample, type MeasuredSockets, readSockets, type SocketQuery } from './readSockets.ts';
 
 /** An increase in the number of retransmitted segments between two measurements. */
-export interface Retransmitted {
+export interface RetransmissionIncrease {
   readonly from: Instant;
   readonly to: Instant;
   readonly by: number;
@@ -19,15 +19,13 @@ export interface Retransmitted {
 export interface ConnectionSide {
   readonly local: Endpoint;
   /** In time order. Empty if no log of this end contains the connection. */
-  readonly samples: readonly DatedValues[];
-  readonly retransmitted: readonly Retransmitted[];
+  readonly samples: readonly ConnectionSample[];
+  readonly retransmitted: readonly RetransmissionIncrease[];
   /** The times at which the counter dropped, because a new connection between the same endpoints began. */
   readonly beganAgain: readonly Instant[];
-  /**
-   * Periods without any exported data. `notRead` has those that were only partly read and did not show the
-   * connection.
-   */
+  /** Periods in which the host exported no socket data at all. */
   readonly notExported: readonly Interval[];
+  /** Periods that were only partly read, and in which the connection was not seen. */
   readonly notRead: readonly Interval[];
   /** Logs of the end's host with data in the window, with or without the connection. */
   readonly logs: readonly LogFile[];
@@ -55,17 +53,20 @@ export interface ConnectionsAround {
   readonly skipped: readonly { readonly log: LogFile; readonly reason: string }[];
 }
 
-/** The window reaches further back than forward, because trouble comes before a connection is lost. */
+/** The window extends further back than forward, because the trouble precedes the loss of a connection. */
 const BEFORE_MS = 60_000;
 const AFTER_MS = 10_000;
 
-export const windowOf = (at: Instant): Interval => ({ from: shift(at, -BEFORE_MS), to: shift(at, AFTER_MS) });
+export const connectionWindowAround = (at: Instant): Interval => ({
+  from: shift(at, -BEFORE_MS),
+  to: shift(at, AFTER_MS),
+});
 
-/** Logs read concurrently. */
+/** The number of logs read concurrently. */
 const CONCURRENCY = 2;
 
 /**
- * Finds the connections of one endpoint around a time in all logs, or only the connection to `peer`. Rejects
+ * Finds the connections of the endpoint `end` around a time in all logs, or only the connection to `peer`. Rejects
  * with the signal's reason.
  */
 export async function connectionsAround(
@@ -74,11 +75,11 @@ export async function connectionsAround(
   { end, peer, at }: { readonly end: Endpoint; readonly peer?: Endpoint; readonly at: Instant },
   control: TaskControl = {},
 ): Promise<ConnectionsAround> {
-  const window = windowOf(at);
-  const question: SocketQuestion = { end, window, at, ...(peer ? { peer } : {}) };
+  const window = connectionWindowAround(at);
+  const question: SocketQuery = { end, window, at, ...(peer ? { peer } : {}) };
   const measuring = logs.filter(({ dialect }) => dialect.connections?.reader);
   const skipped: { log: LogFile; reason: string }[] = [];
-  const ask = async (log: LogFile, query: SocketQuestion): Promise<MeasuredSockets | undefined> => {
+  const queryLog = async (log: LogFile, query: SocketQuery): Promise<MeasuredSockets | undefined> => {
     const clock = clocks.get(log.uri);
     if (!clock) return undefined;
     if (log.compressed?.isUnpacked() === false) {
@@ -86,78 +87,78 @@ export async function connectionsAround(
       return undefined;
     }
     try {
-      return await readSocketsOnce(log, clock, query, control);
+      return await readSocketsCached(log, clock, query, control);
     } catch (error) {
       control.signal?.throwIfAborted();
       skipped.push({ log, reason: error instanceof Error ? error.message : String(error) });
       return undefined;
     }
   };
-  const measured = await mapConcurrently(measuring, CONCURRENCY, (log) => ask(log, question));
-  const answers = measuring.flatMap((log, index): Answer[] => {
+  const measured = await mapConcurrently(measuring, CONCURRENCY, (log) => queryLog(log, question));
+  const answers = measuring.flatMap((log, index): LogSockets[] => {
     const sockets = measured[index];
     return sockets ? [{ log, sockets }] : [];
   });
-  const others = othersIn(answers, end);
+  const peers = peersOf(answers, end);
   const hosts = new Map(answers.map(({ log, sockets }) => [log, sockets.hosts]));
-  const [only] = others;
-  if (only && others.length === 1) {
+  const [onlyPeer] = peers;
+  if (onlyPeer && peers.length === 1) {
     // A log without the connection may still come from the other end's host. Query it again to find out.
     for (const { log, sockets } of answers) {
-      const isKnown = sockets.hosts.has(end.host) || sockets.hosts.has(only.host);
-      const again = isKnown ? undefined : await ask(log, { end: only, window, at });
-      if (again) hosts.set(log, again.hosts);
+      const isHostKnown = sockets.hosts.has(end.host) || sockets.hosts.has(onlyPeer.host);
+      const secondResult = isHostKnown ? undefined : await queryLog(log, { end: onlyPeer, window, at });
+      if (secondResult) hosts.set(log, secondResult.hosts);
     }
   }
-  const sideOf = (local: Endpoint, far: Endpoint): ConnectionSide =>
+  const sideOf = (local: Endpoint, remote: Endpoint): ConnectionSide =>
     joinSide(
       local,
-      far,
+      remote,
       answers.filter(({ log }) => hosts.get(log)?.has(local.host)),
       window,
     );
-  const connections = others.map((other): MeasuredConnection => ({
+  const connections = peers.map((other): MeasuredConnection => ({
     sides: [sideOf(end, other), sideOf(other, end)],
   }));
-  // Both ends may have skipped the same ones.
+  // The maximum and not the sum, because the logs of both ends may have skipped the same connections.
   const more = Math.max(0, ...answers.map(({ sockets }) => sockets.more));
   const covering = answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log);
   const isCut = answers.some(({ sockets }) => sockets.unread.length > 0);
   return { at, window, connections, more, isCut, covering, measuring, skipped };
 }
 
-interface Answer {
+interface LogSockets {
   readonly log: LogFile;
   readonly sockets: MeasuredSockets;
 }
 
 /** Lists the other ends of the connections. */
-function othersIn(answers: readonly Answer[], end: Endpoint): Endpoint[] {
-  const others = new Map<string, Endpoint>();
+function peersOf(answers: readonly LogSockets[], end: Endpoint): Endpoint[] {
+  const peers = new Map<string, Endpoint>();
   for (const { sockets } of answers) {
     for (const { local, peer } of sockets.series) {
       const other = isSameEndpoint(local, end) ? peer : local;
-      others.set(showEndpoint(other), other);
+      peers.set(showEndpoint(other), other);
     }
   }
-  return [...others.values()];
+  return [...peers.values()];
 }
 
 /** Joins the measurements of a connection in all logs of one end's host. */
 function joinSide(
   local: Endpoint,
-  far: Endpoint,
-  answers: readonly Answer[],
+  remote: Endpoint,
+  answers: readonly LogSockets[],
   window: Interval,
 ): ConnectionSide {
-  const bySecond = new Map<Instant, DatedValues>();
+  const bySecond = new Map<Instant, ConnectionSample>();
   const exported = new Set<Instant>();
   const unread = new Set<Instant>();
   for (const { sockets } of answers) {
     for (const second of sockets.exported) exported.add(second);
     for (const second of sockets.unread) unread.add(second);
     for (const series of sockets.series) {
-      if (!isSameEndpoint(series.local, local) || !isSameEndpoint(series.peer, far)) continue;
+      if (!isSameEndpoint(series.local, local) || !isSameEndpoint(series.peer, remote)) continue;
       for (const sample of series.samples) bySecond.set(sample.at, sample);
     }
   }
@@ -166,7 +167,7 @@ function joinSide(
   return {
     local,
     samples,
-    ...changesIn(samples),
+    ...counterChanges(samples),
     notExported: intervalsOf(seconds.filter((second) => !exported.has(second) && !unread.has(second))),
     notRead: intervalsOf(seconds.filter((second) => unread.has(second) && !bySecond.has(second))),
     logs: answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log),
@@ -186,17 +187,19 @@ function secondsOf({ from, to }: Interval, exported: Instant | undefined): Insta
 
 /** Merges consecutive seconds into intervals. */
 function intervalsOf(seconds: readonly Instant[]): Interval[] {
-  const all: { from: Instant; to: Instant }[] = [];
+  const intervals: { from: Instant; to: Instant }[] = [];
   for (const second of seconds) {
-    const last = all.at(-1);
+    const last = intervals.at(-1);
     if (last && second - last.to <= SECOND) last.to = second;
-    else all.push({ from: second, to: second });
+    else intervals.push({ from: second, to: second });
   }
-  return all;
+  return intervals;
 }
 
-function changesIn(samples: readonly DatedValues[]): Pick<ConnectionSide, 'retransmitted' | 'beganAgain'> {
-  const retransmitted: Retransmitted[] = [];
+function counterChanges(
+  samples: readonly ConnectionSample[],
+): Pick<ConnectionSide, 'retransmitted' | 'beganAgain'> {
+  const retransmitted: RetransmissionIncrease[] = [];
   const beganAgain: Instant[] = [];
   let last: { readonly at: Instant; readonly count: number } | undefined;
   for (const { at, values } of samples) {
@@ -211,11 +214,11 @@ function changesIn(samples: readonly DatedValues[]): Pick<ConnectionSide, 'retra
 
 const cache = cachedByKey<MeasuredSockets | undefined>();
 
-/** Reads as {@link readSockets}, and caches the last results of each log. */
-async function readSocketsOnce(
+/** Like {@link readSockets}, but caches the latest results for each log. */
+async function readSocketsCached(
   log: LogFile,
   clock: Clock,
-  question: SocketQuestion,
+  question: SocketQuery,
   control: TaskControl,
 ): Promise<MeasuredSockets | undefined> {
   const { end, peer, window } = question;

@@ -19,13 +19,13 @@ import type { TaskControl } from '../../reading/yielder.ts';
 const SECOND = 1000;
 /** The limit on connections read for one endpoint. A client port may have thousands. */
 const MAX_SERIES = 200;
-/** The limit on text read for one question, which is a few tenths of a second of work. */
+/** The limit on text read for one query, which is a few tenths of a second of work. */
 const MAX_BYTES = 192 << 20;
 /**
  * How many lines of a sample may follow the one with the addresses. Some dialects list each process on its
  * own line.
  */
-const MAX_MORE_LINES = 60;
+const MAX_CONTINUATION_LINES = 60;
 /**
  * How many blocks are searched for the host's own address. They hold about one second of a host with a
  * hundred connections.
@@ -41,25 +41,25 @@ const MAX_BUSY_MS = 8;
 export async function readSockets(
   log: LogFile,
   clock: Clock,
-  question: SocketQuestion,
+  query: SocketQuery,
   control: TaskControl = {},
 ): Promise<MeasuredSockets | undefined> {
   const { dialect } = log;
   if (!dialect.connections?.reader) return undefined;
   const timeIndex = await log.timeIndex(control);
   const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND);
-  const [from, to] = [toSecond(question.window.from), toSecond(question.window.to)];
+  const [from, to] = [toSecond(query.window.from), toSecond(query.window.to)];
   const [fromStamp, toStamp] = [from * SECOND, to * SECOND + SECOND - 1];
   const blocks = [...blocksWhere(timeIndex, (min, max) => min <= toStamp && max >= fromStamp)];
   if (blocks.length === 0) return undefined;
-  const pivot = clock.toStamp(question.at);
+  const pivot = clock.toStamp(query.at);
   const distance = (block: number): number =>
     Math.max(0, (timeIndex.min[block] ?? 0) - pivot, pivot - (timeIndex.max[block] ?? 0));
   blocks.sort((a, b) => distance(a) - distance(b) || a - b);
-  const reader = new SocketReader(dialect, timeIndex, question, { from, to });
+  const reader = new SocketReader(dialect, timeIndex, query, { from, to });
   await log.read((source) => reader.readAll(source, blocks, control));
-  const dated = (second: number): Instant => clock.toInstant(stampOf(second * SECOND));
-  return reader.measured(dated);
+  const secondToInstant = (second: number): Instant => clock.toInstant(stampOf(second * SECOND));
+  return reader.result(secondToInstant);
 }
 
 /** Collects the measurements from the blocks of one log. */
@@ -80,12 +80,12 @@ class SocketReader {
   readonly #unread = new Set<number>();
   readonly #hosts = new Set<string>();
   #hostBlocks = 0;
-  #since = performance.now();
+  #lastYieldAt = performance.now();
 
   constructor(
     dialect: Dialect,
     timeIndex: TimeIndex,
-    { end, peer }: Pick<SocketQuestion, 'end' | 'peer'>,
+    { end, peer }: Pick<SocketQuery, 'end' | 'peer'>,
     span: { from: number; to: number },
   ) {
     this.#dialect = dialect;
@@ -93,8 +93,8 @@ class SocketReader {
     this.#end = end;
     this.#peer = peer;
     this.#span = span;
-    this.#needles = printedEndpoint(end).map((form) => encoder.encode(form));
-    this.#hostNeedles = printedHost(end.host).map((form) => encoder.encode(form));
+    this.#needles = printedEndpoint(end).map((spelling) => encoder.encode(spelling));
+    this.#hostNeedles = printedHost(end.host).map((spelling) => encoder.encode(spelling));
   }
 
   async readAll(source: ByteSource, blocks: readonly number[], control: TaskControl): Promise<void> {
@@ -108,19 +108,19 @@ class SocketReader {
         continue;
       }
       const bytes = new Uint8Array(size);
-      const whole = bytes.subarray(0, await source.read(bytes, offset));
-      this.#readSamples(whole);
-      this.#findHost(whole);
-      await this.#findOthers(whole, block, control);
+      const blockBytes = bytes.subarray(0, await source.read(bytes, offset));
+      this.#readSamples(blockBytes);
+      this.#findHost(blockBytes);
+      await this.#findExportedSeconds(blockBytes, block, control);
       await this.#yieldIfDue(control);
     }
   }
 
   async #yieldIfDue(control: TaskControl): Promise<void> {
-    if (performance.now() - this.#since < MAX_BUSY_MS) return;
+    if (performance.now() - this.#lastYieldAt < MAX_BUSY_MS) return;
     await new Promise((resolve) => setImmediate(resolve));
     control.signal?.throwIfAborted();
-    this.#since = performance.now();
+    this.#lastYieldAt = performance.now();
   }
 
   *#secondsOf(block: number): Generator<number> {
@@ -129,21 +129,21 @@ class SocketReader {
     for (let second = first; second <= last; second++) yield second;
   }
 
-  /** Reads the samples on the lines with the end's address. */
+  /** Reads the samples on the lines that contain the endpoint's address. */
   #readSamples(bytes: Uint8Array): void {
-    const read = this.#dialect.connections?.reader?.();
-    if (!read) return;
+    const parseSample = this.#dialect.connections?.reader?.();
+    if (!parseSample) return;
     const lines = linesWith(bytes, this.#needles);
     lines.forEach(({ start, end }, index) => {
-      let sample = read(decoder.decode(bytes.subarray(start, end)));
-      const before = lines[index + 1]?.start ?? bytes.length;
-      let at = end;
-      for (let more = 0; !sample && more < MAX_MORE_LINES; more++) {
-        const next = bytes.indexOf(LF, at) + 1;
-        if (next === 0 || next >= before) break;
+      let sample = parseSample(decoder.decode(bytes.subarray(start, end)));
+      const nextMatchStart = lines[index + 1]?.start ?? bytes.length;
+      let position = end;
+      for (let extraLines = 0; !sample && extraLines < MAX_CONTINUATION_LINES; extraLines++) {
+        const next = bytes.indexOf(LF, position) + 1;
+        if (next === 0 || next >= nextMatchStart) break;
         const lineFeed = bytes.indexOf(LF, next);
-        at = lineFeed < 0 ? bytes.length : lineFeed;
-        sample = read(decoder.decode(bytes.subarray(next, at)).replace(/\r$/, ''));
+        position = lineFeed < 0 ? bytes.length : lineFeed;
+        sample = parseSample(decoder.decode(bytes.subarray(next, position)).replace(/\r$/, ''));
       }
       if (sample) this.#add(sample);
     });
@@ -180,27 +180,29 @@ class SocketReader {
     const { host } = this.#end;
     if (this.#hosts.has(host) || this.#hostBlocks >= MAX_HOST_BLOCKS) return;
     this.#hostBlocks++;
-    const read = this.#dialect.connections?.reader?.();
+    const parseSample = this.#dialect.connections?.reader?.();
     for (const { start, end } of linesWith(bytes, this.#hostNeedles)) {
-      const local = read?.(decoder.decode(bytes.subarray(start, end)))?.local;
+      const local = parseSample?.(decoder.decode(bytes.subarray(start, end)))?.local;
       if (local) this.#hosts.add(local.host);
     }
   }
 
-  /** Checks whether other sockets were exported in the seconds without this connection. */
-  async #findOthers(bytes: Uint8Array, block: number, control: TaskControl): Promise<void> {
-    const open = new Set([...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)));
-    const read = this.#dialect.connections?.reader?.();
-    if (open.size === 0 || !read) return;
+  /** For the seconds without this connection, checks whether any other socket was exported. */
+  async #findExportedSeconds(bytes: Uint8Array, block: number, control: TaskControl): Promise<void> {
+    const uncheckedSeconds = new Set(
+      [...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)),
+    );
+    const parseSample = this.#dialect.connections?.reader?.();
+    if (uncheckedSeconds.size === 0 || !parseSample) return;
     const finder = this.#dialect.headerFinder(this.#timeIndex.lines[block]);
-    for (let start = 0, count = 0; start < bytes.length && open.size > 0; count++) {
+    for (let start = 0, count = 0; start < bytes.length && uncheckedSeconds.size > 0; count++) {
       const lineFeed = bytes.indexOf(LF, start);
       const end = lineFeed < 0 ? bytes.length : lineFeed;
       const second = Math.floor(finder.stampAt(bytes, start, end) / SECOND);
-      if (open.has(second)) {
-        const sample = read(decoder.decode(bytes.subarray(start, end)).replace(/\r$/, ''));
+      if (uncheckedSeconds.has(second)) {
+        const sample = parseSample(decoder.decode(bytes.subarray(start, end)).replace(/\r$/, ''));
         if (sample) {
-          open.delete(second);
+          uncheckedSeconds.delete(second);
           this.#exported.add(second);
           if (sample.local) this.#hosts.add(sample.local.host);
         }
@@ -210,21 +212,21 @@ class SocketReader {
     }
   }
 
-  measured(dated: (second: number) => Instant): MeasuredSockets {
-    const inOrder = (seconds: Iterable<number>): number[] => [...seconds].sort((a, b) => a - b);
+  result(secondToInstant: (second: number) => Instant): MeasuredSockets {
+    const sorted = (seconds: Iterable<number>): number[] => [...seconds].sort((a, b) => a - b);
     return {
       series: [...this.#series.values()].map(({ local, peer, seconds }) => ({
         local,
         peer,
-        samples: inOrder(seconds.keys()).map((second) => ({
-          at: dated(second),
+        samples: sorted(seconds.keys()).map((second) => ({
+          at: secondToInstant(second),
           values: seconds.get(second) ?? {},
         })),
       })),
       more: this.#skipped.size,
-      exported: inOrder(this.#exported).map(dated),
+      exported: sorted(this.#exported).map(secondToInstant),
       hosts: this.#hosts,
-      unread: inOrder(this.#unread).map(dated),
+      unread: sorted(this.#unread).map(secondToInstant),
     };
   }
 }
@@ -234,7 +236,7 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 
 /** Which connections to read. */
-export interface SocketQuestion {
+export interface SocketQuery {
   /** The endpoint that the connections share. */
   readonly end: Endpoint;
   /** The other end, to ask for one connection only. */
@@ -245,7 +247,7 @@ export interface SocketQuestion {
 }
 
 /** The values of a connection in one second, measured at one end. */
-export interface DatedValues {
+export interface ConnectionSample {
   readonly at: Instant;
   readonly values: ConnectionValues;
 }
@@ -255,7 +257,7 @@ export interface SocketSeries {
   readonly local: Endpoint;
   readonly peer: Endpoint;
   /** In time order. */
-  readonly samples: readonly DatedValues[];
+  readonly samples: readonly ConnectionSample[];
 }
 
 /** The measurements of connections in one log. */

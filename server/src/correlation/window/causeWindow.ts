@@ -7,12 +7,12 @@ import type { CorrelationWindow } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 
-/** The usual width of a window, and the servers. */
+/** The inputs for choosing a window, besides the pivot. */
 export interface WindowOptions {
-  /** Half the usual width, in ms. The window always extends this far after the pivot. */
-  readonly halfMs: number;
-  /** Whether the user asked for this width, which is then kept. */
-  readonly isAsked: boolean;
+  /** Half the default width, in ms. The window always extends this far after the pivot. */
+  readonly halfWidthMs: number;
+  /** True if the user chose this width, in which case it is not extended. */
+  readonly isUserWidth: boolean;
   readonly ensemble: Ensemble | undefined;
   /** True while the servers are still being identified. */
   readonly isPending: boolean;
@@ -28,48 +28,51 @@ export const needsServers = ({ timeout }: Pick<PivotFacts, 'timeout'>): boolean 
  */
 export function causeWindow(facts: PivotFacts, options: WindowOptions): CorrelationWindow {
   const { timeout, eventPeriod, instant } = facts;
-  const { halfMs, ensemble } = options;
-  if (!timeout || options.isAsked) return around(eventPeriod ?? { from: instant, to: instant }, halfMs);
-  if (timeout.kind === 'itself') return around({ from: shift(instant, -timeout.ms), to: instant }, halfMs);
-  const pending = options.isPending ? { provisional: true as const } : {};
+  const { halfWidthMs, ensemble } = options;
+  if (!timeout || options.isUserWidth)
+    return windowAround(eventPeriod ?? { from: instant, to: instant }, halfWidthMs);
+  if (timeout.kind === 'itself')
+    return windowAround({ from: shift(instant, -timeout.ms), to: instant }, halfWidthMs);
+  const pendingField = options.isPending ? { provisional: true as const } : {};
   const member = facts.uri === undefined ? undefined : ensemble?.memberOf(facts.uri);
   const reach =
     timeout.kind === 'session'
       ? sessionReach(timeout, timingsOf(member, ensemble))
       : quorumReach(timeout, facts, member, ensemble);
-  const notes = pending.provisional ? [] : (reach.notes ?? []);
-  const more = { ...(notes.length > 0 ? { notes: [...notes] } : {}), ...pending };
+  const notes = pendingField.provisional ? [] : (reach.notes ?? []);
+  const optionalFields = { ...(notes.length > 0 ? { notes: [...notes] } : {}), ...pendingField };
   if (reach.ms === undefined) {
-    const usual = around({ from: instant, to: instant }, halfMs);
-    const why = pending.provisional
+    const defaultWindow = windowAround({ from: instant, to: instant }, halfWidthMs);
+    const why = pendingField.provisional
       ? t("still searching the logs for this server's timeout setting")
-      : reach.words;
-    return { ...usual, reason: t('{0}: {1}', usual.reason, why), ...more };
+      : reach.explanation;
+    return { ...defaultWindow, reason: t('{0}: {1}', defaultWindow.reason, why), ...optionalFields };
   }
   return {
     from: shift(instant, -reach.ms),
-    to: shift(instant, halfMs),
-    reason: t('{0} before: {1}', formatSpan(reach.ms), reach.words),
-    ...more,
+    to: shift(instant, halfWidthMs),
+    reason: t('{0} before: {1}', formatSpan(reach.ms), reach.explanation),
+    ...optionalFields,
   };
 }
 
 /**
- * How far a timeout reaches back, and how that was calculated. Without `ms`, `words` says why it is unknown.
+ * How far back a timeout began, and how that was calculated. Without `ms`, `explanation` says why it is
+ * unknown.
  */
 interface TimeoutReach {
   readonly ms?: number;
-  readonly words: string;
-  /** Assumptions. */
+  readonly explanation: string;
+  /** The assumptions that the calculation makes. */
   readonly notes?: readonly string[];
 }
 
-function around(interval: Interval, halfMs: number): CorrelationWindow {
-  const half = `±${formatSpan(halfMs)}`;
+function windowAround(interval: Interval, halfWidthMs: number): CorrelationWindow {
+  const half = `±${formatSpan(halfWidthMs)}`;
   const length = interval.to - interval.from;
   return {
-    from: shift(interval.from, -halfMs),
-    to: shift(interval.to, halfMs),
+    from: shift(interval.from, -halfWidthMs),
+    to: shift(interval.to, halfWidthMs),
     reason: length < 1 ? half : t('{0} around the reported duration of {1}', half, formatSpan(length)),
   };
 }
@@ -80,17 +83,17 @@ function around(interval: Interval, halfMs: number): CorrelationWindow {
  */
 function sessionReach({ ms, sessionId }: SessionTimeout, { tickTime }: Timings): TimeoutReach {
   if (ms === undefined)
-    return { words: t('this line does not show the timeout of {0}', sessionId ?? t('the session')) };
+    return { explanation: t('this line does not show the timeout of {0}', sessionId ?? t('the session')) };
   const timeoutLabel = t('session timeout {0}', formatSpan(ms));
   if (!tickTime)
     return {
       ms,
-      words: timeoutLabel,
+      explanation: timeoutLabel,
       notes: [t('a session expires up to one tick after its timeout, and tickTime is unknown')],
     };
   return {
     ms: ms + tickTime.value,
-    words: t('{0}, plus up to one tick ({1} ms)', timeoutLabel, tickTime.value),
+    explanation: t('{0}, plus up to one tick ({1} ms)', timeoutLabel, tickTime.value),
     notes: tickTime.notes,
   };
 }
@@ -111,18 +114,19 @@ function quorumReach(
       ? t("this may be a timeout, but its length is unknown without zoo.cfg or the server's startup lines")
       : t("this is a timeout, but its length is unknown without zoo.cfg or the server's startup lines");
     return {
-      words: t('{0} unknown for {1}', missing, member?.node.name ?? t('this server')),
+      explanation: t('{0} unknown for {1}', missing, member?.node.name ?? t('this server')),
       notes: [note],
     };
   }
-  const late = timeout.seenWithinTick ? tickTime.value : 0;
-  let words = `tickTime ${tickTime.value} × ${limit} ${ticks.value}`;
-  if (late > 0) words = t('{0}, plus up to one tick ({1} ms)', words, late);
-  if (phase === 'joining') words = t('{0}, during the initial sync', words);
-  if (timeout.isAssumed) words = t('{0}, assuming a timeout closed the connection', words);
+  const detectionDelayMs = timeout.seenWithinTick ? tickTime.value : 0;
+  let explanation = `tickTime ${tickTime.value} × ${limit} ${ticks.value}`;
+  if (detectionDelayMs > 0)
+    explanation = t('{0}, plus up to one tick ({1} ms)', explanation, detectionDelayMs);
+  if (phase === 'joining') explanation = t('{0}, during the initial sync', explanation);
+  if (timeout.isAssumed) explanation = t('{0}, assuming a timeout closed the connection', explanation);
   return {
-    ms: tickTime.value * ticks.value + late,
-    words,
+    ms: tickTime.value * ticks.value + detectionDelayMs,
+    explanation,
     notes: [
       ...new Set([...tickTime.notes, ...ticks.notes]),
       ...(phase === undefined ? [assumedSyncNote(tickTime, timings.initLimit)] : []),
@@ -132,9 +136,9 @@ function quorumReach(
 
 /** Notes that the learner is assumed to have finished syncing, and gives its timeout if it had not. */
 function assumedSyncNote(tickTime: Timing, initLimit: Timing | undefined): string {
-  const words = t('assuming that the follower had finished syncing, which the logs do not show');
-  if (!initLimit) return words;
+  const explanation = t('assuming that the follower had finished syncing, which the logs do not show');
+  if (!initLimit) return explanation;
   const product = `tickTime ${tickTime.value} × initLimit ${initLimit.value}`;
   const span = formatSpan(tickTime.value * initLimit.value);
-  return t('{0}; during the initial sync the timeout is {1} = {2}', words, product, span);
+  return t('{0}; during the initial sync the timeout is {1} = {2}', explanation, product, span);
 }

@@ -9,18 +9,18 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { needsServers, causeWindow } from './causeWindow.ts';
 
-/** What the width of a window depends on. */
+/** The inputs that determine the width of a window. */
 export interface WindowRequest {
-  /** Half the width that the user asked for, in ms; undefined when the pivot decides. */
+  /** Half the width that the user asked for, in ms. If undefined, the width depends on the pivot. */
   readonly windowMs: number | undefined;
-  /** Half the usual width, in ms. */
+  /** Half the default width, in ms. */
   readonly usualMs: number;
   readonly logs: readonly DatedLog[];
   readonly ensemble: GetEnsemble | undefined;
   readonly lookBack?: LookBack | undefined;
 }
 
-/** When the event that a line reports began, if the line itself does not show that. */
+/** The start of the event that a line reports, for lines that do not show it themselves. */
 export interface LookBack {
   readonly from: Instant;
   readonly reason: string;
@@ -30,25 +30,25 @@ export interface LookBack {
 export type GetEnsemble = () => Promise<Ensemble | 'pending' | undefined>;
 
 /**
- * Chooses the window around a pivot: the requested width, or back over its timeout and the trouble before it.
- * Rejects with the signal's reason.
+ * Chooses the window around a pivot. Unless the user chose a width, it extends back over the pivot's timeout
+ * and any trouble before that. Rejects with the signal's reason.
  */
 export async function pivotWindow(
   facts: PivotFacts,
   request: WindowRequest,
   control?: TaskControl,
 ): Promise<CorrelationWindow> {
-  const isAsked = request.windowMs !== undefined;
-  const halfMs = request.windowMs ?? request.usualMs;
+  const isUserWidth = request.windowMs !== undefined;
+  const halfWidthMs = request.windowMs ?? request.usualMs;
   const { lookBack } = request;
-  if (lookBack && !isAsked && lookBack.from < facts.instant - halfMs) {
+  if (lookBack && !isUserWidth && lookBack.from < facts.instant - halfWidthMs) {
     const reason = t('{0} before: {1}', formatSpan(facts.instant - lookBack.from), lookBack.reason);
-    return { from: lookBack.from, to: facts.instant + halfMs, reason };
+    return { from: lookBack.from, to: facts.instant + halfWidthMs, reason };
   }
-  const isNeeded = !isAsked && needsServers(facts);
-  const servers = isNeeded ? await request.ensemble?.() : undefined;
+  const needsEnsemble = !isUserWidth && needsServers(facts);
+  const servers = needsEnsemble ? await request.ensemble?.() : undefined;
   const isPending = servers === 'pending';
   const ensemble = isPending ? undefined : servers;
-  const window = causeWindow(facts, { halfMs, isAsked, ensemble, isPending });
-  return isAsked ? window : widenToTrouble(window, facts, request.logs, ensemble, control);
+  const window = causeWindow(facts, { halfWidthMs, isUserWidth, ensemble, isPending });
+  return isUserWidth ? window : widenToTrouble(window, facts, request.logs, ensemble, control);
 }

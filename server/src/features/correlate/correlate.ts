@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Scope, Start } from '../../correlation/correlateLogs.ts';
+import type { CorrelationScope, CorrelationStart } from '../../correlation/correlateLogs.ts';
 import { withMembers } from '../../correlation/members.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import type { GetEnsemble } from '../../correlation/window/pivotWindow.ts';
@@ -48,7 +48,11 @@ export async function correlate(
   return { ...(await withMembers(answer, snapshot.ensembleKnown)), unread };
 }
 
-async function startOf(snapshot: Snapshot, params: CorrelateParams, control: TaskControl): Promise<Start> {
+async function startOf(
+  snapshot: Snapshot,
+  params: CorrelateParams,
+  control: TaskControl,
+): Promise<CorrelationStart> {
   if ('time' in params) return { time: params.time };
   const log = snapshot.findAny(params.uri);
   if (log && isLog(log)) return resolveLine(snapshot, log, params.line, control);
@@ -66,7 +70,7 @@ function scopeOf(
   snapshot: Snapshot,
   params: CorrelateParams,
   openUris: readonly string[],
-): Pick<Scope, 'logs' | 'unusable' | 'scope'> {
+): Pick<CorrelationScope, 'logs' | 'unusable' | 'scope'> {
   const pivotUri = 'uri' in params ? params.uri : '';
   const all = [...snapshot.logs, ...snapshot.others];
   const name = params.scope ?? snapshot.settings.scope;

@@ -1,4 +1,8 @@
-import { correlateLogs, type Scope, type Start } from '../../correlation/correlateLogs.ts';
+import {
+  correlateLogs,
+  type CorrelationScope,
+  type CorrelationStart,
+} from '../../correlation/correlateLogs.ts';
 import { withoutOtherEnsembles } from '../../correlation/members.ts';
 import { findIncidents, incidentsKnown } from '../../incidents/incidents.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
@@ -14,8 +18,8 @@ import { withWhatHappened } from './whatHappened.ts';
  * Correlates a line within its own ensemble, if the ensembles are known. Rejects like {@link correlateLogs}.
  */
 export async function correlateInEnsemble(
-  start: Start,
-  scope: Scope,
+  start: CorrelationStart,
+  scope: CorrelationScope,
   options: CorrelateOptions,
   control?: TaskControl,
 ): Promise<Correlation> {

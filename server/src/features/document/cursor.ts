@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { memberAt, memberIn } from '../../correlation/members.ts';
+import { memberAt, memberInPeriod } from '../../correlation/members.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { Instant } from '../../log/instant.ts';
@@ -41,7 +41,7 @@ function timesAt(
 ): CursorAnswer {
   const place = recordInPlace(source, dialect, line);
   const at = instantOf(place?.record, clock, dialect);
-  if (at === undefined) return member ? { member: memberIn(member, undefined) } : {};
+  if (at === undefined) return member ? { member: memberInPeriod(member, undefined) } : {};
   const previous = instantOf(place?.previous, clock, dialect);
   const other =
     anchorLine === line

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { windowOf } from '../../correlation/connections/connectionsAround.ts';
+import { connectionWindowAround } from '../../correlation/connections/connectionsAround.ts';
 import { type Endpoint, isSameEndpoint } from '../../log/endpoint.ts';
 import { type Stamp } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
@@ -52,7 +52,7 @@ export function explainEndpoint(
   };
   const other =
     token.peer ?? (typeof connection === 'object' ? otherEnd(connection, token.endpoint) : undefined);
-  const { from, to } = windowOf(clock.toInstant(stamp));
+  const { from, to } = connectionWindowAround(clock.toInstant(stamp));
   const packets = { ends: [...(other ? [other] : []), token.endpoint], from, to };
   const filter = wiresharkFilter(packets);
   if (filter === undefined) return renderCard(content, popup);

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { memberIn } from '../../correlation/members.ts';
+import { memberInPeriod } from '../../correlation/members.ts';
 import { memberLabel, type OwnersAnswer } from '../../protocol/member.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { lastRole } from '../../workspace/nodes/roles.ts';
@@ -11,7 +11,7 @@ import { lastRole } from '../../workspace/nodes/roles.ts';
 export function owners(ensemble: Ensemble | undefined): OwnersAnswer {
   if (!ensemble) return null;
   return ensemble.members.flatMap((member) => {
-    const last = memberIn(member, lastRole(member.periods)?.period);
+    const last = memberInPeriod(member, lastRole(member.periods)?.period);
     const name = memberLabel(last);
     const label = last.role === undefined ? name : t('{0} when the logs end', name);
     const { myid } = member.node;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Start } from '../../correlation/correlateLogs.ts';
+import type { CorrelationStart } from '../../correlation/correlateLogs.ts';
 import type { LookBack } from '../../correlation/window/pivotWindow.ts';
 import { isSameLine } from '../../facts/evidence.ts';
 import { clientLogsOf } from '../../facts/sessions/clientLogs.ts';
@@ -33,7 +33,7 @@ export interface LineDisruption extends LookBack {
 
 /** Finds the disruption that a line in a client's log belongs to. */
 export async function disruptionOfLine(
-  start: Start,
+  start: CorrelationStart,
   snapshot: Snapshot,
 ): Promise<LineDisruption | undefined> {
   if (!('log' in start) || !snapshot.others.includes(start.log)) return undefined;

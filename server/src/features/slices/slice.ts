@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { land } from '../../correlation/landing.ts';
+import { describeLanding } from '../../correlation/landing.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile, orDated, readingProblem } from '../../files/logFile.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
@@ -125,7 +125,7 @@ async function placeOf(
   if (!nearest)
     throw new CannotAnswer(t('{0} has no readable entry near this time. Try another time.', name));
   const reach = { before: workspace.settings.windowMs, after: workspace.settings.windowMs };
-  const { landing, explanation } = land({
+  const { landing, explanation } = describeLanding({
     pivot: moment,
     zone: clock.zone.name,
     before,

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { askLog } from '../../correlation/askLog.ts';
+import { queryLog } from '../../correlation/queryLog.ts';
 import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
 import { findPauses } from '../../facts/pauses/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
@@ -192,7 +192,7 @@ export async function timelineLine(
   };
   let best: (Hit & { uri: string; more: number }) | undefined;
   for (const log of server?.logs ?? []) {
-    const { uri, hits, more, nearest } = await askLog(log, question, control);
+    const { uri, hits, more, nearest } = await queryLog(log, question, control);
     const others = Math.max(0, hits.length - 1 + more);
     for (const hit of hits.length > 0 ? hits : nearest ? [nearest] : [])
       if (!best || compare(hit, best) < 0) best = { ...hit, uri, more: others };

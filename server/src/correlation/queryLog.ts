@@ -11,17 +11,17 @@ import { ProbedHeads } from '../reading/around/probedHeads.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { describeAnswer, emptyAnswer, type LogAnswer, toLogHits } from './logAnswer.ts';
-import type { ArchivesNotNeeded, Question } from './question.ts';
+import type { SkippedArchives, CorrelationQuery } from './query.ts';
 
 /**
  * Queries one log for its records around the pivot. Rejects only with the signal's reason: any other failure
  * is reported in the answer.
  */
-export async function askLog(
+export async function queryLog(
   datedLog: DatedLog,
-  question: Question,
+  query: CorrelationQuery,
   control: TaskControl = {},
-  notNeeded: ArchivesNotNeeded = new Map(),
+  skippedArchives: SkippedArchives = new Map(),
 ): Promise<LogHits> {
   const { log, clock } = datedLog;
   if (log.dialect.timeBase === 'uptime' || log.dialect.timeBase === 'none') {
@@ -31,11 +31,11 @@ export async function askLog(
         : t('has only uptimes, no dates; {0}', clock.undated);
     return toLogHits(datedLog, emptyAnswer('no-time', explanation));
   }
-  const known = notNeeded.get(log.uri);
-  if (known) return toLogHits(datedLog, emptyAnswer(known.landing, known.explanation));
+  const skipped = skippedArchives.get(log.uri);
+  if (skipped) return toLogHits(datedLog, emptyAnswer(skipped.landing, skipped.explanation));
   control.signal?.throwIfAborted();
   try {
-    return toLogHits(datedLog, await neighbours(datedLog, question, control));
+    return toLogHits(datedLog, await findRecordsAround(datedLog, query, control));
   } catch (error) {
     control.signal?.throwIfAborted();
     return toLogHits(datedLog, emptyAnswer('unreadable', t('cannot be read: {0}', readingProblem(error))));
@@ -47,28 +47,33 @@ const noTimeText = (timeBase: 'uptime' | 'none'): string =>
     ? t('has only uptimes, no dates; no other log shows when this JVM started')
     : t('has no timestamps');
 
-async function neighbours(datedLog: DatedLog, question: Question, control: TaskControl): Promise<LogAnswer> {
+async function findRecordsAround(
+  datedLog: DatedLog,
+  query: CorrelationQuery,
+  control: TaskControl,
+): Promise<LogAnswer> {
   const { log, clock } = datedLog;
-  const around = stampWindowOf(clock, question);
-  const probed = question.provisional && isUnread(log) ? await lookInUnread(log, around, control) : undefined;
-  const found = probed ?? (await lookInRead(log, around, control));
+  const stampWindow = stampWindowOf(clock, query);
+  const probed =
+    query.provisional && isWorthProbing(log) ? await probeUnindexed(log, stampWindow, control) : undefined;
+  const records = probed ?? (await readThroughIndex(log, stampWindow, control));
   const damage = damageText(log, probed ? (probed.notes ?? []) : await log.decoded?.notes(control));
-  if (!found) return emptyAnswer('no-time', [t('no line has a date'), ...damage].join(t('; ')));
-  if (found.before === undefined && found.after === undefined) {
+  if (!records) return emptyAnswer('no-time', [t('no line has a date'), ...damage].join(t('; ')));
+  if (records.before === undefined && records.after === undefined) {
     // The index of a capture also counts non-TCP packets, which do not become records.
     if (log.recognition.format.id === 'capture')
       return emptyAnswer('no-time', [t('no TCP packets near this time'), ...damage].join(t('; ')));
     return emptyAnswer('unreadable', t('cannot be read: the file was truncated during reading'));
   }
-  const answer = describeAnswer(datedLog, question, around, found, damage);
+  const answer = describeAnswer(datedLog, query, stampWindow, records, damage);
   if (probed) answer.provisional = true;
   return answer;
 }
 
-/** Converts the question to the log's own clock. */
+/** Converts the query to the log's own clock. */
 const stampWindowOf = (
   clock: Clock,
-  { pivot, window, maxPerLog, kinds }: Question,
+  { pivot, window, maxPerLog, kinds }: CorrelationQuery,
 ): StampWindow & { readonly stamp: Stamp } => ({
   stamp: clock.toStamp(pivot),
   from: clock.toStamp(window.from),
@@ -84,7 +89,7 @@ const LARGE_BYTES = 8 << 20;
  * Whether a log is large and not indexed yet, and so worth probing. Probing a compressed log saves nothing,
  * since it must be decompressed anyway.
  */
-export const isUnread = (log: LogFile): boolean =>
+export const isWorthProbing = (log: LogFile): boolean =>
   log.timeIndexIfBuilt !== undefined && !log.timeIndexIfBuilt() && !log.compressed && log.size >= LARGE_BYTES;
 
 /** The records that a probe found, with notes on any corruption there. */
@@ -92,15 +97,15 @@ interface ProbeResult extends Neighbourhood {
   readonly notes?: readonly string[];
 }
 
-function lookInUnread(
+function probeUnindexed(
   log: LogFile,
-  around: StampWindow,
+  stampWindow: StampWindow,
   control: TaskControl,
 ): Promise<ProbeResult | undefined> {
   return log.decoded
-    ? lookInPart(log, around, control)
+    ? probeBinaryFile(log, stampWindow, control)
     : log.read((source) =>
-        lookAroundUnindexed(source, log.dialect, around, probedHeadsOf(log), control.signal),
+        lookAroundUnindexed(source, log.dialect, stampWindow, probedHeadsOf(log), control.signal),
       );
 }
 
@@ -108,37 +113,37 @@ function lookInUnread(
  * Reads the part of a decoded binary file around a time. Its records are identified by byte offset, since its
  * lines have not been counted.
  */
-async function lookInPart(
+async function probeBinaryFile(
   log: LogFile,
-  around: StampWindow,
+  stampWindow: StampWindow,
   control: TaskControl,
 ): Promise<ProbeResult | undefined> {
-  const part = await log.decoded?.partAround?.(around, control);
+  const part = await log.decoded?.partAround?.(stampWindow, control);
   if (!part?.timeIndex.range) return undefined;
-  const found = await part.read((source) =>
-    lookAround(source, log.dialect, part.timeIndex, around, control.signal),
+  const records = await part.read((source) =>
+    lookAround(source, log.dialect, part.timeIndex, stampWindow, control.signal),
   );
-  const placed = (record: LogRecord): LogRecord => ({
+  const withFileOffset = (record: LogRecord): LogRecord => ({
     ...record,
     byteOffset: part.placeOf(record.byteOffset),
   });
   return {
-    ...found,
-    nearest: found.nearest && placed(found.nearest),
-    hits: found.hits.map(placed),
+    ...records,
+    nearest: records.nearest && withFileOffset(records.nearest),
+    hits: records.hits.map(withFileOffset),
     notes: part.notes,
   };
 }
 
 /** Reads around a time through the index. Returns undefined if no record has a timestamp. */
-async function lookInRead(
+async function readThroughIndex(
   log: LogFile,
-  around: StampWindow,
+  stampWindow: StampWindow,
   control: TaskControl,
 ): Promise<Neighbourhood | undefined> {
   const timeIndex = await log.timeIndex(control);
   if (!timeIndex.range) return undefined;
-  return log.read((source) => lookAround(source, log.dialect, timeIndex, around, control.signal));
+  return log.read((source) => lookAround(source, log.dialect, timeIndex, stampWindow, control.signal));
 }
 
 const probedHeadsOf = cached(() => new ProbedHeads());
@@ -153,7 +158,7 @@ function damageText(log: LogFile, notes: readonly string[] = []): string[] {
 }
 
 /** Builds the answer for a file that is a log by its language or name, but cannot be read. */
-export function unreadable({ uri, reason }: Unusable): LogHits {
+export function unreadableLogHits({ uri, reason }: Unusable): LogHits {
   return {
     uri,
     format: 'unknown',
@@ -167,7 +172,7 @@ export function unreadable({ uri, reason }: Unusable): LogHits {
 }
 
 /** Sorts logs by their distance from the pivot. Logs without a nearest record come last, ordered by URI. */
-export function byNearness(a: LogHits, b: LogHits): number {
+export function byDistanceFromPivot(a: LogHits, b: LogHits): number {
   const distance = (log: LogHits): number => (log.nearest ? Math.abs(log.nearest.deltaMs) : Infinity);
   const [first, second] = [distance(a), distance(b)];
   if (first !== second) return first - second;

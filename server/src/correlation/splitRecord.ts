@@ -4,47 +4,47 @@ import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { nameOf } from '../workspace/rotation/rotation.ts';
 import { missingBetween, rotatedLogs } from '../workspace/rotation/rotationParts.ts';
 
-/** The start of a record that rotation cut in two. It is at the end of the previous file. */
-export interface CutRecord {
+/** A record that log rotation split across two files. It starts at the end of the earlier file. */
+export interface SplitRecord {
   readonly dated: DatedLog;
-  /** The last line of that file, 0-based. */
+  /** The last line of the earlier file, 0-based. */
   readonly line: number;
   readonly reason: string;
 }
 
-/** Longest time between the last record of a part and the first one of the next, if a record was cut. */
+/** The longest time between the last record of a file and the first of the next, if a record was split. */
 const MAX_GAP_MS = 600_000;
-/** Bytes that are searched for lines of a cut record. */
+/** The number of bytes searched for the rest of a split record. */
 const MAX_BYTES = 64 * 1024;
 /** Matches a line that only a Java stack trace has. */
 const STACK_TRACE_LINE = /^(?:\s+at [\w.$/<>@-]+\(|Caused by: |\s+\.\.\. \d+ (?:more|common frames omitted))/;
 
 /**
- * Finds the record that the first lines of a rotated file belong to. `byteOffset` is the file's first own
- * record. `copytruncate` or a size limit may cut a stack trace in two. Returns undefined if those lines are
- * not a stack trace, or the previous file is uncertain. Rejects with an I/O error or the signal's
- * reason.
+ * Finds the record that the first lines of a rotated file belong to. `copytruncate` or a size limit may split
+ * a stack trace across two files. `byteOffset` is where the file's first complete record starts. Returns
+ * undefined if those lines are not a stack trace, or the previous file is uncertain. Rejects with an I/O
+ * error or the signal's reason.
  */
-export async function findCutRecord(
+export async function findSplitRecord(
   pivotLog: DatedLog,
   logs: readonly DatedLog[],
   byteOffset: number,
   control: TaskControl,
-): Promise<CutRecord | undefined> {
+): Promise<SplitRecord | undefined> {
   if (!(await beginsWithinTrace(pivotLog, byteOffset))) return undefined;
   for (const log of await rotatedLogs(logs)) {
     const index = log.parts.findIndex(({ dated }) => dated === pivotLog);
-    const [part, before] = [log.parts[index], log.parts[index - 1]];
-    if (!part || !before || missingBetween(log, before, part).length > 0) continue;
-    const { log: cut, clock } = before.dated;
-    const { range, lines, count } = await cut.timeIndex(control);
+    const [part, previous] = [log.parts[index], log.parts[index - 1]];
+    if (!part || !previous || missingBetween(log, previous, part).length > 0) continue;
+    const { log: previousLog, clock } = previous.dated;
+    const { range, lines, count } = await previousLog.timeIndex(control);
     if (!range || part.from - clock.toInstant(range.max) > MAX_GAP_MS) return undefined;
     const reason = t(
       'the first lines of {0} belong to this entry, because {1} was rotated in the middle of it',
       nameOf(pivotLog.log),
-      before.name,
+      previous.name,
     );
-    return { dated: before.dated, line: (lines[count] ?? 0) - 1, reason };
+    return { dated: previous.dated, line: (lines[count] ?? 0) - 1, reason };
   }
   return undefined;
 }
