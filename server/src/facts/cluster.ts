@@ -37,9 +37,11 @@ export interface Server {
   /** The URIs of those of its logs that are excerpts. */
   readonly excerpts?: ReadonlySet<string>;
   readonly gcLogs: readonly DatedLog[];
-  /** The trouble that it logged, its own or that of other servers, in time order. */
+  /**
+   * Its messages about lost connections, pauses and failures, in time order. They may concern other servers.
+   */
   readonly troubles: readonly TroubleMessage[];
-  /** The troubles that report a pause of its own process. */
+  /** Those of `troubles` that report a pause of its own process. */
   readonly pauses: readonly TroubleMessage[];
   /** How long it waits for a silent server: tickTime × syncLimit, in ms. */
   readonly timeoutMs: number;
@@ -47,15 +49,18 @@ export interface Server {
   readonly pingMs: number;
   /** For a server without a log: how other servers noticed each period in which it was unavailable. */
   readonly peerReports?: ReadonlyMap<RolePeriod, PeerReport>;
-  /** The cluster's omissions. Absent only if the server has no logs to read. */
+  /**
+   * Collects the evidence that limits left out, for the whole cluster. Absent only if the server has no logs.
+   */
   readonly omissions?: Omissions;
 }
 
-/**
- * How other servers noticed an outage: they timed out waiting for the server, lost their connection to it, saw its process end, or
- * received its election votes.
- */
+/** The line on which another server noticed an outage. */
 export interface PeerReport {
+  /**
+   * The reporter timed out waiting for the server (`silence`), lost its connection to it (`hung-up`), saw its
+   * process end (`ended`), or received its election votes (`looking`).
+   */
   readonly how: 'silence' | 'hung-up' | 'ended' | 'looking';
   readonly reporter: Server;
   readonly at: LineLocation;
@@ -67,7 +72,7 @@ export interface ServerPause extends Interval {
   readonly cause: 'gc' | 'process' | 'unknown';
   /** True if it may have begun earlier. */
   readonly isLowerBound?: true;
-  /** How it is known: `its log is silent, and server 9 timed out waiting for it`. */
+  /** The evidence as text: `its log is silent, and server 9 timed out waiting for it`. */
   readonly how: string;
   /** The name of a GC pause: `Full GC (Ergonomics)`. */
   readonly title?: string;
@@ -105,7 +110,7 @@ export interface Cluster {
   readonly size: number;
   /** The time that the server logs cover together. */
   readonly span: Interval | undefined;
-  /** Where a fact records that a limit left evidence out. */
+  /** Collects the evidence that limits left out of the analysis. */
   readonly omissions: Omissions;
   readonly ensemble: Ensemble;
   readonly excerptLogs: ExcerptLogs;
@@ -127,7 +132,7 @@ export function periodAt({ periods }: Server, at: Instant): RolePeriod | undefin
   return period && at <= period.to ? period : undefined;
 }
 
-/** Whether a server answers clients in a role, starting at {@link RolePeriod.servingFrom}. */
+/** Whether a server served clients during a role period, from {@link RolePeriod.servingFrom}. */
 export const isServing = ({ role, servingFrom, beganBefore, isSplitBrain }: RolePeriod): boolean =>
   (role === 'standalone' && !isSplitBrain) ||
   ((role === 'following' || role === 'leading' || role === 'observing') &&

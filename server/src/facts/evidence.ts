@@ -10,7 +10,7 @@ import type { Cluster, Server } from './cluster.ts';
 import { logsReaching } from './pauses/logSilences.ts';
 import { configLine } from './setup/settings.ts';
 
-/** A line, and what it shows. */
+/** A log line that supports a finding, with a title that says what it shows. */
 export interface Evidence extends LineLocation {
   readonly title: string;
   /** How many similar lines it represents, itself included. */
@@ -40,30 +40,30 @@ export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise
   if (!at) return undefined;
   const { uri, line, byteOffset } = at;
   if (line !== undefined) return { uri, line };
-  const log = logs.find((dated) => dated.log.uri === uri)?.log;
+  const log = logs.find((datedLog) => datedLog.log.uri === uri)?.log;
   return log && { uri, line: await lineAt(log, await log.timeIndex(), byteOffset) };
 }
 
 /** Finds the last record of a server within one timeout before an instant. */
 export async function lastLineUpTo(at: Instant, server: Server): Promise<LineLocation | undefined> {
   const span = { from: shift(at, -server.timeoutMs), to: at };
-  let last: (LineLocation & { readonly before: number }) | undefined;
+  let last: (LineLocation & { readonly ageMs: number }) | undefined;
   for (const { log, clock } of logsReaching(server.logs, span)) {
     try {
       const [from, to] = [clock.toStamp(span.from), clock.toStamp(at)];
       const timeIndex = await log.timeIndex();
       const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
       for (const index of blocks.reverse()) {
-        if (to - (timeIndex.max[index] ?? to) >= (last?.before ?? Infinity)) continue;
+        if (to - (timeIndex.max[index] ?? to) >= (last?.ageMs ?? Infinity)) continue;
         const { stamps, headLines, firstLine } = (await blockAt(log, index)).block;
         for (let head = stamps.length - 1; head >= 0; head--) {
-          const before = to - (stamps[head] ?? NaN);
-          if (before >= 0 && before <= to - from && before < (last?.before ?? Infinity))
-            last = { uri: log.uri, line: firstLine + (headLines[head] ?? 0), before };
+          const ageMs = to - (stamps[head] ?? NaN);
+          if (ageMs >= 0 && ageMs <= to - from && ageMs < (last?.ageMs ?? Infinity))
+            last = { uri: log.uri, line: firstLine + (headLines[head] ?? 0), ageMs };
         }
       }
     } catch {
-      // A log that cannot be read is named in the answer.
+      // An unreadable log is reported elsewhere.
     }
   }
   return last;
@@ -87,7 +87,7 @@ export async function readEvidence(
   return lines;
 }
 
-/** Undefined if the line cannot be read any more. */
+/** Reads one line of evidence. Undefined if it cannot be read any more. */
 async function readLine(
   { uri, line, title, count, quote }: Evidence,
   { logs, ensemble }: Cluster,
@@ -104,10 +104,10 @@ async function readLine(
           instant: quote.instant,
           ...(count !== undefined && count > 1 && { count }),
         };
-  const found = logs.find((dated) => dated.log.uri === uri);
-  if (!found) return undefined;
+  const evidenceLog = logs.find((datedLog) => datedLog.log.uri === uri);
+  if (!evidenceLog) return undefined;
   const node = ensemble.memberOf(uri)?.node;
-  const { log, clock } = found;
+  const { log, clock } = evidenceLog;
   try {
     await log.timeIndex(control);
     const record = await recordOnLine(log, line);
@@ -131,7 +131,9 @@ async function readLine(
 
 const MAX_TEXT = 300;
 
-/** The message with its exception or, where that only wraps another, with the innermost one. */
+/**
+ * Returns a record's message followed by its exception, or by the root cause if the exception only wraps it.
+ */
 export function textOfRecord({ message, fields, causes }: LogRecord): string {
   const [exception, root] = [fields['exception']?.toString(), causes?.at(-1)];
   const parts = root === undefined || exception?.includes(root) ? [exception] : [`… Caused by: ${root}`];

@@ -1,29 +1,29 @@
 import { t } from '@vscode/l10n';
 import type { Server } from './cluster.ts';
 
-type Named = Pick<Server, 'myid' | 'node' | 'isUnnamed'>;
+type NamedServer = Pick<Server, 'myid' | 'node' | 'isUnnamed'>;
 
 /** Returns `server 8`, or else the name from its folders. */
-export const serverName = ({ myid, node, isUnnamed }: Named): string =>
+export const serverName = ({ myid, node, isUnnamed }: NamedServer): string =>
   myid === undefined ? (isUnnamed ? t('the server') : node) : t('server {0}', myid);
 
 /** `servers 2, 3 and 9`; `server 2 and 10.0.0.3` if some have no myid. */
-export function formatServerList(servers: readonly Named[]): string {
+export function formatServerList(servers: readonly NamedServer[]): string {
   const [only] = servers;
   if (servers.length === 1 && only) return serverName(only);
   // A myid that several servers share does not identify any of them.
   const ids = servers.flatMap(({ myid }) => myid ?? []);
   if (new Set(ids).size < ids.length)
-    return numbered(
+    return joinNames(
       servers.map(({ node }) => ({ node, myid: undefined })),
       String,
     );
-  if (ids.length === servers.length) return t('servers {0}', numbered(servers, String));
-  return numbered(servers, (myid) => t('server {0}', myid));
+  if (ids.length === servers.length) return t('servers {0}', joinNames(servers, String));
+  return joinNames(servers, (myid) => t('server {0}', myid));
 }
 
 /** `2, 3 and 9`. */
-function numbered(servers: readonly Named[], idText: (myid: number) => string): string {
+function joinNames(servers: readonly NamedServer[], idText: (myid: number) => string): string {
   const names = [...servers]
     .sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity))
     .map(({ myid, node }) => (myid === undefined ? node : idText(myid)));

@@ -4,9 +4,9 @@ import { formatMoment } from '../log/zone.ts';
 
 /** Evidence that a limit or a damaged file kept out of the analysis. */
 export interface Omission {
-  /** What was left out, as a whole sentence without times. */
+  /** A full sentence that says what was left out, without times. */
   readonly note: string;
-  /** The time that it concerns. Either end may be infinite. Without a span, it concerns every question. */
+  /** The time that it concerns. Either end may be infinite. Without a span, it concerns any time. */
   readonly span?: Span | undefined;
 }
 
@@ -43,7 +43,9 @@ export class Omissions {
   }
 }
 
-/** The same for items that are spans, with the omissions of a server or a cluster. */
+/**
+ * Like {@link Omissions.keepNewest}, for items that are spans. Uses the omissions of a server or a cluster.
+ */
 export const keepNewest = <Item extends Span>(
   items: readonly Item[],
   max: number,

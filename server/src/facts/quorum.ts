@@ -5,10 +5,13 @@ import { type Cluster, isVoter, type Server } from './cluster.ts';
 /** Returns a cluster's quorum rules: majority, weights and groups, oracle, observers and reconfiguration. */
 export const quorumsOf = cached(
   ({ servers, serversWithoutLogs, voters, ensemble }: Cluster): Quorums<QuorumMember> => {
-    const known = [...servers, ...serversWithoutLogs];
-    const unnamed = Math.max(0, voters - known.filter(isVoter).length);
+    const knownServers = [...servers, ...serversWithoutLogs];
+    const unknownVoterCount = Math.max(0, voters - knownServers.filter(isVoter).length);
     return new Quorums<QuorumMember>(
-      [...known, ...Array.from({ length: unnamed }, () => ({ myid: undefined, periods: [] }))],
+      [
+        ...knownServers,
+        ...Array.from({ length: unknownVoterCount }, () => ({ myid: undefined, periods: [] })),
+      ],
       ensemble,
     );
   },

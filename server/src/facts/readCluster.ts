@@ -19,8 +19,8 @@ import { inferFromPeers } from './roles/inferFromPeers.ts';
 import { timingsOf } from './setup/timings.ts';
 
 /** The values that are assumed if no configuration is known. */
-const USUAL = { tickTime: 2_000, syncLimit: 5 };
-const AT_ONCE = 2;
+const DEFAULTS = { tickTime: 2_000, syncLimit: 5 };
+const CONCURRENCY = 2;
 /** `zk-1`, `node3`, `10.0.0.3`, `zk.example.com`. */
 const HOST_LIKE = /^(?:zk|zoo)|^[a-z]+-?\d{1,3}$|\./i;
 
@@ -37,48 +37,48 @@ export interface Clusters {
 /** Builds the cluster, and reads the trouble that each server logged. Rejects with the signal's reason. */
 export async function readCluster(
   ensemble: Ensemble,
-  dated: readonly DatedLog[],
+  datedLogs: readonly DatedLog[],
   nameOf: (uri: string) => string,
   control: TaskControl = {},
 ): Promise<Clusters> {
   const omissions = new Omissions();
-  const byUri = new Map(dated.map((datedLog) => [datedLog.log.uri, datedLog]));
-  const excerptLogs = findExcerptLogs(ensemble, dated);
+  const byUri = new Map(datedLogs.map((datedLog) => [datedLog.log.uri, datedLog]));
+  const excerptLogs = findExcerptLogs(ensemble, datedLogs);
   const excerpts = new Set(excerptLogs.excerpts.map(({ log }) => log.uri));
   const hasOnlyExcerpts = ({ node: { logs } }: Member): boolean =>
     logs.some(({ uri }) => excerpts.has(uri)) &&
     logs.every(({ uri, dialect }) => !dialect.catalogue || excerpts.has(uri));
-  const real = ensemble.members.filter((member) => !isOnlyInWrongList(member, ensemble));
-  const members = real.filter((member) => member.periods.length > 0 || hasOnlyExcerpts(member));
-  const withLogs = await mapConcurrently(members, AT_ONCE, async (member): Promise<Server> => {
+  const realMembers = ensemble.members.filter((member) => !isOnlyInWrongList(member, ensemble));
+  const members = realMembers.filter((member) => member.periods.length > 0 || hasOnlyExcerpts(member));
+  const withLogs = await mapConcurrently(members, CONCURRENCY, async (member): Promise<Server> => {
     const { node } = member;
     const periods = member.periods.map((period) =>
       isSplitBrain(period, member, ensemble) ? { ...period, isSplitBrain: true as const } : period,
     );
     const logs = node.logs.flatMap(({ uri }) => byUri.get(uri) ?? []);
     const serverLogs = logs.filter(({ log }) => log.dialect.catalogue !== undefined);
-    const read: TroubleMessage[] = [];
+    const allTroubles: TroubleMessage[] = [];
     for (const datedLog of serverLogs) {
       try {
         const troubles = await readTroubles(datedLog, ensemble, omissions, control);
         const isMixed =
           excerpts.has(datedLog.log.uri) &&
           writersOf(ensemble.roster.factsByLog.get(datedLog.log.uri)?.facts ?? []).length > 1;
-        // An excerpt may also hold what the leader wrote about this server.
+        // An excerpt may also contain the leader's lines about this server.
         for (const trouble of isMixed ? [] : troubles)
-          if (trouble.learnerId === undefined || trouble.learnerId !== node.myid) read.push(trouble);
+          if (trouble.learnerId === undefined || trouble.learnerId !== node.myid) allTroubles.push(trouble);
       } catch (error) {
         control.signal?.throwIfAborted();
         omissions.add(t('{0}: cannot be read: {1}.', nameOf(datedLog.log.uri), readingProblem(error)));
       }
     }
-    read.sort((a, b) => a.at - b.at);
-    const troubles = serverLogs.length > 1 ? withoutCopies(read) : read;
+    allTroubles.sort((a, b) => a.at - b.at);
+    const troubles = serverLogs.length > 1 ? withoutCopies(allTroubles) : allTroubles;
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
-    const tick = tickTime?.value ?? USUAL.tickTime;
+    const tick = tickTime?.value ?? DEFAULTS.tickTime;
     const mayBeStandalone =
       periods.some(({ role }) => role === 'standalone') ||
-      (real.length === 1 && !periods.some(({ role }) => QUORUM_ROLES.has(role)));
+      (realMembers.length === 1 && !periods.some(({ role }) => QUORUM_ROLES.has(role)));
     return {
       node: node.name,
       // A standalone server logs its id as 0.
@@ -87,62 +87,62 @@ export async function readCluster(
       logs: serverLogs,
       ...(serverLogs.some(({ log }) => excerpts.has(log.uri)) && { excerpts }),
       isObserver: isObserver(member),
-      isUnnamed: real.length === 1 && serverLogs.length > 0 && !HOST_LIKE.test(node.name),
+      isUnnamed: realMembers.length === 1 && serverLogs.length > 0 && !HOST_LIKE.test(node.name),
       hasOnlyExcerpts: hasOnlyExcerpts(member),
       gcLogs: byProcess(logs).own,
       troubles,
       pauses: troubles.filter(({ category }) => category === 'paused'),
-      timeoutMs: tick * (syncLimit?.value ?? USUAL.syncLimit),
+      timeoutMs: tick * (syncLimit?.value ?? DEFAULTS.syncLimit),
       pingMs: tick / 2,
       omissions,
     };
   });
   const servers = withLogs.filter((server) => !server.hasOnlyExcerpts);
-  const sparse = withLogs.filter((server) => server.hasOnlyExcerpts);
+  const excerptServers = withLogs.filter((server) => server.hasOnlyExcerpts);
   const fromPeers = await inferFromPeers(
-    real.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
+    realMembers.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
     servers,
     control,
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
   );
   const serversWithoutLogs = fromPeers.serversWithoutLogs.map((server) => {
-    const sparseServer = sparse.find(({ myid }) => myid === server.myid);
-    return sparseServer
+    const excerptServer = excerptServers.find(({ myid }) => myid === server.myid);
+    return excerptServer
       ? {
           ...server,
           hasOnlyExcerpts: true,
-          gcLogs: sparseServer.gcLogs,
-          pauses: sparseServer.pauses,
+          gcLogs: excerptServer.gcLogs,
+          pauses: excerptServer.pauses,
           omissions,
         }
       : server;
   });
   const size = Math.max(
-    real.filter((member) => withLogs.length === 0 || isServer(member)).length,
+    realMembers.filter((member) => withLogs.length === 0 || isServer(member)).length,
     servers.length + serversWithoutLogs.length,
   );
   const complete: Cluster = {
     name: ensemble.name,
     ...fromPeers,
     serversWithoutLogs,
-    excerptServers: sparse,
+    excerptServers,
     size,
     voters: size - [...servers, ...serversWithoutLogs].filter((server) => !isVoter(server)).length,
-    span: spanOf([...servers, ...sparse], excerptLogs.excerpts, ensemble),
+    span: spanOf([...servers, ...excerptServers], excerptLogs.excerpts, ensemble),
     omissions,
     ensemble,
     excerptLogs,
-    logs: dated,
+    logs: datedLogs,
   };
-  if (sparse.length === 0) return { all: complete, complete };
+  if (excerptServers.length === 0) return { all: complete, complete };
   // The complete logs of others show more of a server's roles than its own excerpt does.
-  const inferred = sparse.map((server) => {
+  const inferredServers = excerptServers.map((server) => {
     const periods = serversWithoutLogs.find(({ myid }) => myid === server.myid)?.periods ?? [];
     return periods.length > 0 ? { ...server, periods } : server;
   });
   const all: Cluster = {
     ...complete,
-    servers: [...fromPeers.servers, ...inferred].sort(
+    servers: [...fromPeers.servers, ...inferredServers].sort(
       (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
     ),
     serversWithoutLogs: serversWithoutLogs.filter((server) => !server.hasOnlyExcerpts),

@@ -19,7 +19,7 @@ export interface AttachedFile {
   readonly name: string;
   /** The name with its folder, for messages. */
   readonly label: string;
-  /** The server that its name or its folder points to. */
+  /** The server that its name or folder identifies. */
   readonly server: Server | undefined;
   readonly lines: readonly RawLine[];
   /**
@@ -31,9 +31,9 @@ export interface AttachedFile {
 
 /** The limit on files read for one kind. */
 const MAX_FILES = 100;
-const AT_ONCE = 4;
+const CONCURRENCY = 4;
 
-/** Reads the files of one kind that were collected beside the logs. What is left out becomes an omission. */
+/** Reads the files of one kind that were collected with the logs. Skipped files are reported as omissions. */
 export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Promise<AttachedFile[]> {
   const { omissions, ensemble } = cluster;
   const all = ensemble.roster.attachments.filter((file) => file.kind === kind);
@@ -46,7 +46,7 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
         ATTACHMENT_FORMATS[kind].title(),
       ),
     );
-  return mapConcurrently(await newest(all), AT_ONCE, async (file) => {
+  return mapConcurrently(await newestFiles(all), CONCURRENCY, async (file) => {
     const { name, folder } = file;
     const label = folder?.name ? `${folder.name}/${name}` : name;
     const { lines, isCut } = await contentOf(file).catch((error: unknown) => {
@@ -62,17 +62,20 @@ const contentOf = cached((file: Attachment) => linesOfAttachment(file));
 const modifiedOf = cached((file: Attachment) => modifiedAt(file));
 
 /** Keeps the newest {@link MAX_FILES}. Files with the same time, as in an archive, are ordered by name. */
-async function newest(files: readonly Attachment[]): Promise<readonly Attachment[]> {
+async function newestFiles(files: readonly Attachment[]): Promise<readonly Attachment[]> {
   if (files.length <= MAX_FILES) return files;
-  const dated = await mapConcurrently(files, AT_ONCE, async (file) => ({ file, at: await modifiedOf(file) }));
+  const timedFiles = await mapConcurrently(files, CONCURRENCY, async (file) => ({
+    file,
+    at: await modifiedOf(file),
+  }));
   const byName = new Intl.Collator('en', { numeric: true });
-  return dated
+  return timedFiles
     .sort((a, b) => a.at - b.at || byName.compare(a.file.name, b.file.name))
     .slice(-MAX_FILES)
     .map(({ file }) => file);
 }
 
-/** Says that a file was not used, because nothing shows which server it is about. */
+/** Reports that a file was not used, because its server is unknown. */
 export function reportUnassigned({ label }: Pick<AttachedFile, 'label'>, cluster: Cluster): void {
   if (everyServer(cluster).length > 0)
     cluster.omissions.add(
@@ -97,21 +100,22 @@ function ownerOf({ name, folder }: Attachment, cluster: Cluster): Server | undef
 
 /** Finds the one server whose folder, host or pod a text names: `zk-1` in `zk-1-describe.txt`, but not in `zk-10.txt`. */
 export function serverNamedIn(text: string, cluster: Cluster): Server | undefined {
-  const words = spaced(text);
+  const spacedText = spaceWords(text);
   const isNamed = ({ node: name, logs }: Server): boolean => {
     const node = cluster.ensemble.roster.nodes.find((other) => other.name === name);
     const hosts = (node?.addresses ?? []).map((host) => (/^\d/.test(host) ? host : host.split('.', 1)[0]));
     const files = logs.map(({ log }) => /^[^.]*\d(?=\.|$)/.exec(nameOf(log))?.[0]);
     return [name, ...(node?.aliases ?? []), ...hosts, ...files].some(
-      (known = '') => known.length > 1 && words.includes(spaced(known)),
+      (knownName = '') => knownName.length > 1 && spacedText.includes(spaceWords(knownName)),
     );
   };
   return only(everyServer(cluster).filter(isNamed));
 }
 
-const spaced = (text: string): string => ` ${text.toLowerCase().replaceAll(/[^a-z\d]+/g, ' ')} `;
+/** Lowercases a text and surrounds each word with spaces, so that `includes` matches whole words. */
+const spaceWords = (text: string): string => ` ${text.toLowerCase().replaceAll(/[^a-z\d]+/g, ' ')} `;
 
-/** Makes evidence of a line that is not a record. Without `at` it is shown without a time. */
+/** Creates evidence from a line that is not a log record. Without `at`, it is shown without a time. */
 export const quotedLine = (
   raw: RawLine | undefined,
   title: string,

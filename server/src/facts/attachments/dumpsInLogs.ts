@@ -10,7 +10,7 @@ import type { RawLine } from './attachments.ts';
 
 export const DUMP_START = THREAD_DUMP;
 
-/** Even the dump of an idle server is longer, so a block with fewer lines without a timestamp has none. */
+/** Even an idle server's dump has this many lines, so a block with fewer untimed lines contains no dump. */
 const MIN_DUMP_LINES = 60;
 /** Enough for thousands of threads. */
 const MAX_DUMP_BYTES = 16 << 20;
@@ -21,7 +21,7 @@ const MAX_DUMP_BYTES = 16 << 20;
  */
 export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
   const timeIndex = await log.timeIndex();
-  const found: RawLine[][] = [];
+  const parts: RawLine[][] = [];
   for (const block of await blocksWithDumps(log, timeIndex)) {
     const length = Math.min(bytesOfBlocks(timeIndex, block), MAX_DUMP_BYTES);
     const bytes = await log.read((source) => bytesAt(source, timeIndex.offsets[block] ?? 0, length));
@@ -34,16 +34,19 @@ export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
     // A collector may have put a prefix before each line. JSON is not unwrapped.
     const [prefix = '{'] = lines[start]?.text.split(DUMP_START, 1) ?? [];
     if (!prefix.startsWith('{'))
-      found.push(
+      parts.push(
         lines
           .slice(Math.max(0, start - 1))
           .map((line) => ({ ...line, text: line.text.slice(prefix.length).trimEnd() })),
       );
   }
-  return found;
+  return parts;
 }
 
-/** A block ends only where a record begins, so a dump is in the block of the record before it, or before the first record. */
+/**
+ * Finds the blocks that may contain a dump. Blocks end only where a record begins, so a dump is in the block
+ * of the preceding record, or at the very start of the file.
+ */
 async function blocksWithDumps(log: LogFile, timeIndex: TimeIndex): Promise<Set<number>> {
   const rows = (await readOnce(log, 'scanLog')).table.get(THREAD_DUMP)?.rows ?? [];
   const { lines, recordCounts } = timeIndex;

@@ -18,8 +18,8 @@ const PROMPT = /^\S{1,80}@[^$#]{1,120}[$#]/;
 const HOST = /[a-z]-?\d{1,3}\b(?!:\d\d:)|\d\.\d{1,3}\.\d{1,3}\.\d/i;
 
 /**
- * Splits a file by server. A loop over several hosts prints a line with the host before each output, such as
- * `== zk-1 ==`. A file without such lines belongs to `owner`, unless it shows different roles.
+ * Splits a file by server. A loop over several hosts prints a heading with the host before each output, such
+ * as `== zk-1 ==`. A file without such lines belongs to `owner`, unless it shows different roles.
  */
 export function sectionsByServer(
   { lines }: AttachedFile,

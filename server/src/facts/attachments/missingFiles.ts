@@ -5,25 +5,26 @@ import type { ServerOutage } from '../outages/outages.ts';
 import { settingsOf } from '../setup/settings.ts';
 
 /**
- * Asks for the files of some servers that are not among the logs: their server logs at the time of an outage, and the files of one more kind.
- * `hasUnknownPeers` adds the logs of servers that the logs do not name.
+ * Returns a sentence that asks the user for the missing files of some servers, or undefined if none is
+ * missing. It covers their server logs at the time of the outage, and their GC log or zoo.cfg (`extraKind`).
+ * With `hasUnknownPeers`, it also asks for the logs of servers that no log names.
  */
 export function askForFiles(
   servers: readonly Server[],
-  also: 'gc' | 'config',
+  extraKind: 'gc' | 'config',
   { outage, cluster, hasUnknownPeers }: { outage: ServerOutage; cluster: Cluster; hasUnknownPeers?: boolean },
 ): string | undefined {
-  const noLog = servers.filter((server) => !hasLogOf(outage, server, cluster));
-  const noFile = servers.filter((server) =>
-    also === 'gc' ? server.gcLogs.length === 0 : !settingsOf(server, cluster),
+  const withoutLog = servers.filter((server) => !hasLogOf(outage, server, cluster));
+  const withoutExtraFile = servers.filter((server) =>
+    extraKind === 'gc' ? server.gcLogs.length === 0 : !settingsOf(server, cluster),
   );
   const [first, ...more] = [
-    noLog.length > 0 && t('the complete server log of {0} for that time', formatServerList(noLog)),
+    withoutLog.length > 0 && t('the complete server log of {0} for that time', formatServerList(withoutLog)),
     hasUnknownPeers && t('the logs of the other servers'),
-    noFile.length > 0 &&
-      (also === 'gc'
-        ? t('the GC log of {0}', formatServerList(noFile))
-        : t('zoo.cfg of {0}', formatServerList(noFile))),
+    withoutExtraFile.length > 0 &&
+      (extraKind === 'gc'
+        ? t('the GC log of {0}', formatServerList(withoutExtraFile))
+        : t('zoo.cfg of {0}', formatServerList(withoutExtraFile))),
   ].filter((file) => typeof file === 'string');
   return (
     first &&
@@ -34,14 +35,18 @@ export function askForFiles(
   );
 }
 
-/** Whether a server's complete log was already being written, and does not end long before the outage. */
-function hasLogOf({ from, server: out }: ServerOutage, server: Server, { ensemble }: Cluster): boolean {
+/** Whether a server has an unfiltered log that began before the outage, and does not end long before it. */
+function hasLogOf(
+  { from, server: outageServer }: ServerOutage,
+  server: Server,
+  { ensemble }: Cluster,
+): boolean {
   const periods = ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? [];
   const [begins = Infinity, ends = -Infinity] = [periods[0]?.from, periods.at(-1)?.to];
   return (
     !server.hasOnlyExcerpts &&
     server.logs.length > 0 &&
-    begins <= from + (server === out ? server.timeoutMs : QUIET_MS) &&
+    begins <= from + (server === outageServer ? server.timeoutMs : QUIET_MS) &&
     ends >= from - QUIET_MS
   );
 }

@@ -11,7 +11,7 @@ export interface Metric extends RawLine {
 }
 
 /**
- * What `mntr`, `srvr`, `stat` and `cons` reported of one server. If there are several outputs, the highest
+ * The metrics of one server from `mntr`, `srvr`, `stat` and `cons`. If there are several outputs, the highest
  * value is used.
  */
 export interface ServerMetrics {
@@ -28,11 +28,12 @@ export interface ServerMetrics {
   readonly busiestClient: (Metric & { readonly host: string }) | undefined;
 }
 
+/** Reads the metrics of each server from the four-letter word output that was collected with the logs. */
 export const serverMetrics = cached(async (cluster: Cluster): Promise<ServerMetrics[]> => {
   const files = await attachmentsOf(cluster, 'four-letter-word');
-  const [single] = cluster.servers.length === 1 ? cluster.servers : [];
+  const [onlyServer] = cluster.servers.length === 1 ? cluster.servers : [];
   const sections = files.flatMap((file) => {
-    const owner = file.server ?? single;
+    const owner = file.server ?? onlyServer;
     const byServer = sectionsByServer(file, owner, cluster);
     if (!owner && byServer.every(({ server }) => !server)) reportUnassigned(file, cluster);
     else if (byServer.some(({ server }) => !server))
@@ -83,8 +84,8 @@ function busiestClient(lines: readonly RawLine[]): ServerMetrics['busiestClient'
   for (const line of lines) {
     const [, host, queued] = CONNECTION.exec(line.text) ?? [];
     if (host === undefined) continue;
-    const before = hosts.get(host) ?? { ...line, host, value: 0 };
-    hosts.set(host, { ...before, value: before.value + Number(queued) });
+    const previous = hosts.get(host) ?? { ...line, host, value: 0 };
+    hosts.set(host, { ...previous, value: previous.value + Number(queued) });
     total += Number(queued);
   }
   const [busiest] = [...hosts.values()].sort((a, b) => b.value - a.value);

@@ -22,22 +22,22 @@ export interface DumpedThread {
   readonly frames: readonly RawLine[];
 }
 
-/** Finds the dumps in files of their own and in the servers' logs. */
+/** Finds the dumps in separate files and in the servers' logs. */
 export const threadDumps = cached(async (cluster: Cluster): Promise<ThreadDump[]> => {
-  const [single] = cluster.servers.length === 1 ? cluster.servers : [];
+  const [onlyServer] = cluster.servers.length === 1 ? cluster.servers : [];
   const dumps = (await attachmentsOf(cluster, 'thread-dump')).flatMap((file) =>
     serverDumpsIn(file.lines).flatMap((dump) => {
       const myid = Number(
         dump.lines.map(({ text }) => /^"QuorumPeer\[myid=(\d+)/.exec(text)?.[1]).find(Boolean),
       );
-      const server = cluster.servers.find((other) => other.myid === myid) ?? file.server ?? single;
+      const server = cluster.servers.find((other) => other.myid === myid) ?? file.server ?? onlyServer;
       if (!server) reportUnassigned(file, cluster);
       return server ? dumpOf(dump, server) : [];
     }),
   );
   for (const server of cluster.servers)
     for (const { log } of server.logs) {
-      // A log that cannot be read is named in the answer.
+      // An unreadable log is reported elsewhere.
       const parts = await dumpsInLog(log).catch(() => []);
       dumps.push(...parts.flatMap(serverDumpsIn).map((dump) => dumpOf(dump, server)));
     }
@@ -75,7 +75,7 @@ export const dumpsDuring = async (
       node === server.node && at !== undefined && at >= from - 1_000 && (isOpen ?? at <= to),
   );
 
-/** The JVM prints its local time above the dump. */
+/** Parses the local time that the JVM prints on the line above a dump. */
 function timeOf(line: RawLine | undefined, { logs }: Server): Instant | undefined {
   const local = Date.parse(
     `${/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/.exec(line?.text ?? '')?.[0].replace(' ', 'T')}Z`,

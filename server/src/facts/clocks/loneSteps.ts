@@ -20,46 +20,47 @@ export interface LoneStep {
 }
 
 const MIN_STEP_MS = 2_000;
-/** A greater leap comes from files that were joined. */
-const MAX_LEAP_MS = 12 * 3_600_000;
-/** Places at which a GC log is probed before it is bisected. */
+/** A larger jump comes from concatenated files. */
+const MAX_JUMP_MS = 12 * 3_600_000;
+/** The number of positions at which a GC log is sampled before it is bisected. */
 const PROBES = 8;
-/** The newest leaps of a GC log that are examined. */
-const MAX_LEAPS = 32;
-/** How fast a wall clock that is being slewed moves against the uptime: chrony's limit is one twelfth. */
+/** The maximum number of jumps that are examined in a GC log, newest first. */
+const MAX_JUMPS = 32;
+/** The fastest rate at which a slewed wall clock drifts from the uptime. chrony's limit is one twelfth. */
 const MAX_SLEW = 1 / 12;
 
 /** Finds where the dates of a GC log jump relative to the JVM's uptime, which no clock change affects. Never rejects. */
 export async function uptimeSteps(log: LogFile, clock: Clock): Promise<LoneStep[]> {
   if (!log.dialect.hasPauses || log.dating || log.quoted || log.dialect.timeBase !== 'utc') return [];
-  const blocks = await blocksWithLeaps(log).catch(() => []);
+  const blocks = await blocksWithJumps(log).catch(() => []);
   const records = blocks.flatMap((block) => block.records());
   const points = records.flatMap(({ stamp, fields: { uptimeS }, line, byteOffset }) =>
     typeof uptimeS === 'number' && Number.isFinite(stamp)
       ? { at: clock.toInstant(stamp), uptimeMs: uptimeS * 1000, line, byteOffset }
       : [],
   );
-  const startOf = (index: number): number => (points[index]?.at ?? NaN) - (points[index]?.uptimeMs ?? NaN);
+  const jvmStartOf = (index: number): number => (points[index]?.at ?? NaN) - (points[index]?.uptimeMs ?? NaN);
   return points.flatMap(({ at, uptimeMs, line, byteOffset }, index) => {
     const previous = points[index - 1];
     if (!previous || uptimeMs < previous.uptimeMs) return [];
-    const byMs = Math.round(startOf(index) - startOf(index - 1));
+    const byMs = Math.round(jvmStartOf(index) - jvmStartOf(index - 1));
     if (Math.abs(byMs) < MIN_STEP_MS + MAX_SLEW * (uptimeMs - previous.uptimeMs)) return [];
-    if (Math.abs(byMs) > MAX_LEAP_MS) return [];
+    if (Math.abs(byMs) > MAX_JUMP_MS) return [];
     // A single outlier is not a step.
-    const isOdd = [startOf(index + 1) - startOf(index - 1), startOf(index) - startOf(index - 2)].some(
-      (ms) => Math.abs(ms) < MIN_STEP_MS / 2,
-    );
-    return isOdd ? [] : { byMs, after: previous.at, before: at, at: { uri: log.uri, line, byteOffset } };
+    const isOutlier = [
+      jvmStartOf(index + 1) - jvmStartOf(index - 1),
+      jvmStartOf(index) - jvmStartOf(index - 2),
+    ].some((ms) => Math.abs(ms) < MIN_STEP_MS / 2);
+    return isOutlier ? [] : { byMs, after: previous.at, before: at, at: { uri: log.uri, line, byteOffset } };
   });
 }
 
 /** Reads the blocks of a GC log around which its dates and its uptime move apart. They are found by bisection. */
-async function blocksWithLeaps(log: LogFile): Promise<CachedBlock[]> {
+async function blocksWithJumps(log: LogFile): Promise<CachedBlock[]> {
   const { count, setbacks } = await log.timeIndex();
   const suspects: number[] = [];
   const bisect = async (from: number, to: number): Promise<void> => {
-    if (suspects.length >= MAX_LEAPS) return;
+    if (suspects.length >= MAX_JUMPS) return;
     const drift = (await jvmStartAt(log, to, count)) - (await jvmStartAt(log, from, count));
     if (Math.abs(drift) < MIN_STEP_MS / 2 || (Number.isNaN(drift) && to - from > 1)) return;
     if (to - from === 1) return void suspects.push(from);
@@ -69,8 +70,8 @@ async function blocksWithLeaps(log: LogFile): Promise<CachedBlock[]> {
   };
   const stride = Math.ceil(count / PROBES);
   for (let to = count; to > 0; to -= stride) await bisect(Math.max(0, to - stride), to);
-  // A step that is undone before the next probe shows only as a setback.
-  for (let index = count - 1; index >= 0 && suspects.length < MAX_LEAPS; index--)
+  // A step that is undone before the next probe shows only as timestamps that go back within a block.
+  for (let index = count - 1; index >= 0 && suspects.length < MAX_JUMPS; index--)
     if ((setbacks?.[index] ?? 0) >= MIN_STEP_MS) suspects.push(index);
   const near = new Set(suspects.flatMap((index) => [index - 1, index, index + 1]));
   const indexes = [...near].filter((index) => index >= 0 && index < count).sort((a, b) => a - b);
@@ -85,17 +86,20 @@ const EDGE_RECORDS = 4;
  * NaN if there is no uptime.
  */
 async function jvmStartAt(log: LogFile, index: number, count: number): Promise<number> {
-  const cached = await blockAt(log, Math.min(index, count - 1));
-  const { length } = cached.block.starts;
+  const cachedBlock = await blockAt(log, Math.min(index, count - 1));
+  const { length } = cachedBlock.block.starts;
   for (let step = 0; step < Math.min(EDGE_RECORDS, length); step++) {
-    const [record] = cached.recordsAt(index < count ? step : length - 1 - step);
+    const [record] = cachedBlock.recordsAt(index < count ? step : length - 1 - step);
     const start = (record?.stamp ?? NaN) - Number(record?.fields['uptimeS']) * 1000;
     if (Number.isFinite(start)) return start;
   }
   return NaN;
 }
 
-/** Timestamps that go back further come from files that were joined out of order, or from a change of the time zone. */
+/**
+ * Timestamps that go back further come from files that were concatenated out of order, or from a change of
+ * the time zone.
+ */
 const MAX_STEP_BACK_MS = 14 * 60_000;
 
 /** Finds where the timestamps of a server log go back. Never rejects. */
@@ -107,17 +111,21 @@ export async function stepsBack(log: LogFile, clock: Clock, omissions?: Omission
       from: -Infinity,
       to: clock.toInstant(searchedFrom),
     });
-  // People put the line that worries them on top of a paste.
-  const top = steps.length > 0 ? await firstStampOf(log).catch(() => undefined) : undefined;
+  // Users often move the line of interest to the top of a paste, so a step back from there does not count.
+  const firstStamp = steps.length > 0 ? await firstStampOf(log).catch(() => undefined) : undefined;
   return steps.flatMap(({ from, to, line, byteOffset }) => {
     const [after, before] = [clock.toInstant(from), clock.toInstant(to)];
     const byMs = before - after;
-    const isStep = from !== top && byMs <= -MIN_STEP_MS && byMs >= -MAX_STEP_BACK_MS && !mayEndSummerTime(to);
+    const isStep =
+      from !== firstStamp && byMs <= -MIN_STEP_MS && byMs >= -MAX_STEP_BACK_MS && !mayEndSummerTime(to);
     return isStep ? { byMs, after, before, at: { uri: log.uri, line, byteOffset } } : [];
   });
 }
 
-/** Daylight saving time ends on a night from Saturday to Sunday in spring or autumn; in a quiet log, the hour shrinks. */
+/**
+ * Whether a step back may be the end of daylight saving time: early on a Sunday in spring or autumn. In a
+ * quiet log, that step appears shorter than an hour.
+ */
 function mayEndSummerTime(stamp: number): boolean {
   const date = new Date(stamp + 3_600_000);
   return date.getUTCDay() === 0 && date.getUTCHours() < 5 && [2, 3, 9, 10].includes(date.getUTCMonth());

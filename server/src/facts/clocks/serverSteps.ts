@@ -8,8 +8,8 @@ import type { Omissions } from '../omissions.ts';
 import { type LoneStep, stepsBack, uptimeSteps } from './loneSteps.ts';
 
 /**
- * A step of a server's clock, by its source: other servers' commits, the uptime in its GC log, or its own
- * timestamps.
+ * A step of a server's clock. `source` is the evidence: a comparison with other servers' commits, the uptime
+ * in its GC log, or its own timestamps.
  */
 export type ServerStep =
   | (MeasuredStep & { readonly source: 'commits'; readonly clock: Clock; readonly isCorrected: boolean })
@@ -27,11 +27,11 @@ export async function serverSteps(
     const { steps, correctedStep } = clock.error;
     return steps.map((step) => ({ ...step, source: 'commits', clock, isCorrected: step === correctedStep }));
   }
-  for (const [source, find, some] of [
+  for (const [source, find, sourceLogs] of [
     ['uptime', uptimeSteps, logs],
     ['timestamps', stepsBack, serverLogs],
   ] as const) {
-    for (const { log, clock: logClock } of some) {
+    for (const { log, clock: logClock } of sourceLogs) {
       const steps = (await find(log, logClock, omissions)).filter((step) => !isInterruption(step, periods));
       if (steps.length > 0) return steps.map((step) => ({ ...step, source }));
     }
@@ -39,10 +39,13 @@ export async function serverSteps(
   return [];
 }
 
-/** How long after a leap a server that was suspended notices that it lost its role, in ms. */
+/** How long after a time jump a suspended server may notice that it lost its role, in ms. */
 const NOTICE_MS = 10_000;
 
-/** The dates also jump forward when the next JVM writes to the same file, or a suspended virtual machine resumes. */
+/**
+ * Whether a forward jump has another explanation: the next JVM writes to the same file, or a suspended
+ * virtual machine resumes.
+ */
 const isInterruption = ({ byMs, after, before }: LoneStep, periods: readonly RolePeriod[]): boolean =>
   byMs > 0 &&
   periods.some(
@@ -57,7 +60,7 @@ export const commitLines = (
 ): Promise<(LineLocation | undefined)[]> =>
   Promise.all(
     commits.map(async ({ uri, byteOffset }) => {
-      const log = logs.find((dated) => dated.log.uri === uri)?.log;
+      const log = logs.find((datedLog) => datedLog.log.uri === uri)?.log;
       const timeIndex = await log?.timeIndex().catch(() => undefined);
       return log && timeIndex && { uri, line: await lineAt(log, timeIndex, byteOffset) };
     }),

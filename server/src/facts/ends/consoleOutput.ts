@@ -10,7 +10,7 @@ import { type AttachedFile, attachmentsOf, type RawLine } from '../attachments/a
 import type { Cluster, Server } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 
-/** What a JVM or a start script printed without a timestamp. */
+/** The lines that a JVM or a start script printed without a timestamp. */
 export interface ConsoleOutput extends Omit<AttachedFile, 'name' | 'label'> {
   /** False if it may be another program's. */
   readonly isAboutZooKeeper: boolean;
@@ -19,7 +19,7 @@ export interface ConsoleOutput extends Omit<AttachedFile, 'name' | 'label'> {
 }
 
 /**
- * Finds the console output in files of its own and at the end of server logs. Output that may be another
+ * Finds the console output in separate files and at the end of server logs. Output that may be another
  * program's counts only if there is no server log.
  */
 export const consoleOutputs = cached(async (cluster: Cluster): Promise<ConsoleOutput[]> => {
@@ -56,14 +56,17 @@ const isAboutZooKeeper = ({ name, lines }: AttachedFile): boolean =>
 async function lastRecordTime({ logs }: Server): Promise<Instant | undefined> {
   let last: Instant | undefined;
   for (const { log, clock } of logs) {
-    // Text after a quotation in notes is not the server's.
+    // In Markdown notes, the text after a quoted log is not the server's output.
     const range = log.quoted ? undefined : (await log.timeIndex().catch(() => undefined))?.range;
     if (range) last = instant(Math.max(last ?? -Infinity, clock.toInstant(range.max)));
   }
   return last;
 }
 
-/** What a process printed into the server's log after its last record: `# java.lang.OutOfMemoryError`. */
+/**
+ * The lines that a process printed into the server's log after its last record: `#
+ * java.lang.OutOfMemoryError`.
+ */
 export const outputAtEnd = cached(({ server, nextRole, from }: ServerOutage) =>
   printedBetween(
     server,
@@ -72,7 +75,10 @@ export const outputAtEnd = cached(({ server, nextRole, from }: ServerOutage) =>
   ),
 );
 
-/** The console output of a server that is down when the logs end. One that is running got past whatever its start script printed. */
+/**
+ * The console output of a server that is down when the logs end. Empty if it is running, because any error
+ * from its start script is then outdated.
+ */
 export const lastOutputOf = async (
   { server, isOpen }: ServerOutage,
   cluster: Cluster,
@@ -81,13 +87,13 @@ export const lastOutputOf = async (
     ? (await consoleOutputs(cluster)).filter((output) => output.server?.node === server.node)
     : [];
 
-/** The lines without a timestamp that follow the records from one moment on, and before another. */
+/** Reads the untimed lines that follow the records in a time range. `to` is exclusive. */
 async function printedBetween({ logs }: Server, from: Instant, to: Instant | undefined): Promise<RawLine[]> {
-  // A log that cannot be read is named in the answer.
+  // An unreadable log is reported elsewhere.
   return (await Promise.all(logs.map((log) => printedIn(log, from, to).catch(() => [])))).flat();
 }
 
-/** Blocks that are read, from the end of the span. */
+/** The maximum number of blocks that are read, counted from the end of the range. */
 const MAX_BLOCKS = 2;
 const STACK_TRACE = /Exception\b|\tat |^\s|^java\.lang\.\w{1,30}Error|Caused by: /;
 
@@ -98,12 +104,12 @@ async function printedIn(
 ): Promise<RawLine[]> {
   const timeIndex = await log.timeIndex();
   const [from, to] = [clock.toStamp(since), until === undefined ? Infinity : clock.toStamp(until)];
-  const found: RawLine[] = [];
+  const printedLines: RawLine[] = [];
   for (const index of blocksWhere(timeIndex, (min, max) => min < to && max >= from).slice(-MAX_BLOCKS)) {
-    const cached = await blockAt(log, index);
-    const { bytes, offset, firstLine } = cached.block;
+    const cachedBlock = await blockAt(log, index);
+    const { bytes, offset, firstLine } = cachedBlock.block;
     const section = sectionOf(bytes, offset, firstLine);
-    const records = cached.records().filter(({ stamp }) => Number.isFinite(stamp));
+    const records = cachedBlock.records().filter(({ stamp }) => Number.isFinite(stamp));
     for (const [position, record] of records.entries()) {
       if (record.stamp < from || record.stamp >= to) continue;
       const end = records[position + 1]?.line ?? firstLine + section.lines.length;
@@ -111,9 +117,9 @@ async function printedIn(
       for (let line = record.line + 1; line < end; line++) {
         const text = section.lines[line - firstLine]?.slice(0, 1_000).trimEnd() ?? '';
         if (text !== '' && !(isWarning && STACK_TRACE.test(text)) && log.isOwn?.(text) !== false)
-          found.push({ uri: log.uri, line, text });
+          printedLines.push({ uri: log.uri, line, text });
       }
     }
   }
-  return found;
+  return printedLines;
 }

@@ -5,9 +5,9 @@ import type { Server } from '../cluster.ts';
 /** A report about the end of a process, from a file that was collected with the logs. */
 export interface EndReport {
   readonly how: 'java-memory' | 'native-memory' | 'oom-kill' | 'probe' | 'jvm-crash' | 'sigkill' | 'sigterm';
-  /** The deciding line. */
+  /** The line that shows how the process ended. */
   readonly line: RawLine;
-  /** A line that adds to it: the failure of a probe, the frame of a crash. */
+  /** A line with further details, such as the failure of a probe or the frame of a crash. */
   readonly detail?: RawLine | undefined;
   readonly server: Server | undefined;
   readonly at: Instant | undefined;

@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster.ts';
 import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
 import { parseLineTime } from './timeOn.ts';
 
-/** Reads what the kernel and systemd say in dmesg, syslog and `systemctl status`. */
+/** Finds the process ends that the kernel and systemd report in dmesg, syslog and `systemctl status`. */
 export async function endsOnHosts(cluster: Cluster): Promise<EndReport[]> {
   const statuses = await attachmentsOf(cluster, 'unit-status');
   const logs = await attachmentsOf(cluster, 'system-log');
@@ -17,7 +17,7 @@ export async function endsOnHosts(cluster: Cluster): Promise<EndReport[]> {
   return [...unitEnds, ...[...statuses, ...logs].flatMap((file) => endsInLog(file, unitEnds, cluster))];
 }
 
-/** How systemd says that a process ended. */
+/** Parses how a process ended from a line of systemd. */
 export function signalIn(text: string): EndReport['how'] | undefined {
   if (/oom-kill['")]|by the OOM killer|systemd-oomd(?: killed|\[\d+\]: Killed) /.test(text))
     return 'oom-kill';
@@ -49,7 +49,7 @@ function endInStatus(file: AttachedFile, cluster: Cluster): EndReport[] {
 }
 
 /** Units that run containers or the sessions of users, and so say nothing about the program. */
-const ANY_PROGRAM =
+const GENERIC_UNIT =
   /^(?:docker|containerd|cri|k3s|rke|kubelet|user@|ssh|supervisor|cron|rc-local|cloudera|ambari)/;
 
 /** The host and program of a syslog line. On RHEL 7, systemd has no process id there. */
@@ -61,7 +61,7 @@ function endsInLog(file: AttachedFile, unitEnds: readonly EndReport[], cluster: 
   return lines.flatMap((line, index): EndReport[] => {
     const host = SOURCE.exec(line.text.slice(0, 300))?.[1] ?? '';
     const server = serverNamedIn(host, cluster) ?? file.server;
-    const place = (): Pick<EndReport, 'line' | 'server' | 'at' | 'modified'> => ({
+    const origin = (): Pick<EndReport, 'line' | 'server' | 'at' | 'modified'> => ({
       line,
       server,
       modified,
@@ -71,21 +71,21 @@ function endsInLog(file: AttachedFile, unitEnds: readonly EndReport[], cluster: 
     if (pid === undefined) {
       const how = SYSTEMD.test(line.text) ? signalIn(line.text) : undefined;
       return how && ZOOKEEPER_NAME.test(unitIn(line.text))
-        ? [{ ...place(), how, isAboutZooKeeper: true }]
+        ? [{ ...origin(), how, isAboutZooKeeper: true }]
         : [];
     }
-    const unit = unitIn(groupOf(lines[index - 1], pid));
+    const unit = unitIn(cgroupOf(lines[index - 1], pid));
     const isAboutZooKeeper =
       ZOOKEEPER_NAME.test(unit) || unitEnds.some(({ detail }) => detail?.text.includes(`PID: ${pid} `));
-    if (!isAboutZooKeeper && unit !== '' && !ANY_PROGRAM.test(unit)) return [];
-    const report: EndReport = { ...place(), how: 'oom-kill', isAboutZooKeeper };
+    if (!isAboutZooKeeper && unit !== '' && !GENERIC_UNIT.test(unit)) return [];
+    const report: EndReport = { ...origin(), how: 'oom-kill', isAboutZooKeeper };
     if (!server && report.at === undefined && !isAboutZooKeeper) reportUnassigned(file, cluster);
     return [report];
   });
 }
 
 /** The control group of a killed process, which the kernel names on the line before. */
-const groupOf = (before: RawLine | undefined, pid: string): string =>
-  before?.text.includes(`pid=${pid},`)
-    ? (/task_memcg=([^,]*)/.exec(before.text)?.[1] ?? '')
-    : (/Task in (\S*)/.exec(before?.text ?? '')?.[1] ?? '');
+const cgroupOf = (previousLine: RawLine | undefined, pid: string): string =>
+  previousLine?.text.includes(`pid=${pid},`)
+    ? (/task_memcg=([^,]*)/.exec(previousLine.text)?.[1] ?? '')
+    : (/Task in (\S*)/.exec(previousLine?.text ?? '')?.[1] ?? '');

@@ -4,7 +4,7 @@ import { consoleOutputs } from './consoleOutput.ts';
 import type { EndReport } from './endReport.ts';
 import { parseLineTime } from './timeOn.ts';
 
-/** Reads the JVM's console output and its crash reports. */
+/** Finds the process ends in the JVM's console output and crash reports. */
 export async function endsOfJvms(cluster: Cluster): Promise<EndReport[]> {
   const crashes = (await attachmentsOf(cluster, 'jvm-crash')).flatMap((file) => {
     const command = file.lines.find(({ text }) => /^(?:Command Line|java_command): /.test(text));
@@ -16,13 +16,13 @@ export async function endsOfJvms(cluster: Cluster): Promise<EndReport[]> {
     );
     return command && !isOurs ? [] : reportOf(file, at, isOurs);
   });
-  const printed = (await consoleOutputs(cluster)).flatMap((output) =>
+  const consoleReports = (await consoleOutputs(cluster)).flatMap((output) =>
     reportOf(output, output.after, output.isAboutZooKeeper),
   );
-  // The console repeats the head of a crash report, without its time.
+  // The console repeats the beginning of a crash report, without its time.
   return [
     ...crashes,
-    ...printed.filter(
+    ...consoleReports.filter(
       ({ how, server }) => !crashes.some((crash) => crash.how === how && crash.server === server),
     ),
   ];
@@ -41,19 +41,24 @@ function reportOf(
 export function endInOutput(
   lines: readonly RawLine[],
 ): Pick<EndReport, 'how' | 'line' | 'detail'> | undefined {
-  const last = (pattern: RegExp): number => lines.findLastIndex(({ text }) => pattern.test(text));
+  const lastIndexOf = (pattern: RegExp): number => lines.findLastIndex(({ text }) => pattern.test(text));
   const memory =
     lines[
-      last(/(?:# |Terminating due to |Aborting due to |Exception.{0,99} |^)java\.lang\.OutOfMemoryError/)
+      lastIndexOf(
+        /(?:# |Terminating due to |Aborting due to |Exception.{0,99} |^)java\.lang\.OutOfMemoryError/,
+      )
     ] ??
     // -XX:+CrashOnOutOfMemoryError reports it as an internal error.
-    lines[last(/# {2}fatal error: OutOfMemory encountered/)];
+    lines[lastIndexOf(/# {2}fatal error: OutOfMemory encountered/)];
   if (memory) return { how: 'java-memory', line: memory };
-  const native = lines[last(/# (?:Native memory allocation \(\w+\) failed|Cannot create .{0,30}thread)/)];
+  const native =
+    lines[lastIndexOf(/# (?:Native memory allocation \(\w+\) failed|Cannot create .{0,30}thread)/)];
   // A container that may not create threads gets the same report, but has enough memory.
   if (native)
-    return last(/pthread_create failed \(EPERM/) < 0 ? { how: 'native-memory', line: native } : undefined;
-  const signal = lines[last(/# {2}(?:SIG[A-Z]{3,4} \(0x|EXCEPTION_[A-Z]|Internal Error \()/)];
-  const frame = last(/# Problematic frame:/);
+    return lastIndexOf(/pthread_create failed \(EPERM/) < 0
+      ? { how: 'native-memory', line: native }
+      : undefined;
+  const signal = lines[lastIndexOf(/# {2}(?:SIG[A-Z]{3,4} \(0x|EXCEPTION_[A-Z]|Internal Error \()/)];
+  const frame = lastIndexOf(/# Problematic frame:/);
   return signal && { how: 'jvm-crash', line: signal, detail: frame < 0 ? undefined : lines[frame + 1] };
 }

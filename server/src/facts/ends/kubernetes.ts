@@ -6,7 +6,9 @@ import { parseLineTime } from './timeOn.ts';
 const PROBE_KILL = /failed (?:liveness|startup) probe/;
 const PROBE_FAILURE = /(?:Liveness|Startup) probe (?:failed|errored)/;
 
-/** Reads `kubectl describe pod`, `kubectl get events` and `kubectl events`. */
+/**
+ * Finds the process ends in the output of `kubectl describe pod`, `kubectl get events` and `kubectl events`.
+ */
 export async function endsInKubernetes(cluster: Cluster): Promise<EndReport[]> {
   return (await attachmentsOf(cluster, 'kubernetes')).flatMap((file) => {
     const pods = sections(file.lines, /^Name: /);
@@ -19,14 +21,14 @@ export async function endsInKubernetes(cluster: Cluster): Promise<EndReport[]> {
   });
 }
 
-/** Splits lines at each one that matches. Those before the first are left out. */
-function sections(lines: readonly RawLine[], head: RegExp): RawLine[][] {
-  const found: RawLine[][] = [];
+/** Splits lines into sections that each begin with a heading. Lines before the first heading are dropped. */
+function sections(lines: readonly RawLine[], heading: RegExp): RawLine[][] {
+  const result: RawLine[][] = [];
   for (const line of lines) {
-    if (head.test(line.text)) found.push([]);
-    found.at(-1)?.push(line);
+    if (heading.test(line.text)) result.push([]);
+    result.at(-1)?.push(line);
   }
-  return found;
+  return result;
 }
 
 const lineWith = (lines: readonly RawLine[], pattern: RegExp): RawLine | undefined =>
@@ -37,24 +39,24 @@ const valueOf = (lines: readonly RawLine[], pattern: RegExp): string | undefined
 
 function endsOfPod(lines: readonly RawLine[], file: AttachedFile, cluster: Cluster): EndReport[] {
   const name = valueOf(lines, /^Name: +([\w.-]{1,253})$/) ?? '';
-  const named = serverNamedIn(name, cluster);
-  const part = sections(lines, /^\S/).find(([head]) => head?.text === 'Containers:') ?? [];
-  const containers = sections(part, /^ {2}\S/);
+  const namedServer = serverNamedIn(name, cluster);
+  const containersSection = sections(lines, /^\S/).find(([heading]) => heading?.text === 'Containers:') ?? [];
+  const containers = sections(containersSection, /^ {2}\S/);
   // A sidecar may be named after ZooKeeper, but does not have its port.
   const container =
     containers.find((candidate) => lineWith(candidate, /^ {4}Ports?: .*\b2(?:181|888)\//)) ??
-    containers.find(([head]) => /^ {2}(?:.*zookeeper|zk):$/.test(head?.text ?? '')) ??
-    (containers.length === 1 && (named ?? ZOOKEEPER_NAME.test(name)) ? containers[0] : undefined);
+    containers.find(([heading]) => /^ {2}(?:.*zookeeper|zk):$/.test(heading?.text ?? '')) ??
+    (containers.length === 1 && (namedServer ?? ZOOKEEPER_NAME.test(name)) ? containers[0] : undefined);
   if (!container) return [];
   const restarts = valueOf(container, /^ {4}Restart Count: +(\d{1,9})$/);
-  const limits = sections(container, /^ {4}\S/).find(([head]) => head?.text.endsWith('Limits:')) ?? [];
+  const limits = sections(container, /^ {4}\S/).find(([heading]) => heading?.text.endsWith('Limits:')) ?? [];
   const pod: Pod = {
     name,
     restarts: restarts === undefined ? undefined : Number(restarts),
     memoryLimit: valueOf(limits, /^ {6}memory: +(\d{1,15}[A-Za-z]{0,2})$/),
     probeTiming: valueOf(container, /^ {4}Liveness: .* (delay=\w{1,9} timeout=\w{1,9} period=\w{1,9})/),
   };
-  const server = named ?? file.server;
+  const server = namedServer ?? file.server;
   const base = { server, pod, isAboutZooKeeper: true, modified: file.modified };
   const containerName = container[0]?.text.trim().slice(0, -1) ?? '';
   const kill = lines.find(

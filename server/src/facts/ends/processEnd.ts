@@ -15,7 +15,7 @@ import { silentSinceFor, witnessAfter, witnessBefore } from '../roles/witnesses.
 
 type JvmEnd = LineLocation & { readonly at: Instant };
 
-/** How the process of a server ended as its outage began. */
+/** How a server's process ended at the start of an outage. */
 export interface ProcessEnd {
   readonly how: 'crashed' | 'stopped' | 'killed' | 'unclear';
   /** The error with which it crashed. */
@@ -30,8 +30,8 @@ export interface ProcessEnd {
   readonly silentSince?: Instant;
 }
 
-/** A connection that closes this shortly before the process ends closed with it, in ms. */
-const TOGETHER_MS = 1_000;
+/** A connection that closes at most this long before a process ends was closed by that end, in ms. */
+const SAME_EVENT_MS = 1_000;
 
 /** Finds out how the process ended; undefined if it kept running. */
 export const processEndOf = cached(
@@ -39,10 +39,10 @@ export const processEndOf = cached(
     const { server, nextRole, from } = outage;
     if (peerReportOf(outage)) {
       const down = nextPeriod(server, 'down', from);
-      return down && down.from - from <= TOGETHER_MS ? { how: 'unclear' } : undefined;
+      return down && down.from - from <= SAME_EVENT_MS ? { how: 'unclear' } : undefined;
     }
     if (!isInOwnLog(outage) || (nextRole.role !== 'down' && nextRole.role !== 'starting')) return undefined;
-    // A second process that found its port taken ended only itself.
+    // A second process that failed to bind its port did not end the running server.
     const failure = troublesAtStart(outage, 'out-of-memory', 'failed', 'disk-failed', 'disk-full').find(
       ({ text }) => !text.includes('BindException'),
     );
@@ -53,7 +53,7 @@ export const processEndOf = cached(
 
 async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
   const { server, lostRole, nextRole, from } = outage;
-  // A JVM that ends before this one was available, or after the next start, is another one.
+  // An exit before this run became available, or after the next start, belongs to another JVM.
   const span = {
     from: instant(Math.max(lostRole.from, from - 2_000)),
     to: nextRole.role === 'down' ? nextRole.to : from,
@@ -72,8 +72,8 @@ async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
 /** Finds out whether the others had timed out waiting for a process before it ended. */
 async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise<Partial<ProcessEnd>> {
   const { server, nextRole, from, lostRole } = outage;
-  const lastGivenUp = witnessBefore(nextRole.to, server, cluster)?.trouble.at ?? -Infinity;
-  if (lastGivenUp < lostRole.from && !lostRole.beganBefore) return {};
+  const lastTimeoutAt = witnessBefore(nextRole.to, server, cluster)?.trouble.at ?? -Infinity;
+  if (lastTimeoutAt < lostRole.from && !lostRole.beganBefore) return {};
   const pause = await pauseUntil(from, server, cluster);
   const witness = witnessAfter(pause?.from ?? from, server, cluster);
   if (!witness || witness.trouble.at > nextRole.to) return {};

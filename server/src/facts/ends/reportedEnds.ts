@@ -23,7 +23,7 @@ export interface ReportedEnd {
   readonly certainty: Certainty;
 }
 
-/** Causes come before the signals that follow from them. */
+/** Report types by priority. Causes come before the signals that result from them. */
 const ORDER: readonly EndReport['how'][] = [
   'java-memory',
   'native-memory',
@@ -41,12 +41,12 @@ export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> 
   ...(await endsOnHosts(cluster)),
 ]);
 
-/** The times of other files have whole seconds, and those of dmesg drift, in ms. */
+/** The tolerance for times in other files, in ms. They have only whole seconds, and those of dmesg drift. */
 const SLACK_MS = 5_000;
-/** If only a gap in the log longer than this dates an end, another JVM may have been killed in it, in ms. */
+/** If an end is dated only by a gap in the log longer than this, a report may be about another JVM. In ms. */
 const SHORT_GAP_MS = 120_000;
 
-/** Finds what reports the end of the process with which an outage began. */
+/** Finds the reports about the process end that began an outage. */
 export const reportedEndOf = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<ReportedEnd | undefined> => {
     const end = await processEndOf(outage, cluster);
@@ -54,31 +54,33 @@ export const reportedEndOf = cached(
     const { server, from } = outage;
     const downs = periodsInRole(server, 'down');
     const down = downs[bisect(downs.length, (index) => (downs[index]?.to ?? Infinity) >= from)];
-    // Without connections that closed, the process ended somewhere between its last line and the next start.
+    // If no peer saw its connections close, the process ended somewhere between its last line and the next
+    // start.
     const isGap = down?.startsAtLastRecord === true && down.silentSince === undefined;
     const span = { from, to: isGap ? down.to : from };
     const loggedEnds = await endsInOwnLog(outage);
-    const others: EndReport[] = [];
+    const attachedReports: EndReport[] = [];
     for (const report of await endReports(cluster)) {
-      const at = report.at === undefined ? await undatedEnd(report, cluster) : undefined;
-      if (fits(report, server, span, at !== undefined && at >= from && at <= outage.to)) others.push(report);
+      const at = report.at === undefined ? await inferEndTime(report, cluster) : undefined;
+      if (matchesEnd(report, server, span, at !== undefined && at >= from && at <= outage.to))
+        attachedReports.push(report);
     }
-    const reports = [...loggedEnds, ...others]
+    const reports = [...loggedEnds, ...attachedReports]
       // A JVM that shut down cleanly got SIGTERM.
       .filter(({ how }) => !end.jvmEnd || how === 'probe' || how === 'sigterm' || how === 'java-memory')
       .filter((report) => !end.jvmEnd || report.how !== 'java-memory' || loggedEnds.includes(report))
       .sort((a, b) => rank(a) - rank(b) || Number(b.isAboutZooKeeper) - Number(a.isAboutZooKeeper));
     const [report] = reports;
     if (!report) return undefined;
-    const isTied =
+    const isLinkedToOutage =
       loggedEnds.includes(report) ||
       report.at !== undefined ||
       (report.how === 'java-memory' && (await findFullHeap(outage)) !== undefined);
     const certainty = report.isAboutZooKeeper
-      ? isTied && report.server && !report.isInferred
+      ? isLinkedToOutage && report.server && !report.isInferred
         ? 'proven'
         : 'likely'
-      : isTied && span.to - span.from <= SHORT_GAP_MS
+      : isLinkedToOutage && span.to - span.from <= SHORT_GAP_MS
         ? 'likely'
         : 'possible';
     return { report, reports: reports.filter(({ how }) => how === report.how), certainty };
@@ -97,7 +99,7 @@ const MAX_ENDS = 20;
  * Dates a report without a time by the last process that can have ended that way. Many runs may append to one
  * file, and a process that shut down cleanly did not crash.
  */
-const undatedEnd = cached(async (report: EndReport, cluster: Cluster): Promise<Instant | undefined> => {
+const inferEndTime = cached(async (report: EndReport, cluster: Cluster): Promise<Instant | undefined> => {
   const { server, how } = report;
   if (!server) return undefined;
   const last = periodsInRole(server, 'down').at(-1)?.from;
@@ -110,29 +112,40 @@ const undatedEnd = cached(async (report: EndReport, cluster: Cluster): Promise<I
     crashes.push(outage);
   }
   const [crash] = crashes;
-  // The last process may have ended in an outage that began otherwise.
-  const final = outagesOf(server).findLast(({ from }) => from <= (last ?? Infinity));
-  const isClean = final && (await processEndOf(final, cluster))?.how === 'stopped';
+  // The last process may have ended in an outage that began for another reason.
+  const lastOutage = outagesOf(server).findLast(({ from }) => from <= (last ?? Infinity));
+  const isClean = lastOutage && (await processEndOf(lastOutage, cluster))?.how === 'stopped';
   return isClean && crash ? crash.from : (last ?? crash?.from);
 });
 
-function fits(report: EndReport, { node }: Server, { from, to }: Interval, isItsEnd: boolean): boolean {
-  if (report.at === undefined) return isItsEnd && report.server?.node === node;
+/**
+ * Whether a report is about a server's process end in a span. For a report without a time, `matchesUndated`
+ * says so.
+ */
+function matchesEnd(
+  report: EndReport,
+  { node }: Server,
+  { from, to }: Interval,
+  matchesUndated: boolean,
+): boolean {
+  if (report.at === undefined) return matchesUndated && report.server?.node === node;
   const belongsToServer = report.server ? report.server.node === node : !report.pod;
   return belongsToServer && report.at >= from - SLACK_MS && report.at <= to + SLACK_MS;
 }
 
-/** A container's log, or the journal of a unit, has these lines between the records. */
+/**
+ * Finds end reports between the records of the server's own log, as in a container log or a systemd journal.
+ */
 async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
   const lines = await outputAtEnd(outage);
   const base = { server: outage.server, at: undefined, isAboutZooKeeper: true };
-  const printed = endInOutput(lines);
+  const jvmReport = endInOutput(lines);
   const signals = lines.flatMap((line) => {
     const how =
       line.text.includes('.service') && ZOOKEEPER_NAME.test(line.text) ? signalIn(line.text) : undefined;
     return how ? [{ ...base, how, line }] : [];
   });
-  return [...(printed ? [{ ...base, ...printed }] : []), ...signals];
+  return [...(jvmReport ? [{ ...base, ...jvmReport }] : []), ...signals];
 }
 
 /**
@@ -140,14 +153,16 @@ async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
  * its server.
  */
 export async function momentOf(report: EndReport, cluster: Cluster): Promise<Instant> {
-  const { server, at = await undatedEnd(report, cluster), modified } = report;
+  const { server, at = await inferEndTime(report, cluster), modified } = report;
   const down = server?.periods.findLast(
-    (period) => period.role === 'down' && fits(report, server, period, false),
+    (period) => period.role === 'down' && matchesEnd(report, server, period, false),
   );
   return down?.from ?? at ?? server?.periods.at(-1)?.to ?? cluster.span?.to ?? modified ?? instant(0);
 }
 
-/** Whether a server's log ends just before the process of a report did, so that it may be the server's. */
+/**
+ * Whether a server's log ends just before the time of a report, so that the report may be about that server.
+ */
 export function endsTheLog({ server, at = instant(NaN) }: EndReport): boolean {
   const sinceLastLine = at - (server?.periods.at(-1)?.to ?? NaN);
   return sinceLastLine > -1_000 && sinceLastLine <= SHORT_GAP_MS;

@@ -31,18 +31,21 @@ export function parseLineTime(
   const offsetMs = server ? (clock?.offsetMs ?? 0) : 0;
   const absolute = Date.parse(WITH_OFFSET.exec(text)?.[0].replace(',', '.') ?? '');
   if (Number.isFinite(absolute)) return instant(absolute - offsetMs);
-  const written = wallClockIn(text, span?.to ?? Date.now());
-  if (!written) return undefined;
-  const inUtc = meaningsOfZone(written.zone).map((minutes) => written.wall - minutes * MINUTE_MS);
+  const parsed = wallClockIn(text, span?.to ?? Date.now());
+  if (!parsed) return undefined;
+  const inUtc = meaningsOfZone(parsed.zone).map((minutes) => parsed.wall - minutes * MINUTE_MS);
   const byOwnZone = inUtc.map((ms) => instant(ms - offsetMs));
-  if (!clock) return byOwnZone[0] ?? instant(written.wall);
+  if (!clock) return byOwnZone[0] ?? instant(parsed.wall);
   const asInLog = (wall: number): Instant => localClock(clock.zone, offsetMs).toInstant(stamp(wall));
-  const local = asInLog(written.wall);
+  const local = asInLog(parsed.wall);
   if (inUtc.length === 0 || byOwnZone.includes(local)) return local;
   // If the zone of the log is only assumed, the JVM may as well log in the host's zone or in UTC.
-  const readings = clock.zone.assumed ? [local, ...byOwnZone, ...inUtc.map(asInLog)] : byOwnZone;
+  const interpretations = clock.zone.assumed ? [local, ...byOwnZone, ...inUtc.map(asInLog)] : byOwnZone;
   const candidates = server ? [server] : servers;
-  return readings.find((at) => candidates.some((candidate) => mayHaveEnded(candidate, at))) ?? readings[0];
+  return (
+    interpretations.find((at) => candidates.some((candidate) => mayHaveEnded(candidate, at))) ??
+    interpretations[0]
+  );
 }
 
 /** Reads a date and time, in ms as if it were UTC. One without a year is at most half a year after `near`. */

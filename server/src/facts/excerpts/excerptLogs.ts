@@ -4,9 +4,15 @@ import { isFiltered, type LogFacts } from '../../workspace/nodes/logFacts.ts';
 
 /** The server logs that are too incomplete for their role changes to show every outage. */
 export interface ExcerptLogs {
-  /** Logs with missing lines: grep output, level WARN, quotations in notes. A gap in them proves nothing. */
+  /**
+   * Logs with missing lines: grep output, level WARN, or lines quoted in Markdown notes. A gap in them proves
+   * nothing.
+   */
   readonly excerpts: readonly DatedLog[];
-  /** Unfiltered logs, if none shows a server taking a role. Their lines may reveal further outages. */
+  /**
+   * The unfiltered logs, but only if none of them shows a server taking a role. Their lines may reveal
+   * further outages.
+   */
   readonly fragments: readonly DatedLog[];
 }
 
@@ -15,27 +21,28 @@ const CUT_OFF_MS = 5_000;
 /** One match of grep with its context is smaller than this. */
 const MAX_MATCH_BYTES = 16 << 10;
 
+/** Finds the server logs that are excerpts or fragments. */
 export function findExcerptLogs(ensemble: Ensemble, logs: readonly DatedLog[]): ExcerptLogs {
   const { roster } = ensemble;
-  const serverLogs = logs.flatMap((dated) => {
-    const facts = dated.log.dialect.catalogue && roster.factsByLog.get(dated.log.uri);
-    return facts ? [{ dated, facts }] : [];
+  const serverLogs = logs.flatMap((datedLog) => {
+    const facts = datedLog.log.dialect.catalogue && roster.factsByLog.get(datedLog.log.uri);
+    return facts ? [{ datedLog, facts }] : [];
   });
   const hasGrepOutput = serverLogs.some(({ facts }) => facts.hasMissingLines && !facts.hasOnlyWarnings);
-  const isExcerpt = ({ dated, facts }: (typeof serverLogs)[number]): boolean =>
+  const isExcerpt = ({ datedLog, facts }: (typeof serverLogs)[number]): boolean =>
     isFiltered(facts) ||
     (facts.hasOnlyRoleLines && !isStandalone(facts)) ||
     // A few warnings by themselves may be the complete log of a failed start.
     (facts.hasOnlyWarnings && (serverLogs.length > 1 || hasLostLink(facts))) ||
-    ((facts.hasOnlyWarnings || (dated.log.size < MAX_MATCH_BYTES && serverLogs.length === 1)) &&
-      ensemble.memberOf(dated.log.uri)?.periods.length === 0) ||
+    ((facts.hasOnlyWarnings || (datedLog.log.size < MAX_MATCH_BYTES && serverLogs.length === 1)) &&
+      ensemble.memberOf(datedLog.log.uri)?.periods.length === 0) ||
     // grep prints no separator for a file with a single match.
-    (hasGrepOutput && dated.log.size < MAX_MATCH_BYTES && hasLostLink(facts) && !hasStart(facts));
+    (hasGrepOutput && datedLog.log.size < MAX_MATCH_BYTES && hasLostLink(facts) && !hasStart(facts));
   const others = serverLogs.filter((log) => !isExcerpt(log));
-  const excerpts = serverLogs.filter(isExcerpt).map(({ dated }) => dated);
+  const excerpts = serverLogs.filter(isExcerpt).map(({ datedLog }) => datedLog);
   const fragments: DatedLog[] = [];
   if (!others.some(({ facts }) => takesRole(facts)))
-    for (const { dated, facts } of others) (endsAtLoss(facts) ? excerpts : fragments).push(dated);
+    for (const { datedLog, facts } of others) (endsAtLoss(facts) ? excerpts : fragments).push(datedLog);
   return { excerpts, fragments };
 }
 
@@ -57,10 +64,10 @@ const hasLostLink = ({ roleChanges, peerAddresses, lost }: LogFacts): boolean =>
   roleChanges.some(({ change }) => change.kind === 'lost' && change.role !== undefined);
 
 function endsAtLoss({ roleChanges, last }: LogFacts): boolean {
-  const final = roleChanges.at(-1);
+  const lastChange = roleChanges.at(-1);
   return (
-    final?.change.kind === 'lost' &&
-    final.change.role !== 'leading' &&
-    (last ?? Infinity) - final.stamp < CUT_OFF_MS
+    lastChange?.change.kind === 'lost' &&
+    lastChange.change.role !== 'leading' &&
+    (last ?? Infinity) - lastChange.stamp < CUT_OFF_MS
   );
 }

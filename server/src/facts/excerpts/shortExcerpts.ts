@@ -5,7 +5,7 @@ import { nameOfText } from '../../workspace/pastedText.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
 
-/** People paste less than this from one server. */
+/** The largest size of one server's logs that counts as a pasted excerpt. */
 export const MAX_EXCERPT_BYTES = 64 << 10;
 
 /**
@@ -55,10 +55,10 @@ const JOINED: readonly MessageKind[] = [
   'election-decided',
 ];
 
-/** A server's messages of some kinds, from after the last sign that it had joined. */
+/** Finds a server's messages of the given kinds after the last sign that it had joined the ensemble. */
 export async function messagesWhileOut(server: Server, kinds: readonly MessageKind[]): Promise<Message[]> {
-  const joined = (await messagesOf(server, JOINED, ALL_TIME)).at(-1)?.at ?? -Infinity;
-  return (await messagesOf(server, kinds, ALL_TIME)).filter(({ at }) => at > joined);
+  const joinedAt = (await messagesOf(server, JOINED, ALL_TIME)).at(-1)?.at ?? -Infinity;
+  return (await messagesOf(server, kinds, ALL_TIME)).filter(({ at }) => at > joinedAt);
 }
 
 /** A shorter pause delays requests, but ends no session and no role, in ms. */

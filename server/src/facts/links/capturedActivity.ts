@@ -28,37 +28,38 @@ export async function capturesRuleOutFreeze(
   cluster: Cluster,
 ): Promise<boolean> {
   if (server.myid === undefined || capturesOf(cluster).length === 0) return false;
-  const [answers, key] = [resultCacheOf(cluster), `${server.myid} ${span.from} ${span.to}`];
-  if (!answers.has(key) && answers.size < MAX_SPANS) answers.set(key, findActivity(server, span, cluster));
-  if (!answers.has(key))
+  const [results, key] = [resultCacheOf(cluster), `${server.myid} ${span.from} ${span.to}`];
+  if (!results.has(key) && results.size < MAX_SPANS) results.set(key, findActivity(server, span, cluster));
+  if (!results.has(key))
     cluster.omissions.add(
       t('Only {0} suspected freezes were compared with packet captures.', MAX_SPANS),
       span,
     );
-  return (await answers.get(key)) ?? false;
+  return (await results.get(key)) ?? false;
 }
 
 async function findActivity({ myid, pingMs }: Server, span: Interval, cluster: Cluster): Promise<boolean> {
   const { ensemble } = cluster;
   const captures = capturesOf(cluster);
-  const isOwn = (end: string): boolean => ensemble.addresses.serverAt(end)?.myid === myid;
+  const isOwn = (endpoint: string): boolean => ensemble.addresses.serverAt(endpoint)?.myid === myid;
   const middle = middleOf(span);
   const verdicts = await packetVerdicts(captures, { ...middle, to: shift(middle.to, pingMs) }, cluster);
   if (verdicts.some(({ kind, silent }) => kind === 'process-stopped' && isOwn(silent))) return false;
   const ports = quorumPortsOf(ensemble);
-  const isQuorum = (end: string): boolean => isQuorumPort(portOf(end), ports);
-  // The loss on one link of a leader does not show that it ran, but its other links do.
-  const isOwnLink = (...ends: string[]): boolean => ends.some((end) => isOwn(end) && !isQuorum(end));
+  const isQuorum = (endpoint: string): boolean => isQuorumPort(portOf(endpoint), ports);
+  // Packet loss on one link does not show that a leader was running. Data on its other links does.
+  const isOwnLink = (...endpoints: string[]): boolean =>
+    endpoints.some((endpoint) => isOwn(endpoint) && !isQuorum(endpoint));
   if (verdicts.some(({ kind, silent, other }) => kind === 'packet-loss' && isOwnLink(silent, other)))
     return true;
   for (const capture of captures) {
-    const sent = await readSegments(
+    const sentSegments = await readSegments(
       capture,
       middle,
       ({ from, to, bytes, isRetransmission }) =>
         bytes > 0 && !isRetransmission && (isQuorum(from) || isQuorum(to)) && isOwn(from),
     ).catch(() => []);
-    if (sent.length > 0) return true;
+    if (sentSegments.length > 0) return true;
   }
   return false;
 }

@@ -10,7 +10,7 @@ import { capturesOf } from './capturedActivity.ts';
 import { leaderLinkOf } from './leaderLink.ts';
 import { packetVerdicts } from './packetVerdicts.ts';
 
-/** Outages of one ensemble for which packets are read. */
+/** The maximum number of outages per ensemble for which packets are read. */
 const MAX_OUTAGES = 100;
 
 const budgetOf = cached((_cluster: Cluster) => ({ outages: MAX_OUTAGES }));
@@ -34,23 +34,29 @@ export const capturedSilences = cached(
   },
 );
 
-/** The freeze that packets prove; undefined for any other silence, or if the address belongs to no known server. */
+/**
+ * Converts a verdict to a freeze. Undefined for any other kind of silence, or if the address belongs to no
+ * known server.
+ */
 export function capturedFreeze(verdict: PacketVerdict, cluster: Cluster): ServerPause | undefined {
   const server = serverAt(verdict.silent, cluster);
-  const [, answer] = verdict.lines;
-  if (verdict.kind !== 'process-stopped' || !server || !answer) return undefined;
-  const at = { uri: answer.uri, line: answer.line };
+  const [, ackLine] = verdict.lines;
+  if (verdict.kind !== 'process-stopped' || !server || !ackLine) return undefined;
+  const at = { uri: ackLine.uri, line: ackLine.line };
   const how = t('its process sent no data, but its host kept acknowledging TCP packets');
   return { server, from: instant(verdict.from), to: instant(verdict.to), cause: 'process', how, at };
 }
 
-/** Adds the freezes that only packets show to those from the logs. One that packets prove replaces an inferred one. Longest first. */
+/**
+ * Merges the freezes in packet captures into the pauses from the logs, longest first. A captured freeze
+ * replaces one that was only inferred.
+ */
 export function withCapturedFreezes(
-  logged: readonly ServerPause[],
+  loggedPauses: readonly ServerPause[],
   verdicts: readonly PacketVerdict[],
   cluster: Cluster,
 ): ServerPause[] {
-  let all = [...logged];
+  let all = [...loggedPauses];
   for (const freeze of verdicts.flatMap((verdict) => capturedFreeze(verdict, cluster) ?? [])) {
     const isSame = ({ server, from, to }: ServerPause): boolean =>
       server === freeze.server && from < freeze.to && freeze.from < to;
@@ -64,16 +70,22 @@ export function withCapturedFreezes(
 export const namedLines = (verdict: PacketVerdict, cluster: Cluster): PacketLine[] =>
   verdict.lines.map((line) => ({ ...line, title: withServerNames(line.title, verdict, cluster) }));
 
-/** Names the servers at both ends of a silence in place of their sockets. */
-export const withServerNames = (words: string, { silent, other }: PacketVerdict, cluster: Cluster): string =>
+/** Replaces the two socket addresses of a verdict in a text with the names of their servers. */
+export const withServerNames = (
+  original: string,
+  { silent, other }: PacketVerdict,
+  cluster: Cluster,
+): string =>
   [silent, other].reduce((text, socket) => {
     const server = serverAt(socket, cluster);
-    const named = cluster.ensemble.addresses.named(socket);
-    return server ? text.replace(text.includes(named) ? named : socket, () => serverName(server)) : text;
-  }, words);
+    const annotated = cluster.ensemble.addresses.named(socket);
+    return server
+      ? text.replace(text.includes(annotated) ? annotated : socket, () => serverName(server))
+      : text;
+  }, original);
 
 /** The server that has an address. */
 export function serverAt(address: string, cluster: Cluster): Server | undefined {
-  const found = cluster.ensemble.addresses.serverAt(address);
-  return found && allServers(cluster).find(({ myid }) => myid === found.myid);
+  const owner = cluster.ensemble.addresses.serverAt(address);
+  return owner && allServers(cluster).find(({ myid }) => myid === owner.myid);
 }

@@ -6,29 +6,30 @@ import { type Instant, shift } from '../../log/instant.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type DatedSegment, readSegments } from './readSegments.ts';
 
-/** What one side of a connection sent around a moment. */
-export interface StorySide {
+/** The segments that one side of a connection sent around a moment. */
+export interface HistorySide {
   readonly end: string;
   /** Its last data before the moment, and the next after it. */
   readonly last?: DatedSegment;
   readonly next?: DatedSegment;
-  /** Segments without data between the two: its ACKs. `full` of them had a zero window. */
+  /** The number of ACKs without data between `last` and `next`. */
   readonly answers: number;
+  /** How many of those ACKs had a zero window. */
   readonly full: number;
-  /** Its retransmissions. */
+  /** The number of retransmissions. */
   readonly resent: number;
 }
 
-/** What happened on a connection around a moment, according to a capture. */
+/** The traffic on a connection around a moment, according to a capture. */
 export interface ConnectionHistory {
   readonly log: LogFile;
-  readonly sides: readonly [StorySide, StorySide];
+  readonly sides: readonly [HistorySide, HistorySide];
   /** The first segment that ended it. */
   readonly closed?: DatedSegment;
 }
 
-/** The connection that is asked about, and when. The peer may be left out if the end has only one. */
-export interface StoryQuestion {
+/** Identifies a connection and a moment. `peer` may be omitted if `end` has only one connection. */
+export interface HistoryQuery {
   readonly end: Endpoint;
   readonly peer?: Endpoint;
   readonly at: Instant;
@@ -37,31 +38,31 @@ export interface StoryQuestion {
 const BEFORE_MS = 20_000;
 const AFTER_MS = 10_000;
 
-/** Finds a connection in the capture that has the most of it. Rejects with an I/O error. */
+/** Finds a connection in the capture that has the most of its segments. Rejects with an I/O error. */
 export async function connectionHistory(
   logs: readonly DatedLog[],
-  question: StoryQuestion,
+  query: HistoryQuery,
 ): Promise<ConnectionHistory | undefined> {
   const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
   let best: { readonly log: LogFile; readonly segments: readonly DatedSegment[] } | undefined;
   for (const capture of captures) {
-    const segments = await segmentsOnce(capture, question);
+    const segments = await cachedSegments(capture, query);
     if (segments.length > (best?.segments.length ?? 0)) best = { log: capture.log, segments };
   }
   if (!best) return undefined;
-  const end = showEndpoint(question.end);
+  const end = showEndpoint(query.end);
   const others = new Set(best.segments.map(({ from, to }) => (from === end ? to : from)));
   const [other, ...more] = others;
   if (other === undefined || more.length > 0) return undefined;
   const closed = best.segments.find(({ ends }) => ends !== undefined);
   return {
     log: best.log,
-    sides: [sideOf(end, best.segments, question.at), sideOf(other, best.segments, question.at)],
+    sides: [sideOf(end, best.segments, query.at), sideOf(other, best.segments, query.at)],
     ...(closed ? { closed } : {}),
   };
 }
 
-function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant): StorySide {
+function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant): HistorySide {
   const sentSegments = segments.filter(({ from }) => from === end);
   const data = sentSegments.filter(({ bytes, isRetransmission }) => bytes > 0 && !isRetransmission);
   const last = data.findLast(({ at }) => at <= moment);
@@ -82,12 +83,12 @@ function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant)
 
 const cache = cachedByKey<DatedSegment[]>();
 
-function segmentsOnce(capture: DatedLog, { end, peer, at }: StoryQuestion): Promise<DatedSegment[]> {
+function cachedSegments(capture: DatedLog, { end, peer, at }: HistoryQuery): Promise<DatedSegment[]> {
   const [endText, other] = [showEndpoint(end), peer && showEndpoint(peer)];
   const isWanted = ({ from, to }: TcpSegment): boolean =>
     (from === endText && (other ?? to) === to) || (to === endText && (other ?? from) === from);
   const window = { from: shift(at, -BEFORE_MS), to: shift(at, AFTER_MS) };
   const key = [endText, other, at, capture.clock.offsetMs].join(' ');
-  // A hover does not wait long: the next one gets what was read meanwhile.
+  // A hover may time out before the read ends. The cache then serves the next hover.
   return cache(capture.log, key, () => readSegments(capture, window, isWanted));
 }

@@ -8,26 +8,29 @@ import type { LinkLine } from './linkLines.ts';
 
 const MAX_LINES = 12;
 
-/** An excerpt may mix the lines of several servers, so the file does not identify a line's writer. */
+/**
+ * A line about a dropout, with the server that wrote it. An excerpt may mix the lines of several servers, so
+ * the file does not identify the writer.
+ */
 export interface DropoutEvidence extends Evidence {
   readonly writer: Partial<ServerName>;
 }
 
-/** The lines that show some dropouts. */
+/** Selects the lines that show some dropouts (lost connections between leader and learner). */
 export function dropoutEvidence(dropouts: readonly Dropout[]): DropoutEvidence[] {
   const perDropout = dropouts.length > 2 ? 1 : 2;
   // If there are very many, each learner's first dropout is enough.
   const firsts = [...listsBy(dropouts, ({ myid }) => myid).values()].flatMap((serverDropouts) =>
     serverDropouts.slice(0, 1),
   );
-  const shown = (dropouts.length > MAX_LINES && firsts.length > 1 ? firsts : dropouts)
+  const selectedLines = (dropouts.length > MAX_LINES && firsts.length > 1 ? firsts : dropouts)
     .flatMap(({ leaderLines, learnerLines, rejoin }) => [
       ...leaderLines.slice(0, perDropout),
       ...learnerLines.slice(0, perDropout),
       ...(rejoin ? [rejoin] : []),
     ])
     .slice(0, MAX_LINES);
-  return shown.map((line) => ({
+  return selectedLines.map((line) => ({
     uri: line.uri,
     line: line.line,
     title: lineTitle(line, dropouts),

@@ -11,7 +11,7 @@ export interface Dropout {
   myid: number | undefined;
   readonly leaderLines: LinkLine[];
   readonly learnerLines: LinkLine[];
-  /** The learner's next line that shows it serving, if that comes soon. */
+  /** The learner's next line that shows it serving, if it follows soon enough. */
   rejoin?: LinkLine;
 }
 
@@ -31,14 +31,14 @@ const RETRY_MS = 60_000;
 const LEARNER_LATE_MS = 60_000;
 /** Two ends that cannot be matched by name or address must notice within this time, in ms. */
 const COINCIDENCE_MS = 2_000;
-/** A later sign of service says little about the length of a dropout, in ms. */
+/** A sign of service later than this says little about the length of a dropout, in ms. */
 const REJOIN_MS = 300_000;
 
-/** Turns lines in time order into dropouts in time order. `timeoutMs` is tickTime × syncLimit. */
+/** Groups lines into dropouts. Both are in time order. `timeoutMs` is tickTime × syncLimit. */
 export function findDropouts(lines: readonly LinkLine[], timeoutMs: number): Dropout[] {
   const onLeader = leaderDropouts(lines.filter(({ side }) => side === 'leader'));
   const onLearners = learnerDropouts(lines.filter(({ side }) => side === 'learner'));
-  nameByCoincidence(onLeader, onLearners);
+  identifyByCoincidence(onLeader, onLearners);
   const merged = new Set<Dropout>();
   for (const { leader, learner } of possiblePairs(onLeader, onLearners, timeoutMs)) {
     if (merged.has(leader) || learner.leaderLines.length > 0) continue;
@@ -50,7 +50,10 @@ export function findDropouts(lines: readonly LinkLine[], timeoutMs: number): Dro
   return [...onLeader.filter((dropout) => !merged.has(dropout)), ...onLearners].sort((a, b) => a.at - b.at);
 }
 
-/** One dropout for each connection, which the learner's address and port identify. */
+/**
+ * Groups the leader's lines into one dropout for each connection, which the learner's address and port
+ * identify.
+ */
 function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
   const dropouts: Dropout[] = [];
   const byAddress = new Map<string | undefined, Dropout>();
@@ -58,7 +61,11 @@ function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
     dropout && at - dropout.at <= ms ? dropout : undefined;
   for (const line of lines) {
     const { address } = line;
-    const same = within(byAddress.get(address), line, address === undefined ? GOODBYE_MS : CONNECTION_MS);
+    const sameAddress = within(
+      byAddress.get(address),
+      line,
+      address === undefined ? GOODBYE_MS : CONNECTION_MS,
+    );
     const unnamed = within(byAddress.get(undefined), line, GOODBYE_MS);
     // A timeout is logged before the GOODBYE of its connection, so one after it is about another learner.
     const last =
@@ -66,7 +73,7 @@ function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
         ? undefined
         : dropouts.at(-1);
     const previous = address === undefined ? within(last, line, GOODBYE_MS) : undefined;
-    let dropout = same ?? unnamed ?? previous;
+    let dropout = sameAddress ?? unnamed ?? previous;
     if (!dropout)
       dropouts.push((dropout = { at: line.at, myid: undefined, leaderLines: [], learnerLines: [] }));
     if (dropout === unnamed) byAddress.delete(undefined);
@@ -77,7 +84,10 @@ function leaderDropouts(lines: readonly LinkLine[]): Dropout[] {
   return dropouts.filter(({ leaderLines }) => !leaderLines.some(({ kind }) => kind === 'not-a-learner'));
 }
 
-/** One dropout for each exception, except for failed attempts to reconnect. */
+/**
+ * Creates one dropout for each exception of a learner. Failed attempts to reconnect join the previous
+ * dropout.
+ */
 function learnerDropouts(lines: readonly LinkLine[]): Dropout[] {
   const dropouts: Dropout[] = [];
   const latest = new Map<number | string, Dropout>();
@@ -102,18 +112,18 @@ function learnerDropouts(lines: readonly LinkLine[]): Dropout[] {
   return dropouts;
 }
 
-/** The address from which the leader saw the learner connect. */
+/** Returns the leader's first line that has the learner's address. */
 export const seenAt = ({ leaderLines }: Dropout): LinkLine | undefined =>
   leaderLines.find(({ host }) => host !== undefined);
 
 /** Links an address to a myid where both ends, and nobody else, logged a lost connection at the same moment. */
-function nameByCoincidence(onLeader: readonly Dropout[], onLearners: readonly Dropout[]): void {
+function identifyByCoincidence(onLeader: readonly Dropout[], onLearners: readonly Dropout[]): void {
   const idsByHost = new Map<string, Set<number | undefined>>();
   for (const leader of onLeader) {
     const host = seenAt(leader)?.host;
     if (host === undefined || isLoopback(host) || leader.myid !== undefined) continue;
-    const learner = only(near(onLearners, leader.at, COINCIDENCE_MS));
-    if (learner && near(onLeader, leader.at, 2 * COINCIDENCE_MS).length === 1)
+    const learner = only(dropoutsNear(onLearners, leader.at, COINCIDENCE_MS));
+    if (learner && dropoutsNear(onLeader, leader.at, 2 * COINCIDENCE_MS).length === 1)
       idsByHost.set(host, (idsByHost.get(host) ?? new Set()).add(learner.myid));
   }
   for (const leader of onLeader) leader.myid ??= only([...(idsByHost.get(seenAt(leader)?.host ?? '') ?? [])]);
@@ -123,7 +133,7 @@ function nameByCoincidence(onLeader: readonly Dropout[], onLearners: readonly Dr
 const MAX_NEAR = 16;
 
 /** The nearest dropouts within `ms` of a moment. */
-function near(dropouts: readonly Dropout[], at: number, ms: number): readonly Dropout[] {
+function dropoutsNear(dropouts: readonly Dropout[], at: number, ms: number): readonly Dropout[] {
   const firstAfter = (time: number): number =>
     bisect(dropouts.length, (index) => (dropouts[index]?.at ?? Infinity) > time);
   const middle = firstAfter(at);
@@ -142,7 +152,7 @@ function possiblePairs(
   const reachMs = Math.max(LEARNER_LATE_MS, timeoutMs + COINCIDENCE_MS);
   const pairs: { leader: Dropout; learner: Dropout; distance: number }[] = [];
   for (const learner of onLearners) {
-    for (const leader of near(onLeader, learner.at, reachMs)) {
+    for (const leader of dropoutsNear(onLeader, learner.at, reachMs)) {
       if (!mayBeSame(leader, learner, timeoutMs)) continue;
       // A match by myid beats any match by time alone.
       const penalty = leader.myid !== undefined && leader.myid === learner.myid ? 0 : reachMs;
@@ -163,14 +173,14 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
   )
     return false;
   const lateMs = learner.at - leader.at;
-  const seen = seenAt(leader)?.host;
+  const seenHost = seenAt(leader)?.host;
   const kinds = new Set(leader.leaderLines.map(({ kind }) => kind));
   const gaveUp = kinds.has('timeout') || kinds.has('no-ack');
   // Clients and servers may use different networks, so different addresses do not rule out a match.
   const isDoubtful =
-    seen === undefined || isLoopback(seen)
+    seenHost === undefined || isLoopback(seenHost)
       ? !gaveUp
-      : learnerLine.host !== undefined && learnerLine.host !== seen;
+      : learnerLine.host !== undefined && learnerLine.host !== seenHost;
   if (!isNamed && isDoubtful) return Math.abs(lateMs) <= COINCIDENCE_MS;
   // Only a learner that the leader gave up on can notice later than its own timeout allows.
   const mayBeLate = learnerLine.kind !== 'timeout' && (gaveUp || (isNamed && !kinds.has('closed')));

@@ -20,23 +20,23 @@ import { quorumPortsOf } from './quorumPorts.ts';
 const MAX_BACK_MS = 120_000;
 /** Longest gap within the same trouble: TCP doubles its retransmission timeout, and gives up before this. In ms. */
 const MAX_GAP_MS = 30_000;
-/** Blocks of one log that are read for one gap: 96 MiB. */
+/** The maximum number of blocks of one log that are read for one gap: 96 MiB. */
 const MAX_BLOCKS = 1_500;
 
 /** One record of trouble on a connection. */
 export interface ConnectionTrouble {
   readonly from: Instant;
   readonly ends: readonly [string, string];
-  /** `retransmission`. */
+  /** The kind of the record, such as `retransmission`. */
   readonly kind: string;
   /** The line that shows it. */
   readonly at: LineLocation;
 }
 
 /**
- * Extends a window back to the start of trouble on the connection that the pivot lost, using the records of
- * all logs. Unreadable logs are ignored, and those with too many records are named in the notes. Rejects with
- * the signal's reason.
+ * Extends a correlation window back to the first TCP trouble on a lost connection. That connection is the one
+ * reported by the pivot, the line from which the correlation starts. Unreadable logs are ignored, and those
+ * with too many records are named in the notes. Rejects with the signal's reason.
  */
 export async function widenToTrouble(
   window: CorrelationWindow,
@@ -55,7 +55,7 @@ export async function widenToTrouble(
   return {
     ...window,
     from: first.from,
-    reason: [window.reason, backText(first, facts.instant)].join(t('; ')),
+    reason: [window.reason, extensionText(first, facts.instant)].join(t('; ')),
     notes: [...notes, beganText(first, facts.instant)],
   };
 }
@@ -71,44 +71,47 @@ export async function troubleBefore(
   ensemble: Ensemble | undefined,
   control: TaskControl = {},
 ): Promise<Beginning> {
-  const lost = lostConnectionOf(facts, ensemble);
-  if (!lost) return { dense: [] };
-  const beginning = await beginningOf(lost, facts.instant, logs, control);
-  return beginning.first && beginning.first.from < moment ? beginning : { dense: beginning.dense };
+  const connection = lostConnectionOf(facts, ensemble);
+  if (!connection) return { dense: [] };
+  const troubleRange = await findTroubleRange(connection, facts.instant, logs, control);
+  return troubleRange.first && troubleRange.first.from < moment
+    ? troubleRange
+    : { dense: troubleRange.dense };
 }
 
 /** `23 s with retransmissions on …:33556 → …:2888`. */
-function backText({ from, ends, kind }: ConnectionTrouble, pivot: Instant): string {
-  const back = formatSpan(pivot - from);
+function extensionText({ from, ends, kind }: ConnectionTrouble, pivot: Instant): string {
+  const distance = formatSpan(pivot - from);
   const [local, peer] = ends.map(portOf) as [number, number];
   switch (kind) {
     case 'retransmission':
-      return t('extended to {0} for TCP retransmissions on …:{1} → …:{2}', back, local, peer);
+      return t('extended to {0} for TCP retransmissions on …:{1} → …:{2}', distance, local, peer);
     case 'unplaced-retransmission':
       return t(
         'extended to {0} for TCP retransmissions on …:{1} → …:{2} (exact time unknown)',
-        back,
+        distance,
         local,
         peer,
       );
     default:
-      return t('extended to {0} for TCP problems on …:{1} → …:{2}', back, local, peer);
+      return t('extended to {0} for TCP problems on …:{1} → …:{2}', distance, local, peer);
   }
 }
 
-/** When trouble on a connection began before a moment, and between which ends. */
+/** Says how long before the pivot the trouble began, and on which connection. */
 export function beganText({ from, ends: [local, peer], kind }: ConnectionTrouble, pivot: Instant): string {
-  const back = formatSpan(pivot - from);
+  const distance = formatSpan(pivot - from);
   switch (kind) {
     case 'retransmission':
-      return t('TCP retransmissions on {0} → {1} started {2} earlier', local, peer, back);
+      return t('TCP retransmissions on {0} → {1} started {2} earlier', local, peer, distance);
     case 'unplaced-retransmission':
-      return t('TCP retransmissions on {0} → {1} started up to {2} earlier', local, peer, back);
+      return t('TCP retransmissions on {0} → {1} started up to {2} earlier', local, peer, distance);
     default:
-      return t('TCP problems on {0} → {1} started {2} earlier', local, peer, back);
+      return t('TCP problems on {0} → {1} started {2} earlier', local, peer, distance);
   }
 }
 
+/** The first and last record of continuous trouble on a connection. */
 export interface Beginning {
   readonly first?: ConnectionTrouble;
   readonly last?: ConnectionTrouble;
@@ -120,8 +123,8 @@ export interface Beginning {
  * Finds where the trouble before the pivot began, by searching backwards one gap at a time until there is
  * none.
  */
-async function beginningOf(
-  lost: LostConnection,
+async function findTroubleRange(
+  connection: LostConnection,
   pivot: Instant,
   logs: readonly DatedLog[],
   control: TaskControl,
@@ -130,23 +133,23 @@ async function beginningOf(
   const dense = new Set<string>();
   let first: ConnectionTrouble | undefined;
   let last: ConnectionTrouble | undefined;
-  let read = pivot;
+  let readFrom = pivot;
   for (;;) {
     const from = shift(first?.from ?? pivot, -MAX_GAP_MS);
-    if (from >= read || from < pivot - MAX_BACK_MS) break;
-    const range = { from, to: read };
+    if (from >= readFrom || from < pivot - MAX_BACK_MS) break;
+    const range = { from, to: readFrom };
     const troubles = await Promise.all(
-      withTrouble.map(async (dated) => {
-        const some = await troubleIn(dated, lost, range, control);
-        if (some === 'dense') dense.add(nameOf(dated.log));
-        return some === 'dense' ? [] : some;
+      withTrouble.map(async (datedLog) => {
+        const logTroubles = await troubleIn(datedLog, connection, range, control);
+        if (logTroubles === 'dense') dense.add(nameOf(datedLog.log));
+        return logTroubles === 'dense' ? [] : logTroubles;
       }),
     );
     const earliest = earliestOf(troubles.flat());
     if (!earliest) break;
     first = earliest;
     last ??= troubles.flat().reduce((a, b) => (b.from > a.from ? b : a), earliest);
-    read = from;
+    readFrom = from;
   }
   return { ...(first && last ? { first, last } : {}), dense: [...dense] };
 }
@@ -158,12 +161,12 @@ const earliestOf = (troubles: readonly ConnectionTrouble[]): ConnectionTrouble |
 type SpanTrouble = readonly ConnectionTrouble[] | 'dense';
 
 const troubleCacheOf = cached(() => new Map<string, SpanTrouble>());
-/** Results cached for each log. */
+/** The maximum number of cached results for each log. */
 const MAX_CACHED = 256;
 
 async function troubleIn(
   { log, clock }: DatedLog,
-  lost: LostConnection,
+  connection: LostConnection,
   range: Interval,
   control: TaskControl,
 ): Promise<SpanTrouble> {
@@ -172,13 +175,13 @@ async function troubleIn(
   try {
     const timeIndex = await log.timeIndex(control);
     const span = { from: clock.toStamp(range.from), to: clock.toStamp(range.to) };
-    const key = `${lost.key} ${span.from} ${span.to}`;
+    const key = `${connection.key} ${span.from} ${span.to}`;
     const cache = troubleCacheOf(timeIndex);
-    const known = cache.get(key);
-    if (known) return known;
+    const cachedTrouble = cache.get(key);
+    if (cachedTrouble) return cachedTrouble;
     const trouble = isDense(timeIndex, span)
       ? 'dense'
-      : await readTrouble({ log, clock }, timeIndex, span, lost, control);
+      : await readTrouble({ log, clock }, timeIndex, span, connection, control);
     if (cache.size >= MAX_CACHED) cache.clear();
     cache.set(key, trouble);
     return trouble;
@@ -201,7 +204,7 @@ async function readTrouble(
   { log, clock }: Pick<DatedLog, 'log' | 'clock'>,
   timeIndex: TimeIndex,
   { from, to }: StampSpan,
-  lost: LostConnection,
+  connection: LostConnection,
   { signal }: TaskControl,
 ): Promise<readonly ConnectionTrouble[]> {
   const { dialect } = log;
@@ -221,14 +224,14 @@ async function readTrouble(
   const records = await log.read((source) => withBlocks({ source, dialect, timeIndex, signal }, decode));
   return records.flatMap(
     ({ troubledEndpoints, eventPeriod, stamp, line, kind = 'trouble' }): ConnectionTrouble[] => {
-      if (stamp < from || !troubledEndpoints || !lost.isBetween(troubledEndpoints)) return [];
+      if (stamp < from || !troubledEndpoints || !connection.isBetween(troubledEndpoints)) return [];
       const at = { uri: log.uri, line };
       return [{ from: clock.toInstant(eventPeriod?.start ?? stamp), ends: troubledEndpoints, kind, at }];
     },
   );
 }
 
-/** The connection that a pivot lost. */
+/** The connection whose loss the pivot line reports. */
 export interface LostConnection {
   /** Whether the connection between these ends, `host:port`, is this one. */
   isBetween(ends: readonly [string, string]): boolean;
@@ -248,19 +251,19 @@ export function lostConnectionOf(
   const { address } = timeout;
   if (address !== undefined) return { key: address, isBetween: (ends) => ends.includes(address) };
   const member = uri === undefined ? undefined : ensemble?.memberOf(uri);
-  return timeout.silent === 'leader' && member && ensemble ? toLeader(member, ensemble) : undefined;
+  return timeout.silent === 'leader' && member && ensemble ? connectionToLeader(member, ensemble) : undefined;
 }
 
-function toLeader(own: Member, ensemble: Ensemble): LostConnection {
-  const hosts = new Set(own.node.addresses);
-  const others = ensemble.members.filter((member) => member !== own);
-  const leaders = new Set(others.flatMap(({ node }) => node.addresses));
+function connectionToLeader(learner: Member, ensemble: Ensemble): LostConnection {
+  const hosts = new Set(learner.node.addresses);
+  const others = ensemble.members.filter((member) => member !== learner);
+  const peerHosts = new Set(others.flatMap(({ node }) => node.addresses));
   const ports = quorumPortsOf(ensemble);
-  const leads = (from: string, to: string): boolean =>
-    hosts.has(hostOf(from)) && leaders.has(hostOf(to)) && isQuorumPort(portOf(to), ports);
+  const connectsToLeader = (from: string, to: string): boolean =>
+    hosts.has(hostOf(from)) && peerHosts.has(hostOf(to)) && isQuorumPort(portOf(to), ports);
   return {
-    key: [[...hosts], [...leaders], ports].map((part) => part.join(' ')).join(' / '),
-    isBetween: ([local, peer]) => leads(local, peer) || leads(peer, local),
+    key: [[...hosts], [...peerHosts], ports].map((part) => part.join(' ')).join(' / '),
+    isBetween: ([local, peer]) => connectsToLeader(local, peer) || connectsToLeader(peer, local),
   };
 }
 

@@ -22,22 +22,25 @@ const MAX_DROPOUT_GAP_MS = 3_000;
 /** An outage that lasts longer does not account for the dropouts of unidentified learners, in ms. */
 const LONG_OUTAGE_MS = 300_000;
 
-/** Finds the outages that only lost connections in excerpts show, beyond the `known` ones, in time order. `notes` name the health checks among them. */
+/**
+ * Finds the outages that show only as lost connections in log excerpts, in time order. Skips those that
+ * `knownOutages` explain. `notes` report the health checks that were ignored.
+ */
 export async function findExcerptOutages(
   cluster: Cluster,
-  known: readonly ServerOutage[],
+  knownOutages: readonly ServerOutage[],
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
   const { excerpts, fragments } = cluster.excerptLogs;
   const lines = await readLinkLines([...excerpts, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs);
   const probes = findPortProbes(all);
-  const probing = new Set([...probes.values()].flat());
+  const probeDropouts = new Set([...probes.values()].flat());
   const dropouts = all
-    .filter((dropout) => !probing.has(dropout))
+    .filter((dropout) => !probeDropouts.has(dropout))
     .filter(
       (dropout) =>
-        !known.some((outage) => accountsFor(outage, dropout)) && !isInCompleteLog(dropout, cluster),
+        !knownOutages.some((outage) => accountsFor(outage, dropout)) && !isInCompleteLog(dropout, cluster),
     );
   const outages = groupByTime(dropouts).flatMap((simultaneous) => {
     const learners = firstOfEachLearner(simultaneous);
@@ -55,7 +58,7 @@ export async function findExcerptOutages(
   return { outages, notes };
 }
 
-/** The outage that the leader had, if it was the reason why several learners dropped out together. */
+/** Builds the leader's outage, for when the leader caused several learners to drop out together. */
 export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluster): ServerOutage {
   const line = simultaneous.flatMap(linesOf).find(({ side }) => side === 'leader');
   const leader =
@@ -64,7 +67,10 @@ export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluste
   return outageOf(simultaneous[0] as Dropout, simultaneous, leader, 'leading', false);
 }
 
-/** A leader that froze logs the lost connections only when it resumes. At level WARN, they are the next lost connections in its log. */
+/**
+ * Identifies a leader that froze. It logs the lost connections only when it resumes. At level WARN, they are
+ * the next lost connections in its log.
+ */
 function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | undefined {
   if (!first) return undefined;
   const span = { from: shift(first.at, -MAX_DROPOUT_GAP_MS), to: shift(first.at, LONG_OUTAGE_MS) };
@@ -78,6 +84,7 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
   );
 }
 
+/** Whether a known outage explains a dropout. */
 function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
   const slackMs = server.timeoutMs + MAX_DROPOUT_GAP_MS;
   const isSame = myid !== undefined && myid === server.myid;
@@ -123,17 +130,18 @@ function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
   const byKey = listsBy(dropouts, keyOf);
   const [unnamed] = byKey.get(undefined) ?? [];
   byKey.delete(undefined);
-  const named = [...byKey.values()].flatMap(([first]) => first ?? []);
+  const identified = [...byKey.values()].flatMap(([first]) => first ?? []);
   const simultaneous = dropouts.filter(
     ({ leaderLines: [line] }) => line && unnamed && Math.abs(line.at - unnamed.at) <= SIMULTANEOUS_MS,
   );
   // Two connections that end just after each other may still be one learner and its retry.
   const [earlier, other] = simultaneous;
   const mayBeRetry = simultaneous.length === 2 && (other?.at ?? 0) - (earlier?.at ?? 0) > RETRY_MS;
-  const missing = Math.max(0, (mayBeRetry ? 1 : simultaneous.length) - named.length);
-  return [...named, ...simultaneous.filter((dropout) => keyOf(dropout) === undefined).slice(0, missing)].sort(
-    (a, b) => a.at - b.at,
-  );
+  const extraCount = Math.max(0, (mayBeRetry ? 1 : simultaneous.length) - identified.length);
+  return [
+    ...identified,
+    ...simultaneous.filter((dropout) => keyOf(dropout) === undefined).slice(0, extraCount),
+  ].sort((a, b) => a.at - b.at);
 }
 
 function learnerOf(dropout: Dropout, cluster: Cluster): Server {
@@ -141,23 +149,24 @@ function learnerOf(dropout: Dropout, cluster: Cluster): Server {
     myid,
     learnerLines: [learnerLine],
   } = dropout;
-  const seen = seenAt(dropout);
-  const address = seen?.host !== undefined && isLoopback(seen.host) ? seen.address : seen?.host;
+  const addressLine = seenAt(dropout);
+  const address =
+    addressLine?.host !== undefined && isLoopback(addressLine.host) ? addressLine.address : addressLine?.host;
   const owner = only(
     cluster.ensemble.roster.nodes.filter(({ addresses }) => addresses.includes(address ?? '')),
   );
   const node = learnerLine?.node ?? (owner?.myid === undefined ? owner?.name : undefined);
   const name = node ?? address ?? learnerLine?.host;
-  const named = namedOnlyInExcerpts(cluster);
+  const serversByKey = excerptServersByKey(cluster);
   const key = myid ?? name;
   const server =
-    serverOf(myid, node, cluster) ?? named.get(key) ?? unknownServer(myid, name ?? t('a follower'));
-  if (key !== undefined) named.set(key, server);
+    serverOf(myid, node, cluster) ?? serversByKey.get(key) ?? unknownServer(myid, name ?? t('a follower'));
+  if (key !== undefined) serversByKey.set(key, server);
   return server;
 }
 
 /** Servers keyed by myid, or else by name, so that all dropouts of a learner belong to the same server. */
-const namedOnlyInExcerpts = cached((_cluster: Cluster) => new Map<number | string | undefined, Server>());
+const excerptServersByKey = cached((_cluster: Cluster) => new Map<number | string | undefined, Server>());
 
 const serverOf = (
   myid: number | undefined,

@@ -6,13 +6,13 @@ import { troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import { type Beginning, troubleBefore } from './earlierTrouble.ts';
 
-/** What both ends logged about the connection between a server and its leader, as its outage began. */
+/** The lines about the connection between a server and its leader at the start of an outage. */
 export interface LeaderLink {
   /** The server that it followed or observed, if that one has a log. */
   readonly leader?: Server | undefined;
-  /** Where the server logged that it lost its leader or, as the leader, a learner. */
+  /** The message in which the server logged that it lost its leader or, as the leader, a learner. */
   readonly lost?: TroubleMessage | undefined;
-  /** Where the leader timed out waiting for it. */
+  /** The message in which the leader timed out waiting for it. */
   readonly leaderTimeout?: TroubleMessage | undefined;
   /** True if its votes show that the leader remained the leader. */
   readonly leaderWentOn?: boolean | undefined;
@@ -22,18 +22,18 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
   const leaderWentOn = cluster.followed.get(outage.lostRole)?.keptLeading;
   if (!isInOwnLog(outage)) return { leaderWentOn };
   // A diagnosed outage begins with its fault, before the lines that report it.
-  const logged = { ...outage, from: instant(Math.max(outage.from, outage.nextRole.from)) };
-  const leader = leaderOf(logged, cluster);
+  const loggedOutage = { ...outage, from: instant(Math.max(outage.from, outage.nextRole.from)) };
+  const leader = leaderOf(loggedOutage, cluster);
   const losses = troublesAtStart(
-    logged,
+    loggedOutage,
     'leader-silence',
     'leader-hung-up',
     'learner-silence',
     'learner-hung-up',
   );
-  const cut = losses.find(({ category }) => category !== 'learner-hung-up');
-  const leaderTimeout = cut && leader && givenUpBy(leader, outage, cut.at);
-  return { leader, lost: leaderTimeout ? cut : losses[0], leaderTimeout, leaderWentOn };
+  const disconnect = losses.find(({ category }) => category !== 'learner-hung-up');
+  const leaderTimeout = disconnect && leader && findLeaderTimeout(leader, outage, disconnect.at);
+  return { leader, lost: leaderTimeout ? disconnect : losses[0], leaderTimeout, leaderWentOn };
 });
 
 /** When a learner and its leader stopped hearing each other, if a timeout on either side ended their connection. */
@@ -46,7 +46,7 @@ export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | u
   const starts = [
     ...(hasMissedPings ? [lost.at - server.timeoutMs] : []),
     ...(leader && leaderTimeout ? [leaderTimeout.at - leader.timeoutMs] : []),
-    // A silence that began before it joined is that of an earlier connection, or its timeout was another one.
+    // A silence that began before it joined belongs to an earlier connection, or the actual timeout differed.
   ].filter((start) => start >= servedFrom - server.pingMs);
   return starts.length === 0 ? undefined : instant(Math.max(Math.min(...starts), servedFrom));
 }
@@ -83,8 +83,11 @@ function leaderOf({ lostRole, from, server }: ServerOutage, { servers }: Cluster
   );
 }
 
-/** The leader's nearest timeout on a server. One from before the server last joined was about an earlier connection. */
-const givenUpBy = (
+/**
+ * The leader's nearest timeout on a server. A timeout from before the server last joined concerns an earlier
+ * connection.
+ */
+const findLeaderTimeout = (
   leader: Server,
   { server: { myid }, lostRole }: ServerOutage,
   at: Instant,

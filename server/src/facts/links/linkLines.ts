@@ -19,8 +19,8 @@ export interface LinkLine extends LinkEvent, LineLocation {
 }
 
 /**
- * If the table's limit for these is reached, the omission is recorded when the same lines are read as
- * trouble.
+ * The message kinds about links between leader and learner. If the scan kept only a sample of them,
+ * `readTroubles` reports that.
  */
 const LINK_KINDS: readonly ScannedKind[] = [
   'learner-lost-leader',
@@ -34,12 +34,12 @@ const LINK_KINDS: readonly ScannedKind[] = [
 /** Reads the link events of some logs, in time order and without duplicates. Never rejects: an unreadable log is reported elsewhere. */
 export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensemble): Promise<LinkLine[]> {
   const byLog: LinkLine[][] = [];
-  for (const dated of logs) {
-    const { log, clock } = dated;
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
     const lines: LinkLine[] = [];
     // The scan skips stack frames. In a short log, they are all that shows a probe of the quorum port.
     const records = log.size <= MAX_EXCERPT_BYTES ? await allRecords(log) : [];
-    for (const row of await scannedRows(dated, LINK_KINDS)) {
+    for (const row of await scannedRows(datedLog, LINK_KINDS)) {
       const event = log.dialect.servers?.linkEvent(records.find(({ line }) => line === row.line) ?? row);
       if (!event) continue;
       const { side, kind, writer, learner, address } = event;
@@ -80,20 +80,20 @@ function learnerLookup(
   lines: readonly LinkLine[],
   { addresses }: Ensemble,
 ): (line: LinkLine) => number | undefined {
-  const linked = lines.filter(
+  const linesWithIdAndHost = lines.filter(
     ({ learner, host }) => learner !== undefined && host !== undefined && !isLoopback(host),
   );
   const idsByHost = new Map(
-    [...listsBy(linked, ({ host }) => host)].map(([host, same]) => [
+    [...listsBy(linesWithIdAndHost, ({ host }) => host)].map(([host, hostLines]) => [
       host,
-      [...new Set(same.map(({ learner }) => learner))],
+      [...new Set(hostLines.map(({ learner }) => learner))],
     ]),
   );
   return ({ side, address, host }) => {
     if (side !== 'leader' || address === undefined) return undefined;
-    const known = addresses.serverAt(address);
+    const owner = addresses.serverAt(address);
     const ids = idsByHost.get(host);
-    return ids && !known?.isItself ? only(ids) : known?.myid;
+    return ids && !owner?.isItself ? only(ids) : owner?.myid;
   };
 }
 

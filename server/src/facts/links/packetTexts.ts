@@ -13,20 +13,20 @@ interface Description extends Pick<PacketVerdict, 'words' | 'brief'> {
   readonly title: string;
 }
 
-/** Puts a silence into words, with the packets that show it. */
+/** Describes a silent connection, and selects the packets that show the silence. */
 export function describeSilence(
   kind: PacketVerdict['kind'],
   silence: SegmentSilence,
   { log, node }: DatedLog,
 ): PacketVerdict {
   const { silent, other, last, next, to } = silence;
-  const span = next ? formatSpan(to - last.at) : t('at least {0}', formatSpan(to - last.at));
+  const duration = next ? formatSpan(to - last.at) : t('at least {0}', formatSpan(to - last.at));
   const { words, brief, proof, title } =
     kind === 'process-stopped'
-      ? describeFreeze(silence, span)
+      ? describeFreeze(silence, duration)
       : kind === 'packet-loss'
         ? describeLoss(silence)
-        : describeCut(silence, span, kind === 'link-cut');
+        : describeCut(silence, duration, kind === 'link-cut');
   const lineOf = (segment: DatedSegment | undefined, caption: string): PacketLine[] => {
     if (!segment) return [];
     const text = segment.text
@@ -43,24 +43,24 @@ export function describeSilence(
   return { silent, other, from: last.at, to, ...(node !== undefined && { node }), kind, words, brief, lines };
 }
 
-function describeFreeze({ silent, acks }: SegmentSilence, span: string): Description {
-  const brief = t('No data from {0} for {1}, only TCP ACKs', silent, span);
-  const full = acks.filter(({ isFull }) => isFull);
-  if (full.length > 0)
+function describeFreeze({ silent, acks }: SegmentSilence, duration: string): Description {
+  const brief = t('No data from {0} for {1}, only TCP ACKs', silent, duration);
+  const zeroWindowAcks = acks.filter(({ isFull }) => isFull);
+  if (zeroWindowAcks.length > 0)
     return {
       brief,
       words: t(
         'The process of {0} paused or froze. It sent no data for {1}, while its host sent {2} TCP ACKs, {3} of them with a zero window.',
-        ...[silent, span, acks.length, full.length],
+        ...[silent, duration, acks.length, zeroWindowAcks.length],
       ),
-      proof: full[0],
+      proof: zeroWindowAcks[0],
       title: t('the host of {0} still sends ACKs, with a zero window', silent),
     };
   return {
     brief,
     words: t(
       'The process of {0} paused or froze. It sent no data for {1}, while its host sent {2} TCP ACKs.',
-      ...[silent, span, acks.length],
+      ...[silent, duration, acks.length],
     ),
     proof: acks[0],
     title: t('the host of {0} still sends ACKs', silent),
@@ -69,33 +69,33 @@ function describeFreeze({ silent, acks }: SegmentSilence, span: string): Descrip
 
 function describeLoss(silence: SegmentSilence): Description {
   const { silent, other, last, to, closedAt = to, retransmissions } = silence;
-  const span = formatSpan(closedAt - last.at);
+  const duration = formatSpan(closedAt - last.at);
   const brief = t('{0} TCP retransmissions between {1} and {2}', retransmissions.length, silent, other);
   const words = t(
     'Packets between {0} and {1} were lost. The connection stalled for {2}, with {3} TCP retransmissions.',
-    ...[silent, other, span, retransmissions.length],
+    ...[silent, other, duration, retransmissions.length],
   );
   return { words, brief, proof: retransmissions[0], title: brief };
 }
 
-function describeCut(silence: SegmentSilence, span: string, isMutual: boolean): Description {
+function describeCut(silence: SegmentSilence, duration: string, isMutual: boolean): Description {
   const { silent, other } = silence;
   // The retransmission that gets through is answered by the reset that closes the connection.
   const isReset = (at: number): boolean => Math.abs((silence.closedAt ?? Infinity) - at) < 100;
   const unanswered = silence.retransmissions.filter(({ to, at }) => to === silent && !isReset(at));
   const brief =
     unanswered.length === 0
-      ? t('No packets from {0} for {1}', silent, span)
+      ? t('No packets from {0} for {1}', silent, duration)
       : unanswered.length === 1
         ? t('1 TCP retransmission to {0}, unanswered', silent)
         : t('{0} TCP retransmissions to {1}, unanswered', unanswered.length, silent);
   const words = isMutual
-    ? t('The link between {0} and {1} was down. No packets got through for {2}.', silent, other, span)
+    ? t('The link between {0} and {1} was down. No packets got through for {2}.', silent, other, duration)
     : t(
         'No packets from {0} reached {1} for {2}. Either the link or the host was down.',
         silent,
         other,
-        span,
+        duration,
       );
   return { words, brief, proof: unanswered[0], title: brief };
 }

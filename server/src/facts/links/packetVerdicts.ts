@@ -16,7 +16,7 @@ import { type DatedSegment, isTooDense, readSegments } from './readSegments.ts';
 
 /** How far beyond a window packets are read: a silence begins before its effects, and ends later. */
 const MARGIN_MS = 15_000;
-/** Captures read concurrently. */
+/** How many captures are read concurrently. */
 const CONCURRENCY = 2;
 const MAX_VERDICTS = 4;
 
@@ -46,18 +46,18 @@ export async function packetVerdicts(
 ): Promise<PacketVerdict[]> {
   const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
   const ports = servers ? quorumPortsOf(servers.ensemble) : [];
-  const found = await mapConcurrently(captures, CONCURRENCY, async (capture) => {
+  const silencesByCapture = await mapConcurrently(captures, CONCURRENCY, async (capture) => {
     const key = [window.from, window.to, capture.clock.offsetMs, ports].join(' ');
     const silences = await cache(capture.log, key, () => silencesAround(window, capture, ports)).catch(
       () => [],
     );
     control.signal?.throwIfAborted();
-    if (servers?.omissions && (await isTooDense(capture, widened(window)).catch(() => false)))
+    if (servers?.omissions && (await isTooDense(capture, withMargins(window)).catch(() => false)))
       servers.omissions.add(t('A packet capture has too many packets, and was only partly read.'), window);
     return silences.map((silence) => ({ ...silence, capture }));
   });
   const byConnection = new Map<string, CapturedSilence[]>();
-  for (const silence of found.flat().sort((a, b) => strengthOf(b) - strengthOf(a))) {
+  for (const silence of silencesByCapture.flat().sort((a, b) => strengthOf(b) - strengthOf(a))) {
     const key = [silence.silent, silence.other].sort().join(' ');
     byConnection.set(key, [...(byConnection.get(key) ?? []), silence]);
   }
@@ -66,7 +66,7 @@ export async function packetVerdicts(
   return verdicts.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, MAX_VERDICTS);
 }
 
-const widened = ({ from, to }: Interval): Interval => ({
+const withMargins = ({ from, to }: Interval): Interval => ({
   from: shift(from, -MARGIN_MS),
   to: shift(to, MARGIN_MS),
 });
@@ -80,7 +80,7 @@ async function silencesAround(
   ports: readonly number[],
 ): Promise<Omit<CapturedSilence, 'capture'>[]> {
   const isQuorum = (end: string): boolean => isQuorumPort(portOf(end), ports);
-  const span = widened(window);
+  const span = withMargins(window);
   const segments = await readSegments(capture, span, ({ from, to }) => isQuorum(from) || isQuorum(to));
   const finder = new SilenceFinder<DatedSegment>(ports);
   for (const segment of segments) finder.add(segment);
@@ -115,7 +115,7 @@ export const middleOf = ({ from, to }: { readonly from: number; readonly to: num
 const strengthOf = ({ acks, retransmissions }: Silence): number =>
   acks.length * 1000 + retransmissions.length;
 
-/** Decides what the silences of one connection show. The strongest comes first. */
+/** Decides what the silences of one connection show. They must be sorted strongest first. */
 async function verdictsOf(
   silences: readonly CapturedSilence[],
   servers?: ServersWithLogs,

@@ -16,15 +16,17 @@ const JITTER = 0.2;
  * interval from a host that is not known as a server, and never time out. Returns them by host.
  */
 export function findPortProbes(dropouts: readonly Dropout[]): Map<string, readonly Dropout[]> {
-  const unnamed = dropouts.filter(
+  const unidentified = dropouts.filter(
     ({ myid, leaderLines, learnerLines }) =>
       myid === undefined &&
       learnerLines.length === 0 &&
       leaderLines.every(({ kind }) => kind === 'closed' || kind === 'goodbye'),
   );
-  const byHost = listsBy(unnamed, (dropout) => seenAt(dropout)?.host ?? '');
+  const byHost = listsBy(unidentified, (dropout) => seenAt(dropout)?.host ?? '');
   return new Map(
-    [...byHost].filter(([host, same]) => host !== '' && same.length >= MIN_PROBES && isRegular(same)),
+    [...byHost].filter(
+      ([host, hostDropouts]) => host !== '' && hostDropouts.length >= MIN_PROBES && isRegular(hostDropouts),
+    ),
   );
 }
 
@@ -45,14 +47,14 @@ export function withoutPortProbes(
   const { members, addresses } = ensemble;
   const knowsAllHosts =
     members.length > 1 && members.every(({ node }) => node.addresses.some((host) => /^[\d.]+$|:/.test(host)));
-  const strangerOf = ({ learnerId, address }: TroubleMessage): string | undefined => {
+  const unknownHostOf = ({ learnerId, address }: TroubleMessage): string | undefined => {
     if (learnerId !== undefined || address === undefined || !knowsAllHosts) return undefined;
     const host = hostIn(address);
     return host === undefined || isLoopback(host) || addresses.serverAt(address) ? undefined : host;
   };
   const byHost = listsBy(
     troubles.filter(({ category }) => category === 'learner-hung-up'),
-    strangerOf,
+    unknownHostOf,
   );
   byHost.delete(undefined);
   const probes = new Set([...byHost.values()].filter(({ length }) => length >= MIN_REPEATS).flat());

@@ -12,7 +12,7 @@ export interface DatedSegment extends TcpSegment {
   readonly text: string;
 }
 
-/** Bytes of text read for one question: some 300,000 packets. */
+/** The maximum bytes of text that one query reads: about 300,000 packets. */
 const MAX_BYTES = 48 << 20;
 
 /** Whether a capture has more packets in a window than {@link readSegments} reads. Rejects with an I/O error. */
@@ -35,8 +35,8 @@ export async function readSegments(
   isWanted: (segment: TcpSegment) => boolean,
 ): Promise<DatedSegment[]> {
   const { dialect } = log;
-  const read = dialect.connections?.segment;
-  if (!read) return [];
+  const parseSegment = dialect.connections?.segment;
+  if (!parseSegment) return [];
   const timeIndex = await log.timeIndex();
   const [first, last] = [clock.toStamp(from), clock.toStamp(to)];
   const segments: DatedSegment[] = [];
@@ -54,7 +54,7 @@ export async function readSegments(
         const at = finder.stampAt(bytes, start, start + line.length);
         start += line.length + 1;
         if (!(at >= first && at <= last)) return;
-        const segment = read(line);
+        const segment = parseSegment(line);
         if (!segment || !isWanted(segment)) return;
         const { from: sender, to: receiver, bytes: length, isFull, isRetransmission, ends } = segment;
         // The fields are listed because spreading tens of thousands of segments takes longer than reading

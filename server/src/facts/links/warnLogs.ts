@@ -1,4 +1,5 @@
-// What logs at level WARN show about a lost connection. They have no roles, but unlike other excerpts they have every error.
+// Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
+// they have every error.
 import { type Instant, shift } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
@@ -6,17 +7,17 @@ import { stackTraceOf } from '../messages/stackTrace.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
 
-/** Whether a log has only warnings and errors, and is not a quotation. */
+/** Whether a log has only warnings and errors, and is not quoted in Markdown notes. */
 export const isWarnLog = (uri: string, { ensemble, logs }: Cluster): boolean =>
   ensemble.roster.factsByLog.get(uri)?.hasOnlyWarnings === true &&
   !logs.some(({ log }) => log.uri === uri && log.quoted);
 
 /** The lines of one event are this close together, in ms. */
-const TOGETHER_MS = 1_500;
+const SAME_EVENT_MS = 1_500;
 
 /** Whether a learner that lost its leader at a moment was still joining. Either end may then be too busy to use the connection. */
 export async function wasJoiningAt(at: Instant, { servers, excerptServers }: Cluster): Promise<boolean> {
-  const span = { from: shift(at, -TOGETHER_MS), to: shift(at, TOGETHER_MS) };
+  const span = { from: shift(at, -SAME_EVENT_MS), to: shift(at, SAME_EVENT_MS) };
   const losses: Message[] = [];
   for (const server of [...servers, ...excerptServers])
     losses.push(...(await messagesOf(server, ['learner-lost-leader'], span)));
@@ -35,6 +36,7 @@ export async function timedOutAtBothEnds(
     Math.abs(leader.at - learner.at) <= 2 * server.pingMs &&
     [leader, learner].every(({ uri }) => isWarnLog(uri, cluster)) &&
     !(await wasJoiningAt(learner.at, cluster));
-  for (const lost of dropout?.simultaneous ?? []) if (!(await isMutual(lost))) return false;
+  for (const lostConnection of dropout?.simultaneous ?? [])
+    if (!(await isMutual(lostConnection))) return false;
   return dropout !== undefined;
 }

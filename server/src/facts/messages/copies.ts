@@ -1,4 +1,4 @@
-interface Logged {
+interface LoggedLine {
   readonly at: number;
   readonly text: string;
   readonly uri: string;
@@ -8,7 +8,7 @@ interface Logged {
  * Removes the records that a second log of a server repeats, such as zookeeper.out or its journal. `records`
  * must be in time order.
  */
-export function withoutCopies<Record extends Logged>(records: readonly Record[]): Record[] {
+export function withoutCopies<Item extends LoggedLine>(records: readonly Item[]): Item[] {
   /** The first log with each text, among the records of one millisecond. */
   const firstLogs = new Map<string, string>();
   return records.filter(({ at, text, uri }, index) => {

@@ -3,32 +3,32 @@ import type { LogRecord } from '../../log/record.ts';
 import type { MessageKind } from './messages.ts';
 
 /** A message that looks alarming, and why it is not. `pattern` must match the message with its exception. */
-type Harmless = readonly [kind: MessageKind | undefined, pattern: RegExp, reason: () => string];
+type HarmlessMessage = readonly [kind: MessageKind | undefined, pattern: RegExp, reason: () => string];
 
 const ANY = /^/;
 
-const clientLeft = (): string =>
+const clientLeftText = (): string =>
   t(
     'A client or a health check closed its connection, which does not affect the server. If an application has trouble, its own log shows why it left.',
   );
-const probeLeft = (): string =>
+const probeLeftText = (): string =>
   t('Something connected and left without opening a session, as a health check or a load balancer does.');
-const peerLeft = (): string =>
+const peerLeftText = (): string =>
   t(
     'It is the cleanup after an election connection closed, which is usual when another server starts or stops.',
   );
 
-const HARMLESS: readonly Harmless[] = [
+const HARMLESS: readonly HarmlessMessage[] = [
   [
     undefined,
     /contextPath ends with \/\*|^Empty contextPath|has uncovered (?:http|HTTP) methods for/,
     () => t('The web server inside the AdminServer logs it at every start.'),
   ],
-  ['client-hung-up', /session(?:id| =) 0x0\b/, probeLeft],
-  [undefined, /^Unexpected Exception:.{0,40}CancelledKey/, clientLeft],
-  ['client-hung-up', /Unable to read additional data|end of stream/, clientLeft],
-  ['client-connection-failed', /Connection reset|Broken pipe|CancelledKey/, clientLeft],
-  ['client-channel-error', /Connection reset|ClosedChannelException/, clientLeft],
+  ['client-hung-up', /session(?:id| =) 0x0\b/, probeLeftText],
+  [undefined, /^Unexpected Exception:.{0,40}CancelledKey/, clientLeftText],
+  ['client-hung-up', /Unable to read additional data|end of stream/, clientLeftText],
+  ['client-connection-failed', /Connection reset|Broken pipe|CancelledKey/, clientLeftText],
+  ['client-channel-error', /Connection reset|ClosedChannelException/, clientLeftText],
   [
     'client-connection-failed',
     /Len error\.? (?:1195725856|1212498244|1347375956)|advertised length of (?:1195725856|1212498244|1347375956)/,
@@ -63,8 +63,8 @@ const HARMLESS: readonly Harmless[] = [
         'Two servers keep one election connection, and the one with the higher id opens it. If no leader is elected, check that it can.',
       ),
   ],
-  ['peer-send-worker-interrupted', ANY, peerLeft],
-  ['peer-send-worker-ended', ANY, peerLeft],
+  ['peer-send-worker-interrupted', ANY, peerLeftText],
+  ['peer-send-worker-ended', ANY, peerLeftText],
   ['zxid-expected-after-joining', ANY, () => t('Every follower logs it for the first write after it joins.')],
   ['sync-proposal-queued', ANY, () => t('Every follower logs it for the first write after it joins.')],
   [

@@ -15,7 +15,7 @@ export interface LogMessage extends LineLocation {
   readonly level: Level | undefined;
   /** The message without date, level, thread and class. */
   readonly text: string;
-  /** What the catalogue parsed: `peerMyid`, `address`, `durationMs`. */
+  /** The values parsed from the message, such as `peerMyid`, `address`, `durationMs`. */
   readonly fields: Fields;
   /** The exception and each `Caused by`, outermost first. */
   readonly exceptions: readonly JavaException[];
@@ -33,16 +33,16 @@ export interface JavaException {
   readonly message: string;
 }
 
-/** Converts a record or a row of a table. */
-export function messageOf(record: LogRecord & { readonly count?: number }, dated: DatedLog): LogMessage {
+/** Converts a parsed record, or a row of a log's message table, to a message. */
+export function messageOf(record: LogRecord & { readonly count?: number }, datedLog: DatedLog): LogMessage {
   const { line, byteOffset, stamp, kind, level, message, fields, causes, count = 1 } = record;
   // Some messages have their exception on the same line.
   const firstException = exceptionIn(String(fields['exception'] ?? message));
   return {
-    uri: dated.log.uri,
+    uri: datedLog.log.uri,
     line,
     byteOffset,
-    at: dated.clock.toInstant(stamp),
+    at: datedLog.clock.toInstant(stamp),
     kind: kind as MessageKind | undefined,
     level,
     text: message,

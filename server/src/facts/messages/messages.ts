@@ -36,8 +36,9 @@ export type Messages = Message[] & { isSample?: true };
 export const ALL_TIME: Interval = { from: instant(-Infinity), to: instant(Infinity) };
 
 /**
- * Finds a server's messages of some kinds, or all its warnings and errors. Scanned kinds come from the tables, and need no span. Others are read
- * from the blocks of the span, so a rule that runs for every outage should prefer scanned kinds.
+ * Finds a server's messages of the given kinds, or all its warnings and errors. Scanned kinds are collected
+ * in advance into each log's message table, and need no span. Other kinds are parsed from the blocks of the
+ * span, so a rule that runs for every outage should prefer scanned kinds.
  */
 export function messagesOf(server: Server, kinds: readonly ScannedKind[], span?: Interval): Promise<Messages>;
 export function messagesOf(
@@ -48,7 +49,7 @@ export function messagesOf(
 export function messagesOf(server: Server, kinds: WantedKinds, span?: Interval): Promise<Messages> {
   const isWanted =
     kinds === 'warnings' ? isWarning : ({ kind = '' }: RecordOrMessage) => kinds.includes(kind);
-  return find(server, kinds, isWanted, span);
+  return findMessages(server, kinds, isWanted, span);
 }
 
 /** Finds the warnings and errors whose message or exception has a text: in a span, or anywhere in a server's logs. */
@@ -60,54 +61,58 @@ export async function messagesWith(
   const hasText = (message: Message): boolean =>
     loggedText(message).includes(text) ||
     message.exceptions.some((thrown) => `${thrown.type}: ${thrown.message}`.includes(text));
-  const found = await find(server, [text], isWarning, span);
-  return Object.assign(found.filter(hasText), found.isSample && { isSample: found.isSample });
+  const matches = await findMessages(server, [text], isWarning, span);
+  return Object.assign(matches.filter(hasText), matches.isSample && { isSample: matches.isSample });
 }
 
 /** The innermost `Caused by`, or else the exception itself. */
 export const rootCauseOf = ({ exceptions }: LogMessage): JavaException | undefined => exceptions.at(-1);
 
-/** What a record and its message have in common. */
+/** The fields that a record and a message share. */
 type RecordOrMessage = Pick<LogRecord | LogMessage, 'kind' | 'level'>;
 
 const isWarning = ({ level }: RecordOrMessage): boolean => weightOf(level) >= weightOf('WARN');
 
-async function find(
+async function findMessages(
   server: Server,
-  wanted: WantedKinds,
+  wantedKinds: WantedKinds,
   isWanted: (message: RecordOrMessage) => boolean,
   span: Interval | undefined,
 ): Promise<Messages> {
   const catalogue = server.logs[0]?.log.dialect.catalogue;
-  const isScanned = wanted !== 'warnings' && wanted.every((name) => catalogue?.isScanned(name));
-  const found: Message[][] = [];
+  const isScanned = wantedKinds !== 'warnings' && wantedKinds.every((name) => catalogue?.isScanned(name));
+  const matches: Message[][] = [];
   let isSample = false;
   /** The logs whose blocks must be read, with the scanned kinds that their tables lack. */
-  const lacking = new Map<DatedLog, string[]>();
-  if (!isScanned) for (const dated of span ? logsReaching(server.logs, span) : []) lacking.set(dated, []);
-  for (const name of isScanned ? wanted : []) {
+  const logsToRead = new Map<DatedLog, string[]>();
+  if (!isScanned)
+    for (const datedLog of span ? logsReaching(server.logs, span) : []) logsToRead.set(datedLog, []);
+  for (const name of isScanned ? wantedKinds : []) {
     const { messages, sampled } = await scannedMessages(server, name);
-    found.push((span ? between(messages, span) : messages).filter(isWanted));
-    for (const { dated, from, to } of sampled)
+    matches.push((span ? between(messages, span) : messages).filter(isWanted));
+    for (const { datedLog, from, to } of sampled)
       if (!span) {
         isSample = true;
         server.omissions?.add(floodNote(), { from, to });
       } else if (span.from <= to && span.to >= from)
-        lacking.set(dated, [...(lacking.get(dated) ?? []), name]);
+        logsToRead.set(datedLog, [...(logsToRead.get(datedLog) ?? []), name]);
   }
   if (span)
-    for (const [dated, names] of lacking) {
-      // A log that cannot be read is named in the answer.
-      const read = await recordsInSpan(dated, isScanned ? names : wanted, span).catch(() => undefined);
-      const messages = read?.records.filter(isWanted).map((record) => withServer(record, dated, server));
-      found.push(messages?.filter(({ at }) => span.from <= at && at <= span.to) ?? []);
-      if (!read?.unread) continue;
+    for (const [datedLog, names] of logsToRead) {
+      // An unreadable log is reported elsewhere.
+      const inSpan = await recordsInSpan(datedLog, isScanned ? names : wantedKinds, span).catch(
+        () => undefined,
+      );
+      const messages = inSpan?.records.filter(isWanted).map((record) => withServer(record, datedLog, server));
+      matches.push(messages?.filter(({ at }) => span.from <= at && at <= span.to) ?? []);
+      if (!inSpan?.unread) continue;
       isSample = true;
-      server.omissions?.add(longSpanNote(), read.unread);
+      server.omissions?.add(longSpanNote(), inSpan.unread);
     }
-  const all = found.flat().sort((a, b) => a.at - b.at || a.line - b.line);
+  const all = matches.flat().sort((a, b) => a.at - b.at || a.line - b.line);
   // A record may be both in a table and in a block.
-  const distinct = lacking.size > 0 ? all.filter((message, index) => !isSame(message, all[index - 1])) : all;
+  const distinct =
+    logsToRead.size > 0 ? all.filter((message, index) => !isSame(message, all[index - 1])) : all;
   return Object.assign(
     server.logs.length > 1 ? withoutCopies(distinct) : distinct,
     isSample ? { isSample: true as const } : {},
@@ -119,8 +124,8 @@ const longSpanNote = (): string => t('Some messages were searched only in parts 
 const isSame = (a: Message, b: Message | undefined): boolean =>
   a.byteOffset === b?.byteOffset && a.uri === b.uri && a.text === b.text;
 
-const withServer = (record: LogRecord, dated: DatedLog, server: Server): Message =>
-  Object.assign(messageOf(record, dated), { server });
+const withServer = (record: LogRecord, datedLog: DatedLog, server: Server): Message =>
+  Object.assign(messageOf(record, datedLog), { server });
 
 function between(messages: readonly Message[], { from, to }: Interval): readonly Message[] {
   const timeOf = (index: number): number => messages[index]?.at ?? Infinity;
@@ -130,31 +135,31 @@ function between(messages: readonly Message[], { from, to }: Interval): readonly
   );
 }
 
-/** What the tables of a server have of one kind or exception. */
-interface Scanned {
+/** The messages of one kind or exception in a server's message tables. */
+interface ScannedMessages {
   /** In time order. */
   readonly messages: readonly Message[];
   /** The spans in which a log has more such messages than its table kept. */
-  readonly sampled: readonly (Interval & { readonly dated: DatedLog })[];
+  readonly sampled: readonly (Interval & { readonly datedLog: DatedLog })[];
 }
 
-const scannedByName = cached((_server: Server) => new Map<string, Promise<Scanned>>());
+const scannedByName = cached((_server: Server) => new Map<string, Promise<ScannedMessages>>());
 
-function scannedMessages(server: Server, name: string): Promise<Scanned> {
+function scannedMessages(server: Server, name: string): Promise<ScannedMessages> {
   const scanned = scannedByName(server).get(name) ?? readTables(server, name);
   scannedByName(server).set(name, scanned);
   return scanned;
 }
 
-async function readTables(server: Server, name: string): Promise<Scanned> {
+async function readTables(server: Server, name: string): Promise<ScannedMessages> {
   const messages: Message[] = [];
-  const sampled: Scanned['sampled'][number][] = [];
-  for (const dated of server.logs) {
-    // A log that cannot be read is named in the answer.
-    const column = (await readOnce(dated.log, 'scanLog').catch(() => undefined))?.table.get(name);
+  const sampled: ScannedMessages['sampled'][number][] = [];
+  for (const datedLog of server.logs) {
+    // An unreadable log is reported elsewhere.
+    const column = (await readOnce(datedLog.log, 'scanLog').catch(() => undefined))?.table.get(name);
     for (const row of column?.rows ?? [])
-      if (Number.isFinite(row.stamp)) messages.push(withServer(row, dated, server));
-    if (column?.truncation) sampled.push({ dated, ...spanBefore(column.truncation, dated) });
+      if (Number.isFinite(row.stamp)) messages.push(withServer(row, datedLog, server));
+    if (column?.truncation) sampled.push({ datedLog, ...spanBefore(column.truncation, datedLog) });
   }
   return { messages: messages.sort((a, b) => a.at - b.at), sampled };
 }

@@ -11,9 +11,12 @@ import { recordsOf } from '../../reading/records/block.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
-/** Blocks that are read through the cache for one question: half at the start of the span, half at its end. */
+/**
+ * The maximum number of blocks that one query reads through the cache: half at the start of the span, half at
+ * its end.
+ */
 const MAX_CACHED_BLOCKS = 64;
-/** Blocks between those that are searched by text, the newest first: 16 MiB. */
+/** The maximum number of blocks in the middle of the span that are searched by text, newest first: 16 MiB. */
 const MAX_SEARCHED_BLOCKS = 512;
 /** With more texts than this, parsing a whole block is faster than looking for each. */
 const MAX_TEXTS = 12;
@@ -21,7 +24,7 @@ const MAX_TEXTS = 12;
 /** Kinds or scanned exceptions, or every warning and error. */
 export type WantedKinds = readonly string[] | 'warnings';
 
-/** Records that include the wanted ones, and the time in which some of those may be missing. */
+/** A superset of the wanted records. `unread` is the period in which some may be missing. */
 export interface RecordsInSpan {
   readonly records: readonly LogRecord[];
   readonly unread?: Interval | undefined;
@@ -29,38 +32,47 @@ export interface RecordsInSpan {
 
 /** Reads the records of a log in a span. The caller filters them. Rejects with an I/O error. */
 export async function recordsInSpan(
-  dated: DatedLog,
+  datedLog: DatedLog,
   wanted: WantedKinds,
   span: Interval,
 ): Promise<RecordsInSpan> {
-  const { log, clock } = dated;
+  const { log, clock } = datedLog;
   const timeIndex = await log.timeIndex();
   const stampOf = (at: Instant): number => (Number.isFinite(at) ? clock.toStamp(at) : at);
   const [from, to] = [stampOf(span.from), stampOf(span.to)];
-  const ends = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
-  const middle = ends.splice(MAX_CACHED_BLOCKS / 2, Math.max(0, ends.length - MAX_CACHED_BLOCKS));
+  const edgeBlocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
+  const middleBlocks = edgeBlocks.splice(
+    MAX_CACHED_BLOCKS / 2,
+    Math.max(0, edgeBlocks.length - MAX_CACHED_BLOCKS),
+  );
   const texts = log.dialect.catalogue?.textsOf(wanted === 'warnings' ? [wanted] : wanted);
   // Some layouts do not write the level, and colour codes may split any text.
-  const isInBytes = wanted !== 'warnings' && !log.dialect.isColoured;
-  const few = isInBytes && texts && texts.length <= MAX_TEXTS ? texts : undefined;
-  const found: (readonly LogRecord[])[] = [];
+  const isSearchable = wanted !== 'warnings' && !log.dialect.isColoured;
+  const searchTexts = isSearchable && texts && texts.length <= MAX_TEXTS ? texts : undefined;
+  const edgeRecords: (readonly LogRecord[])[] = [];
   const yielder = new Yielder();
-  for (const index of ends) {
+  for (const index of edgeBlocks) {
     await yielder.yieldIfDue();
     const block = await blockAt(log, index);
-    found.push(few ? withTexts(block, few, from, to) : block.records());
+    edgeRecords.push(searchTexts ? withTexts(block, searchTexts, from, to) : block.records());
   }
-  if (middle.length === 0) return { records: found.flat() };
-  const { records, lastUnread } = await searchMiddle(dated, timeIndex, middle, { texts, wanted });
-  const unread = lastUnread === undefined ? undefined : spanOf(middle[0] ?? 0, lastUnread, timeIndex, dated);
-  return { records: [...found.flat(), ...records], unread };
+  if (middleBlocks.length === 0) return { records: edgeRecords.flat() };
+  const { records, lastUnread } = await searchMiddle(datedLog, timeIndex, middleBlocks, { texts, wanted });
+  const unread =
+    lastUnread === undefined ? undefined : spanOf(middleBlocks[0] ?? 0, lastUnread, timeIndex, datedLog);
+  return { records: [...edgeRecords.flat(), ...records], unread };
 }
 
-function withTexts(cached: CachedBlock, texts: readonly SearchText[], from: number, to: number): LogRecord[] {
-  const { stamps } = cached.block;
-  return [...new Set(texts.flatMap(({ text }) => cached.headsWith(text)))]
+function withTexts(
+  cachedBlock: CachedBlock,
+  texts: readonly SearchText[],
+  from: number,
+  to: number,
+): LogRecord[] {
+  const { stamps } = cachedBlock.block;
+  return [...new Set(texts.flatMap(({ text }) => cachedBlock.headsWith(text)))]
     .filter((head) => (stamps[head] ?? NaN) >= from && (stamps[head] ?? NaN) <= to)
-    .flatMap((head) => cached.recordsAt(head));
+    .flatMap((head) => cachedBlock.recordsAt(head));
 }
 
 /** Searches the newest of some blocks. `lastUnread` is the last one in which records may be missing. */
@@ -81,18 +93,18 @@ async function searchMiddle(
   };
 }
 
-/** Finds kinds that have too little fixed text for a search. */
+/** Parses whole blocks, for kinds that have too little fixed text to search for. */
 async function parseAll(log: LogFile, blocks: readonly number[], wanted: WantedKinds): Promise<LogRecord[]> {
-  const found: LogRecord[] = [];
+  const records: LogRecord[] = [];
   const yielder = new Yielder();
   for (const index of blocks) {
     await yielder.yieldIfDue();
     const { block } = await blockAt(log, index);
     // Unlike `records()`, this does not keep them all in the cache.
     for (const record of recordsOf(block, log.dialect, 0, block.starts.length, 'table'))
-      if (record.kind !== undefined && wanted.includes(record.kind)) found.push(record);
+      if (record.kind !== undefined && wanted.includes(record.kind)) records.push(record);
   }
-  return found;
+  return records;
 }
 
 /** The time that the blocks from one to another cover. */

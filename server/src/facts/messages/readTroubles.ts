@@ -13,32 +13,32 @@ import { messageOf } from './logMessage.ts';
 import { floodNote, spanBefore } from './scannedRows.ts';
 import { findTroubles, TROUBLE_KINDS, type TroubleMessage } from './troubleMessage.ts';
 
-/** How many of the latest outages are searched again for messages that the table lacks. */
+/** How many of the latest outages are searched again if the log's message table kept only a sample. */
 const MAX_OUTAGES = 100;
 /** How far that search reaches on each side of an outage's start, in ms. */
 const REACH_MS = 60_000;
 
 /** Finds the messages of one log that report trouble, in file order. Rejects with the signal's reason or an I/O error. */
 export async function readTroubles(
-  dated: DatedLog,
+  datedLog: DatedLog,
   ensemble: Ensemble,
   omissions: Omissions,
   control: TaskControl,
 ): Promise<readonly TroubleMessage[]> {
-  const { table } = await readOnce(dated.log, 'scanLog', control);
-  const cut = truncationOf(table, TROUBLE_KINDS);
+  const { table } = await readOnce(datedLog.log, 'scanLog', control);
+  const truncation = truncationOf(table, TROUBLE_KINDS);
   let rows = rowsOf(table, TROUBLE_KINDS);
-  if (cut) {
-    const sampled = spanBefore(cut, dated);
-    omissions.add(floodNote(), sampled);
+  if (truncation) {
+    const sampledSpan = spanBefore(truncation, datedLog);
+    omissions.add(floodNote(), sampledSpan);
     const moments = outageStarts(ensemble)
-      .filter((at) => at + REACH_MS >= sampled.from && at - REACH_MS <= sampled.to)
+      .filter((at) => at + REACH_MS >= sampledSpan.from && at - REACH_MS <= sampledSpan.to)
       .slice(-MAX_OUTAGES);
-    rows = [...rows, ...(await rowsAround(moments, dated, table, control))]
+    rows = [...rows, ...(await rowsAround(moments, datedLog, table, control))]
       .sort((a, b) => a.byteOffset - b.byteOffset)
       .filter((row, index, all) => row.byteOffset !== all[index - 1]?.byteOffset);
   }
-  const troubles = withoutPortProbes(findTroubles(rows.map((row) => messageOf(row, dated))), ensemble);
+  const troubles = withoutPortProbes(findTroubles(rows.map((row) => messageOf(row, datedLog))), ensemble);
   // A learner that connected before the log begins is identified by its address alone.
   return troubles.map((trouble) =>
     trouble.learnerId !== undefined || trouble.address === undefined
@@ -58,8 +58,8 @@ async function rowsAround(
   table: MessageTable,
   control: TaskControl,
 ): Promise<TableRow[]> {
-  const cutAt = (kind = ''): number => table.get(kind)?.truncation?.byte ?? 0;
-  const kinds = TROUBLE_KINDS.filter((kind) => cutAt(kind) > 0);
+  const truncationByte = (kind = ''): number => table.get(kind)?.truncation?.byte ?? 0;
+  const kinds = TROUBLE_KINDS.filter((kind) => truncationByte(kind) > 0);
   const texts = log.dialect.catalogue?.textsOf(kinds);
   if (!texts || moments.length === 0) return [];
   const spans = moments.map((at) => [-REACH_MS, REACH_MS].map((ms) => clock.toStamp(shift(at, ms))));
@@ -67,6 +67,6 @@ async function rowsAround(
     spans.some(([from = 0, to = 0]) => min <= to && max >= from),
   );
   return (await searchBlocks(log, blocks, texts, control))
-    .flatMap((found) => rowsOf(found, kinds))
-    .filter(({ kind, byteOffset }) => byteOffset < cutAt(kind));
+    .flatMap((blockTable) => rowsOf(blockTable, kinds))
+    .filter(({ kind, byteOffset }) => byteOffset < truncationByte(kind));
 }

@@ -23,9 +23,9 @@ export interface WarningGroup {
   at: LineLocation;
 }
 
-/** Blocks that are searched at once. */
+/** How many blocks are searched at once. */
 const STEP_BLOCKS = 32;
-/** The newest blocks of a server that are searched: 64 MiB or more. */
+/** How many of a server's newest blocks are searched: 64 MiB or more. */
 const MAX_BLOCKS = 2_048;
 /** After this many records of a server, only errors are searched for. After as many errors, the search ends. */
 const MAX_WARNINGS = 5_000;
@@ -44,13 +44,13 @@ export async function groupWarnings(
   const templates = new Map<string, string>();
   let unreadUntil = -Infinity;
   for (const server of servers) {
-    const seen = new Map<string, string>();
+    const uriByRecord = new Map<string, string>();
     let [blocks, warnings, errors] = [0, 0, 0];
-    for await (const { dated, first, last, end } of newestFirst(server, span, control)) {
+    for await (const { datedLog, first, last, end } of newestFirst(server, span, control)) {
       const minLevel = warnings < MAX_WARNINGS ? 'WARN' : 'ERROR';
       if (blocks >= MAX_BLOCKS || minLevel === 'ERROR') unreadUntil = Math.max(unreadUntil, end);
       if (blocks >= MAX_BLOCKS || errors >= MAX_WARNINGS) break;
-      const { log, clock } = dated;
+      const { log, clock } = datedLog;
       // An unreadable log is reported elsewhere.
       const records = await warningsWithin(log, first, last, minLevel, control).catch(() => []);
       control.signal?.throwIfAborted();
@@ -60,9 +60,9 @@ export async function groupWarnings(
         const [at, template] = [clock.toInstant(record.stamp), templateOf(record, templates)];
         // A zookeeper.out may repeat the zookeeper.log next to it.
         const key = `${at} ${template}`;
-        if (!(at >= span.from && at <= span.to) || (seen.get(key) ?? log.uri) !== log.uri) continue;
-        seen.set(key, log.uri);
-        const place = { uri: log.uri, line: record.line };
+        if (!(at >= span.from && at <= span.to) || (uriByRecord.get(key) ?? log.uri) !== log.uri) continue;
+        uriByRecord.set(key, log.uri);
+        const location = { uri: log.uri, line: record.line };
         const level = record.level ?? 'WARN';
         const group = groups.get(template) ?? {
           template,
@@ -71,13 +71,13 @@ export async function groupWarnings(
           from: at,
           to: at,
           servers: new Set(),
-          at: place,
+          at: location,
         };
         groups.set(template, group);
         group.count++;
         group.servers.add(server);
         group.to = instant(Math.max(group.to, at));
-        if (at < group.from) [group.from, group.at] = [at, place];
+        if (at < group.from) [group.from, group.at] = [at, location];
       }
     }
   }
@@ -88,23 +88,25 @@ export async function groupWarnings(
   };
 }
 
-/** The blocks of a server's logs that overlap a span, in runs. `end` is the latest time in a run. */
+/** The blocks of a server's logs that overlap a span, in batches. `end` is the latest time in a batch. */
 async function* newestFirst(
   { logs }: Server,
   span: Span,
   control: TaskControl,
 ): AsyncGenerator<{
-  readonly dated: DatedLog;
+  readonly datedLog: DatedLog;
   readonly first: number;
   readonly last: number;
   readonly end: Instant;
 }> {
-  const indexed = await mapConcurrently(logs, 1, async (dated) => {
-    const timeIndex = await dated.log.timeIndex(control).catch(() => undefined);
-    return timeIndex?.range ? { dated, timeIndex, end: dated.clock.toInstant(timeIndex.range.max) } : [];
+  const indexedLogs = await mapConcurrently(logs, 1, async (datedLog) => {
+    const timeIndex = await datedLog.log.timeIndex(control).catch(() => undefined);
+    return timeIndex?.range
+      ? { datedLog, timeIndex, end: datedLog.clock.toInstant(timeIndex.range.max) }
+      : [];
   });
-  for (const { dated, timeIndex } of indexed.flat().sort((a, b) => b.end - a.end)) {
-    const { clock } = dated;
+  for (const { datedLog, timeIndex } of indexedLogs.flat().sort((a, b) => b.end - a.end)) {
+    const { clock } = datedLog;
     const blocks = blocksWhere(
       timeIndex,
       (min, max) => clock.toInstant(stamp(min)) <= span.to && clock.toInstant(stamp(max)) >= span.from,
@@ -113,7 +115,7 @@ async function* newestFirst(
     for (let last = newest; last >= oldest; last -= STEP_BLOCKS) {
       const first = Math.max(oldest, last - STEP_BLOCKS + 1);
       const latest = Math.max(timeIndex.range?.min ?? 0, ...timeIndex.max.subarray(first, last + 1));
-      yield { dated, first, last, end: clock.toInstant(stamp(latest)) };
+      yield { datedLog, first, last, end: clock.toInstant(stamp(latest)) };
     }
   }
 }
@@ -124,22 +126,25 @@ const WORD = /[\w.:/%@<>-]+/g;
 /** `DIGEST-MD5`, `X509Util`. */
 const NAME_WITH_DIGIT = /^[a-zA-Z.-]{0,80}[A-Z]\d{1,3}[a-zA-Z]{0,40}[.:]?$/;
 
-const masked = (word: string): string =>
+const maskWord = (word: string): string =>
   /\d/.test(word) && !NAME_WITH_DIGIT.test(word) ? `…${/[.:]$/.exec(word)?.[0] ?? ''}` : word;
 
 /** A text with `…` for what varies. Secrets are masked first, because the name that marks one may be replaced. */
 export const maskedText = (text: string): string =>
   maskSecrets(text.slice(0, 2 * MAX_TEMPLATE))
-    .replace(WORD, masked)
+    .replace(WORD, maskWord)
     .slice(0, MAX_TEMPLATE);
 
-/** Looks a record up in `known` first, by its text without digits: masking secrets is slow, and most warnings repeat. */
-function templateOf({ message, fields }: LogRecord, known: Map<string, string>): string {
+/**
+ * Returns a record's template. It is cached by the text without digits, because masking secrets is slow, and
+ * most warnings repeat.
+ */
+function templateOf({ message, fields }: LogRecord, cache: Map<string, string>): string {
   const { exception } = fields;
   const text = exception ? `${message.trim()} ${exception}`.trimStart() : message.trim();
   const key = text.slice(0, 2 * MAX_TEMPLATE).replace(VARYING_NUMBER, '0');
-  const template = known.get(key) ?? maskedText(text);
-  known.set(key, template);
+  const template = cache.get(key) ?? maskedText(text);
+  cache.set(key, template);
   return template;
 }
 

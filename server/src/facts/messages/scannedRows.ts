@@ -11,18 +11,21 @@ import type { ScannedKind } from './logMessage.ts';
  * log yields none, and is reported elsewhere.
  */
 export async function scannedRows(
-  dated: DatedLog,
+  datedLog: DatedLog,
   kinds: readonly ScannedKind[],
   omissions?: Omissions,
 ): Promise<TableRow[]> {
-  const table = (await readOnce(dated.log, 'scanLog').catch(() => undefined))?.table;
+  const table = (await readOnce(datedLog.log, 'scanLog').catch(() => undefined))?.table;
   if (!table) return [];
   const truncation = truncationOf(table, kinds);
-  if (truncation) omissions?.add(floodNote(), spanBefore(truncation, dated));
+  if (truncation) omissions?.add(floodNote(), spanBefore(truncation, datedLog));
   return rowsOf(table, kinds).filter(({ stamp }) => Number.isFinite(stamp));
 }
 
-/** The time from the start of a log to where its table becomes complete. */
+/**
+ * The time from the start of a log to where its message table becomes complete. Before that, it has only a
+ * sample.
+ */
 export function spanBefore({ stamp }: Truncation, { log, clock }: DatedLog): Interval {
   const first = log.timeIndexIfBuilt?.()?.range?.min ?? log.compressed?.firstStamp;
   const to = clock.toInstant(stamp);
@@ -31,10 +34,10 @@ export function spanBefore({ stamp }: Truncation, { log, clock }: DatedLog): Int
 
 /** The spans in which the tables of some scanned logs have only a sample of one kind. */
 export const sampledSpans = (logs: readonly DatedLog[], kind: ScannedKind): Interval[] =>
-  logs.flatMap((dated) => {
-    const table = alreadyRead(dated.log, 'scanLog')?.table;
+  logs.flatMap((datedLog) => {
+    const table = alreadyRead(datedLog.log, 'scanLog')?.table;
     const truncation = table && truncationOf(table, [kind]);
-    return truncation ? [spanBefore(truncation, dated)] : [];
+    return truncation ? [spanBefore(truncation, datedLog)] : [];
   });
 
 /** The note for a message that has more rows than a table keeps. */

@@ -10,7 +10,7 @@ export const stackTraceOf = cached((message: Message): Promise<string> =>
 );
 
 async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
-  const log = server.logs.find((dated) => dated.log.uri === uri)?.log;
+  const log = server.logs.find((datedLog) => datedLog.log.uri === uri)?.log;
   if (!log) return '';
   const timeIndex = await log.timeIndex();
   const { bytes, offset, firstLine, headLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;

@@ -1,7 +1,7 @@
 import { type LogMessage, loggedText, type MessageKind, type ScannedKind } from './logMessage.ts';
 
 /**
- * What a message says about its server or a peer. `silence` is a timeout waiting for a learner or the leader;
+ * The type of trouble that a message reports. `silence` is a timeout waiting for a learner or the leader;
  * `hung-up` is a closed connection to one of them; `paused` is a pause of the server's own process.
  */
 export type TroubleCategory =
@@ -56,14 +56,20 @@ const FAILURES: ReadonlySet<TroubleCategory> = new Set([
 const EXITING_MS = 5_000;
 
 /** Whether the failure that leads to an exit was logged already. */
-function hasJustFailed({ at }: LogMessage, before: readonly TroubleMessage[]): boolean {
-  const last = before.findLast((trouble) => FAILURES.has(trouble.category) || at - trouble.at > EXITING_MS);
+function hasJustFailed({ at }: LogMessage, earlierTroubles: readonly TroubleMessage[]): boolean {
+  const last = earlierTroubles.findLast(
+    (trouble) => FAILURES.has(trouble.category) || at - trouble.at > EXITING_MS,
+  );
   return last !== undefined && Math.abs(at - last.at) <= EXITING_MS;
 }
 
-type TroubleMeaning = (message: LogMessage, before: readonly TroubleMessage[]) => TroubleCategory | undefined;
+type Categorizer = (
+  message: LogMessage,
+  earlierTroubles: readonly TroubleMessage[],
+) => TroubleCategory | undefined;
 
-const MEANINGS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind ? TroubleMeaning : never } = {
+/** For each kind of message, a function that finds its category, or undefined if it is no trouble. */
+const CATEGORIZERS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind ? Categorizer : never } = {
   'leader-lost-learner': (message) => (timedOut(message) ? 'learner-silence' : 'learner-hung-up'),
   'learner-transaction-timeout': () => 'learner-silence',
   'learner-lost-leader': (message) =>
@@ -76,8 +82,8 @@ const MEANINGS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind ? Tr
     String(fields['reason']).includes('rolled over') ? 'zxids-used-up' : undefined,
   'election-listener-failed': ({ text }) =>
     text.startsWith("As I'm leaving the listener thread") ? 'failed' : undefined,
-  'jvm-exiting': (message, before) =>
-    message.fields['code'] === 0 || hasJustFailed(message, before) ? undefined : 'failed',
+  'jvm-exiting': (message, earlierTroubles) =>
+    message.fields['code'] === 0 || hasJustFailed(message, earlierTroubles) ? undefined : 'failed',
   'jvm-paused': () => 'paused',
   'fsync-slow': () => 'disk-slow',
   'too-many-connections': () => 'too-many-clients',
@@ -102,7 +108,7 @@ const LEARNER_KINDS: readonly ScannedKind[] = [
 ];
 
 /** The kinds that {@link findTroubles} needs. */
-export const TROUBLE_KINDS: readonly string[] = [...Object.keys(MEANINGS), ...LEARNER_KINDS];
+export const TROUBLE_KINDS: readonly string[] = [...Object.keys(CATEGORIZERS), ...LEARNER_KINDS];
 
 /** Finds the trouble among the messages of one log, which are in file order. */
 export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] {
@@ -116,8 +122,8 @@ export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] 
     if (kind === 'process-started' || kind === 'role-leading') learners.clear();
     if (kind === 'learner-connected' && typeof peerMyid === 'number' && thread !== undefined)
       learners.set(thread, peerMyid);
-    if (kind === 'learner-socket-closing' || kind === 'learner-goodbye') nameLearner(troubles, message);
-    const category = kind && MEANINGS[kind]?.(message, troubles);
+    if (kind === 'learner-socket-closing' || kind === 'learner-goodbye') identifyLearner(troubles, message);
+    const category = kind && CATEGORIZERS[kind]?.(message, troubles);
     if (!category) continue;
     // A log is searched in parts, which may split the expiries of one second.
     const expiry = category === 'sessions-expired' ? troubles[lastExpiry] : undefined;
@@ -131,7 +137,7 @@ export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] 
   return troubles;
 }
 
-/** Longer than the warning about a slow fsync. */
+/** The maximum length of a text. The warning about a slow fsync must fit. */
 const MAX_TEXT = 240;
 
 function troubleOf(
@@ -167,9 +173,13 @@ function troubleOf(
 const MAX_AT_ONCE = 8;
 
 /**
- * The leader logs a learner's id or address a few lines after dropping it. Several may be dropped at once.
+ * Adds a learner's id or address to the message about its loss. The leader logs it a few lines later. Several
+ * may be dropped at once.
  */
-function nameLearner(troubles: TroubleMessage[], { at, fields: { peerMyid, address } }: LogMessage): void {
+function identifyLearner(
+  troubles: TroubleMessage[],
+  { at, fields: { peerMyid, address } }: LogMessage,
+): void {
   for (let index = Math.max(0, troubles.length - MAX_AT_ONCE); index < troubles.length; index++) {
     const loss = troubles[index];
     if (!loss?.category.startsWith('learner-') || loss.learnerId !== undefined || at - loss.at > 1_000)

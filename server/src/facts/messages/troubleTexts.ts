@@ -5,7 +5,7 @@ import { type Cluster, periodAt, type Server } from '../cluster.ts';
 import { formatServerList, serverName } from '../names.ts';
 import type { TroubleMessage } from './troubleMessage.ts';
 
-/** A sign of trouble, and the server that wrote it. */
+/** A message about trouble, and the server that wrote it. */
 export interface ServerTrouble {
   readonly server: Server;
   readonly trouble: TroubleMessage;
@@ -17,10 +17,10 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
   const troubles = reported.map(({ trouble }) => trouble);
   const servers = [...new Set(reported.map(({ server }) => server))];
   const serverList = formatServerList(servers);
-  const timed = (words: string): string =>
-    troubles.length > servers.length ? t('{0} ({1} times)', words, troubles.length) : words;
-  const lengths = troubles.flatMap(({ ms }) => ms ?? []);
-  const span = lengths.length === 0 ? '' : rangeOf(Math.min(...lengths), Math.max(...lengths));
+  const withCount = (text: string): string =>
+    troubles.length > servers.length ? t('{0} ({1} times)', text, troubles.length) : text;
+  const durations = troubles.flatMap(({ ms }) => ms ?? []);
+  const durationText = durations.length === 0 ? '' : rangeOf(Math.min(...durations), Math.max(...durations));
   // A killed leader counts as leading until the first server loses it.
   const leader = cluster.servers.find(
     (server) =>
@@ -35,29 +35,29 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
     case 'learner-hung-up':
       return t('{0} (leader) lost its connection to {1}', serverList, learnersOf(troubles, cluster));
     case 'leader-silence':
-      return timed(
+      return withCount(
         leaderName
           ? t('{0} timed out waiting for the leader ({1})', serverList, leaderName)
           : t('{0} timed out waiting for the leader', serverList),
       );
     case 'leader-hung-up':
-      return timed(
+      return withCount(
         leaderName
           ? t('{0} lost the connection to the leader ({1})', serverList, leaderName)
           : t('{0} lost the connection to the leader', serverList),
       );
     case 'paused':
-      return timed(t('{0} detected a JVM or host pause of {1}', serverList, span));
+      return withCount(t('{0} detected a JVM or host pause of {1}', serverList, durationText));
     case 'disk-full':
-      return timed(t('{0} ran out of disk space', serverList));
+      return withCount(t('{0} ran out of disk space', serverList));
     case 'disk-failed':
-      return timed(t('{0} had a disk error', serverList));
+      return withCount(t('{0} had a disk error', serverList));
     case 'disk-slow':
-      return timed(t('fsync on {0} took {1}', serverList, span));
+      return withCount(t('fsync on {0} took {1}', serverList, durationText));
     case 'out-of-memory':
-      return timed(t('{0} ran out of memory', serverList));
+      return withCount(t('{0} ran out of memory', serverList));
     case 'too-many-clients':
-      return timed(t('{0} refused clients (too many connections)', serverList));
+      return withCount(t('{0} refused clients (too many connections)', serverList));
     case 'sessions-expired': {
       const count = troubles.reduce((sum, trouble) => sum + trouble.count, 0);
       return count === 1
@@ -65,21 +65,21 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
         : t('{0} expired {1} sessions', serverList, count);
     }
     case 'zxids-used-up':
-      return timed(t('{0} stepped down as leader (zxid rollover)', serverList));
+      return withCount(t('{0} stepped down as leader (zxid rollover)', serverList));
     case 'failed':
-      return timed(t('{0} reported a severe error', serverList));
+      return withCount(t('{0} reported a severe error', serverList));
   }
 }
 
 function learnersOf(troubles: readonly TroubleMessage[], { servers }: Cluster): string {
   const ids = new Set(troubles.map(({ learnerId }) => learnerId));
-  const known = servers.filter(({ myid }) => myid !== undefined && ids.has(myid));
-  return known.length > 0
-    ? formatServerList(known)
+  const knownServers = servers.filter(({ myid }) => myid !== undefined && ids.has(myid));
+  return knownServers.length > 0
+    ? formatServerList(knownServers)
     : ids.size === 1
       ? t('a follower or observer')
       : t('its followers or observers');
 }
 
-const rangeOf = (min: number, most: number): string =>
-  min === most ? formatSpan(min) : t('{0} to {1}', formatSpan(min), formatSpan(most));
+const rangeOf = (min: number, max: number): string =>
+  min === max ? formatSpan(min) : t('{0} to {1}', formatSpan(min), formatSpan(max));

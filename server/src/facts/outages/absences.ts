@@ -12,7 +12,7 @@ import { peerReportOf, outagesOf, withoutTheEnd } from './outages.ts';
 
 const clusters = new WeakMap<Ensemble, Cluster>();
 
-/** Returns the cluster, including what peers show about each server. Undefined while logs are being read. */
+/** Returns the cluster, including the roles inferred from peers. Undefined while logs are being read. */
 async function clusterOf(
   snapshot: Snapshot,
   ensemble: Ensemble,
@@ -63,7 +63,7 @@ export async function withInferredRoles(
   const periods = server.periods.map((period): RolePeriod => {
     const { reporter, how } = server.peerReports?.get(period) ?? {};
     if (!reporter) return period;
-    // A server that fell silent may never have looked for a leader.
+    // A server that stopped responding may never have looked for a leader.
     const role = how === 'silence' ? 'down' : period.role;
     return { ...period, role, note: t('out of the quorum, as the log of {0} shows', serverName(reporter)) };
   });

@@ -5,7 +5,10 @@ import { messagesOf } from '../messages/messages.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
 import { isInOwnLog, type ServerOutage } from './outages.ts';
 
-/** The longest time for which a server looked for a leader during an outage. It keeps looking in read-only mode. */
+/**
+ * The longest time for which a server looked for a leader during an outage. Time in read-only mode counts,
+ * because the election continues.
+ */
 export function longestElection({ server, from, to }: ServerOutage): Interval | undefined {
   let longest: Interval | undefined;
   for (const period of periodsBegunIn(server, 'looking', { from, to })) {
@@ -20,16 +23,23 @@ export function longestElection({ server, from, to }: ServerOutage): Interval | 
 /** A server logs the loss of its role within this time of starting an election, in ms. */
 const LOGGING_MS = 1_000;
 
-/** Restores the start of an outage whose first lines were lost, as in a rotation, from the logged length of the election that ended it. */
+/**
+ * Restores the start of an outage whose first lines are missing, for example after a rotation. It uses the
+ * logged duration of the election that ended the outage.
+ */
 export async function withUnloggedElection(outage: ServerOutage): Promise<ServerOutage> {
   const { server, lostRole, nextRole, from } = outage;
   if (!isInOwnLog(outage) || nextRole.role === 'down' || nextRole.role === 'starting') return outage;
   const [result] = await messagesOf(server, ['election-won', 'election-decided'], outage);
   const tookMs = result?.fields['durationMs'];
   if (!result || typeof tookMs !== 'number') return outage;
-  const began = shift(result.at, -tookMs);
-  if (began > from - LOGGING_MS || began < (lostRole.servingFrom ?? lostRole.from)) return outage;
-  return { ...outage, from: began, nextRole: { ...nextRole, role: 'looking', from: began, to: result.at } };
+  const beganAt = shift(result.at, -tookMs);
+  if (beganAt > from - LOGGING_MS || beganAt < (lostRole.servingFrom ?? lostRole.from)) return outage;
+  return {
+    ...outage,
+    from: beganAt,
+    nextRole: { ...nextRole, role: 'looking', from: beganAt, to: result.at },
+  };
 }
 
 /** The first warning of an election: it usually names the address that was not reached. */

@@ -20,7 +20,7 @@ export const failedStarts = ({ server, from, to }: ServerOutage): TroubleMessage
     (start) => troublesBetween(server, start).find(({ category }) => FAILURES.has(category)) ?? [],
   );
 
-/** Whether a server is still out, and its last start failed. */
+/** Whether a server is still unavailable, and its last start failed. */
 export function failsToStartNow(outage: ServerOutage): boolean {
   const last = periodsBegunIn(outage.server, 'starting', outage).at(-1);
   return (
@@ -42,7 +42,10 @@ export function failedJoins({ server, from, to }: ServerOutage): TroubleMessage[
   return failures.length < MIN_TRIES ? [] : failures;
 }
 
-/** Whether a server followed briefly without becoming available. Some versions never log availability, but then follow for long. */
+/**
+ * Whether a server followed briefly without becoming available. Some versions never log availability, so a
+ * long period counts as a success.
+ */
 export const isFailedFollowAttempt = (period: RolePeriod, { timeoutMs }: Server): boolean =>
   period.role === 'following' && !isServing(period) && period.to - period.from <= 3 * timeoutMs;
 
@@ -58,11 +61,11 @@ export function failureMeanwhile({ server, nextRole, from, to }: ServerOutage): 
   return troublesBetween(server, ending).find(({ category }) => FAILURES.has(category));
 }
 
-/** The last failure that kept a server from coming back. */
+/** The last failure that kept a server from recovering. */
 export const lastFailure = (outage: ServerOutage): TroubleMessage | undefined =>
   failedStarts(outage).at(-1) ?? failedJoins(outage).at(-1);
 
-/** Says why a server did not come back; undefined where nothing failed. */
+/** Says why a server did not recover. Undefined if no start or join failed. */
 export function failedStartText(outage: ServerOutage): string | undefined {
   const text = lastFailure(outage)?.text;
   if (text === undefined) return undefined;

@@ -10,17 +10,19 @@ export const NEAR_MS = 2_000;
 /** The time in which an error can be the cause of an outage. */
 export function onsetOf(outage: ServerOutage): Interval {
   const { server, lostRole, nextRole, from, to } = outage;
-  const isOwn = isInOwnLog(outage);
+  const isLogged = isInOwnLog(outage);
   // An error after which the server became available again is not the cause.
   const availableFrom =
     lostRole.role === 'unknown' || lostRole.beganBefore ? -Infinity : (lostRole.servingFrom ?? lostRole.from);
-  // Nor is the error of a second process.
+  // Neither is the error of a second process that was started by mistake.
   const ownFrom = lostRole.hasSecondStart && nextRole.startsAtLastRecord ? from : availableFrom;
   return {
-    from: instant(Math.max(ownFrom, from - NEAR_MS - (isOwn ? server.timeoutMs : 0))),
+    from: instant(Math.max(ownFrom, from - NEAR_MS - (isLogged ? server.timeoutMs : 0))),
     // An error of the next process is not the cause.
     to: instant(
-      isOwn ? Math.min(to, from + 1_000, nextRole.role === 'down' ? nextRole.to : Infinity) : from + NEAR_MS,
+      isLogged
+        ? Math.min(to, from + 1_000, nextRole.role === 'down' ? nextRole.to : Infinity)
+        : from + NEAR_MS,
     ),
   };
 }
@@ -34,7 +36,10 @@ export const troublesAtStart = (
     ? []
     : troublesBetween(outage.server, onsetOf(outage)).filter(({ category }) => kinds.includes(category));
 
-/** Whether the outage began with silence on an open connection, so that more than one port was cut. */
+/**
+ * Whether the outage began with silence on an open connection, which shows that more than one port was
+ * blocked.
+ */
 export function beganWithSilence({ server, from, to, lostRole }: ServerOutage): boolean {
   const isRestart = periodsBegunIn(server, 'starting', { from, to }).length > 0;
   const span = { from: shift(from, -server.timeoutMs), to: shift(from, server.timeoutMs) };

@@ -39,15 +39,18 @@ export const errorsAtOnset = cached(async (outage: ServerOutage) =>
   outage.stall ? [] : errorsIn(outage.server, onsetOf(outage)),
 );
 
-/** The errors that a server logged while it was out, and the snapshots that it could not read before a failed start. */
+/**
+ * The errors that a server logged during its outage, and the snapshots that it could not read before a failed
+ * start.
+ */
 export const errorsDuring = cached(async (outage: ServerOutage): Promise<FatalError[]> => {
   const errors = await errorsIn(outage.server, outage);
   const last = errors.findLast(({ reason }) => NO_SNAPSHOT.test(reason));
   if (!last) return errors;
   const start = outage.server.periods.findLast(({ role, from }) => role === 'starting' && from <= last.at);
   const span = { from: start?.from ?? shift(last.at, -LOADING_MS), to: last.at };
-  const skipped = await messagesOf(outage.server, ['snapshot-invalid'], span);
-  return [...skipped.map(withReason), ...errors].sort((a, b) => a.at - b.at);
+  const invalidSnapshots = await messagesOf(outage.server, ['snapshot-invalid'], span);
+  return [...invalidSnapshots.map(withReason), ...errors].sort((a, b) => a.at - b.at);
 });
 
 export const NO_SNAPSHOT = /No snapshot found, but|Not able to find valid snapshots/;
@@ -56,18 +59,23 @@ const LOADING_MS = 60_000;
 /** The records about one failure follow each other within this time, in ms. */
 const SAME_FAILURE_MS = 2_000;
 
-/** Whether a server got past an error and is out for another reason: a later start failed differently, or ran for long. */
+/**
+ * Whether an error no longer explains an outage, because a later start failed differently or ran for a long
+ * time.
+ */
 export function isOvercome(error: FatalError, errors: readonly FatalError[], outage: ServerOutage): boolean {
   const { server, isOpen } = outage;
   const after = (error.kind === 'snapshot-invalid' ? Infinity : error.at) + SAME_FAILURE_MS;
   const start = server.periods.find(({ role, from }) => role === 'starting' && from > error.at);
-  const ranOn = server.periods.some(
+  const keptRunning = server.periods.some(
     (period) =>
       period.role === 'looking' &&
       period.from >= (start?.from ?? Infinity) &&
       period.to - period.from >= server.timeoutMs,
   );
-  return (isOpen === true && ranOn) || errors.some(({ kind, at }) => kind === 'start-failed' && at > after);
+  return (
+    (isOpen === true && keptRunning) || errors.some(({ kind, at }) => kind === 'start-failed' && at > after)
+  );
 }
 
 /** Whether the logs show that a server was available before an error. */

@@ -1,7 +1,10 @@
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Server } from '../cluster.ts';
 
-/** What an unavailable server is doing. `outside` is a process that has no place in the quorum, and is not known to have ended. */
+/**
+ * The state of an unavailable server. `outside` means that its process is not in the quorum, but is not known
+ * to have ended.
+ */
 export type OutageState = 'down' | 'outside' | 'read-only' | 'standalone';
 
 /** The state of a server in one period of an outage. */

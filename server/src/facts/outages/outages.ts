@@ -17,14 +17,14 @@ import { isQuorum } from '../quorum.ts';
 /** A period in which a server was not available. */
 export interface ServerOutage extends Interval {
   readonly server: Server;
-  /** The role it lost. */
+  /** The last period before the outage. */
   readonly lostRole: RolePeriod;
-  /** The state that followed: `looking`, `down`. */
+  /** The first period of the outage, such as `looking` or `down`. */
   readonly nextRole: RolePeriod;
   /** True if the logs end before it is available again. */
   readonly isOpen?: true;
   /**
-   * True if this is the state of an outage when an earlier run of the process ended. The collected zoo.cfg
+   * True if this is only the part of an outage up to the end of an earlier process run. The collected zoo.cfg
    * may be newer than that run.
    */
   readonly isEarlierRun?: true;
@@ -57,32 +57,32 @@ export const isInOwnLog = (outage: ServerOutage): boolean =>
 export function outagesOf(server: Server): ServerOutage[] {
   const outages: ServerOutage[] = [];
   let lostRole: RolePeriod | undefined;
-  let started: { readonly from: Instant; readonly by: RolePeriod } | undefined;
+  let start: { readonly from: Instant; readonly period: RolePeriod } | undefined;
   for (const [index, period] of server.periods.entries()) {
     if (!isServing(period)) {
       // Nothing is known about a range that was not read.
       if (period.role === 'unknown')
-        [lostRole, started] = [
+        [lostRole, start] = [
           ranUntilDown(period, server.periods[index + 1], server) ? period : undefined,
           undefined,
         ];
-      else if (lostRole && !started) started = { from: period.from, by: period };
+      else if (lostRole && !start) start = { from: period.from, period };
       continue;
     }
     const serves = period.servingFrom ?? period.from;
-    if (lostRole && (started || serves > period.from))
+    if (lostRole && (start || serves > period.from))
       outages.push({
         server,
-        from: started?.from ?? period.from,
+        from: start?.from ?? period.from,
         to: serves,
         lostRole,
-        nextRole: started?.by ?? period,
+        nextRole: start?.period ?? period,
       });
-    [lostRole, started] = [period, undefined];
+    [lostRole, start] = [period, undefined];
   }
   const last = server.periods.at(-1);
-  if (lostRole && started && last)
-    outages.push({ server, from: started.from, to: last.to, lostRole, nextRole: started.by, isOpen: true });
+  if (lostRole && start && last)
+    outages.push({ server, from: start.from, to: last.to, lostRole, nextRole: start.period, isOpen: true });
   return outages;
 }
 
@@ -106,7 +106,7 @@ export function withoutTheEnd(outages: readonly ServerOutage[], cluster: Cluster
       failuresIn(outage.server, { from: shift(outage.from, -COLLECTING_MS), to: outage.to }).length > 0 ||
       othersContinue(outage, cluster) ||
       hasTimedOut(outage, cluster) ||
-      isInWindow(outage, cluster),
+      isExcerptAroundLoss(outage, cluster),
   );
 }
 
@@ -120,15 +120,18 @@ export const failuresIn = (server: Server, span: Interval): TroubleMessage[] =>
     /^(?:failed|disk-failed|disk-full|out-of-memory)$/.test(category),
   );
 
-/** Whether the only log is a window around the loss of the leader, with no sign of a shutdown. */
-const isInWindow = ({ server, lostRole }: ServerOutage, cluster: Cluster): boolean =>
+/** Whether the only log is an excerpt around the loss of the leader, with no sign of a shutdown. */
+const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluster): boolean =>
   cluster.servers.length === 1 &&
   cluster.servers[0] === server &&
   lostRole.role !== 'leading' &&
   mayBeCut(cluster) &&
   server.periods.at(-1)?.role !== 'down';
 
-/** Marks the end of an outage as unknown if logs that may be cut end within one timeout of the line that shows the dropout. */
+/**
+ * Marks the end of an outage as unknown if the logs may have been cut off too soon to show it: within one
+ * timeout of the line that shows the dropout.
+ */
 export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, cluster: Cluster): Outage {
   const { server, nextRole, isOpen } = outage;
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
@@ -151,7 +154,10 @@ function mayStillBeJoining(outage: ServerOutage, { servers, span }: Cluster): bo
   );
 }
 
-/** Whether another log continues for a while or, since quiet servers log nothing more, a majority was still available. */
+/**
+ * Whether the ensemble kept running after an outage began. Either another log continues for a while, or a
+ * majority was still available (quiet servers log nothing more).
+ */
 function othersContinue({ server, from }: ServerOutage, cluster: Cluster): boolean {
   const { servers, serversWithoutLogs } = cluster;
   const others = servers.filter((other) => other !== server);
@@ -165,7 +171,10 @@ function othersContinue({ server, from }: ServerOutage, cluster: Cluster): boole
   return isQuorum(serving, from, cluster);
 }
 
-/** Whether any server timed out waiting for another around an outage. None does while all are stopped. */
+/**
+ * Whether any server timed out waiting for another around an outage. That does not happen in a shutdown of
+ * all servers.
+ */
 function hasTimedOut({ server: { timeoutMs, pingMs }, from }: ServerOutage, { servers }: Cluster): boolean {
   const span = { from: shift(from, -4 * pingMs), to: shift(from, timeoutMs + pingMs) };
   return servers.some((server) =>
@@ -173,5 +182,5 @@ function hasTimedOut({ server: { timeoutMs, pingMs }, from }: ServerOutage, { se
   );
 }
 
-/** Logs that are collected one after the other end at different moments. */
+/** How much the ends of logs differ if they are collected one after the other, in ms. */
 const COLLECTING_MS = 5_000;

@@ -8,7 +8,7 @@ import { lastPeriod, nextPeriod, periodsBegunIn } from '../roles/periods.ts';
 import { failedStarts, failsToStartNow } from './failedStarts.ts';
 import type { ServerOutage } from './outages.ts';
 
-/** Earlier runs of one outage that are analysed: the latest. */
+/** How many of the latest earlier runs in one outage are analysed. */
 const MAX_RUNS = 10;
 
 /**
@@ -41,19 +41,27 @@ export function earlierRuns(outage: ServerOutage): ServerOutage[] {
 /** A process that runs for this many timeouts has had every chance to meet a fault again. */
 const MIN_TIMEOUTS = 3;
 
-/** Whether a server is still out, and its last run was long enough to show which faults it still has. */
+/**
+ * Whether a server is still unavailable, and its last run was long enough to show which faults it still has.
+ */
 export function hasLongLastRun({ server, from, to, isOpen }: ServerOutage): boolean {
   const start = lastPeriod(server, 'starting', to)?.from ?? from;
   return isOpen === true && to - start > MIN_TIMEOUTS * server.timeoutMs;
 }
 
-/** The start of the process that runs when the logs end, if its server is still out and that start has not failed. */
+/**
+ * The start of the process that runs when the logs end, if its server is still unavailable and that start has
+ * not failed.
+ */
 export const pendingStart = (outage: ServerOutage): RolePeriod | undefined =>
   outage.isOpen && outage.server.periods.at(-1)?.role !== 'down' && !failsToStartNow(outage)
     ? periodsBegunIn(outage.server, 'starting', outage).at(-1)
     : undefined;
 
-/** Whether the last run of a server that is still out got further than an earlier one, which failed to start or ran standalone. */
+/**
+ * Whether the last run of a server that is still unavailable got further than an earlier one, which failed to
+ * start or ran standalone.
+ */
 export function gotFurther(outage: ServerOutage, earlier: ServerOutage): boolean {
   const { server, to } = outage;
   const [start, startedAt] = [pendingStart(outage), lastPeriod(server, 'starting', earlier.to)];

@@ -11,11 +11,14 @@ import { leadershipsOf } from '../roles/leaders.ts';
 import { NEAR_MS } from './failures.ts';
 import type { ServerOutage } from './outages.ts';
 
-/** Stalls of one standalone server that are listed: the latest. */
+/** How many of a standalone server's latest stalls are listed. */
 const MAX_STALLS = 500;
 
-/** Finds the outages in which a server lost no role, beyond the `known` ones. */
-export async function findStalls(cluster: Cluster, known: readonly ServerOutage[]): Promise<ServerOutage[]> {
+/** Finds the outages in which a server stalled but kept its role. Skips those among `knownOutages`. */
+export async function findStalls(
+  cluster: Cluster,
+  knownOutages: readonly ServerOutage[],
+): Promise<ServerOutage[]> {
   const stalls: ServerOutage[] = [];
   for (const server of cluster.servers)
     stalls.push(
@@ -23,31 +26,37 @@ export async function findStalls(cluster: Cluster, known: readonly ServerOutage[
         t('Only the last {0} stalls of {1} are listed.', MAX_STALLS, serverName(server)),
       ),
     );
-  stalls.push(...(await leadersFrozenToo(cluster, known)));
+  stalls.push(...(await leadersFrozenToo(cluster, knownOutages)));
   const hasServerLogs = cluster.servers.length + cluster.excerptServers.length > 0;
   for (const pause of await pausesOfGcOnlyServers(cluster)) {
     const { server, from, to } = pause;
     // If there are server logs too, the GC log of an unknown host may belong to any program.
     if (to - from < server.timeoutMs || (hasServerLogs && server.myid === undefined)) continue;
-    if ([...known, ...stalls].some((outage) => explainsOutage(pause, outage))) continue;
+    if ([...knownOutages, ...stalls].some((outage) => explainsOutage(pause, outage))) continue;
     const period = { from, to, role: 'unknown' } as const;
     stalls.push({ server, from, to, lostRole: period, nextRole: period, stall: { pause } });
   }
   return stalls;
 }
 
-/** A leader that froze together with followers can keep its role: they are back before it counts them. */
-async function leadersFrozenToo(cluster: Cluster, known: readonly ServerOutage[]): Promise<ServerOutage[]> {
+/**
+ * Finds leaders that froze together with their followers. Such a leader keeps its role if they are back
+ * before its next quorum check.
+ */
+async function leadersFrozenToo(
+  cluster: Cluster,
+  knownOutages: readonly ServerOutage[],
+): Promise<ServerOutage[]> {
   const stalls: ServerOutage[] = [];
-  for (const { server: follower, from: at, lostRole } of known) {
+  for (const { server: follower, from: at, lostRole } of knownOutages) {
     const leader = leadershipAt(cluster, at - follower.timeoutMs);
-    // One that steps down has an outage of its own.
+    // A leader that steps down has an outage of its own.
     if (lostRole.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;
     const { server } = leader;
-    const before = { from: shift(at, -server.timeoutMs), to: shift(at, -server.pingMs) };
+    const timeoutSpan = { from: shift(at, -server.timeoutMs), to: shift(at, -server.pingMs) };
     if (
-      stalls.some(({ from, to }) => from <= at && before.to <= to) ||
-      (await hasRecordIn(server.logs, before))
+      stalls.some(({ from, to }) => from <= at && timeoutSpan.to <= to) ||
+      (await hasRecordIn(server.logs, timeoutSpan))
     )
       continue;
     const pause = await pauseUntil(at, server, cluster);

@@ -16,22 +16,25 @@ export const findCausingPause = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<ServerPause | undefined> => {
     if (outage.stall) return outage.stall.pause && withMonitorCause(outage.stall.pause);
     const end = await processEndOf(outage, cluster);
-    const logged = !isInOwnLog(outage)
+    const loggedPause = !isInOwnLog(outage)
       ? await pauseWithoutOwnLog(outage, cluster)
       : end
         ? end.pause
         : await pauseUntil(outage.from, outage.server, cluster);
-    if (logged?.at) return withMonitorCause(logged);
-    if (end || findCausingSlowFsync(outage, cluster)) return logged;
+    if (loggedPause?.at) return withMonitorCause(loggedPause);
+    if (end || findCausingSlowFsync(outage, cluster)) return loggedPause;
     // Packets prove what the silence of a log only suggests.
-    const captured = (await capturedSilences(outage, cluster))
+    const capturedPause = (await capturedSilences(outage, cluster))
       .map((silence) => capturedFreeze(silence, cluster))
       .find((freeze) => freeze?.server === outage.server);
-    return captured ?? logged;
+    return capturedPause ?? loggedPause;
   },
 );
 
-/** Silence alone proves nothing in an excerpt, so this needs a line that reports the pause, or a late reaction to a timeout. */
+/**
+ * Finds the pause behind an outage that no complete log shows. Silence proves nothing in an excerpt, so this
+ * needs a line that reports the pause, or a late reaction to a timeout.
+ */
 async function pauseWithoutOwnLog(outage: ServerOutage, cluster: Cluster): Promise<ServerPause | undefined> {
   const { server, from, dropout } = outage;
   if (!dropout && !server.hasOnlyExcerpts)
@@ -39,6 +42,6 @@ async function pauseWithoutOwnLog(outage: ServerOutage, cluster: Cluster): Promi
   const span = { from: shift(from, -NEAR_MS), to: shift(from, NEAR_MS) };
   const pauses = [...(await gcPausesOf(server, span)), ...reportedPauses(server, span)];
   // A shorter pause causes no timeout.
-  const reported = pauses.find((pause) => pause.to - pause.from >= server.timeoutMs - 2 * server.pingMs);
-  return reported ?? freezeByLateNotice(outage, cluster);
+  const reportedPause = pauses.find((pause) => pause.to - pause.from >= server.timeoutMs - 2 * server.pingMs);
+  return reportedPause ?? freezeByLateNotice(outage, cluster);
 }

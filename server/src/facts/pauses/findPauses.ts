@@ -15,7 +15,7 @@ export interface LoggedPause {
   readonly title: string;
   /** Set if only this thread stopped, in an allocation stall of ZGC. */
   readonly thread?: string;
-  /** 0-based. */
+  /** The 0-based line that reports it. */
   readonly line: number;
   readonly byteOffset: number;
 }
@@ -34,9 +34,9 @@ export interface FoundPauses {
 export const MIN_PAUSE_MS = 50;
 /** Shorter pauses are routine, in ms. */
 export const MIN_LONG_PAUSE_MS = 500;
-/** Blocks read for one answer: 16 MiB. */
+/** The maximum number of blocks that one query reads: 16 MiB. */
 const MAX_BLOCKS = 256;
-/** Blocks cached for each log. */
+/** The maximum number of cached blocks for each log. */
 const MAX_CACHED = 4096;
 /** How much the times of two lines about the same pause may differ: its own line and the safepoint's. In ms. */
 const TOLERANCE_MS = 5;
@@ -62,14 +62,18 @@ export async function findPauses(
 ): Promise<FoundPauses> {
   const blocks = blocksAround(timeIndex, from, to);
   const middle = (from + to) / 2;
-  const near = blocks.length <= MAX_BLOCKS ? blocks : nearest(blocks, timeIndex, middle);
-  const read: BlockPauses[] = [];
-  for (const index of near)
-    read.push(
+  const chosenBlocks = blocks.length <= MAX_BLOCKS ? blocks : nearest(blocks, timeIndex, middle);
+  const results: BlockPauses[] = [];
+  for (const index of chosenBlocks)
+    results.push(
       pausesByBlock(timeIndex).get(index) ?? decodePauses(await blockAt(log, index), timeIndex, index),
     );
-  const seen = read.reduce((sum, block) => sum + block.seen, 0);
-  return { pauses: pausesBetween(read, from, to), seen, isComplete: near.length === blocks.length };
+  const seen = results.reduce((sum, block) => sum + block.seen, 0);
+  return {
+    pauses: pausesBetween(results, from, to),
+    seen,
+    isComplete: chosenBlocks.length === blocks.length,
+  };
 }
 
 /** A duration of 0.4 s or more in seconds, ms or ns. A number after `[` is an uptime. */
@@ -88,20 +92,22 @@ export async function findLongPauses(
 ): Promise<{ readonly pauses: readonly LoggedPause[]; readonly unreadUntil?: number | undefined }> {
   const skipped = blocksWithoutLongPause(timeIndex);
   const yielder = new Yielder();
-  const read: BlockPauses[] = [];
+  const results: BlockPauses[] = [];
   let unreadUntil: number | undefined;
   for (const index of blocksAround(timeIndex, from, to).reverse()) {
     if (skipped[index]) continue;
     await yielder.yieldIfDue();
     const block = pausesByBlock(timeIndex).get(index) ?? (await decodeIfLong(log, timeIndex, index));
     if (!block?.isCandidate) skipped[index] = 1;
-    else if (read.length < maxBlocks) read.push(block);
+    else if (results.length < maxBlocks) results.push(block);
     else {
       unreadUntil = timeIndex.max[index];
       break;
     }
   }
-  const pauses = pausesBetween(read, from, to).filter(({ start, end }) => end - start >= MIN_LONG_PAUSE_MS);
+  const pauses = pausesBetween(results, from, to).filter(
+    ({ start, end }) => end - start >= MIN_LONG_PAUSE_MS,
+  );
   return { pauses, unreadUntil };
 }
 
@@ -167,9 +173,9 @@ function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): 
       title:
         thread === undefined
           ? title === undefined
-            ? quoted(message)
-            : shortened(title)
-          : `Allocation Stall (${quoted(thread)})`,
+            ? quote(message)
+            : shorten(title)
+          : `Allocation Stall (${quote(thread)})`,
       ...(thread !== undefined && { thread }),
       line,
       byteOffset,
@@ -183,10 +189,10 @@ function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): 
 }
 
 /** Shortens a title: a cause may be as long as a line. */
-const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}…` : text);
+const shorten = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}…` : text);
 
 /** Marks log text inside a title. */
-const quoted = (text: string): string => `“${shortened(text).replaceAll(/[“”]/g, '"')}”`;
+const quote = (text: string): string => `“${shorten(text).replaceAll(/[“”]/g, '"')}”`;
 
 const STALL = /^Allocation Stall \((.{1,200})\) [\d.,]+ms$/;
 

@@ -11,7 +11,7 @@ import { ALL_TIME, messagesOf } from '../messages/messages.ts';
 import { NEAR_MS } from '../outages/failures.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 
-/** Full GCs in a row that left the heap full. The place is that of the last one. */
+/** Full GCs in a row that left the heap full. The location is that of the last one. */
 export interface FullHeap extends Interval, LineLocation {
   readonly count: number;
   /** True if the run began before the part of the log that was read. */
@@ -26,10 +26,10 @@ const FULL_SHARE = 0.9;
 const STUCK_SHARE = 0.8;
 const MIN_COUNT = 3;
 const FULL_GC = ['Full GC', 'Pause Full'];
-/** Blocks that are read, from the end. */
+/** How many blocks are read, counted from the end. */
 const MAX_BLOCKS = 4;
 
-/** Finds whether the heap was full as an outage began. */
+/** Finds the full GCs that show a full heap at the start of an outage. */
 export const findFullHeap = cached(async (outage: ServerOutage): Promise<FullHeap | undefined> => {
   const { server, nextRole, from, to } = outage;
   const until = nextRole.role === 'down' ? nextRole.to : Math.min(to, from + NEAR_MS);
@@ -39,11 +39,11 @@ export const findFullHeap = cached(async (outage: ServerOutage): Promise<FullHea
 
 /** Finds the GC logs of a server that end with a full heap, or show one at a moment. */
 export async function fullHeapsOf({ gcLogs }: Server, until?: Instant): Promise<FullHeap[]> {
-  const dated = gcLogs.filter(
+  const datedGcLogs = gcLogs.filter(
     ({ log }) => log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc',
   );
-  // A log that cannot be read is named in the answer.
-  const heaps = await Promise.all(dated.map((log) => fullHeapIn(log, until).catch(() => undefined)));
+  // An unreadable log is reported elsewhere.
+  const heaps = await Promise.all(datedGcLogs.map((log) => fullHeapIn(log, until).catch(() => undefined)));
   return heaps.filter((heap) => heap !== undefined);
 }
 

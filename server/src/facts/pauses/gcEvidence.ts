@@ -15,7 +15,7 @@ export async function hasGcLogAt(at: Instant, { gcLogs, periods }: Server): Prom
   const started = periods.findLast(({ role, from }) => role === 'starting' && from <= at)?.from ?? -Infinity;
   for (const { log, clock } of gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
-    // A log that cannot be read is named in the answer.
+    // An unreadable log is reported elsewhere.
     const range = (await log.timeIndex().catch(() => undefined))?.range;
     if (range && clock.toInstant(range.min) <= at && clock.toInstant(range.max) >= started - BOOT_MS)
       return true;

@@ -15,43 +15,43 @@ export interface GcNode {
 
 /**
  * Groups GC logs by server, sorted by name. Logs of an unknown server come last, each in its own group.
- * `servers` maps logs to servers, so that two folders of one server become one node with the first of their
+ * `servers` maps logs to servers, so that two folders of one server form one group under the first of their
  * names.
  */
 export const gcNodes = cachedByArguments(
-  (dated: readonly DatedLog[], servers: ServerOfLog = new Map()): readonly GcNode[] => {
-    const byName = serversByName(dated, servers);
-    const byServer = new Map<string, { names: string[]; own: DatedLog[] }>();
-    const alone: GcNode[] = [];
-    for (const entry of dated) {
+  (datedLogs: readonly DatedLog[], servers: ServerOfLog = new Map()): readonly GcNode[] => {
+    const byName = serversByName(datedLogs, servers);
+    const byServer = new Map<string, { names: string[]; hostLogs: DatedLog[] }>();
+    const unassigned: GcNode[] = [];
+    for (const entry of datedLogs) {
       const { node, log } = entry;
       const server = servers.get(log.uri) ?? byName.get(node ?? '') ?? node;
       if (server === undefined) {
-        if (log.dialect.hasPauses) alone.push({ node, logs: [entry], others: [], serverLogs: [] });
+        if (log.dialect.hasPauses) unassigned.push({ node, logs: [entry], others: [], serverLogs: [] });
         continue;
       }
-      const group = byServer.get(server) ?? { names: [], own: [] };
+      const group = byServer.get(server) ?? { names: [], hostLogs: [] };
       if (node !== undefined) group.names.push(node);
-      group.own.push(entry);
+      group.hostLogs.push(entry);
       byServer.set(server, group);
     }
-    const named = [...byServer.values()].flatMap(({ names, own }): GcNode[] => {
+    const assigned = [...byServer.values()].flatMap(({ names, hostLogs }): GcNode[] => {
       const [node] = names.sort(compareNames);
-      const serverLogs = own.filter(({ log }) => log.dialect.catalogue);
-      const found = byProcess(own);
+      const serverLogs = hostLogs.filter(({ log }) => log.dialect.catalogue);
+      const separated = byProcess(hostLogs);
       // A host without a ZooKeeper server is listed with the GC logs that it has.
-      const isOtherHost = found.own.length === 0 && serverLogs.length === 0;
-      const { own: logs, others } = isOtherHost ? { own: found.others, others: [] } : found;
+      const isOtherHost = separated.own.length === 0 && serverLogs.length === 0;
+      const { own: logs, others } = isOtherHost ? { own: separated.others, others: [] } : separated;
       return node === undefined && logs.length === 0 ? [] : [{ node, logs, others, serverLogs }];
     });
-    return [...named.sort((a, b) => compareNames(a.node ?? '', b.node ?? '')), ...alone];
+    return [...assigned.sort((a, b) => compareNames(a.node ?? '', b.node ?? '')), ...unassigned];
   },
 );
 
 /** Finds the server of each name, if all logs of that name with a known server have the same one. */
-function serversByName(dated: readonly DatedLog[], servers: ServerOfLog): ReadonlyMap<string, string> {
+function serversByName(datedLogs: readonly DatedLog[], servers: ServerOfLog): ReadonlyMap<string, string> {
   const byName = new Map<string, Set<string>>();
-  for (const { node, log } of dated) {
+  for (const { node, log } of datedLogs) {
     const server = servers.get(log.uri);
     if (node === undefined || server === undefined) continue;
     byName.set(node, (byName.get(node) ?? new Set()).add(server));
@@ -61,15 +61,15 @@ function serversByName(dated: readonly DatedLog[], servers: ServerOfLog): Readon
 
 /** Compares names by their numbers: `zk-9` before `zk-10`. Intl could do it, but creating its first collator takes as long as a whole request. */
 export function compareNames(a: string, b: string): number {
-  const [ours, theirs] = [partsOf(a), partsOf(b)];
-  for (let at = 0; at < Math.min(ours.length, theirs.length); at++) {
-    const [left, right] = [ours[at] ?? '', theirs[at] ?? ''];
+  const [partsOfA, partsOfB] = [partsOf(a), partsOf(b)];
+  for (let index = 0; index < Math.min(partsOfA.length, partsOfB.length); index++) {
+    const [left, right] = [partsOfA[index] ?? '', partsOfB[index] ?? ''];
     // Every second part is a number.
     const order =
-      at % 2 === 1 ? Number(left) - Number(right) : compare(left.toLowerCase(), right.toLowerCase());
+      index % 2 === 1 ? Number(left) - Number(right) : compare(left.toLowerCase(), right.toLowerCase());
     if (order !== 0) return order;
   }
-  return ours.length - theirs.length || compare(a, b);
+  return partsOfA.length - partsOfB.length || compare(a, b);
 }
 
 const partsOf = (name: string): string[] => name.split(/(\d+)/);

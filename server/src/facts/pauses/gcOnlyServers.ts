@@ -13,7 +13,7 @@ export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<Se
 
 /** Whether such a pause explains why the others did not hear from a server. */
 export const explainsOutage = (pause: ServerPause, outage: ServerOutage): boolean =>
-  isSame(outage.server, pause.server) && isMostly(outage, pause);
+  mayBeSameServer(outage.server, pause.server) && coversMostOf(outage, pause);
 
 function serversWithoutOtherLogs({ ensemble, logs, servers, excerptServers, omissions }: Cluster): Server[] {
   const { timeoutMs = USUAL_TIMING.timeoutMs, pingMs = 0 } = servers[0] ?? excerptServers[0] ?? {};
@@ -21,8 +21,8 @@ function serversWithoutOtherLogs({ ensemble, logs, servers, excerptServers, omis
     if (periods.length > 0) return [];
     const uris = new Set(node.logs.map(({ uri }) => uri));
     const serverLogs = logs.filter(({ log }) => uris.has(log.uri));
-    const isAlone = !serverLogs.some(({ log }) => log.dialect.catalogue);
-    const gcLogs = isAlone ? byProcess(serverLogs).own : [];
+    const hasNoServerLog = !serverLogs.some(({ log }) => log.dialect.catalogue);
+    const gcLogs = hasNoServerLog ? byProcess(serverLogs).own : [];
     if (gcLogs.length === 0) return [];
     const { name, myid } = node;
     return [
@@ -32,9 +32,9 @@ function serversWithoutOtherLogs({ ensemble, logs, servers, excerptServers, omis
 }
 
 /** Whether a GC log may belong to a server. One without an id may belong to any server that has no log. */
-const isSame = (known: Server, { node, myid }: Server): boolean =>
-  known.node === node || (known.logs.length === 0 && (myid === undefined || known.myid === myid));
+const mayBeSameServer = (server: Server, { node, myid }: Server): boolean =>
+  server.node === node || (server.logs.length === 0 && (myid === undefined || server.myid === myid));
 
 /** Whether a pause lasted for most of an outage. */
-const isMostly = (outage: Interval, pause: Interval): boolean =>
+const coversMostOf = (outage: Interval, pause: Interval): boolean =>
   Math.min(outage.to, pause.to) - Math.max(outage.from, pause.from) > (outage.to - outage.from) / 2;

@@ -4,7 +4,7 @@ import type { Fields } from '../../log/record.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { ServerPause } from '../cluster.ts';
 
-/** What a GC log says about one pause. */
+/** The details of one pause in a GC log. */
 export interface GcProfile {
   readonly isFull: boolean;
   /** The heap after the pause. */
@@ -13,14 +13,14 @@ export interface GcProfile {
   readonly cpu?: { readonly user: number; readonly system: number; readonly real: number };
 }
 
-/** The lines of one GC lie within this time around its pause, in ms. */
+/** The lines of one GC are within this time of its pause, in ms. */
 const MARGIN_MS = 1_000;
 
 /** Reads the heap sizes and CPU times of a pause. Unified logging has them on separate lines with the same GC number. */
 export async function gcProfileOf({ server, at, from, to }: ServerPause): Promise<GcProfile | undefined> {
-  const dated = server.gcLogs.find(({ log }) => log.uri === at?.uri);
-  if (!dated || !at) return undefined;
-  const { log, clock } = dated;
+  const gcLog = server.gcLogs.find(({ log }) => log.uri === at?.uri);
+  if (!gcLog || !at) return undefined;
+  const { log, clock } = gcLog;
   const span = { from: clock.toStamp(shift(from, -MARGIN_MS)), to: clock.toStamp(shift(to, MARGIN_MS)) };
   const records = [];
   try {
@@ -32,17 +32,17 @@ export async function gcProfileOf({ server, at, from, to }: ServerPause): Promis
           .filter(({ stamp }) => stamp >= span.from && stamp <= span.to),
       );
   } catch {
-    // A log that cannot be read is named in the answer.
+    // An unreadable log is reported elsewhere.
     return undefined;
   }
   const pauseRecord = records.find(({ line, endLine }) => line <= at.line && at.line <= endLine);
   if (!pauseRecord) return undefined;
-  const timed = records.find(
+  const timesRecord = records.find(
     ({ line, fields }) =>
       line >= pauseRecord.line && 'realS' in fields && fields['gcId'] === pauseRecord.fields['gcId'],
   );
-  const isOwnTime = timed === pauseRecord || pauseRecord.fields['gcId'] !== undefined;
-  return profileOf(pauseRecord.fields, isOwnTime ? timed?.fields : undefined);
+  const isOwnTime = timesRecord === pauseRecord || pauseRecord.fields['gcId'] !== undefined;
+  return profileOf(pauseRecord.fields, isOwnTime ? timesRecord?.fields : undefined);
 }
 
 function profileOf(

@@ -21,7 +21,7 @@ import {
   type PauseQuestion,
 } from './pauseTexts.ts';
 
-/** Servers whose GC logs are read concurrently. */
+/** How many servers' GC logs are read concurrently. */
 const CONCURRENCY = 4;
 /**
  * A pause that ended before the window is mentioned too, since its effects come later. The gap may be this
@@ -30,7 +30,7 @@ const CONCURRENCY = 4;
 const PRECEDING_MS = 5_000;
 const PRECEDING_LENGTHS = 30;
 const MAX_PRECEDING_MS = 60_000;
-/** Bytes of unread logs that are read for a provisional answer. */
+/** How many bytes of unindexed logs a provisional answer may read. */
 const MAX_PROVISIONAL_BYTES = 8 << 20;
 
 /**
@@ -46,16 +46,17 @@ export async function gcVerdicts(
   const groups = gcNodes(logs, servers);
   const budget = { bytes: question.provisional ? MAX_PROVISIONAL_BYTES : Infinity };
   const verdicts = await mapConcurrently(groups, CONCURRENCY, async ({ node, logs, others, serverLogs }) => {
-    const logged = await verdictOf(node, logs, question, budget, control);
-    const pauses = logged.verdict === 'paused' ? [] : await monitorPauses(serverLogs, question, control);
-    const verdict = decidePause(logged, { monitor: { pauses, question } });
+    const gcLogVerdict = await verdictOf(node, logs, question, budget, control);
+    const pauses =
+      gcLogVerdict.verdict === 'paused' ? [] : await monitorPauses(serverLogs, question, control);
+    const verdict = decidePause(gcLogVerdict, { monitor: { pauses, question } });
     if (others.length === 0) return verdict;
     const verdictText = logs.length > 0 ? t('{0} ({1})', verdict.words, namesOf(logs)) : verdict.words;
     const otherProcesses = await otherProcessText(others, question, budget, control);
     return { ...verdict, words: [verdictText, ...otherProcesses].join(t('; ')) };
   });
   return verdicts.filter(
-    ({ verdict }, at) => verdict === 'paused' || !isUnattributedExcerpt(groups[at] as GcNode),
+    ({ verdict }, index) => verdict === 'paused' || !isUnattributedExcerpt(groups[index] as GcNode),
   );
 }
 
@@ -95,20 +96,21 @@ async function verdictOf(
     pauses: [],
   };
   const results: LogPauses[] = [];
-  for (const dated of gcLogs) results.push(await pausesOf(dated, question, budget, control));
-  const reading = results.some(({ state }) => state === 'reading');
+  for (const gcLog of gcLogs) results.push(await pausesOf(gcLog, question, budget, control));
+  const isStillReading = results.some(({ state }) => state === 'reading');
   const coverage = coverageOf(
     results.flatMap((result) => (result.span ? [result.span] : [])),
     question,
   );
   const pauses = distinctPauses(results.flatMap((result) => result.pauses).sort((a, b) => a.from - b.from));
-  const inside = pauses.filter(({ to }) => to >= question.window.from);
-  const provisional = reading ? { provisional: true as const } : {};
-  if (inside.length > 0) {
-    const words = pausedText(inside, question, plusMinus(gcLogs));
-    return { ...base, ...provisional, verdict: 'paused', words, pauses: inside.slice(0, MAX_PAUSES) };
+  const pausesInWindow = pauses.filter(({ to }) => to >= question.window.from);
+  const provisional = isStillReading ? { provisional: true as const } : {};
+  if (pausesInWindow.length > 0) {
+    const words = pausedText(pausesInWindow, question, uncertaintyMs(gcLogs));
+    return { ...base, ...provisional, verdict: 'paused', words, pauses: pausesInWindow.slice(0, MAX_PAUSES) };
   }
-  if (reading) return { ...base, ...provisional, verdict: 'unknown', words: t('GC log still being read') };
+  if (isStillReading)
+    return { ...base, ...provisional, verdict: 'unknown', words: t('GC log still being read') };
   if (gcLogs.every(({ log }) => log.quoted))
     return { ...base, verdict: 'unknown', words: t('the notes quote only some lines of the GC log') };
   return {
@@ -127,7 +129,7 @@ function withoutLog(node: string | undefined): GcVerdict {
 
 /** Drops duplicate pauses from a log that was collected twice. They must be in time order. */
 const distinctPauses = (pauses: readonly Pause[]): Pause[] =>
-  pauses.filter(({ from, to }, at) => pauses[at - 1]?.from !== from || pauses[at - 1]?.to !== to);
+  pauses.filter(({ from, to }, index) => pauses[index - 1]?.from !== from || pauses[index - 1]?.to !== to);
 
 /** Finds the last pause before the window, if it is near enough for its length. */
 function lastBefore(pauses: readonly Pause[], { window }: PauseQuestion): Pause | undefined {
@@ -140,13 +142,13 @@ function lastBefore(pauses: readonly Pause[], { window }: PauseQuestion): Pause 
 function verdictWithoutPause(
   coverage: Coverage,
   results: readonly LogPauses[],
-  before: Pause | undefined,
+  previousPause: Pause | undefined,
   question: PauseQuestion,
   gcLogs: readonly DatedLog[],
 ): Pick<GcVerdict, 'verdict' | 'words'> {
   const problems = results.flatMap(({ problem }) => (problem === undefined ? [] : [problem]));
   if (coverage.covers === 'nothing') {
-    const words = [coverage.words, ...problems].filter((part) => part !== '');
+    const words = [coverage.gapText, ...problems].filter((part) => part !== '');
     return { verdict: 'unknown', words: t('no GC log covers this time: {0}', words.join(t('; '))) };
   }
   if (results.every(({ seen }) => seen === 0))
@@ -156,7 +158,10 @@ function verdictWithoutPause(
     };
   const isComplete = coverage.covers === 'all' && results.every((result) => result.isComplete);
   // Where other logs cover everything, the problem of one does not matter.
-  const words = [noPauseText(question, coverage, before, plusMinus(gcLogs)), ...(isComplete ? [] : problems)];
+  const words = [
+    noPauseText(question, coverage, previousPause, uncertaintyMs(gcLogs)),
+    ...(isComplete ? [] : problems),
+  ];
   return { verdict: isComplete ? 'none' : 'unknown', words: words.join(t('; ')) };
 }
 
@@ -164,10 +169,11 @@ function verdictWithoutPause(
 interface LogPauses {
   readonly state: 'read' | 'reading' | 'closed';
   readonly pauses: readonly Pause[];
+  /** How many pauses of any length were read. */
   readonly seen: number;
   readonly isComplete: boolean;
   readonly span?: LogSpan;
-  /** Why some are missing. */
+  /** Why some pauses may be missing. */
   readonly problem?: string;
 }
 
@@ -207,10 +213,10 @@ async function pausesOf(
     const from = shift(question.window.from as Instant, -MAX_PRECEDING_MS - slack);
     const to = shift(question.window.to as Instant, slack);
     const isFar = span.from > to || span.to < from;
-    const around: FoundPauses = isFar
+    const nearby: FoundPauses = isFar
       ? { pauses: [], seen: 0, isComplete: true }
       : await findPauses(log, timeIndex, { from: clock.toStamp(from), to: clock.toStamp(to) });
-    const pauses = around.pauses.map((pause): Pause => ({
+    const pauses = nearby.pauses.map((pause): Pause => ({
       uri: log.uri,
       line: pause.line,
       byteOffset: pause.byteOffset,
@@ -220,10 +226,10 @@ async function pausesOf(
     }));
     // Quoted lines can show a pause, but not that there was none between them.
     if (log.quoted) return { ...UNREAD, state: 'read', pauses };
-    const problem = around.isComplete
+    const problem = nearby.isComplete
       ? {}
       : { problem: t('{0} was only partly searched, because the window is too wide', name) };
-    return { state: 'read', pauses, seen: around.seen, isComplete: around.isComplete, span, ...problem };
+    return { state: 'read', pauses, seen: nearby.seen, isComplete: nearby.isComplete, span, ...problem };
   } catch (error) {
     control.signal?.throwIfAborted();
     return { ...UNREAD, problem: t('{0} cannot be read: {1}', name, readingProblem(error)) };
@@ -231,5 +237,5 @@ async function pausesOf(
 }
 
 /** By how much the times of these logs may be wrong, in ms. */
-const plusMinus = (gcLogs: readonly DatedLog[]): number =>
+const uncertaintyMs = (gcLogs: readonly DatedLog[]): number =>
   Math.max(...gcLogs.map(({ clock }) => clock.zone.plusMinusMs ?? 0));

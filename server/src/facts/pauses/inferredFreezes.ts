@@ -45,9 +45,12 @@ export function inferFreezes(
   ];
   return candidates.flatMap((silence): ServerPause[] => {
     if (waitsForDisk(server, silence)) return [];
-    const found = inferFromTimeout(server, silence, cluster) ?? inferFromLateLoss(server, silence, cluster);
+    const inference =
+      inferFromTimeout(server, silence, cluster) ?? inferFromLateLoss(server, silence, cluster);
     // A quiet log may have been silent long before its server froze.
-    return found && found.from <= span.to ? [{ server, ...found, to: silence.to, cause: 'process' }] : [];
+    return inference && inference.from <= span.to
+      ? [{ server, ...inference, to: silence.to, cause: 'process' }]
+      : [];
   });
 }
 
@@ -76,7 +79,7 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Log
   return from <= span.to ? [{ from, to: first.from, isUnusual: false, usualMs: 0 }] : [];
 }
 
-/** Another server timed out waiting for this one while its log was silent. */
+/** Infers a freeze from another server that timed out waiting for this one while its log was silent. */
 function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster): Inference | undefined {
   const witness = witnessAfter(silence.from, server, cluster);
   if (!witness || witness.trouble.at > silence.to + SLACK_MS) return inferFromVotes(server, silence, cluster);
@@ -96,7 +99,10 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
   };
 }
 
-/** A server that logged while the other one was already waiting was running. This also rules out a freeze of a resuming leader's learners. */
+/**
+ * Whether a server logged while the other one was already waiting for it, and so was running. This also
+ * clears the learners of a leader that resumes from a freeze.
+ */
 function loggedWhileAwaited(
   { from }: LogSilence,
   { other, trouble }: Witness,
@@ -108,21 +114,27 @@ function loggedWhileAwaited(
   return from > trouble.at - waitedMs + Math.min(2 * other.pingMs + SLACK_MS, waitedMs / 2);
 }
 
-/** A server that is cut off times out as well. A learner that froze finds the leader's pings in its socket instead. */
+/**
+ * Whether the silent server timed out as well, which shows that it was cut off. A learner that froze finds
+ * the leader's pings in its socket instead.
+ */
 function timedOutToo(server: Server, { to }: LogSilence, { other, trouble }: Witness): boolean {
   // On a lossy link, the leader's last packets still arrive after it gave up.
   const maxLaterMs = trouble.category === 'learner-silence' ? 2 * server.timeoutMs : 2 * other.pingMs;
   return to - trouble.at <= maxLaterMs && timedOutAt(server, to);
 }
 
-/** A learner logs nothing while it receives a snapshot, and the leader gives up after initLimit. */
+/**
+ * Whether a learner was syncing. It logs nothing while it receives a snapshot, and the leader gives up after
+ * initLimit.
+ */
 function wasSyncing(server: Server, { from }: LogSilence, { category, at }: TroubleMessage): boolean {
   const period = periodAt(server, shift(from, 1));
   if (category !== 'learner-silence' || !period || period.role === 'leading') return false;
   return !isServing(period) || (period.servingFrom ?? period.from) > at;
 }
 
-/** A leader that froze for longer than the timeout loses all its learners. */
+/** Whether a leader kept any of its learners. One that froze for longer than the timeout loses them all. */
 function keptOtherLearners(
   server: Server,
   { to }: LogSilence,
@@ -134,12 +146,12 @@ function keptOtherLearners(
   return servers.some((other) => {
     const period = other.hasOnlyExcerpts ? undefined : periodAt(other, shift(at, -server.timeoutMs));
     if (period?.role !== 'following' || !isServing(period)) return false;
-    // One that froze as well loses its role only when it resumes.
+    // A follower that froze as well loses its role only when it resumes.
     return period.to > (period === other.periods.at(-1) ? at : to) + server.timeoutMs;
   });
 }
 
-/** A follower lost its leader far later than its timeout allows. */
+/** Infers the freeze of a follower that lost its leader far later than its timeout allows. */
 function inferFromLateLoss(server: Server, silence: LogSilence, cluster: Cluster): Inference | undefined {
   const { periods, timeoutMs, pingMs } = server;
   const rolePeriod = periodAt(server, shift(silence.to, -1)) ?? periods[0];
@@ -169,26 +181,29 @@ function inferFromVotes(
   cluster: Cluster,
 ): Inference | undefined {
   if (to - from < server.timeoutMs || periodAt(server, from)?.role !== 'leading') return undefined;
-  const looking = cluster.serversWithoutLogs.filter(({ periods }) =>
+  const lookingPeers = cluster.serversWithoutLogs.filter(({ periods }) =>
     periods.some((period) => period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS),
   );
-  if (isQuorumWithout(looking, to, cluster)) return undefined;
+  if (isQuorumWithout(lookingPeers, to, cluster)) return undefined;
   const how = t('its log is silent, and the other servers started a leader election');
   // They left after their timeout; a quiet log may have been silent before.
   return isUnusual ? { from, how } : { from: shift(to, -server.timeoutMs), how, isLowerBound: true };
 }
 
-/** Whether a server logged again while its disk was still stalled: a process that resumes in an fsync ends that at once. */
+/**
+ * Whether a server logged again while an fsync was still running. That indicates a slow disk: after a freeze,
+ * the fsync would end at once.
+ */
 const waitsForDisk = (server: Server, { to }: LogSilence): boolean =>
   (slowFsyncBefore(to, server)?.at ?? -Infinity) > to + SLACK_MS;
 
 /** A server that logs within this time that its leader closed the connection was running, in ms. */
-const AT_ONCE_MS = 100;
+const IMMEDIATE_MS = 100;
 
 /** Whether a server noticed at once that it was dropped for a write that it did not acknowledge. */
 export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage): boolean =>
   lacksAck === true &&
-  troublesBetween(server, { from: shift(at, -AT_ONCE_MS), to: shift(at, AT_ONCE_MS) }).some(
+  troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, IMMEDIATE_MS) }).some(
     ({ category }) => category === 'leader-hung-up',
   );
 
@@ -196,7 +211,7 @@ export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage):
 const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
   category === 'learner-silence' &&
   lacksAck !== true &&
-  troublesBetween(server, { from: shift(at, -AT_ONCE_MS), to: shift(at, RESUME_MS) }).some(
+  troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, RESUME_MS) }).some(
     (trouble) => trouble.category === 'leader-hung-up',
   );
 

@@ -14,21 +14,21 @@ interface SilentServer extends LogSilence {
 }
 
 /**
- * Finds servers that froze together, as on a shared host. A frozen server is no witness: the timeouts that it logs on resuming show neither
- * a network fault nor when the others froze. `known` are the pauses that were found for each server alone.
+ * Finds servers that froze together, as on a shared host. The timeouts that they log on resuming show neither
+ * a network fault nor when the others froze. `knownPauses` are those found for each server separately.
  */
 export async function jointFreezes(
-  silent: ReadonlyMap<Server, readonly LogSilence[]>,
-  known: readonly ServerPause[],
+  silencesByServer: ReadonlyMap<Server, readonly LogSilence[]>,
+  knownPauses: readonly ServerPause[],
 ): Promise<ServerPause[]> {
-  const long = [...silent].flatMap(([server, silences]) =>
+  const longSilences = [...silencesByServer].flatMap(([server, silences]) =>
     silences
       .filter((silence) => outlastsTimeout(server, silence.to - silence.from))
       .map((silence) => ({ ...silence, server })),
   );
   const freezes: ServerPause[] = [];
-  for (const leader of long.filter((silence) => roleIn(silence) === 'leading')) {
-    const learners = long.filter(
+  for (const leader of longSilences.filter((silence) => roleIn(silence) === 'leading')) {
+    const learners = longSilences.filter(
       (other) =>
         other.server !== leader.server &&
         roleIn(other) !== undefined &&
@@ -37,7 +37,7 @@ export async function jointFreezes(
         Math.abs(other.to - leader.to) <= Math.min(RESUME_MS, leader.server.timeoutMs / 10),
     );
     const group = [leader, ...learners];
-    const since = learners.length > 0 ? await frozenSince(group, known) : undefined;
+    const since = learners.length > 0 ? await frozenSince(group, knownPauses) : undefined;
     // A running server would have timed out on a frozen peer long before.
     if (since === undefined || !outlastsTimeout(leader.server, leader.to - since)) continue;
     const names = formatServerList(group.map(({ server }) => server));
@@ -63,25 +63,36 @@ function roleIn({ server, to }: SilentServer): string | undefined {
   return period && isServing(period) ? period.role : undefined;
 }
 
-/** Whether a learner was connected to the leader all through their silence. Otherwise it only ends a quiet leader's silence, by joining again. */
+/**
+ * Whether a learner was connected to the leader all through their silence. Otherwise its rejoining merely
+ * ended the silence of a quiet leader.
+ */
 function wasConnected(learner: SilentServer, leader: SilentServer): boolean {
   const since = periodAt(leader.server, shift(leader.to, -1))?.from ?? Infinity;
-  const dropped = troublesBetween(leader.server, { from: learner.from, to: shift(leader.to, -RESUME_MS) });
+  const leaderTroubles = troublesBetween(leader.server, {
+    from: learner.from,
+    to: shift(leader.to, -RESUME_MS),
+  });
   const { myid } = learner.server;
   return (
     since <= learner.from &&
-    !dropped.some(({ category, learnerId = myid }) => category.startsWith('learner-') && learnerId === myid)
+    !leaderTroubles.some(
+      ({ category, learnerId = myid }) => category.startsWith('learner-') && learnerId === myid,
+    )
   );
 }
 
-/** When a group froze; undefined if nothing shows that any of it did. Quiet logs are silent too, and a partition also ends their silence at once. */
+/**
+ * Finds when a group of servers froze. Undefined without proof of a freeze, because quiet logs are silent
+ * too, and a partition also ends their silences at the same moment.
+ */
 async function frozenSince(
   group: readonly SilentServer[],
-  known: readonly ServerPause[],
+  knownPauses: readonly ServerPause[],
 ): Promise<number | undefined> {
   const lastSign = Math.max(...group.map(({ from }) => from));
   const starts = group.flatMap(({ server, to }) =>
-    known
+    knownPauses
       .filter(
         (pause) => pause.server === server && pause.cause !== 'gc' && Math.abs(pause.to - to) <= RESUME_MS,
       )
@@ -93,11 +104,14 @@ async function frozenSince(
   return undefined;
 }
 
-/** Whether the polls of a monitor had queued up. It does not send the same command twice at once. */
+/**
+ * Whether four-letter words from a monitoring tool had queued up. Such a tool does not send the same command
+ * twice at once.
+ */
 async function hasBacklog({ server, to }: SilentServer): Promise<boolean> {
   const polls = await messagesOf(server, ['four-letter-word'], { from: to, to: shift(to, RESUME_MS) });
-  const sent = polls.filter(({ fields }) => 'command' in fields);
-  return [...listsBy(sent, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some(
+  const commands = polls.filter(({ fields }) => 'command' in fields);
+  return [...listsBy(commands, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some(
     ({ length }) => length > 1,
   );
 }

@@ -7,7 +7,7 @@ import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { timingsOf } from '../setup/timings.ts';
 import { silencesIn } from './logSilences.ts';
 
-/** What is allowed for clocks and busy hosts, in ms. */
+/** The tolerance for clock differences and busy hosts, in ms. */
 const SLACK_MS = 1_500;
 /** After a longer silence, the lost connection may be another one, in ms. */
 const MAX_FREEZE_MS = 300_000;
@@ -21,8 +21,8 @@ export async function freezeByLateNotice(
   cluster: Cluster,
 ): Promise<ServerPause | undefined> {
   const server = cluster.excerptServers.find(({ node }) => node === outage.server.node);
-  const timedOut = timeoutOfPeers(outage);
-  if (!server || timedOut === undefined) return undefined;
+  const timedOutAt = timeoutOfPeers(outage);
+  if (!server || timedOutAt === undefined) return undefined;
   const { timeoutMs, pingMs } = server;
   const { tickTime, syncLimit } = timingsOf(
     cluster.ensemble.memberOf(server.logs[0]?.log.uri ?? ''),
@@ -30,16 +30,16 @@ export async function freezeByLateNotice(
   );
   const isTimeoutKnown = tickTime !== undefined && syncLimit !== undefined;
   // The Docker image sets syncLimit to 2.
-  const unheard = shift(timedOut, -(isTimeoutKnown ? timeoutMs : 4 * pingMs));
-  const silence = await warningGapAt(timedOut, server, cluster);
-  if (!silence || silence.from > unheard + pingMs + SLACK_MS) return undefined;
-  const lateMs = silence.to - timedOut;
+  const silentFrom = shift(timedOutAt, -(isTimeoutKnown ? timeoutMs : 4 * pingMs));
+  const silence = await warningGapAt(timedOutAt, server, cluster);
+  if (!silence || silence.from > silentFrom + pingMs + SLACK_MS) return undefined;
+  const lateMs = silence.to - timedOutAt;
   const isLeader = outage.lostRole.role === 'leading';
   // A running leader may also give up on its learners at its next ping, without an error.
   if (lateMs <= SLACK_MS + (isLeader ? pingMs : 0) || lateMs > MAX_FREEZE_MS) return undefined;
-  const resumed = { from: silence.to, to: shift(silence.to, 2 * pingMs + SLACK_MS) };
+  const resumeSpan = { from: silence.to, to: shift(silence.to, 2 * pingMs + SLACK_MS) };
   if (
-    troublesBetween(server, resumed).some(
+    troublesBetween(server, resumeSpan).some(
       ({ category }) => category.endsWith('-silence') || category === 'disk-slow',
     )
   )
@@ -47,13 +47,13 @@ export async function freezeByLateNotice(
   const losses = await messagesOf(
     server,
     isLeader ? ['leader-lost-learner', 'learner-goodbye'] : ['learner-lost-leader'],
-    resumed,
+    resumeSpan,
   );
   const [loss] = losses;
-  if (!loss || (await wasJoiningAt(isLeader ? timedOut : loss.at, cluster))) return undefined;
+  if (!loss || (await wasJoiningAt(isLeader ? timedOutAt : loss.at, cluster))) return undefined;
   return {
     server: outage.server,
-    from: instant(Math.max(silence.from, unheard)),
+    from: instant(Math.max(silence.from, silentFrom)),
     to: silence.to,
     cause: 'process',
     how: t('another server timed out waiting for it, and it noticed the closed connection only later'),
@@ -64,9 +64,8 @@ export async function freezeByLateNotice(
 /** When the other end first timed out waiting for the server of an outage. */
 function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
   const { server, lostRole, nextRole, dropout } = outage;
-  const noticed = peerReportOf(outage);
-  if (noticed)
-    return noticed.how === 'silence' ? shift(nextRole.from, noticed.reporter.timeoutMs) : undefined;
+  const report = peerReportOf(outage);
+  if (report) return report.how === 'silence' ? shift(nextRole.from, report.reporter.timeoutMs) : undefined;
   const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) =>
     lostRole.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
   );
@@ -75,10 +74,10 @@ function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
 
 /** The time between two records around a moment, in a log that has all warnings of its server and nothing else. */
 async function warningGapAt(at: Instant, { logs }: Server, cluster: Cluster): Promise<Interval | undefined> {
-  for (const dated of logs) {
-    if (!isWarnLog(dated.log.uri, cluster)) continue;
-    // A log that cannot be read is named in the answer.
-    const [silence] = await silencesIn(dated, { from: at, to: at }).catch(() => []);
+  for (const datedLog of logs) {
+    if (!isWarnLog(datedLog.log.uri, cluster)) continue;
+    // An unreadable log is reported elsewhere.
+    const [silence] = await silencesIn(datedLog, { from: at, to: at }).catch(() => []);
     if (silence) return silence;
   }
   return undefined;

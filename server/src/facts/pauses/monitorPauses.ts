@@ -21,11 +21,11 @@ export async function monitorPauses(
 ): Promise<Pause[]> {
   const pauses: Pause[] = [];
   const text = t('pause detected by the JVM pause monitor');
-  for (const dated of await logsAround(serverLogs, question, control)) {
-    const { log, clock } = dated;
+  for (const datedLog of await logsAround(serverLogs, question, control)) {
+    const { log, clock } = datedLog;
     try {
       for (const { stamp, fields, line, byteOffset } of await monitorReports(
-        dated,
+        datedLog,
         question.window,
         control,
       )) {
@@ -36,7 +36,7 @@ export async function monitorPauses(
           pauses.push({ uri: log.uri, line, byteOffset, from: to - ms, to, text });
       }
     } catch {
-      // A log that cannot be read is named among the others.
+      // An unreadable log is reported elsewhere.
       control.signal?.throwIfAborted();
     }
   }
@@ -48,14 +48,15 @@ const MAX_PAUSE_MS = 600_000;
 
 /** The reports of the pause monitor that may concern a window, in file order. */
 async function monitorReports(
-  dated: DatedLog,
+  datedLog: DatedLog,
   window: PauseQuestion['window'],
   control: TaskControl,
 ): Promise<readonly LogRecord[]> {
-  const { rows = [], truncation } = (await readOnce(dated.log, 'scanLog', control)).table.get(PAUSED) ?? {};
-  if (!truncation || dated.clock.toInstant(truncation.stamp) < window.from) return rows;
+  const { rows = [], truncation } =
+    (await readOnce(datedLog.log, 'scanLog', control)).table.get(PAUSED) ?? {};
+  if (!truncation || datedLog.clock.toInstant(truncation.stamp) < window.from) return rows;
   const span = { from: instant(window.from), to: instant(window.to + MAX_PAUSE_MS) };
-  return (await recordsInSpan(dated, [PAUSED], span)).records.filter(({ kind }) => kind === PAUSED);
+  return (await recordsInSpan(datedLog, [PAUSED], span)).records.filter(({ kind }) => kind === PAUSED);
 }
 
 const PAUSED: ScannedKind = 'jvm-paused';
@@ -70,18 +71,18 @@ async function logsAround(
   { window, provisional }: PauseQuestion,
   control: TaskControl,
 ): Promise<readonly DatedLog[]> {
-  const reaching: { readonly dated: DatedLog; readonly from: number }[] = [];
-  for (const dated of logs) {
-    const { log, clock } = dated;
+  const candidates: { readonly datedLog: DatedLog; readonly from: number }[] = [];
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
     const isTooLarge = provisional && log.size > MAX_PROVISIONAL_BYTES && !alreadyRead(log, 'scanLog');
     if (isTooLarge || log.compressed?.isUnpacked() === false) continue;
-    // A log that cannot be read is named among the others.
+    // An unreadable log is reported elsewhere.
     const { range } = (await log.timeIndex(control).catch(() => undefined)) ?? {};
     control.signal?.throwIfAborted();
     if (range && clock.toInstant(range.max) >= window.from)
-      reaching.push({ dated, from: clock.toInstant(range.min) });
+      candidates.push({ datedLog, from: clock.toInstant(range.min) });
   }
-  reaching.sort((a, b) => a.from - b.from);
-  const firstAfter = reaching.findIndex(({ from }) => from > window.to);
-  return reaching.slice(0, firstAfter < 0 ? undefined : firstAfter + 1).map(({ dated }) => dated);
+  candidates.sort((a, b) => a.from - b.from);
+  const firstAfter = candidates.findIndex(({ from }) => from > window.to);
+  return candidates.slice(0, firstAfter < 0 ? undefined : firstAfter + 1).map(({ datedLog }) => datedLog);
 }

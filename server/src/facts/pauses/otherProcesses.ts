@@ -9,8 +9,9 @@ export interface GcLogs {
 }
 
 /**
- * Separates the GC logs of a server from those of other processes on its host, by their names. A log is another's if it is named after
- * another program, or if it is unlike the server's log while a second GC log is like it: `app-gc.log` next to `zookeeper-gc.log`.
+ * Separates the GC logs of a server from those of other processes on its host, by their names. A GC log
+ * belongs to another process if it is named after another program. It also does if only a second GC log has a
+ * name like the server log's: `app-gc.log` next to `zookeeper-gc.log`.
  */
 export function byProcess(logs: readonly DatedLog[]): GcLogs {
   const gcLogs = logs.filter(({ log }) => log.dialect.hasPauses);

@@ -4,9 +4,9 @@ import type { GcVerdict, LogHits, OverlappingPause } from '../../protocol/correl
 import { formatSpan } from '../../protocol/spans.ts';
 
 /** The share of a duration that another server's pause must overlap. Less is an everyday GC that happened to run then. */
-const MIN_SHARE_OF_OTHERS = 0.1;
+const MIN_OTHER_SERVER_SHARE = 0.1;
 /** The share of a duration that the server's own pause must overlap to be its cause. */
-const MIN_SHARE_OF_CAUSE = 0.5;
+const MIN_CAUSE_SHARE = 0.5;
 
 /** A line that reports how long something took, such as a ping or an fsync. */
 export interface ReportedDuration extends Interval {
@@ -25,17 +25,17 @@ export function overlappingPauses(
     .flatMap(({ pauses }): OverlappingPause[] => {
       const [pause] = pauses
         .filter(({ uri, line }) => uri !== duration.uri || line !== duration.line)
-        .map((found) => ({
-          ...found,
-          overlapMs: Math.min(found.to, duration.to) - Math.max(found.from, duration.from),
+        .map((candidate) => ({
+          ...candidate,
+          overlapMs: Math.min(candidate.to, duration.to) - Math.max(candidate.from, duration.from),
         }))
         .sort((a, b) => b.overlapMs - a.overlapMs);
       if (!pause || pause.overlapMs <= 0) return [];
       const sameServer = isOwnLog(pause.uri);
       const share = pause.overlapMs / lengthMs;
-      if (!sameServer && share < MIN_SHARE_OF_OTHERS) return [];
+      if (!sameServer && share < MIN_OTHER_SERVER_SHARE) return [];
       const words = t('covers {0} of the reported {1}', formatSpan(pause.overlapMs), formatSpan(lengthMs));
-      return [{ ...pause, sameServer, isCause: sameServer && share >= MIN_SHARE_OF_CAUSE, words }];
+      return [{ ...pause, sameServer, isCause: sameServer && share >= MIN_CAUSE_SHARE, words }];
     })
     .sort((a, b) => Number(b.sameServer) - Number(a.sameServer) || b.overlapMs - a.overlapMs);
 }

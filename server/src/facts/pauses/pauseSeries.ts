@@ -9,7 +9,7 @@ import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
 
 /** How many blocks with long durations are decoded in each GC log: 2 MiB or more. */
 const MAX_GC_BLOCKS = 64;
-/** Reports of the pause monitor that are looked at: the latest. */
+/** How many of the pause monitor's latest reports are examined. */
 const MAX_REPORTS = 500;
 
 /** Finds the pauses of a server that caused no outage, in time order. `cause` is `gc` where its GC log or its pause monitor shows a GC. */
@@ -20,9 +20,9 @@ export const pausesWithoutOutage = cached(async (server: Server): Promise<Server
   const pauses: ServerPause[] = [];
   // Several threads stall at once.
   for (const pause of gcPauses.sort((a, b) => a.from - b.from))
-    if (!pauses.slice(-1).some((before) => coversHalf(before, pause))) pauses.push(pause);
-  const reported = reportedPauses(server, { from: first.from, to: last.to });
-  const newest = keepNewest(reported, MAX_REPORTS, server, () =>
+    if (!pauses.slice(-1).some((previous) => coversHalf(previous, pause))) pauses.push(pause);
+  const monitorPauses = reportedPauses(server, { from: first.from, to: last.to });
+  const newest = keepNewest(monitorPauses, MAX_REPORTS, server, () =>
     t('Only the last {0} pauses that {1} reported were analysed.', MAX_REPORTS, serverName(server)),
   );
   for (const pause of newest)
@@ -34,7 +34,7 @@ export const pausesWithoutOutage = cached(async (server: Server): Promise<Server
 const coversHalf = (cover: Interval, pause: Interval): boolean =>
   overlap(cover, pause) >= (pause.to - pause.from) / 2;
 
-/** A longer pause is an incident of its own. */
+/** Whether the server stayed available through a pause. Otherwise the pause is an incident of its own. */
 function keptRole({ server, from, to }: ServerPause): boolean {
   const period = periodAt(server, from);
   // A log that shows no role shows no election either.
@@ -51,13 +51,13 @@ const MIN_SHARE = 0.1;
 
 /** Keeps the pauses that belong to a series: five in a row that together take a tenth of the time. They must be in time order. */
 export function inSeries(pauses: readonly ServerPause[]): ServerPause[] {
-  const found = new Set<ServerPause>();
+  const inAnySeries = new Set<ServerPause>();
   for (let end = MIN_SERIES; end <= pauses.length; end++) {
     const run = pauses.slice(end - MIN_SERIES, end);
     const { from, to } = spanOfPauses(run);
-    if (totalMs(run) >= MIN_SHARE * (to - from)) for (const pause of run) found.add(pause);
+    if (totalMs(run) >= MIN_SHARE * (to - from)) for (const pause of run) inAnySeries.add(pause);
   }
-  return [...found];
+  return [...inAnySeries];
 }
 
 export const totalMs = (pauses: readonly Interval[]): number =>

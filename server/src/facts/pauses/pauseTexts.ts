@@ -4,7 +4,7 @@ import { formatSpan } from '../../protocol/spans.ts';
 import { MIN_PAUSE_MS } from './findPauses.ts';
 import type { Instant } from '../../log/instant.ts';
 
-/** Pauses described one by one. */
+/** How many pauses are described individually. */
 const MAX_DESCRIBED = 3;
 
 /** Describes pauses as `0.21 s Full GC (Ergonomics) ending 1.3 s before`: first those that cover the pivot, then the longest. */
@@ -12,24 +12,26 @@ export function pausedText(pauses: readonly Pause[], { pivot }: PauseQuestion, p
   const covers = ({ from, to }: Pause): number => (from <= pivot && pivot <= to ? 1 : 0);
   const length = ({ from, to }: Pause): number => to - from;
   const ranked = [...pauses].sort((a, b) => covers(b) - covers(a) || length(b) - length(a));
-  const named = ranked.slice(0, MAX_DESCRIBED).map((pause) => describePause(pause, pivot, plusMinusMs > 0));
-  const rest = pauses.length - named.length;
-  if (rest > 0) named.push(t('and {0} more ({1} in total)', rest, formatSpan(totalOf(pauses))));
-  return withPlusMinus(named.join(t('; ')), plusMinusMs);
+  const descriptions = ranked
+    .slice(0, MAX_DESCRIBED)
+    .map((pause) => describePause(pause, pivot, plusMinusMs > 0));
+  const rest = pauses.length - descriptions.length;
+  if (rest > 0) descriptions.push(t('and {0} more ({1} in total)', rest, formatSpan(totalOf(pauses))));
+  return withPlusMinus(descriptions.join(t('; ')), plusMinusMs);
 }
 
 /** Says by how much the times may be wrong, where they are not exact. */
-const withPlusMinus = (words: string, ms: number): string =>
-  ms === 0 ? words : t('{0} (times ± {1})', words, formatSpan(ms));
+const withPlusMinus = (text: string, ms: number): string =>
+  ms === 0 ? text : t('{0} (times ± {1})', text, formatSpan(ms));
 
 function describePause({ from, to, text }: Pause, pivot: number, isApproximate: boolean): string {
-  const what = `${formatSpan(to - from)} ${text}`;
-  if (to < pivot) return t('{0}, ended {1} before', what, formatSpan(pivot - to));
-  if (from > pivot) return t('{0}, started {1} after', what, formatSpan(from - pivot));
+  const description = `${formatSpan(to - from)} ${text}`;
+  if (to < pivot) return t('{0}, ended {1} before', description, formatSpan(pivot - to));
+  if (from > pivot) return t('{0}, started {1} after', description, formatSpan(from - pivot));
   const [sinceStart, untilEnd] = [formatSpan(pivot - from), formatSpan(to - pivot)];
   return isApproximate
-    ? t('{0}, may cover this time (from {1} before to {2} after)', what, sinceStart, untilEnd)
-    : t('{0}, covers this time (from {1} before to {2} after)', what, sinceStart, untilEnd);
+    ? t('{0}, may cover this time (from {1} before to {2} after)', description, sinceStart, untilEnd)
+    : t('{0}, covers this time (from {1} before to {2} after)', description, sinceStart, untilEnd);
 }
 
 /** Adds up the pauses, and counts overlaps once. */
@@ -46,8 +48,8 @@ function totalOf(pauses: readonly Pause[]): number {
 /** Says `no pause over 50 ms in the 10 s before`, how far the logs reach, and which pause came before. */
 export function noPauseText(
   { pivot, window, isPeriod }: PauseQuestion,
-  { words }: Coverage,
-  before: Pause | undefined,
+  { gapText }: Coverage,
+  previousPause: Pause | undefined,
   plusMinusMs: number,
 ): string {
   const back = pivot - window.from;
@@ -64,16 +66,16 @@ export function noPauseText(
             formatSpan(back),
             formatSpan(ahead),
           );
-  const parts = [words === '' ? none : t('{0}, but {1}', none, words)];
-  if (before) {
-    const span = formatSpan(before.to - before.from);
-    const ago = formatSpan((isPeriod ? window.from : pivot) - before.to);
-    parts.push(t('the previous pause ({0} {1}) ended {2} before', span, before.text, ago));
+  const parts = [gapText === '' ? none : t('{0}, but {1}', none, gapText)];
+  if (previousPause) {
+    const span = formatSpan(previousPause.to - previousPause.from);
+    const ago = formatSpan((isPeriod ? window.from : pivot) - previousPause.to);
+    parts.push(t('the previous pause ({0} {1}) ended {2} before', span, previousPause.text, ago));
   }
   return withPlusMinus(parts.join(t('; ')), plusMinusMs);
 }
 
-/** A query for the pauses around a pivot. */
+/** A query for the pauses around a pivot, the instant from which a correlation starts. */
 export interface PauseQuestion {
   readonly pivot: Instant;
   readonly window: Pick<CorrelationWindow, 'from' | 'to'>;
@@ -97,8 +99,8 @@ export interface Coverage {
    * not count.
    */
   readonly covers: 'all' | 'part' | 'nothing';
-  /** What is not covered; '' when everything is. */
-  readonly words: string;
+  /** A description of the uncovered part, or '' if everything is covered. */
+  readonly gapText: string;
 }
 
 /**
@@ -107,33 +109,34 @@ export interface Coverage {
  */
 export function coverageOf(logs: readonly LogSpan[], { pivot, window, isPeriod }: PauseQuestion): Coverage {
   const from = window.from as Instant;
-  const touching = logs.filter((log) => log.from <= pivot && log.to >= from);
-  if (touching.length > 0) {
-    const first = touching.reduce((a, b) => (b.from < a.from ? b : a));
-    const last = touching.reduce((a, b) => (b.to > a.to ? b : a));
-    const earlier = logs.some((log) => log.from <= from);
-    const later = logs.some((log) => log.to >= pivot);
-    const words = [
-      earlier
+  const overlapping = logs.filter((log) => log.from <= pivot && log.to >= from);
+  if (overlapping.length > 0) {
+    const first = overlapping.reduce((a, b) => (b.from < a.from ? b : a));
+    const last = overlapping.reduce((a, b) => (b.to > a.to ? b : a));
+    const coversStart = logs.some((log) => log.from <= from);
+    const coversPivot = logs.some((log) => log.to >= pivot);
+    const gaps = [
+      coversStart
         ? ''
         : isPeriod
           ? t('{0} does not cover the first {1}', first.name, formatSpan(first.from - from))
           : t('{0} covers only the preceding {1}', first.name, formatSpan(pivot - first.from)),
-      later
+      coversPivot
         ? ''
         : isPeriod
           ? t('{0} does not cover the last {1}', last.name, formatSpan(pivot - last.to))
           : t('{0} ends {1} before', last.name, formatSpan(pivot - last.to)),
     ].filter((part) => part !== '');
-    return { covers: words.length === 0 ? 'all' : 'part', words: words.join(t(', ')) };
+    return { covers: gaps.length === 0 ? 'all' : 'part', gapText: gaps.join(t(', ')) };
   }
   const before = logs.filter(({ to }) => to < from);
   const after = logs.filter((log) => log.from > pivot);
-  const ended = before.length > 0 ? before.reduce((a, b) => (b.to > a.to ? b : a)) : undefined;
-  const begins = after.length > 0 ? after.reduce((a, b) => (b.from < a.from ? b : a)) : undefined;
-  const words = [
-    ended && t('{0} ends {1} earlier', ended.name, formatSpan((isPeriod ? from : pivot) - ended.to)),
-    begins && t('{0} starts {1} later', begins.name, formatSpan(begins.from - pivot)),
+  const lastBefore = before.length > 0 ? before.reduce((a, b) => (b.to > a.to ? b : a)) : undefined;
+  const firstAfter = after.length > 0 ? after.reduce((a, b) => (b.from < a.from ? b : a)) : undefined;
+  const gaps = [
+    lastBefore &&
+      t('{0} ends {1} earlier', lastBefore.name, formatSpan((isPeriod ? from : pivot) - lastBefore.to)),
+    firstAfter && t('{0} starts {1} later', firstAfter.name, formatSpan(firstAfter.from - pivot)),
   ].filter((part) => part !== undefined);
-  return { covers: 'nothing', words: words.join(t(', ')) };
+  return { covers: 'nothing', gapText: gaps.join(t(', ')) };
 }

@@ -4,22 +4,23 @@ import { formatSpan } from '../../protocol/spans.ts';
 import type { ServerPause } from '../cluster.ts';
 import { pausedText, type PauseQuestion } from './pauseTexts.ts';
 
-/** Pauses of one server in the answer. */
+/** The maximum number of pauses of one server in an answer. */
 export const MAX_PAUSES = 50;
 
-/** What is known about the pauses of a server besides its GC log. */
+/** The evidence about a server's pauses other than its GC log. */
 export interface PauseEvidence {
-  /** What its pause monitor reports in the window of a question. */
+  /** The pauses that its pause monitor reports in the queried window. */
   readonly monitor?: { readonly pauses: readonly Pause[]; readonly question: PauseQuestion };
-  /** The pauses and freezes of the ensemble, as incidents know them, longest first. */
+  /** The pauses and freezes of the ensemble, from the incident analysis, longest first. */
   readonly ensemblePauses?: readonly ServerPause[];
-  /** The servers that logged too little to be cleared. */
+  /** The servers that logged too little to rule out a freeze. */
   readonly quiet?: ReadonlySet<string | undefined>;
 }
 
 /**
- * Decides whether a server was paused, by the strongest evidence: its GC log, then its pause monitor, then its packets or its silence. A verdict
- * keeps what the GC log alone showed, so it can be decided again when the ensemble has been analysed.
+ * Decides whether a server was paused. The strongest evidence wins: its GC log, then its pause monitor, then
+ * its packets or its silence. A verdict keeps what the GC log alone showed, so it can be decided again when
+ * the ensemble has been analysed.
  */
 export function decidePause(
   earlier: GcVerdict,

@@ -16,7 +16,7 @@ import {
 } from './joinLog.ts';
 import { isRunning, ownRoleAt, serverAt, serverWithId } from './peers.ts';
 
-/** A failed attempt of one server to connect to another. */
+/** A dial: one server's failed attempt to connect to another. */
 export interface Dial extends Message {
   /** Undefined if the leader that was dialed cannot be identified. */
   readonly peer: Server | undefined;
@@ -160,8 +160,8 @@ export async function dialsToLivePeers(outage: ServerOutage, cluster: Cluster): 
 }
 
 /**
- * Finds the connections that a server opened and dropped, if no peer ever called back. Of two servers, only the one with the higher id keeps
- * the connection that it opened.
+ * Finds the election connections that a server opened and dropped, if no peer ever called back. Of two
+ * servers, only the one with the higher id keeps the connection that it opened.
  */
 export async function unansweredCalls(outage: ServerOutage, cluster: Cluster): Promise<Message[]> {
   const { own, votes } = await joinLogOf(outage, cluster);

@@ -40,7 +40,7 @@ export const isTlsHello = (message: Message): boolean =>
 export const handshakeFailuresOf = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<HandshakeFailure[]> => {
     const { own, others } = await joinLogOf(outage, cluster);
-    const found: HandshakeFailure[] = [];
+    const failures: HandshakeFailure[] = [];
     let accepted: Message | undefined;
     for (const line of filterByKind([...own, ...others], 'peer-connecting', ...KINDS)) {
       if (line.kind === 'peer-connecting') {
@@ -48,23 +48,23 @@ export const handshakeFailuresOf = cached(
         continue;
       }
       const id = isTlsHello(line) ? undefined : peerIdOf(line);
-      const before =
+      const acceptedText =
         accepted?.server === line.server && line.at - accepted.at < HANDSHAKE_MS ? accepted.text : '';
-      const address = lastAddressIn(line.text) ?? lastAddressIn(before);
+      const address = lastAddressIn(line.text) ?? lastAddressIn(acceptedText);
       const peer = id === undefined ? address && serverAt(address, cluster) : serverWithId(id, cluster);
       const isOutgoing =
         /^(?:\w+-unreachable|learner-lost-leader)$/.test(line.kind ?? '') ||
         line.text.includes('while connecting');
       if (line.server === outage.server || peer?.node === outage.server.node)
-        found.push({ ...line, peer, isOutgoing });
+        failures.push({ ...line, peer, isOutgoing });
     }
     // The peer that fails to connect is the unavailable one, and has an incident of its own.
-    const isRejected = found.some(
+    const isRejected = failures.some(
       (line) =>
         line.server === outage.server && line.isOutgoing && /SSL|Sasl|Broken pipe/.test(fullText(line)),
     );
     if (isOnlySuspected(outage) && others.length > 0 && !isRejected) return [];
-    return found.sort((a, b) => a.at - b.at);
+    return failures.sort((a, b) => a.at - b.at);
   },
 );
 

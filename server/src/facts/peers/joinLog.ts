@@ -5,7 +5,7 @@ import { type Message, type MessageKind, messagesOf } from '../messages/messages
 import type { ServerOutage } from '../outages/outages.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
-/** What servers log as they start, connect to each other, vote and sync. */
+/** The messages that servers log as they start, connect to each other, vote and sync. */
 const KINDS: readonly MessageKind[] = [
   'client-port-bound',
   'duplicate-myid',
@@ -84,7 +84,7 @@ export const peerIdOf = ({ fields: { peerMyid } }: Message): number | undefined 
 
 export const isFromLeader = ({ fields }: Message): boolean => fields['peerState'] === 'LEADING';
 
-/** The message with its exceptions, one a line, innermost last. */
+/** The message with its exceptions, one per line, innermost last. */
 export const fullText = cached(({ text, exceptions }: Message): string =>
   [text, ...exceptions.map(({ type, message }) => `${type}: ${message}`)].join('\n'),
 );
@@ -110,7 +110,10 @@ export function isSuperseded({ at }: Message, outage: ServerOutage): boolean {
   return start !== undefined && to - start.from > Math.max(3 * server.timeoutMs, isOpen ? 0 : at - from);
 }
 
-/** Whether failures went on until the server joined or its process ended. The pauses between attempts double. */
+/**
+ * Whether failures continued until the server joined or its process ended. The pauses between attempts
+ * double.
+ */
 export function persists(failures: readonly Message[], outage: ServerOutage): boolean {
   const { server, to } = outage;
   const last = failures.at(-1);
@@ -139,7 +142,7 @@ export async function startErrors(
   return last.kind === 'election-listener-failed' && hasPassed ? [] : errors;
 }
 
-/** A bind to an address of another host, as glibc, macOS, musl and a Chinese locale word it. */
+/** Matches the error for binding another host's address, from glibc, macOS, musl and a Chinese locale. */
 export const NOT_LOCAL =
   /Can(?:no|')t assign requested address|PeerAddress not available|无法指定被请求的地址/;
 
@@ -151,11 +154,11 @@ export async function boundAddress(
 ): Promise<PeerAddress | undefined> {
   const { own } = await joinLogOf(outage, cluster);
   const kind = error.kind === 'start-failed' ? 'client-port-bound' : 'election-port-bound';
-  const before =
+  const bindLine =
     error.kind === 'quorum-port-taken'
       ? undefined
       : filterByKind(own, kind).findLast(({ at }) => at <= error.at);
   // The AdminServer and 3.4 name only the port.
   const text = fullText(error).replace(/\bport (\d)/, `${WILDCARD}:$1`);
-  return lastAddressIn(text) ?? lastAddressIn(before?.text ?? '');
+  return lastAddressIn(text) ?? lastAddressIn(bindLine?.text ?? '');
 }

@@ -6,8 +6,8 @@ import { type Dial, failureOf } from './dials.ts';
 const RETRY_MS = 70_000;
 
 /**
- * Finds the failures to reach a peer with which a lone log ends, if that log shows no role. A few pasted lines show the error, but not
- * whether the server was unavailable.
+ * Finds the failures to reach a peer with which the only log ends, if that log shows no role. A few pasted
+ * lines show the error, but not whether the server was unavailable.
  */
 export async function lastFailures({ servers, span }: Cluster, failure: Dial['failure']): Promise<Message[]> {
   const [server, other] = servers;

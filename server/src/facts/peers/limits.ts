@@ -13,7 +13,7 @@ export interface LimitInForce {
   readonly line: Message | undefined;
 }
 
-/** A limit of the process that ran at an instant, if it is known. It may have been changed since. */
+/** Finds the initLimit or syncLimit of the process that ran at an instant. It may have been changed since. */
 export async function limitAt(
   limit: Limit,
   { server, at }: { readonly server: Server; readonly at: Instant },

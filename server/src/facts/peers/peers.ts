@@ -9,7 +9,7 @@ import { type PeerAddress, lastAddressIn } from './addresses.ts';
 
 const placeholders = cached(() => new Map<number, Server>());
 
-/** The server with an id. If the logs only name it, it has no roles. */
+/** The server with an id. If the logs only mention the id, returns a placeholder without roles. */
 export function serverWithId(myid: number, cluster: Cluster): Server {
   const server = allServers(cluster).find((other) => other.myid === myid) ??
     placeholders(cluster).get(myid) ?? { ...WITHOUT_LOGS, node: `server ${myid}`, myid };
@@ -19,8 +19,8 @@ export function serverWithId(myid: number, cluster: Cluster): Server {
 
 /** The server on the host of an address, if that is known. */
 export function serverAt({ name, ip }: PeerAddress, cluster: Cluster): Server | undefined {
-  const [found] = [ip, name].flatMap((host) => (host && cluster.ensemble.addresses.serverAt(host)) || []);
-  return found && serverWithId(found.myid, cluster);
+  const [owner] = [ip, name].flatMap((host) => (host && cluster.ensemble.addresses.serverAt(host)) || []);
+  return owner && serverWithId(owner.myid, cluster);
 }
 
 /** A server that looks for a leader logs at least once a minute, in ms. */
@@ -34,7 +34,7 @@ export function ownRoleAt(server: Server, at: Instant): RolePeriod | undefined {
   return isServing(last) || last.role === 'down' || at - last.to < MAX_ELECTION_GAP_MS ? last : undefined;
 }
 
-/** Whether a server's own log shows it running; undefined where it does not say. */
+/** Whether a server's own log shows it running; undefined if the log shows neither. */
 export function isRunning(server: Server | undefined, at: Instant): boolean | undefined {
   const first = server?.periods[0];
   if (!server || !first) return undefined;
@@ -45,7 +45,7 @@ export function isRunning(server: Server | undefined, at: Instant): boolean | un
 /** The election port opens within this time after the first election begins, in ms. */
 const LISTENING_MS = 10_000;
 
-/** What the process that ran at an instant logged of its ports and settings as it started. */
+/** Finds the startup messages about ports and settings of the process that ran at an instant. */
 export async function startupOf(server: Server, at: Instant): Promise<Message[]> {
   const start = lastPeriod(server, 'starting', at);
   // A log may begin in the middle of a start.

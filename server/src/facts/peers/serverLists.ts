@@ -5,7 +5,7 @@ import { type ServerEntry, settingsOf } from '../setup/settings.ts';
 export interface VoterList {
   readonly server: Server;
   readonly entries: readonly ServerEntry[];
-  /** `1, 2, 3`. */
+  /** The sorted ids as text: `1, 2, 3`. */
   readonly ids: string;
 }
 

@@ -18,7 +18,10 @@ const LOOK_BACK_MS = 600_000;
 /** The first vote follows its connection within this time, in ms. */
 const FIRST_VOTE_MS = 2_000;
 
-/** Finds where the host name of a dial really was: by the target's own log, by a server that reached it, or by its last call. */
+/**
+ * Finds the real IP address of the host name that a server failed to connect to. The sources are the target's
+ * own log, a server that reached it, and the target's last incoming connection.
+ */
 export async function sightingOf(dial: Dial, cluster: Cluster): Promise<Sighting | undefined> {
   const { server, peer, address, at } = dial;
   const span = { from: shift(at, -LOOK_BACK_MS), to: at };
@@ -43,7 +46,7 @@ export async function sightingOf(dial: Dial, cluster: Cluster): Promise<Sighting
   const ip = lastAddressIn(line?.text ?? '')?.ip;
   // A caller in another network may be behind NAT or a proxy.
   if (!line || !ip || !isSameNetwork(ip, address.ip)) return undefined;
-  // The vote may have come over another connection than this one.
+  // The vote may have arrived over a different connection.
   return (await belongsToAnotherServer(ip, dial, cluster)) ? undefined : { line, ip };
 }
 
@@ -78,7 +81,10 @@ export async function claimedId(
   return { myid: typeof myid === 'number' ? myid : outage.server.myid, line };
 }
 
-/** Finds the other servers that ran with the same myid during an outage. The logs of a server that moved follow each other. */
+/**
+ * Finds the other servers that ran with the same myid during an outage. A server that only moved does not
+ * count, because its logs do not overlap.
+ */
 export async function twinsOf(outage: ServerOutage, cluster: Cluster): Promise<Server[]> {
   const { own } = await joinLogOf(outage, cluster);
   const { myid } = await claimedId(outage, cluster);

@@ -7,7 +7,9 @@ import { joinLogOf, filterByKind, peerIdOf, fullText } from './joinLog.ts';
 
 /** An attempt in which the leader sent its data, and the learner timed out because nothing more arrived. */
 export interface StalledSync {
+  /** The leader's line about sending a diff or snapshot. */
   readonly sent: Message;
+  /** The learner's line about its timeout. */
   readonly timedOut: Message;
 }
 

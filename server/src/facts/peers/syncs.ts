@@ -18,29 +18,33 @@ const GAVE_UP = /Waiting for a quorum of followers|initTicks/;
 export async function abandonedSyncs(outage: ServerOutage, cluster: Cluster): Promise<Sync[]> {
   const { own, others } = await joinLogOf(outage, cluster);
   const syncs: Sync[] = [];
-  let running: Omit<Sync, 'end'>[] = [];
+  let activeSyncs: Omit<Sync, 'end'>[] = [];
   for (const line of [...own, ...others]) {
-    running = running.filter(({ start }) => start.server === line.server && line.kind !== 'vote-proposed');
+    activeSyncs = activeSyncs.filter(
+      ({ start }) => start.server === line.server && line.kind !== 'vote-proposed',
+    );
     const id = peerIdOf(line);
     // Layouts without thread names do not say which learner a line is about.
     const { address } = line.fields;
-    const sync = running.findLast(
+    const sync = activeSyncs.findLast(
       ({ start }) => address === undefined || start.fields['address'] === address,
     );
     if (line.kind === 'learner-connected' && id !== undefined) {
       const learner = serverWithId(id, cluster);
-      running = [
-        ...running.filter((other) => other.learner !== learner),
+      activeSyncs = [
+        ...activeSyncs.filter((other) => other.learner !== learner),
         { learner, start: line, isSnapshot: false },
       ];
     } else if (sync && line.kind === 'sending-snapshot') {
-      running[running.indexOf(sync)] = { ...sync, start: line, isSnapshot: true };
+      activeSyncs[activeSyncs.indexOf(sync)] = { ...sync, start: line, isSnapshot: true };
     } else if (sync && line.kind === 'leader-lost-learner') {
       if (fullText(line).includes('Read timed out')) syncs.push({ ...sync, end: line });
-      running = running.filter((other) => other !== sync);
+      activeSyncs = activeSyncs.filter((other) => other !== sync);
     } else if (GAVE_UP.test(String(line.fields['reason'] ?? line.text))) {
-      syncs.push(...running.filter(({ isSnapshot }) => isSnapshot).map((open) => ({ ...open, end: line })));
-      running = [];
+      syncs.push(
+        ...activeSyncs.filter(({ isSnapshot }) => isSnapshot).map((open) => ({ ...open, end: line })),
+      );
+      activeSyncs = [];
     }
   }
   const isOwn = ({ learner, end }: Sync): boolean =>

@@ -17,6 +17,7 @@ export function chanceOfAtMost(hits: number, tries: number, share: number): numb
   return Math.min(1, sum);
 }
 
+/** How many of a number of trials were hits. */
 export interface Tally {
   readonly hits: number;
   readonly of: number;

@@ -10,19 +10,19 @@ const MAX_OCCURRENCES = 20;
 const MAX_ORDINARY_MINUTES = 60;
 /** Ordinary minutes are taken from the time of the occurrences, and at least this far around it, in ms. */
 const MIN_MARGIN_MS = 600_000;
-/** Servers go on logging their recovery for this long after an incident, in ms. */
+/** Servers keep logging their recovery for this long after an incident, in ms. */
 const AFTERMATH_MS = 3_000;
 const GOLDEN_RATIO = 0.618_034;
 
-/** The times that are compared. */
+/** The times that are compared: the occurrences of a recurring incident, and ordinary minutes. */
 export interface ComparedTimes {
-  /** When the occurrences began, in order: a sample if there are many. */
+  /** The start times of the occurrences, in order. Only a sample if there are many. */
   readonly starts: readonly number[];
   /** The minutes to compare them with. */
   readonly ordinary: readonly Span[];
-  /** Whether a time has no part in any incident. */
+  /** Whether a span overlaps no incident. */
   readonly isCalm: (span: Span) => boolean;
-  /** When any of the occurrences began, in order. */
+  /** The start times of all occurrences, in order. */
   readonly allStarts: readonly number[];
 }
 
@@ -30,11 +30,11 @@ export interface ComparedTimes {
 export function planComparison(
   allStarts: readonly number[],
   incidents: readonly Span[],
-  logged: Span,
+  logSpan: Span,
 ): ComparedTimes {
   const [first = 0, last = 0] = [allStarts[0], allStarts.at(-1)];
   const margin = Math.max(MIN_MARGIN_MS, (last - first) / allStarts.length);
-  const [from, to] = [Math.max(logged.from, first - margin), Math.min(logged.to, last + margin)];
+  const [from, to] = [Math.max(logSpan.from, first - margin), Math.min(logSpan.to, last + margin)];
   const minutes = Math.floor((to - from) / MINUTE_MS);
   const count = Math.min(minutes, MAX_ORDINARY_MINUTES);
   const stride = minutes / count;
@@ -73,9 +73,9 @@ export interface Precursor<Message> {
   readonly windowMs: number;
   readonly occurrences: Tally;
   readonly ordinary: Tally;
-  /** Its last time before each occurrence that has it, and by how much it came earlier. */
+  /** Its last time before each occurrence that has it, and its lead time in ms. */
   readonly leads: readonly { readonly at: number; readonly ms: number }[];
-  /** How likely chance alone gives such counts for this message. */
+  /** The probability that chance alone gives such counts. */
   readonly chance: number;
 }
 
@@ -92,9 +92,9 @@ export function findPrecursors<Message extends Sightings>(
 ): Precursor<Message>[] {
   const scales = WINDOWS_MS.map((windowMs) => ({ windowMs, ...windowsOf(comparison, windowMs) }));
   // The more messages are tried, the sooner one fits by chance. Those that are too rare to qualify are not tried.
-  const tried = messages.filter(({ times }) => times.length >= MIN_HITS);
-  const maxChance = MAX_CHANCE / (tried.length * scales.length);
-  const found = tried.flatMap((message) => {
+  const candidates = messages.filter(({ times }) => times.length >= MIN_HITS);
+  const maxChance = MAX_CHANCE / (candidates.length * scales.length);
+  const precursors = candidates.flatMap((message) => {
     const { times, covered, readMs } = message;
     const lastIn = ({ from, to }: Span): number | undefined => {
       const time = times[bisect(times.length, (index) => (times[index] ?? Infinity) >= to) - 1];
@@ -105,14 +105,17 @@ export function findPrecursors<Message extends Sightings>(
         const at = lastIn(window);
         return at === undefined ? [] : { at, ms: window.to - at };
       });
-      const needed = Math.max(MIN_HITS, MIN_SHARE * before.length, comparison.starts.length / 2);
-      if (windowMs > readMs || leads.length < needed) return [];
-      const seen = ordinary.filter(
+      const minHits = Math.max(MIN_HITS, MIN_SHARE * before.length, comparison.starts.length / 2);
+      if (windowMs > readMs || leads.length < minHits) return [];
+      const coveredWindows = ordinary.filter(
         ({ from, to, minuteEnd }) =>
           from >= minuteEnd - readMs && covered.some((log) => log.from <= from && to <= log.to),
       );
       const occurrences = { hits: leads.length, of: before.length };
-      const others = { hits: seen.filter((window) => lastIn(window) !== undefined).length, of: seen.length };
+      const others = {
+        hits: coveredWindows.filter((window) => lastIn(window) !== undefined).length,
+        of: coveredWindows.length,
+      };
       const chance = chanceOfExcess(occurrences, others);
       return others.hits <= MAX_ORDINARY_SHARE * others.of && chance <= maxChance
         ? { message, windowMs, occurrences, ordinary: others, leads, chance }
@@ -120,7 +123,7 @@ export function findPrecursors<Message extends Sightings>(
     });
     return fits.sort(byChance).slice(0, 1);
   });
-  return found.sort(byChance);
+  return precursors.sort(byChance);
 }
 
 const byChance = (a: { readonly chance: number }, b: { readonly chance: number }): number =>

@@ -1,11 +1,14 @@
 /** Events are regular if their gaps vary by less than this share of the mean. Random gaps vary by as much as their mean. */
 const MAX_VARIATION = 0.25;
-/** The same for only a few gaps, which are often similar by chance. */
+/** The stricter limit for only a few gaps, which are often similar by chance. */
 const MAX_VARIATION_OF_FEW = 0.05;
 const MIN_GAPS = 3;
 const FEW_GAPS = 4;
 
-/** The mean time between events that come at a regular interval; undefined if they do not. `times` are in order. */
+/**
+ * The mean time between events that occur at a regular interval; undefined if they do not. `times` are in
+ * order.
+ */
 export function regularIntervalMs(times: readonly number[]): number | undefined {
   const gaps = times.slice(1).map((time, index) => time - (times[index] ?? 0));
   if (gaps.length < MIN_GAPS) return undefined;

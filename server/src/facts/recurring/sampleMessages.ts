@@ -7,7 +7,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { maskedText } from '../messages/repeatedWarnings.ts';
 import { type ComparedTimes, type Sightings, WINDOWS_MS } from './precursors.ts';
 
-/** Events that are known to disturb a server, whatever the words in which they are logged. */
+/** Events that are known to disturb a server, however they are worded in the log. */
 export type KnownEvent = 'snapshot' | 'purge' | 'slow-ping' | 'retransmission';
 
 /** The records of one host that differ only in numbers, ids and addresses. */
@@ -23,7 +23,7 @@ export interface SampledMessage extends Sightings {
   readonly places: Map<number, LineLocation>;
 }
 
-/** Bytes that are read of one log, and of all logs. */
+/** The maximum bytes that are read from one log, and from all logs. */
 const MAX_LOG_BYTES = 6 << 20;
 const MAX_BYTES = 24 << 20;
 const MAX_LOGS = 100;
@@ -32,8 +32,9 @@ const MAX_TEMPLATES = 20_000;
 const MIN_SLOW_PING_MS = 200;
 
 /**
- * Reads the times of a comparison from some logs, in their order. In a dense log, only the end of each minute
- * is read. `skipped` are the logs that the limits left out. Rejects with the signal's reason.
+ * Collects the messages that some logs have at the compared times. Earlier logs in the list take priority. In
+ * a dense log, only the end of each minute is read. `skipped` are the logs that the limits left out. Rejects
+ * with the signal's reason.
  */
 export async function sampleMessages(
   logs: readonly DatedLog[],
@@ -45,19 +46,19 @@ export async function sampleMessages(
   const ends = [...starts, ...ordinary.map(({ to }) => to)].sort((a, b) => a - b);
   const yielder = new Yielder(control);
   let [bytesLeft, logsLeft] = [MAX_BYTES, MAX_LOGS];
-  for (const dated of logs) {
-    const { log, clock, node } = dated;
+  for (const datedLog of logs) {
+    const { log, clock, node } = datedLog;
     if (logsLeft === 0) {
-      skipped.push(dated);
+      skipped.push(datedLog);
       continue;
     }
-    // A log that cannot be read is named in the answer.
+    // An unreadable log is reported elsewhere.
     const timeIndex = await log.timeIndex(control).catch(() => undefined);
     control.signal?.throwIfAborted();
     if (!timeIndex?.range) continue;
     const covered = { from: clock.toInstant(timeIndex.range.min), to: clock.toInstant(timeIndex.range.max) };
     const plan = WINDOWS_MS.map((readMs) => {
-      const spans = joined(ends.map((to) => ({ from: to - readMs, to }))).map(({ from, to }) => ({
+      const spans = mergeSpans(ends.map((to) => ({ from: to - readMs, to }))).map(({ from, to }) => ({
         from: clock.toStamp(instant(from)),
         to: clock.toStamp(instant(to)),
       }));
@@ -66,7 +67,7 @@ export async function sampleMessages(
       );
       return { readMs, spans, bytes: sizes.reduce((sum, size) => sum + size, 0) };
     }).findLast(({ bytes }) => bytes <= Math.min(MAX_LOG_BYTES, bytesLeft));
-    if (!plan) skipped.push(dated);
+    if (!plan) skipped.push(datedLog);
     if (!plan?.bytes) continue;
     [bytesLeft, logsLeft] = [bytesLeft - plan.bytes, logsLeft - 1];
     const records: LogRecord[][] = [];
@@ -87,7 +88,7 @@ export async function sampleMessages(
       const message: SampledMessage = messages.get(key) ?? {
         template,
         event,
-        log: dated,
+        log: datedLog,
         times: [],
         covered: [],
         readMs: Infinity,
@@ -116,7 +117,7 @@ function eventOf({ kind, fields }: LogRecord): KnownEvent | undefined {
 }
 
 /** Joins spans that touch. They must be in order. */
-function joined(spans: readonly Span[]): Span[] {
+function mergeSpans(spans: readonly Span[]): Span[] {
   const result: Span[] = [];
   for (const span of spans) {
     const last = result.at(-1);
@@ -126,12 +127,12 @@ function joined(spans: readonly Span[]): Span[] {
   return result;
 }
 
-/** Rejects with the signal's reason only. */
+/** Like `recordsInSpans`, but ignores read errors. Rejects with the signal's reason only. */
 async function* recordsIn(...args: Parameters<typeof recordsInSpans>): AsyncGenerator<LogRecord[]> {
   try {
     yield* recordsInSpans(...args);
   } catch {
-    // A log that cannot be read is named in the answer.
+    // An unreadable log is reported elsewhere.
     args[3]?.throwIfAborted();
   }
 }

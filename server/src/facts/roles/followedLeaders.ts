@@ -6,7 +6,7 @@ import { only } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Followed, isSameEpoch, MAX_UNLOGGED_MS, type Server } from '../cluster.ts';
 
-/** What a server logged about its peers, in true time. */
+/** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
   readonly at: Instant;
 }
@@ -29,60 +29,81 @@ export function followedLeaders(
     );
   return periods.flatMap((period, index): Followed[] => {
     if (period.role !== 'following' && period.role !== 'observing') return [];
-    const before = periods[index - 1];
-    const elected = before?.role === 'looking' ? chosen(between(before.from, period.from)) : undefined;
+    const previous = periods[index - 1];
+    const elected =
+      previous?.role === 'looking' ? electedLeader(between(previous.from, period.from)) : undefined;
     const next = periods[periods[index + 1]?.role === 'looking' ? index + 2 : index + 1];
-    const after = next ? between(period.to, next.from) : [];
-    const round = after.find(({ serverId }) => serverId === myid)?.round;
-    // A peer that still has the leader lost here took part in no new election.
-    const stayed = after.filter((sign) => sign.kind !== 'looking' && (sign.round ?? NaN) < (round ?? NaN));
-    const isAlone = after.every(({ serverId }) => serverId === myid);
+    const laterVotes = next ? between(period.to, next.from) : [];
+    const round = laterVotes.find(({ serverId }) => serverId === myid)?.round;
+    // A peer whose vote is from an older round still has the old leader, and took part in no new election.
+    const oldRoundVotes = laterVotes.filter(
+      (sign) => sign.kind !== 'looking' && (sign.round ?? NaN) < (round ?? NaN),
+    );
+    const isAlone = laterVotes.every(({ serverId }) => serverId === myid);
     const keptLeading =
-      round === undefined || isAlone ? undefined : next?.role !== 'leading' && stayed.some(isLeader);
-    return [{ period, leader: elected ?? stayed[0]?.leader, keptLeading }];
+      round === undefined || isAlone ? undefined : next?.role !== 'leading' && oldRoundVotes.some(isLeader);
+    return [{ period, leader: elected ?? oldRoundVotes[0]?.leader, keptLeading }];
   });
 }
 
-/** Adds the leaders that votes do not identify: a server whose log ends while it leads, or else the only non-voting one of unknown role. */
+/**
+ * Adds the leaders that votes do not identify. That is a server whose log ends while it leads, or else the
+ * only server of unknown role that sent no vote.
+ */
 export function withLostLeaders(
   followed: readonly Followed[],
   signs: readonly DatedPeerSign[],
-  all: readonly Pick<Server, 'myid' | 'periods'>[],
+  servers: readonly Pick<Server, 'myid' | 'periods'>[],
 ): Followed[] {
-  const leading = all.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
+  const leading = servers.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
   const times = signs.map(({ at }) => at);
   return followed.map((entry) => {
     const { from, to, beganBefore } = entry.period;
     // A server that resumes late hears from a leader that is still active, but that is a different leader.
     const since = beganBefore ? from - MAX_UNLOGGED_MS : from + ELECTION_MS;
-    const isLate = leading.some((led) => !led.beganBefore && led.from > since && led.from < to - ELECTION_MS);
+    const isLate = leading.some(
+      (leadership) =>
+        !leadership.beganBefore && leadership.from > since && leadership.from < to - ELECTION_MS,
+    );
     if (isLate) return { ...entry, keptLeading: undefined, ...(beganBefore && { leader: undefined }) };
     if (entry.keptLeading) return entry;
-    const isReplaced = leading.some((led) => led.from >= to && led.from - to < ELECTION_MS);
+    const isReplaced = leading.some(
+      (leadership) => leadership.from >= to && leadership.from - to < ELECTION_MS,
+    );
     if (!isReplaced && entry.keptLeading === undefined) return entry;
-    const soon = signs.slice(countBelow(times, to - ELECTION_MS), countBelow(times, to + ELECTION_MS));
-    return { ...entry, leader: entry.leader ?? lostLeader(entry.period, all, soon), keptLeading: false };
+    const electionSigns = signs.slice(
+      countBelow(times, to - ELECTION_MS),
+      countBelow(times, to + ELECTION_MS),
+    );
+    return {
+      ...entry,
+      leader: entry.leader ?? lostLeader(entry.period, servers, electionSigns),
+      keptLeading: false,
+    };
   });
 }
 
-/** The one server that can have been the leader which a follower lost; `signs` are those of the election after that. */
+/**
+ * Finds the only server that can have been the leader that a follower lost. `signs` are from the following
+ * election.
+ */
 function lostLeader(
   followed: RolePeriod,
-  all: readonly Pick<Server, 'myid' | 'periods'>[],
+  servers: readonly Pick<Server, 'myid' | 'periods'>[],
   signs: readonly DatedPeerSign[],
 ): number | undefined {
-  const withRole = (wanted: RolePeriod['role']): typeof all =>
-    all.filter((server) => roleBefore(server, followed.to) === wanted);
+  const withRole = (wanted: RolePeriod['role']): typeof servers =>
+    servers.filter((server) => roleBefore(server, followed.to) === wanted);
   const leaders = withRole('leading');
-  const hasLog = all.some(({ periods }) =>
+  const hasLog = servers.some(({ periods }) =>
     periods.some((period) => period.role === 'leading' && isSameEpoch(period, followed)),
   );
   if (leaders.length > 0 || hasLog) return only(leaders)?.myid;
-  const unknown = withRole('unknown');
-  const mute = unknown.filter(
+  const unknownServers = withRole('unknown');
+  const withoutVotes = unknownServers.filter(
     ({ myid }) => !signs.some(({ kind, serverId }) => kind === 'looking' && serverId === myid),
   );
-  return (only(unknown) ?? only(mute))?.myid;
+  return (only(unknownServers) ?? only(withoutVotes))?.myid;
 }
 
 /** A new leader within this time replaces the one that was lost, in ms. */
@@ -93,13 +114,13 @@ function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeri
   const [first] = periods;
   const period = periods.findLast(({ from }) => from < at - LATE_MS) ?? (first?.beganBefore && first);
   // A process may have ended, or fallen silent, just before others lost it.
-  const before =
+  const previous =
     period?.role === 'down' && period.startsAtLastRecord ? periods[periods.indexOf(period) - 1] : period;
-  return before?.role ?? 'unknown';
+  return previous?.role ?? 'unknown';
 }
 
 /** The server that announces itself as leader, or else the candidate of the last vote. */
-const chosen = (votes: readonly DatedPeerSign[]): number | undefined =>
+const electedLeader = (votes: readonly DatedPeerSign[]): number | undefined =>
   (votes.findLast(isLeader) ?? votes.findLast(({ kind }) => kind === 'looking'))?.leader;
 
 const isLeader = ({ kind, serverId, leader }: DatedPeerSign): boolean =>

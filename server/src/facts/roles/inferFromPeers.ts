@@ -19,27 +19,32 @@ const RECONNECTING_MS = 2_000;
 /** Infers from their peers the roles of servers that have no log, or whose log begins late or has ended. Rejects with the signal's reason. */
 export async function inferFromPeers(
   members: readonly Member[],
-  logged: readonly Server[],
+  serversWithLogs: readonly Server[],
   control: TaskControl,
   reconfiguredAt: readonly number[] = [],
 ): Promise<Pick<Cluster, 'servers' | 'serversWithoutLogs' | 'followed'>> {
-  const servers = await mapConcurrently(logged, 1, (server) => untilDropped(server, logged, control));
-  const unlogged = members.flatMap(({ node, periods }) =>
+  const servers = await mapConcurrently(serversWithLogs, 1, (server) =>
+    endRoleAtDrop(server, serversWithLogs, control),
+  );
+  const unloggedServers = members.flatMap(({ node, periods }) =>
     node.myid !== undefined && periods.length === 0 ? [{ node: node.name, myid: node.myid }] : [],
   );
   const hasRole = (wanted: string): boolean =>
     servers.some(({ periods }) => periods.some(({ role }) => role === wanted));
   // With few logs, none may list the servers; their votes then identify them.
   const haveAllLogs =
-    unlogged.length === 0 && servers.length >= MIN_SERVERS && (hasRole('leading') || !hasRole('following'));
+    unloggedServers.length === 0 &&
+    servers.length >= MIN_SERVERS &&
+    (hasRole('leading') || !hasRole('following'));
   const losses = lossesOf(servers);
-  const partial = servers.filter(
+  const partlyLogged = servers.filter(
     (server) =>
       beginsAfter(losses.first, server) || lostUnknownRole(server) || endsBefore(losses.last, server),
   );
-  if (haveAllLogs && partial.length === 0) return { servers, serversWithoutLogs: [], followed: new Map() };
+  if (haveAllLogs && partlyLogged.length === 0)
+    return { servers, serversWithoutLogs: [], followed: new Map() };
   const peers: Peer[] = [];
-  const all = [...servers, ...unlogged.map(({ myid }) => ({ myid, periods: [] }))];
+  const all = [...servers, ...unloggedServers.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
     const signs = (await signsOf(server, control)).filter(
       ({ kind, at }) =>
@@ -51,23 +56,23 @@ export async function inferFromPeers(
       followed: withLostLeaders(followedLeaders(server.periods, signs, server.myid), signs, all),
     });
   }
-  const continued = await mapConcurrently(servers, 1, (server) =>
-    partial.includes(server) ? withPeriodsOutsideLog(server, peers) : server,
+  const extendedServers = await mapConcurrently(servers, 1, (server) =>
+    partlyLogged.includes(server) ? withPeriodsOutsideLog(server, peers) : server,
   );
-  if (haveAllLogs) return { servers: continued, serversWithoutLogs: [], followed: new Map() };
-  const known = new Set([...members.map(({ node }) => node.myid), undefined]);
+  if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followed: new Map() };
+  const knownIds = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the port for elections seem to have ids as well, but never vote.
-  const voting = new Set(
+  const voterIds = new Set(
     peers.flatMap(({ signs }) =>
       signs.filter(({ kind }) => kind !== 'ended').map(({ serverId }) => serverId),
     ),
   );
-  for (const myid of [...voting].sort((a, b) => a - b))
-    if (!known.has(myid)) unlogged.push({ node: t('server {0}', myid), myid });
+  for (const myid of [...voterIds].sort((a, b) => a - b))
+    if (!knownIds.has(myid)) unloggedServers.push({ node: t('server {0}', myid), myid });
   const observers = new Set(members.filter(isObserver).map(({ node }) => node.myid));
   return {
-    servers: continued,
-    serversWithoutLogs: await mapConcurrently(unlogged, 1, ({ node, myid }) => ({
+    servers: extendedServers,
+    serversWithoutLogs: await mapConcurrently(unloggedServers, 1, ({ node, myid }) => ({
       ...inferServer(node, myid, peers),
       isObserver: observers.has(myid),
     })),
@@ -81,15 +86,15 @@ export async function inferFromPeers(
  * Ends the last role of a learner where its leader dropped it permanently, although its own log continues
  * without a role change.
  */
-async function untilDropped(server: Server, all: readonly Server[], control: TaskControl): Promise<Server> {
+async function endRoleAtDrop(server: Server, all: readonly Server[], control: TaskControl): Promise<Server> {
   const last = server.periods.at(-1);
   if (!last || !isServing(last) || last.role === 'leading' || server.myid === undefined) return server;
   for (const leader of all) {
-    const led = leader.periods.at(-1);
+    const leadership = leader.periods.at(-1);
     const drop = leader.troubles.findLast(
       ({ category, learnerId }) => category === 'learner-silence' && learnerId === server.myid,
     );
-    if (led?.role !== 'leading' || !drop || drop.at < led.from) continue;
+    if (leadership?.role !== 'leading' || !drop || drop.at < leadership.from) continue;
     const to = shift(drop.at, -leader.timeoutMs - 1);
     if (to <= (last.servingFrom ?? last.from) || last.to <= drop.at) continue;
     const signs = await signsOf(leader, control);
@@ -108,7 +113,10 @@ function lossesOf(servers: readonly Server[]): { readonly first: number; readonl
   };
 }
 
-/** Whether a log begins with a start after a moment: a container's log, and zookeeper.out, keep nothing of the process before. */
+/**
+ * Whether a log begins with a server start after a moment. Container logs and zookeeper.out keep nothing of
+ * the previous process.
+ */
 const beginsAfter = (at: number, { periods: [first] }: Server): boolean =>
   first?.role === 'starting' && first.from > at;
 
@@ -130,24 +138,25 @@ const lostUnknownRole = ({ periods: [first, next] }: Server): boolean =>
 
 /** The periods of a server. If its log shows no first role, adds the role that it had when its peers lost it. */
 function withFirstRole(server: Server, observations: readonly PeerObservation[]): readonly RolePeriod[] {
-  const [first, out, ...rest] = server.periods;
-  if (!first || !out || !lostUnknownRole(server)) return server.periods;
-  const until = observations.filter(
-    ({ at }) => at <= (out.role === 'down' ? out.to : out.from + server.timeoutMs),
+  const [first, second, ...rest] = server.periods;
+  if (!first || !second || !lostUnknownRole(server)) return server.periods;
+  const earlyObservations = observations.filter(
+    ({ at }) => at <= (second.role === 'down' ? second.to : second.from + server.timeoutMs),
   );
   if (
-    !until.some(
-      ({ noticed, at }) =>
-        at >= first.from - server.timeoutMs && noticed !== undefined && noticed !== 'looking',
+    !earlyObservations.some(
+      ({ how, at }) => at >= first.from - server.timeoutMs && how !== undefined && how !== 'looking',
     )
   )
     return server.periods;
   const { role = 'following' } =
-    until.findLast((observation) => observation.role === 'leading' || observation.role === 'following') ?? {};
-  return [{ ...first, role, beganBefore: true }, out, ...rest];
+    earlyObservations.findLast(
+      (observation) => observation.role === 'leading' || observation.role === 'following',
+    ) ?? {};
+  return [{ ...first, role, beganBefore: true }, second, ...rest];
 }
 
-/** Adds what peers logged about a server before its first record and after its last. */
+/** Adds the roles inferred from peers for the time before a server's first record and after its last. */
 function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last || server.myid === undefined) return server;
@@ -169,9 +178,9 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
   const untilStart = before.periods.at(-1);
   if (untilStart) untilStart.to = first.from;
   const later = observations
-    // A process goes on writing after its last ping.
+    // A process keeps logging after its last ping.
     .map((observation) =>
-      observation.noticed === 'silence' &&
+      observation.how === 'silence' &&
       last.to - observation.at <= 2 * server.pingMs &&
       observation.at <= last.to
         ? { ...observation, at: shift(last.to, 1) }
@@ -194,6 +203,7 @@ const PEER_KINDS: readonly ScannedKind[] = [
   'vote-received',
 ];
 
+/** Reads the lines of a server that show the states of its peers, in time order. */
 async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
   const all: DatedPeerSign[] = [];
   for (const dated of logs) {

@@ -13,13 +13,13 @@ import {
 } from '../cluster.ts';
 import type { DatedPeerSign } from './followedLeaders.ts';
 
-/** What a peer observed about a server without a log. */
+/** The role of a server without a log, as one line of a peer shows it. */
 export interface PeerObservation {
   readonly at: Instant;
   readonly role: 'leading' | 'following' | 'looking' | 'down';
-  readonly by: Server;
+  readonly reporter: Server;
   readonly place: LineLocation;
-  readonly noticed?: PeerReport['how'];
+  readonly how?: PeerReport['how'];
 }
 
 /** A server that has a log, with what it logged about other servers. */
@@ -30,7 +30,7 @@ export interface Peer {
 }
 
 /** The lines of one event are logged within this time, in ms. */
-const TOGETHER_MS = 1_000;
+const SAME_EVENT_MS = 1_000;
 
 /** All observations about a server, in time order. */
 export const observationsOf = (myid: number, peers: readonly Peer[]): PeerObservation[] =>
@@ -39,30 +39,34 @@ export const observationsOf = (myid: number, peers: readonly Peer[]): PeerObserv
     ...peers.flatMap((peer) => [...inferFromLeader(myid, peer, peers), ...inferFromFollower(myid, peer)]),
   ].sort((a, b) => a.at - b.at);
 
-/** Observations from the server's own votes and from its closed connections. */
+/** Derives observations from the votes that a server sent, and from its closed election connections. */
 function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[] {
   const ownSigns = peers
     .flatMap(({ server, signs }) =>
-      signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ by: server, ...sign })),
+      signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ reporter: server, ...sign })),
     )
     .filter(
-      ({ kind, at, by }) =>
-        kind !== 'ended' || !(isNew(by, at) || isEnding(by, at) || staysInQuorum(myid, at, peers)),
+      ({ kind, at, reporter }) =>
+        kind !== 'ended' ||
+        !(hasJustStarted(reporter, at) || isEnding(reporter, at) || staysInQuorum(myid, at, peers)),
     )
     .sort((a, b) => a.at - b.at);
   const votes = ownSigns.filter(
-    ({ kind, at, by }) =>
-      kind === 'looking' && !isNew(by, at) && !isBehind(by, at, peers) && !isFollowed(myid, at, peers),
+    ({ kind, at, reporter }) =>
+      kind === 'looking' &&
+      !hasJustStarted(reporter, at) &&
+      !hasMissedElection(reporter, at, peers) &&
+      !isFollowed(myid, at, peers),
   );
   const indexOfVote = new Map(votes.map((vote, index) => [vote, index]));
   const timesOfVotes = votes.map(({ at }) => at);
   const joins = ownSigns.filter(({ kind }) => kind === 'joined');
   // Finding a leader does not mean joining it: the leader's own log takes precedence.
   const joinsLeader = (after: Instant): boolean =>
-    joins.some(({ at, by }) => at >= after && periodAt(by, at) === periodAt(by, after));
+    joins.some(({ at, reporter }) => at >= after && periodAt(reporter, at) === periodAt(reporter, after));
   return ownSigns.flatMap((sign): PeerObservation[] => {
-    const { kind, at, by, uri, line } = sign;
-    const base = { at, by, place: { uri, line } };
+    const { kind, at, reporter, uri, line } = sign;
+    const base = { at, reporter, place: { uri, line } };
     switch (kind) {
       case 'joined':
       case 'following':
@@ -71,19 +75,20 @@ function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[]
         // After a pause, a leader believes for a while that it still leads.
         return [];
       case 'ended':
-        return (timesOfVotes[countBelow(timesOfVotes, at)] ?? Infinity) - at < TOGETHER_MS
+        return (timesOfVotes[countBelow(timesOfVotes, at)] ?? Infinity) - at < SAME_EVENT_MS
           ? []
-          : [{ ...base, role: 'down', noticed: 'ended' }];
+          : [{ ...base, role: 'down', how: 'ended' }];
       case 'looking': {
         const index = indexOfVote.get(sign) ?? -1;
         const next = votes[index + 1];
         const asksAgain = index >= 0 && next !== undefined && next.at - at < SEARCH_MS;
-        const found = asksAgain || joinsLeader(at) ? undefined : availableFrom(by, at);
-        const back = found !== undefined && missesJoin(myid, at, found, peers) ? undefined : found;
+        const foundAt = asksAgain || joinsLeader(at) ? undefined : availableFrom(reporter, at);
+        const rejoinedAt =
+          foundAt !== undefined && missesJoin(myid, at, foundAt, peers) ? undefined : foundAt;
         return [
-          ...(index < 0 ? [] : [{ ...base, role: 'looking' as const, noticed: 'looking' as const }]),
+          ...(index < 0 ? [] : [{ ...base, role: 'looking' as const, how: 'looking' as const }]),
           // It keeps sending votes until it finds a leader.
-          ...(back === undefined ? [] : [{ ...base, at: back, role: 'following' as const }]),
+          ...(rejoinedAt === undefined ? [] : [{ ...base, at: rejoinedAt, role: 'following' as const }]),
         ];
       }
     }
@@ -94,16 +99,16 @@ function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[]
 const SEARCH_MS = 7_000;
 
 /** Whether a server's process started recently. It then receives old votes again. */
-function isNew({ periods }: Server, at: Instant): boolean {
+function hasJustStarted({ periods }: Server, at: Instant): boolean {
   const startIndex = periods.findLastIndex(({ role, from }) => role === 'starting' && from <= at);
   const serving = startIndex < 0 ? undefined : periods.slice(startIndex).find(isServing);
-  return startIndex >= 0 && at < (serving?.servingFrom ?? serving?.from ?? Infinity) + TOGETHER_MS;
+  return startIndex >= 0 && at < (serving?.servingFrom ?? serving?.from ?? Infinity) + SAME_EVENT_MS;
 }
 
 /** Whether a server missed the election of a new leader a while ago. It then reads old votes, and drops servers that already left it. */
-function isBehind({ periods }: Server, at: Instant, peers: readonly Peer[]): boolean {
+function hasMissedElection({ periods }: Server, at: Instant, peers: readonly Peer[]): boolean {
   const rolePeriod = periods.findLast(
-    (period, index) => isServing(period) && (period.from <= at - TOGETHER_MS || index === 0),
+    (period, index) => isServing(period) && (period.from <= at - SAME_EVENT_MS || index === 0),
   );
   return (
     rolePeriod !== undefined &&
@@ -111,7 +116,7 @@ function isBehind({ periods }: Server, at: Instant, peers: readonly Peer[]): boo
       const other = periodAt(server, at);
       if (other?.servingFrom === undefined || other.servingFrom > at || server.periods === periods)
         return false;
-      if (other.role === 'leading' && other.from > rolePeriod.from + TOGETHER_MS) return true;
+      if (other.role === 'leading' && other.from > rolePeriod.from + SAME_EVENT_MS) return true;
       return rolePeriod.epoch === undefined
         ? server.periods.some(
             (period) =>
@@ -129,18 +134,21 @@ const isFollowed = (myid: number, at: Instant, peers: readonly Peer[]): boolean 
       ({ leader, period }) =>
         leader === myid &&
         period.from < at &&
-        (period.to > at + TOGETHER_MS || period === server.periods.at(-1)),
+        (period.to > at + SAME_EVENT_MS || period === server.periods.at(-1)),
     ),
   ).length >= 2;
 
-/** Whether the leader that a server could find at `found` has a log, which shows no join of that server since its vote. */
-const missesJoin = (myid: number, votedAt: Instant, found: Instant, peers: readonly Peer[]): boolean =>
+/**
+ * Whether the leader that a server could find at `foundAt` has a log, which shows no join of that server
+ * since its vote.
+ */
+const missesJoin = (myid: number, votedAt: Instant, foundAt: Instant, peers: readonly Peer[]): boolean =>
   peers.some(
     ({ server, signs }) =>
-      periodAt(server, found)?.role === 'leading' &&
-      !isDeposed(server, found, peers) &&
+      periodAt(server, foundAt)?.role === 'leading' &&
+      !isDeposed(server, foundAt, peers) &&
       !signs.some(
-        ({ kind, serverId, at }) => kind === 'joined' && serverId === myid && at >= votedAt - TOGETHER_MS,
+        ({ kind, serverId, at }) => kind === 'joined' && serverId === myid && at >= votedAt - SAME_EVENT_MS,
       ),
   );
 
@@ -151,14 +159,14 @@ const missesJoin = (myid: number, votedAt: Instant, found: Instant, peers: reado
 const staysInQuorum = (myid: number, at: Instant, peers: readonly Peer[]): boolean =>
   peers.some(({ server, signs, followed }) => {
     const period = periodAt(server, at);
-    if (!period || period.to - at < TOGETHER_MS) return false;
+    if (!period || period.to - at < SAME_EVENT_MS) return false;
     if (period.role !== 'leading')
       return followed.some((entry) => entry.period === period && entry.leader === myid);
     const join = signs.findLast((sign) => sign.kind === 'joined' && sign.serverId === myid && sign.at <= at);
     return (
       join !== undefined &&
       join.at >= period.from &&
-      !troublesBetween(server, { from: join.at, to: shift(at, TOGETHER_MS) }).some(
+      !troublesBetween(server, { from: join.at, to: shift(at, SAME_EVENT_MS) }).some(
         ({ category, learnerId }) => category.startsWith('learner-') && (learnerId ?? myid) === myid,
       )
     );
@@ -166,11 +174,11 @@ const staysInQuorum = (myid: number, at: Instant, peers: readonly Peer[]): boole
 
 /** Whether a leader has missed an election, and is about to give up. */
 const isDeposed = (server: Server, at: Instant, peers: readonly Peer[]): boolean =>
-  (periodAt(server, at)?.to ?? at) - at < server.timeoutMs && isBehind(server, at, peers);
+  (periodAt(server, at)?.to ?? at) - at < server.timeoutMs && hasMissedElection(server, at, peers);
 
 /** Whether the process of a server is about to end: it then ends all its connections. */
 const isEnding = ({ periods }: Server, at: Instant): boolean =>
-  periods.some(({ role, from, to }) => role === 'down' && from - at < TOGETHER_MS && at <= to);
+  periods.some(({ role, from, to }) => role === 'down' && from - at < SAME_EVENT_MS && at <= to);
 
 /** The first time, at or after a moment, at which a server was available, so that there was a leader to find. */
 function availableFrom({ periods }: Server, at: Instant): Instant | undefined {
@@ -178,40 +186,40 @@ function availableFrom({ periods }: Server, at: Instant): Instant | undefined {
   return serving && instant(Math.max(at, serving.servingFrom ?? serving.from));
 }
 
-/** What a leader logged about a server that followed it. */
+/** Derives observations from a leader's lines about a server that followed it. */
 function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[]): PeerObservation[] {
   return server.troubles.flatMap(({ category, learnerId, at, uri, line }): PeerObservation[] => {
     if (learnerId !== myid || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
     if (isDeposed(server, at, peers)) return [];
-    const base = { by: server, place: { uri, line }, role: 'looking' as const };
+    const base = { reporter: server, place: { uri, line }, role: 'looking' as const };
     if (category === 'learner-silence')
-      return [{ ...base, at: shift(at, -server.timeoutMs), noticed: 'silence' }];
-    const now = periodAt(server, at);
-    if (now?.role !== 'leading' || now.to - at < TOGETHER_MS + 2 * server.pingMs) return [];
-    return [{ ...base, at, noticed: 'hung-up' }];
+      return [{ ...base, at: shift(at, -server.timeoutMs), how: 'silence' }];
+    const current = periodAt(server, at);
+    if (current?.role !== 'leading' || current.to - at < SAME_EVENT_MS + 2 * server.pingMs) return [];
+    return [{ ...base, at, how: 'hung-up' }];
   });
 }
 
-/** What a follower logged about its leader. */
+/** Derives observations from a follower's lines about its leader. */
 function inferFromFollower(myid: number, { server, followed }: Peer): PeerObservation[] {
   return followed.flatMap(({ period, leader, keptLeading }): PeerObservation[] => {
     if (leader !== myid) return [];
     const { from, servingFrom, to, at: began } = period;
-    const around = { from: shift(to, -TOGETHER_MS), to: shift(to, TOGETHER_MS) };
+    const around = { from: shift(to, -SAME_EVENT_MS), to: shift(to, SAME_EVENT_MS) };
     const loss = troublesBetween(server, around).find(({ category }) => category.startsWith('leader-'));
     const place = { uri: began?.uri ?? '', line: began?.line ?? 0 };
     // A quiet log may begin only with the loss.
     const since =
-      period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * TOGETHER_MS)) : from;
-    const all: PeerObservation[] = [{ at: servingFrom ?? since, role: 'leading', by: server, place }];
+      period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * SAME_EVENT_MS)) : from;
+    const all: PeerObservation[] = [{ at: servingFrom ?? since, role: 'leading', reporter: server, place }];
     if (loss && keptLeading === false) {
       const isSilent = loss.category === 'leader-silence';
       all.push({
         at: isSilent ? shift(loss.at, -server.timeoutMs) : loss.at,
         role: 'looking',
-        by: server,
+        reporter: server,
         place: { uri: loss.uri, line: loss.line },
-        noticed: isSilent ? 'silence' : 'hung-up',
+        how: isSilent ? 'silence' : 'hung-up',
       });
     }
     return all;
@@ -222,7 +230,7 @@ function inferFromFollower(myid: number, { server, followed }: Peer): PeerObserv
 export function periodsFrom(
   observations: readonly PeerObservation[],
   peers: readonly Peer[],
-  before?: InferredPeriod,
+  initialPeriod?: InferredPeriod,
 ): {
   periods: InferredPeriod[];
   peerReports: ReadonlyMap<RolePeriod, PeerReport>;
@@ -230,18 +238,18 @@ export function periodsFrom(
   const periods: InferredPeriod[] = [];
   const peerReports = new Map<RolePeriod, PeerReport>();
   const [first] = observations;
-  if (before) periods.push(before);
+  if (initialPeriod) periods.push(initialPeriod);
   else if (first && wasAvailableBefore(first) && !hasNotJoined(first, peers)) {
-    const from = instant(Math.min(first.by.periods[0]?.from ?? Infinity, first.at));
+    const from = instant(Math.min(first.reporter.periods[0]?.from ?? Infinity, first.at));
     periods.push({ role: 'following', from, to: first.at, beganBefore: true });
   }
-  for (const { at, role, by, place, noticed: how } of observations) {
-    const now = periods.at(-1);
-    const moment = now && at < now.from ? now.from : at;
-    if (now) now.to = moment;
-    if (now?.role === role || (now?.role === 'down' && role === 'looking')) continue;
+  for (const { at, role, reporter, place, how } of observations) {
+    const current = periods.at(-1);
+    const moment = current && at < current.from ? current.from : at;
+    if (current) current.to = moment;
+    if (current?.role === role || (current?.role === 'down' && role === 'looking')) continue;
     // A server that has just joined may need a second attempt.
-    const isJoining = now?.servingFrom !== undefined && moment - now.from < TOGETHER_MS;
+    const isJoining = current?.servingFrom !== undefined && moment - current.from < SAME_EVENT_MS;
     if (isJoining && role === 'looking' && periods.length > 1) {
       periods.pop();
       continue;
@@ -255,10 +263,10 @@ export function periodsFrom(
       ...service,
     };
     periods.push(period);
-    if (how) peerReports.set(period, { how, reporter: by, at: place });
+    if (how) peerReports.set(period, { how, reporter, at: place });
   }
   const last = periods.at(-1);
-  if (last && last !== before)
+  if (last && last !== initialPeriod)
     last.to = instant(Math.max(...peers.map(({ server }) => server.periods.at(-1)?.to ?? 0)));
   return { periods, peerReports };
 }
@@ -266,12 +274,12 @@ export function periodsFrom(
 type InferredPeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };
 
 /** Whether a server was available before its first observation. One that only looks for a leader may have just started. */
-const wasAvailableBefore = ({ role, noticed, by }: PeerObservation): boolean =>
-  (role === 'looking' || role === 'down') && (noticed !== 'looking' || by.periods[0]?.beganBefore === true);
+const wasAvailableBefore = ({ role, how, reporter }: PeerObservation): boolean =>
+  (role === 'looking' || role === 'down') && (how !== 'looking' || reporter.periods[0]?.beganBefore === true);
 
 /** Whether the leader's log covers its whole term, and so would have shown an earlier join than the first sign of a server. */
-const hasNotJoined = ({ at, noticed }: PeerObservation, peers: readonly Peer[]): boolean =>
-  noticed === 'ended' &&
+const hasNotJoined = ({ at, how }: PeerObservation, peers: readonly Peer[]): boolean =>
+  how === 'ended' &&
   peers.some(({ server, signs }) => {
     const period = periodAt(server, at);
     return period?.role === 'leading' && !period.beganBefore && signs.some(({ kind }) => kind === 'joined');

@@ -58,5 +58,6 @@ export const leadershipOverlaps = (
 export const leaderDuring = (span: Interval, minMs: number, cluster: Cluster): Server | undefined =>
   leadershipOverlaps(span, cluster).find(({ ms }) => ms > minMs)?.leader;
 
+/** When a leadership ended. Infinity if it lasts until the end of the server's log. */
 export const endOfLeadership = ({ server, to }: Leadership): number =>
   to === server.periods.at(-1)?.to ? Infinity : to;

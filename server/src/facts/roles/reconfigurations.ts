@@ -21,28 +21,33 @@ export const lineOfReconfiguration = (
 /** `Reconfiguration: servers 4 and 5 removed`. */
 export function reconfigurationText({ before, after }: Reconfiguration): string {
   if (!after) return t('Reconfiguration (add zoo.cfg.dynamic.* to see what changed)');
-  const named = (ids: readonly number[]): string => formatServerList(ids.map((myid) => ({ myid, node: '' })));
-  if (!before) return t('Reconfiguration: {0}', t('now {0}', named([...after.roles.keys()])));
+  const namesOf = (ids: readonly number[]): string =>
+    formatServerList(ids.map((myid) => ({ myid, node: '' })));
+  if (!before) return t('Reconfiguration: {0}', t('now {0}', namesOf([...after.roles.keys()])));
   const ids = [...new Set([...before.roles.keys(), ...after.roles.keys()])];
-  const changed = (
-    was: string | undefined,
-    is: string | undefined,
-    words: (names: string) => string,
+  const describeChange = (
+    oldRole: string | undefined,
+    newRole: string | undefined,
+    describe: (names: string) => string,
   ): string[] => {
-    const some = ids.filter((id) => before.roles.get(id) === was && after.roles.get(id) === is);
-    return some.length > 0 ? [words(named(some))] : [];
+    const changedIds = ids.filter(
+      (id) => before.roles.get(id) === oldRole && after.roles.get(id) === newRole,
+    );
+    return changedIds.length > 0 ? [describe(namesOf(changedIds))] : [];
   };
   const parts = [
-    ...changed(undefined, 'voter', (names) => t('{0} added', names)),
-    ...changed(undefined, 'observer', (names) => t('{0} added as observer', names)),
-    ...changed('observer', 'voter', (names) => t('{0} promoted to voter', names)),
-    ...changed('voter', 'observer', (names) => t('{0} demoted to observer', names)),
-    ...['voter', 'observer'].flatMap((was) => changed(was, undefined, (names) => t('{0} removed', names))),
+    ...describeChange(undefined, 'voter', (names) => t('{0} added', names)),
+    ...describeChange(undefined, 'observer', (names) => t('{0} added as observer', names)),
+    ...describeChange('observer', 'voter', (names) => t('{0} promoted to voter', names)),
+    ...describeChange('voter', 'observer', (names) => t('{0} demoted to observer', names)),
+    ...['voter', 'observer'].flatMap((oldRole) =>
+      describeChange(oldRole, undefined, (names) => t('{0} removed', names)),
+    ),
   ];
   return t('Reconfiguration: {0}', parts.join(t('; ')) || t('addresses or weights changed'));
 }
 
-/** The reconfigurations as changes to show beside the incidents. */
+/** The reconfigurations as changes to show next to the incidents. */
 export async function reconfigurationChanges(
   cluster: Cluster,
 ): Promise<(LineLocation & { at: Instant; words: string })[]> {
@@ -81,7 +86,7 @@ export const wasRemoved = (outage: ServerOutage, cluster: Cluster): boolean =>
 /** A removed server is usually stopped within this time, in ms. */
 const RETIRING_MS = 600_000;
 
-/** Finds a reconfiguration of unknown content shortly before a server went away for good. */
+/** Finds a reconfiguration of unknown content shortly before a server left permanently. */
 export const possibleRemoval = (
   { from, isOpen }: ServerOutage,
   cluster: Cluster,
@@ -90,7 +95,10 @@ export const possibleRemoval = (
     ({ at, after }) => isOpen === true && !after && at <= from && from <= at + RETIRING_MS,
   );
 
-/** What shows that a reconfiguration ended a role: the server's own statement, or only the time. */
+/**
+ * The evidence that a reconfiguration ended a role: the server's own message (`stated`), or only a
+ * reconfiguration at that time.
+ */
 export interface Handover {
   readonly stated: TroubleMessage | undefined;
   readonly reconfiguration: Reconfiguration | undefined;

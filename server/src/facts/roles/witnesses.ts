@@ -6,7 +6,7 @@ import { type Cluster, isSameEpoch, type Server, troublesBetween } from '../clus
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { lastPeriod } from './periods.ts';
 
-/** Another server, and the line on which it logged a timeout. */
+/** A peer that timed out waiting for a server, and the line on which it logged that. */
 export interface Witness {
   readonly other: Server;
   readonly trouble: TroubleMessage;
@@ -18,20 +18,23 @@ const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[
     ...cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
     ...cluster.excerptServers,
   ];
-  const about = (other: Server): Witness[] =>
+  const witnessesIn = (other: Server): Witness[] =>
     other.troubles
-      .filter((trouble) => other !== server && isAbout(other, trouble, server))
+      .filter((trouble) => other !== server && isTimeoutOn(other, trouble, server))
       .map((trouble) => ({ other, trouble }));
-  return servers.flatMap(about).sort((a, b) => a.trouble.at - b.trouble.at);
+  return servers.flatMap(witnessesIn).sort((a, b) => a.trouble.at - b.trouble.at);
 });
 
-/** Whether a sign of trouble reports a timeout waiting for a server. */
-function isAbout(by: Server, { category, learnerId, at }: TroubleMessage, server: Server): boolean {
+/** Whether a message reports a timeout waiting for a server. */
+function isTimeoutOn(reporter: Server, { category, learnerId, at }: TroubleMessage, server: Server): boolean {
   if (category === 'learner-silence') return learnerId !== undefined && learnerId === server.myid;
   if (category !== 'leader-silence') return false;
-  const [led, followed] = [lastBefore(server, 'leading', at), lastBefore(by, 'following', at)];
-  if (!led || !followed || (led.to < followed.from && !isSameEpoch(led, followed))) return false;
-  return followed.epoch === undefined || led.epoch === undefined || followed.epoch === led.epoch;
+  const [leadership, followed] = [lastBefore(server, 'leading', at), lastBefore(reporter, 'following', at)];
+  if (!leadership || !followed || (leadership.to < followed.from && !isSameEpoch(leadership, followed)))
+    return false;
+  return (
+    followed.epoch === undefined || leadership.epoch === undefined || followed.epoch === leadership.epoch
+  );
 }
 
 /** The last period in a role that began before a moment, or before the log. */
@@ -44,15 +47,18 @@ function lastBefore(server: Server, role: RolePeriod['role'], at: Instant): Role
 const MIN_WAIT_MS = 500;
 
 /** Finds the first peer that timed out waiting for a server after that server wrote a record. */
-export function witnessAfter(written: Instant, server: Server, cluster: Cluster): Witness | undefined {
+export function witnessAfter(recordAt: Instant, server: Server, cluster: Cluster): Witness | undefined {
   const all = witnessesOf(server, cluster);
-  return all[countBefore(all, written + MIN_WAIT_MS)];
+  return all[countBefore(all, recordAt + MIN_WAIT_MS)];
 }
 
 const countBefore = (all: readonly Witness[], at: number): number =>
   bisect(all.length, (index) => (all[index]?.trouble.at ?? Infinity) >= at);
 
-/** When a server fell silent for its witness: between two pings, one timeout earlier. */
+/**
+ * Estimates when a witness last heard from a server: one timeout before its message, halfway between two
+ * pings.
+ */
 export const silentSinceFor = ({ other, trouble }: Witness): Instant =>
   shift(trouble.at, other.pingMs / 2 - other.timeoutMs);
 
@@ -67,7 +73,9 @@ const followedBeforeLeading = cached(({ periods }: Server) =>
   periods.filter(({ role }, index) => role === 'following' && periods[index + 2]?.role === 'leading'),
 );
 
-/** Finds where the next leader lost the one that a server followed. */
+/**
+ * Finds the line on which the next leader, while still a follower, lost the leader of the period `followed`.
+ */
 export function lossOfSuccessor(followed: RolePeriod, { servers }: Cluster): TroubleMessage | undefined {
   for (const server of servers) {
     const { to } = followedBeforeLeading(server).find((period) => isSameEpoch(period, followed)) ?? {};

@@ -4,23 +4,29 @@ import type { Disruption } from './disruption.ts';
 
 /** An attempt to connect that failed. */
 export interface FailedAttempt extends ClientEvent {
-  /** `unanswered`, `closed` and `tls` come after the TCP connection was made. `failed` has a reason that we cannot read. */
+  /**
+   * `unanswered`, `closed` and `tls` come after the TCP connection was made. `failed` has a reason that is
+   * not recognised.
+   */
   readonly how: NonNullable<ClientEvent['failure']> | 'failed' | 'timeout' | 'unanswered' | 'closed';
 }
 
-/** The failed attempts of a disruption that only the client's log shows; none if a server's log is there. */
+/**
+ * Finds the failed connection attempts in a client's log during a disruption. Empty if any server log is
+ * present.
+ */
 export function failedAttempts({ events, client }: Disruption, cluster: Cluster): FailedAttempt[] {
   if (hasServerLogs(cluster)) return [];
   // A disruption begins with its first failure, so the attempt that led to it is only among all the client's lines.
   const [first] = events;
-  const before = client?.events.findLast(({ uri, line }) => uri === first?.uri && line < first.line);
+  const precedingEvent = client?.events.findLast(({ uri, line }) => uri === first?.uri && line < first.line);
   return events.flatMap((event, index) => {
-    const how = event.wasConnected ? undefined : howOf(event, events[index - 1] ?? before);
+    const how = event.wasConnected ? undefined : failureOf(event, events[index - 1] ?? precedingEvent);
     return how ? [{ ...event, how }] : [];
   });
 }
 
-function howOf(
+function failureOf(
   { kind, failure, text }: ClientEvent,
   previous: ClientEvent | undefined,
 ): FailedAttempt['how'] | undefined {

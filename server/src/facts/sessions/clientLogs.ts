@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.ts';
 export type { ClientEvent, ClientSession } from '../../workspace/clients/clientSessions.ts';
 export type { ClientLog, ClientNotice };
 
-/** Whether a log of any server is there. Without one, a client's own lines are the only evidence. */
+/** Whether a log of any server is present. Without one, a client's own lines are the only evidence. */
 export const hasServerLogs = ({ servers, excerptLogs }: Cluster): boolean =>
   servers.length + excerptLogs.excerpts.length > 0;
 

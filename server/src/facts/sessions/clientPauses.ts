@@ -28,20 +28,20 @@ export const findCausingGcPauses = cached(async (disruption: Disruption): Promis
   const [loss] = events;
   const expiry = expiryOf(disruption);
   const pauses = await gcPausesIn(client, { from: shift(from, -timeoutMs), to });
-  const noticed = loss?.at ?? expiry?.at ?? to;
+  const noticedAt = loss?.at ?? expiry?.at ?? to;
   const anchor = pauses.findLastIndex(
-    (pause) => pause.from < noticed - MIN_PAUSE_MS && pause.to >= noticed - WAKING_MS,
+    (pause) => pause.from < noticedAt - MIN_PAUSE_MS && pause.to >= noticedAt - WAKING_MS,
   );
   if (anchor < 0) return [];
   // In a longer gap the client would have sent a ping.
   const maxGap = Math.max(timeoutMs / 3, WAKING_MS);
-  const follows = (index: number): boolean =>
+  const continuesRun = (index: number): boolean =>
     (pauses[index]?.from ?? Infinity) - (pauses[index - 1]?.to ?? -Infinity) < maxGap;
   let [first, last] = [anchor, anchor];
   // The client heard from its server at the start of a silence that it reports.
-  const heard = loss?.kind === 'read-timeout' || !loss ? from : -Infinity;
-  while (follows(first) && (pauses[first - 1]?.to ?? 0) > heard + MIN_PAUSE_MS) first--;
-  while (follows(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_PAUSE_MS) last++;
+  const lastHeardAt = loss?.kind === 'read-timeout' || !loss ? from : -Infinity;
+  while (continuesRun(first) && (pauses[first - 1]?.to ?? 0) > lastHeardAt + MIN_PAUSE_MS) first--;
+  while (continuesRun(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_PAUSE_MS) last++;
   const run = pauses.slice(first, last + 1);
   const totalMs = run.reduce((sum, pause) => sum + pause.to - pause.from, 0);
   const dominant = run.find((pause) => pause.to - pause.from >= DOMINANT_SHARE * totalMs);
@@ -50,21 +50,21 @@ export const findCausingGcPauses = cached(async (disruption: Disruption): Promis
 
 /** The pauses in the GC logs or, if these have none, those that the application reports. */
 async function gcPausesIn({ gcLogs, events }: ClientLog, span: Interval): Promise<ClientPause[]> {
-  const found: ClientPause[] = [];
+  const gcPauses: ClientPause[] = [];
   for (const { log, clock } of gcLogs.filter(isDated)) {
     const window = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
-    // A log that cannot be read is named in the answer.
-    const read = await log
+    // An unreadable log is reported elsewhere.
+    const result = await log
       .timeIndex()
       .then((timeIndex) => findPauses(log, timeIndex, window))
       .catch(() => undefined);
-    for (const { start, end, title, line, thread } of read?.pauses ?? []) {
+    for (const { start, end, title, line, thread } of result?.pauses ?? []) {
       const [from, to] = [clock.toInstant(start), clock.toInstant(end)];
       if (thread === undefined && to - from >= MIN_PAUSE_MS)
-        found.push({ from, to, at: from, uri: log.uri, line, text: title });
+        gcPauses.push({ from, to, at: from, uri: log.uri, line, text: title });
     }
   }
-  if (found.length > 0) return found.sort((a, b) => a.from - b.from);
+  if (gcPauses.length > 0) return gcPauses.sort((a, b) => a.from - b.from);
   return events
     .filter(
       ({ kind, isGc, at, ms = 0 }) => kind === 'paused' && isGc && at >= span.from && at - ms <= span.to,

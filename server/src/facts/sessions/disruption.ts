@@ -32,7 +32,7 @@ export interface Disruption extends Interval {
   readonly client: ClientLog | undefined;
   /** The client's lines, from the first failure on. Empty if only the servers show the disruption. */
   readonly events: readonly ClientEvent[];
-  /** What the servers logged about the session over its whole lifetime. */
+  /** The events that the servers logged for the session over its whole lifetime. */
   readonly life: readonly LifeStep[];
   /** The step with which the servers ended the session, if they did so in this disruption. */
   readonly end: LifeStep | undefined;
@@ -42,7 +42,7 @@ export interface Disruption extends Interval {
   readonly outages: readonly KnownOutage[];
 }
 
-/** Sessions expire on a grid of tickTime, which is this by default, in ms. */
+/** The default tickTime, in ms. Sessions expire only at multiples of it. */
 export const TICK_MS = 2_000;
 
 /** A client drops a connection that is silent for this fraction of the session timeout. */

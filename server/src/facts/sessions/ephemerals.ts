@@ -7,7 +7,7 @@ import type { Disruption } from './disruption.ts';
 
 /** The ephemeral znodes that an expiry deleted. */
 export interface DeletedZnodes extends LineLocation {
-  /** Log text; the first 20. */
+  /** The first 20 paths, as untrusted log text. */
   readonly paths: readonly string[];
   readonly count: number;
   /** The first creation of one of these paths afterwards. */
@@ -22,15 +22,18 @@ export interface DeletedZnodes extends LineLocation {
 const SEARCH_MS = 60_000;
 const MAX_TRANSACTIONS = 50_000;
 
-/** Reads from the transaction log what the expiry of a session deleted, and who created it next. Never rejects. */
+/**
+ * Reads from the transaction log which znodes a session's expiry deleted, and who created one of them next.
+ * Never rejects.
+ */
 export async function deletedZnodes(
   { life, to }: Disruption,
   { logs }: Cluster,
 ): Promise<DeletedZnodes | undefined> {
   const step = life.find(({ kind, doubt }) => kind === 'expiry-committed' && !doubt);
-  const dated = logs.find(({ log }) => log.uri === step?.uri);
-  if (!step || !dated) return undefined;
-  const { log, clock } = dated;
+  const datedLog = logs.find(({ log }) => log.uri === step?.uri);
+  if (!step || !datedLog) return undefined;
+  const { log, clock } = datedLog;
   const window = { from: clock.toStamp(step.at), to: clock.toStamp(shift(to, SEARCH_MS)) };
   let deleted: DeletedZnodes | undefined;
   try {
@@ -38,7 +41,7 @@ export async function deletedZnodes(
       for (const { record } of batch) {
         const { line, stamp, fields } = record;
         if (line < step.line) continue;
-        deleted ??= listedIn(record, log.uri);
+        deleted ??= parseDeletedZnodes(record, log.uri);
         if (!deleted || line - step.line > MAX_TRANSACTIONS) return deleted;
         const path = String(fields['path']);
         if (!String(fields['operation']).startsWith('create') || !deleted.paths.includes(path)) continue;
@@ -46,13 +49,13 @@ export async function deletedZnodes(
         return { ...deleted, successor: { uri: log.uri, line, path, session, at: clock.toInstant(stamp) } };
       }
   } catch {
-    // A log that cannot be read is named in the answer.
+    // An unreadable log is reported elsewhere.
   }
   return deleted;
 }
 
 /** Reads `closeSession by the server, deletes /a, /b and 3 more, 65 bytes, …`. */
-function listedIn({ message, line }: LogRecord, uri: string): DeletedZnodes | undefined {
+function parseDeletedZnodes({ message, line }: LogRecord, uri: string): DeletedZnodes | undefined {
   const start = message.indexOf(', deletes /');
   if (start < 0) return undefined;
   const list = message.slice(start + ', deletes '.length, message.search(/, \d{1,9} bytes, session 0x/));

@@ -25,14 +25,17 @@ export const FAILURES: ReadonlySet<ClientEventKind> = new Set([
 /** A connection that is closed again within this time did not end the trouble, in ms. */
 const RELAPSE_MS = 3_000;
 
-/** Splits the lines of a session into the periods without a connection. Failed attempts before its first connection count only `withStart`. */
-export function episodesOf({ events, negotiatedMs = 0 }: ClientSession, withStart = false): Episode[] {
-  const found: { events: ClientEvent[]; recovery: ClientEvent | undefined }[] = [];
+/**
+ * Splits the lines of a session into the periods without a connection. Failed attempts before its first
+ * connection count only if `includeStart` is set.
+ */
+export function episodesOf({ events, negotiatedMs = 0 }: ClientSession, includeStart = false): Episode[] {
+  const episodes: { events: ClientEvent[]; recovery: ClientEvent | undefined }[] = [];
   const first = events.findIndex(({ kind }) => kind === 'established');
   // A rotated log may begin in the middle of a session.
   const isNew = events[0]?.kind === 'requested' || !events.slice(0, first).some((event) => event.session);
-  for (const event of events.slice(isNew && !withStart ? first + 1 : 0)) {
-    const last = found.at(-1);
+  for (const event of events.slice(isNew && !includeStart ? first + 1 : 0)) {
+    const last = episodes.at(-1);
     if (last && !last.recovery) {
       last.events.push(event);
       if (event.kind === 'established') last.recovery = event;
@@ -40,10 +43,10 @@ export function episodesOf({ events, negotiatedMs = 0 }: ClientSession, withStar
       if (last?.recovery && event.kind !== 'read-timeout' && event.at - last.recovery.at < RELAPSE_MS) {
         last.events.push(event);
         last.recovery = undefined;
-      } else found.push({ events: [event], recovery: undefined });
+      } else episodes.push({ events: [event], recovery: undefined });
     } else if (event.kind === 'closed') break;
   }
-  return found.map(({ events: episodeEvents, recovery }) => {
+  return episodes.map(({ events: episodeEvents, recovery }) => {
     const [loss] = episodeEvents as [ClientEvent];
     const end =
       recovery ?? episodeEvents.find(({ kind }) => kind === 'expired') ?? episodeEvents.at(-1) ?? loss;

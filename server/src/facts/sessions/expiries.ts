@@ -20,7 +20,7 @@ const MIN_SESSIONS = 10;
 /** Longest time between two expiries of a burst, in ms. */
 const GAP_MS = 2_000;
 
-/** Finds the bursts, without a steady background of expiries. */
+/** Finds the bursts of expiries, ignoring those that belong to a steady background rate. */
 export function expiryBursts({ servers }: Cluster): ExpiryBurst[] {
   const all = servers
     .flatMap((server) => expiriesOf(server).unusual.map((trouble) => ({ server, trouble })))

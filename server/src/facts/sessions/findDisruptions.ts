@@ -10,7 +10,7 @@ import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_
 import { type Episode, episodesOf, silenceBefore } from './episodes.ts';
 import { oversizedRequests } from './serverLines.ts';
 
-/** What the logs have on one session. */
+/** Everything that the logs record about one session. */
 export interface SessionRecords {
   readonly id: bigint | undefined;
   readonly life: readonly LifeStep[];
@@ -28,7 +28,7 @@ const SLACK_MS = 2_000;
 export const negotiatedTimeout = ({ life, session }: SessionRecords): number | undefined =>
   session?.negotiatedMs ?? life.findLast((step) => step.timeoutMs)?.timeoutMs;
 
-/** Joins what the client and the servers logged about a session into its disruptions, in time order. */
+/** Finds the disruptions of a session from the client's and the servers' lines, in time order. */
 export async function findDisruptions(
   records: SessionRecords,
   cluster: Cluster,
@@ -36,7 +36,7 @@ export async function findDisruptions(
 ): Promise<Disruption[]> {
   const { id, life, client, session } = records;
   const timeoutMs = negotiatedTimeout(records);
-  const make = (
+  const disruptionOf = (
     span: Interval,
     outcome: SessionOutcome,
     events: Episode['events'],
@@ -60,29 +60,33 @@ export async function findDisruptions(
   // A step that only carries out a possible expiry is not a close by the client.
   const isOnlyClosed = !life.some(({ kind, doubt }) => /expir|by-server/.test(kind) && !doubt?.isCertain);
   const close = isOnlyClosed ? life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt) : undefined;
-  const isAlone = !hasServerLogs(cluster);
-  const episodes = session ? episodesOf(session, isAlone) : [];
-  const open = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
-  const found = episodes.map((episode) => make(episode, 'survived', episode.events));
+  const hasOnlyClientLogs = !hasServerLogs(cluster);
+  const episodes = session ? episodesOf(session, hasOnlyClientLogs) : [];
+  const openEpisode = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
+  const disruptions = episodes.map((episode) => disruptionOf(episode, 'survived', episode.events));
   const drops = client || id === undefined ? undefined : await oversizedRequests(id, cluster);
   if (drops && life.some((step) => step.at > drops.from && (step.kind === 'moved' || step === close)))
-    found.push(make(drops, 'survived', []));
+    disruptions.push(disruptionOf(drops, 'survived', []));
 
   if (expiry) {
     const lastHeard = shift(expiry.at, -(timeoutMs ?? 0));
-    const learned = open?.to ?? refusalOf({ life, end: expiry })?.at ?? expiry.at;
-    const from = instant(Math.min(open?.from ?? Infinity, lastHeard));
-    const span = { from, to: instant(Math.max(learned, expiry.at)) };
-    return [...found, make(span, 'expired', open?.events ?? [], expiry)];
+    const noticedAt = openEpisode?.to ?? refusalOf({ life, end: expiry })?.at ?? expiry.at;
+    const from = instant(Math.min(openEpisode?.from ?? Infinity, lastHeard));
+    const span = { from, to: instant(Math.max(noticedAt, expiry.at)) };
+    return [...disruptions, disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry)];
   }
   const outcome =
-    open && (outcomeOf(open, timeoutMs) ?? (isAlone && isUnintended(open) ? 'refused' : undefined));
-  if (open && outcome) found.push(make(open, outcome, open.events));
-  const closed = session?.events.find(({ kind }) => kind === 'closed');
-  const closedAt = close?.at ?? (outcome ? undefined : closed?.at);
+    openEpisode &&
+    (outcomeOf(openEpisode, timeoutMs) ??
+      (hasOnlyClientLogs && isUnintended(openEpisode) ? 'refused' : undefined));
+  if (openEpisode && outcome) disruptions.push(disruptionOf(openEpisode, outcome, openEpisode.events));
+  const closedEvent = session?.events.find(({ kind }) => kind === 'closed');
+  const closedAt = close?.at ?? (outcome ? undefined : closedEvent?.at);
   if (closedAt !== undefined)
-    found.push(make({ from: closedAt, to: closedAt }, 'closed', closed ? [closed] : [], close));
-  return found;
+    disruptions.push(
+      disruptionOf({ from: closedAt, to: closedAt }, 'closed', closedEvent ? [closedEvent] : [], close),
+    );
+  return disruptions;
 }
 
 /** How an episode ended according to the client alone. Undefined if it only logs a closed socket, as a clean close does too. */
@@ -101,7 +105,10 @@ function outcomeOf({ events }: Episode, timeoutMs: number | undefined): SessionO
     : 'refused';
 }
 
-/** Whether a socket was closed against the client's will. Go and kazoo log an orderly close in the same words. */
+/**
+ * Whether a socket was closed against the client's will. Go and kazoo log an orderly close with the same
+ * message.
+ */
 const isUnintended = ({ events }: Episode): boolean =>
   events.every(
     ({ kind, library, wasConnected }) =>

@@ -17,9 +17,9 @@ export async function messagesDuring(
   kinds: readonly MessageKind[] | 'warnings',
 ): Promise<Message[]> {
   const span = { from: shift(from, -MARGIN_MS), to: shift(to, SAME_MOMENT_MS) };
-  const found: Message[] = [];
-  for (const server of servers) found.push(...(await messagesOf(server, kinds, span)));
-  return found.sort((a, b) => a.at - b.at);
+  const messages: Message[] = [];
+  for (const server of servers) messages.push(...(await messagesOf(server, kinds, span)));
+  return messages.sort((a, b) => a.at - b.at);
 }
 
 /** The message with those of its exceptions. */
@@ -66,8 +66,8 @@ export async function messagesAboutClient(
   if (events.length === 0) return { messages: [], isExact: false };
   const all = await messagesDuring(disruption, cluster, kinds);
   const sockets = new Set(events.flatMap((event) => event.client ?? []));
-  const exact = all.filter((message) => sockets.has(addressOf(message)));
-  if (exact.length > 0) return { messages: exact, isExact: true };
+  const exactMatches = all.filter((message) => sockets.has(addressOf(message)));
+  if (exactMatches.length > 0) return { messages: exactMatches, isExact: true };
   const isSameTime = ({ at }: Message): boolean =>
     events.some(
       (event) => at >= event.at - SAME_MOMENT_MS && at <= event.at + event.resolutionMs + SAME_MOMENT_MS,

@@ -11,7 +11,10 @@ const SLACK_MS = 250;
 /** How exactly the start of an outage is known, in ms. */
 const OUTAGE_SLACK_MS = 2_000;
 
-/** Finds the pause or freeze of the client's server, or of the leader, that filled the silence which disrupted the session. */
+/**
+ * Finds the pause or freeze of the client's server, or of the leader, that explains why the session timed
+ * out.
+ */
 export const findCausingServerPause = cached(
   async (disruption: Disruption, cluster: Cluster): Promise<ServerPause | undefined> => {
     const { events, server, timeoutMs, outages } = disruption;
@@ -50,7 +53,7 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
   if (!expiry) return [];
   // A new leader gives every session one timeout.
   const isAfterElection = leadershipsOf(cluster).some(
-    (led) => Math.abs(expiry.at - timeoutMs - TICK_MS / 2 - led.from) <= TICK_MS,
+    (leadership) => Math.abs(expiry.at - timeoutMs - TICK_MS / 2 - leadership.from) <= TICK_MS,
   );
   return outages.filter((outage) =>
     outage.noWritesMs > 0 && isAfterElection

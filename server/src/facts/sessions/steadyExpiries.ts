@@ -3,7 +3,7 @@ import type { Server } from '../cluster.ts';
 import { sampledSpans } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 
-/** The sessions that a server expired, each entry for up to one second. */
+/** The sessions that a server expired. Each entry counts the expiries of up to one second. */
 export interface Expiries {
   /** Those that are part of a steady background, with its rate. */
   readonly steady: readonly { readonly expiry: TroubleMessage; readonly perMinute: number }[];
@@ -17,13 +17,13 @@ const MINUTES = 10;
 const MIN_PER_MINUTE = 5;
 /** Sessions expire once per tick, so this far to both sides usually holds three ticks. In ms. */
 const REACH_MS = 2_000;
-/** A burst has this many sessions more than three times the background in three ticks. */
+/** In three ticks, a burst exceeds three times the background by at least this many sessions. */
 const MIN_EXCESS = 10;
 const BURST_MINUTES = (3 * 3 * REACH_MS) / MINUTE_MS;
 
 const minuteOf = ({ at }: TroubleMessage): number => Math.floor(at / MINUTE_MS);
 
-/** Separates the expiries that go on all the time from the others. */
+/** Separates the expiries that occur at a steady rate from the others. */
 export const expiriesOf = cached(({ troubles, logs }: Server): Expiries => {
   const all = troubles.filter(({ category }) => category === 'sessions-expired');
   const counts = new Map<number, number>();
@@ -40,19 +40,21 @@ export const expiriesOf = cached(({ troubles, logs }: Server): Expiries => {
   );
   const steady: Expiries['steady'][number][] = [];
   const unusual: TroubleMessage[] = [];
-  // In a sampled span, only the minutes around outages are known: too few for a rate of their own.
-  const sampled = sampledSpans(logs, 'session-expired').map((span) => ({
+  // Where the scan kept just a sample, only the minutes around outages are known: too few for a rate of their
+  // own.
+  const sampledRanges = sampledSpans(logs, 'session-expired').map((span) => ({
     ...span,
     rateAfter: medianFrom(Math.ceil(span.to / MINUTE_MS)),
   }));
-  let [first, end, near] = [0, 0, 0];
+  let [first, end, nearbyCount] = [0, 0, 0];
   for (const expiry of all) {
-    for (; (all[end]?.at ?? Infinity) <= expiry.at + REACH_MS; end++) near += all[end]?.count ?? 1;
-    for (; (all[first]?.at ?? Infinity) < expiry.at - REACH_MS; first++) near -= all[first]?.count ?? 1;
+    for (; (all[end]?.at ?? Infinity) <= expiry.at + REACH_MS; end++) nearbyCount += all[end]?.count ?? 1;
+    for (; (all[first]?.at ?? Infinity) < expiry.at - REACH_MS; first++)
+      nearbyCount -= all[first]?.count ?? 1;
     const rate = rates.get(minuteOf(expiry)) ?? 0;
-    const assumed = sampled.find(({ from, to }) => from <= expiry.at && expiry.at <= to)?.rateAfter;
-    const perMinute = rate >= MIN_PER_MINUTE ? rate : (assumed ?? rate);
-    if (perMinute >= MIN_PER_MINUTE && near < MIN_EXCESS + perMinute * BURST_MINUTES)
+    const assumedRate = sampledRanges.find(({ from, to }) => from <= expiry.at && expiry.at <= to)?.rateAfter;
+    const perMinute = rate >= MIN_PER_MINUTE ? rate : (assumedRate ?? rate);
+    if (perMinute >= MIN_PER_MINUTE && nearbyCount < MIN_EXCESS + perMinute * BURST_MINUTES)
       steady.push({ expiry, perMinute });
     else unusual.push(expiry);
   }

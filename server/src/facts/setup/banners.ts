@@ -15,10 +15,12 @@ export const runAt = ({ periods }: Server, at: Instant | undefined): RolePeriod 
 
 /** The lines in which one run of a process describes itself: version, environment, configuration file, timings, directories and ports. */
 export const bannerOf = cached(async (run: RolePeriod, server: Server): Promise<readonly Message[]> => {
-  const later = server.periods.filter(({ from }) => from > run.from);
-  const end = later.find(({ role }) => role === 'starting')?.from ?? Infinity;
-  const role = [run, ...later].find((period) => period.from < end && isServing(period));
-  const until = role ? shift(role.servingFrom ?? role.from, ROLE_MS) : shift(run.from, BANNER_MS);
+  const laterPeriods = server.periods.filter(({ from }) => from > run.from);
+  const end = laterPeriods.find(({ role }) => role === 'starting')?.from ?? Infinity;
+  const firstServing = [run, ...laterPeriods].find((period) => period.from < end && isServing(period));
+  const until = firstServing
+    ? shift(firstServing.servingFrom ?? firstServing.from, ROLE_MS)
+    : shift(run.from, BANNER_MS);
   const messages = await messagesOf(
     server,
     [
@@ -45,8 +47,8 @@ export async function lastFullBanner(server: Server, at?: Instant): Promise<read
   const run = runAt(server, at);
   const bannerLines = run ? await bannerOf(run, server) : [];
   if (!run || bannerLines.some(isVersion)) return bannerLines;
-  const served = server.periods.findLast((period) => period.from < run.from && isServing(period));
-  const earlier = served && runAt(server, served.from);
+  const lastServing = server.periods.findLast((period) => period.from < run.from && isServing(period));
+  const earlier = lastServing && runAt(server, lastServing.from);
   return earlier ? bannerOf(earlier, server) : bannerLines;
 }
 

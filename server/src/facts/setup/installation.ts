@@ -7,7 +7,7 @@ import { bannerOf, lastFullBanner, propertyIn, runAt } from './banners.ts';
 import { type ServerConfig, settingsOf } from './settings.ts';
 import { versionOf } from './versions.ts';
 
-/** What starts and stops a server. */
+/** The service manager or script that starts and stops a server. */
 export type Launcher =
   | { readonly is: 'systemd'; readonly unit: string }
   | { readonly is: 'pod'; readonly name: string | undefined; readonly namespace: string | undefined }
@@ -58,7 +58,9 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
   };
 }
 
-/** A member of an ensemble that started standalone by mistake does not count. */
+/**
+ * Whether a server is standalone. A member of an ensemble that started standalone by mistake does not count.
+ */
 function runsAlone({ periods }: Server, banner: readonly Message[]): boolean {
   if (
     periods.some(
@@ -84,14 +86,15 @@ function directoriesOf(
   banner: readonly Message[],
   settings: ServerConfig | undefined,
 ): Pick<Installation, 'dataDir' | 'dataLogDir'> {
-  const logged = (kind: Message['kind'], name: string): string | undefined =>
+  const loggedDirectory = (kind: Message['kind'], name: string): string | undefined =>
     /^(.+)[/\\]version-2(?:[/\\]|$)/.exec(fieldIn(banner, kind, name) ?? '')?.[1];
   const [dataDir, dataLogDir] = ['dataDir', 'dataLogDir'].map((key) => settings?.values.get(key)?.value);
   if (dataDir !== undefined && settings?.isOwn) return { dataDir, dataLogDir: dataLogDir ?? dataDir };
   // ZooKeeper logs dataLogDir as "datadir", and dataDir as "snapdir".
   return {
-    dataDir: logged('server-created', 'snapDir') ?? logged('snapshot-reading', 'path') ?? dataDir,
-    dataLogDir: logged('server-created', 'dataDir') ?? dataLogDir ?? dataDir,
+    dataDir:
+      loggedDirectory('server-created', 'snapDir') ?? loggedDirectory('snapshot-reading', 'path') ?? dataDir,
+    dataLogDir: loggedDirectory('server-created', 'dataDir') ?? dataLogDir ?? dataDir,
   };
 }
 
@@ -100,16 +103,16 @@ function clientAddress(
   banner: readonly Message[],
   settings: ServerConfig | undefined,
 ): Installation['client'] {
-  const configured =
+  const configuredPort =
     Number(settings?.values.get('clientPort')?.value) ||
     settings?.servers.find(({ id }) => id === myid)?.client?.port;
   // The plain port is bound before the TLS port.
   const first = banner.findLast(
     ({ kind }, index) => kind === 'client-port-bound' && banner[index - 1]?.kind !== kind,
   );
-  const bound = lastAddressIn(first?.text ?? '');
-  const port = configured ?? bound?.port;
-  const host = bound?.ip === undefined || bound.ip === WILDCARD ? 'localhost' : bound.ip;
+  const boundAddress = lastAddressIn(first?.text ?? '');
+  const port = configuredPort ?? boundAddress?.port;
+  const host = boundAddress?.ip === undefined || boundAddress.ip === WILDCARD ? 'localhost' : boundAddress.ip;
   return port === undefined ? undefined : { host, port };
 }
 
@@ -133,14 +136,17 @@ async function launcherOf(
     (await attachmentsOf(cluster, kind))
       .filter((file) => file.server?.node === server.node)
       .flatMap(({ lines }) => lines.map(({ text }) => text));
-  const first = (lines: readonly string[], pattern: RegExp): string | undefined =>
+  const firstMatch = (lines: readonly string[], pattern: RegExp): string | undefined =>
     lines.map((line) => pattern.exec(line)?.[1]).find(Boolean);
 
-  const described = await linesOf('kubernetes');
-  const [, name = first(described, /^Name: +(\S+)$/), namespace = first(described, /^Namespace: +(\S+)$/)] =
-    /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host.name') ?? '') ?? [];
-  if (name !== undefined || described.length > 0) return { is: 'pod', name, namespace };
-  const unit = first(await linesOf('unit-status'), /^.{0,4}?([\w@.-]{1,80})\.service\b/);
+  const podLines = await linesOf('kubernetes');
+  const [
+    ,
+    name = firstMatch(podLines, /^Name: +(\S+)$/),
+    namespace = firstMatch(podLines, /^Namespace: +(\S+)$/),
+  ] = /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host.name') ?? '') ?? [];
+  if (name !== undefined || podLines.length > 0) return { is: 'pod', name, namespace };
+  const unit = firstMatch(await linesOf('unit-status'), /^.{0,4}?([\w@.-]{1,80})\.service\b/);
   if (unit !== undefined && /zoo|zk/i.test(unit)) return { is: 'systemd', unit };
   // Only `zkServer.sh start` prints this. A service manager runs the server in the foreground.
   const isScript = (await linesOf('output')).some((line) => line.startsWith('Starting zookeeper ...'));

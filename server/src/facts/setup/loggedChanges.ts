@@ -15,7 +15,7 @@ export interface LoggedChange extends LineLocation {
   readonly words: string;
 }
 
-/** The latest starts of a server that are compared. */
+/** How many of a server's latest starts are compared. */
 const MAX_RUNS = 50;
 const SETTINGS = ['tickTime', 'initLimit', 'syncLimit'];
 /** The JVM reports its maximum heap without a survivor space, whose size varies by up to this share. */
@@ -36,32 +36,32 @@ export async function loggedChanges({ servers, omissions }: Cluster): Promise<Lo
           serverName(server),
         ),
     );
-    const known = new Map<string, string>();
+    const lastValues = new Map<string, string>();
     for (const run of runs.length > 1 ? runs : []) {
-      const changed = (await bannerOf(run, server)).flatMap((message) =>
+      const differences = (await bannerOf(run, server)).flatMap((message) =>
         valuesIn(message).flatMap(([name, value]) => {
-          const old = known.get(name);
-          known.set(name, value);
+          const old = lastValues.get(name);
+          lastValues.set(name, value);
           return old !== undefined && differs(old, value)
             ? { message, words: `${name} ${old} → ${value}` }
             : [];
         }),
       );
-      const [first] = changed;
+      const [first] = differences;
       if (first)
         changes.push({
           uri: first.message.uri,
           line: first.message.line,
           server,
           at: run.from,
-          words: changed.map(({ words }) => words).join(t(', ')),
+          words: differences.map(({ words }) => words).join(t(', ')),
         });
     }
   }
   return changes.sort((a, b) => a.at - b.at);
 }
 
-/** The first period of each run that got into service. A crash loop has many others. */
+/** The first period of each run that served clients. A crash loop has many others. */
 function runsThatServed({ periods }: Server): RolePeriod[] {
   const runs = new Set<RolePeriod>();
   let run: RolePeriod | undefined;

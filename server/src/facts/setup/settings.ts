@@ -6,7 +6,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import { type ConfigFile, configFilesOf } from '../../workspace/nodes/configFiles.ts';
 import type { Cluster, Server } from '../cluster.ts';
 
-/** The value of a key in zoo.cfg. It can be evidence as it is: `titled(setting, …)`. */
+/** The value of a key in zoo.cfg, with its location, so that it can be used as evidence. */
 export interface Setting extends LineLocation {
   readonly value: string;
 }
@@ -32,21 +32,25 @@ export const settingsOf = cached((server: Server, { ensemble }: Cluster): Server
   const [main, ...others] = files.filter(({ name }) => !name.includes('.dynamic'));
   // Of several files that belong to no server, any may be this one's.
   if (serverConfigs.length === 0 && others.some(({ text }) => text !== main?.text)) return undefined;
-  const fixed = others.find(({ name }) => name === 'zoo.cfg') ?? main;
-  const named = fixed?.values.get('dynamicConfigFile')?.value;
-  const dynamic = files.filter(({ name }) => name.includes('.dynamic'));
+  const staticFile = others.find(({ name }) => name === 'zoo.cfg') ?? main;
+  const dynamicName = staticFile?.values.get('dynamicConfigFile')?.value;
+  const dynamicFiles = files.filter(({ name }) => name.includes('.dynamic'));
   // Dynamic files that zoo.cfg does not name are left over.
   const current =
-    fixed && !named ? undefined : (dynamic.find(({ name }) => named?.endsWith(name)) ?? dynamic.at(-1));
-  const used = [fixed, current].filter((file): file is ConfigFile => file !== undefined);
-  const list = used.at(-1);
+    staticFile && !dynamicName
+      ? undefined
+      : (dynamicFiles.find(({ name }) => dynamicName?.endsWith(name)) ?? dynamicFiles.at(-1));
+  const usedFiles = [staticFile, current].filter((file): file is ConfigFile => file !== undefined);
+  const serverListFile = usedFiles.at(-1);
   return (
-    list && {
+    serverListFile && {
       isOwn: serverConfigs.length > 0,
       values: new Map(
-        used.flatMap(({ uri, values }) => [...values].map(([key, set]) => [key, { ...set, uri }] as const)),
+        usedFiles.flatMap(({ uri, values }) =>
+          [...values].map(([key, setting]) => [key, { ...setting, uri }] as const),
+        ),
       ),
-      servers: list.servers.map((entry) => ({ ...entry, uri: list.uri })),
+      servers: serverListFile.servers.map((entry) => ({ ...entry, uri: serverListFile.uri })),
     }
   );
 });

@@ -11,7 +11,7 @@ export type Limit = 'initLimit' | 'syncLimit';
 /** One timing of a server: in ms for tickTime, in ticks for the limits. */
 export interface Timing {
   readonly value: number;
-  /** Assumptions. */
+  /** Sentences about the assumptions behind the value. */
   readonly notes: readonly string[];
 }
 
@@ -21,13 +21,16 @@ export type Timings = { readonly [Name in Limit | 'tickTime']?: Timing | undefin
 export function timingsOf(member: Member | undefined, ensemble: Ensemble | undefined): Timings {
   const timings: { [Name in Limit | 'tickTime']?: Timing } = {};
   for (const name of ['tickTime', 'initLimit', 'syncLimit'] as const) {
-    const timing = (member && ownTiming(member, name)) ?? (ensemble && othersTimings(ensemble)[name]);
+    const timing = (member && ownTiming(member, name)) ?? (ensemble && sharedTimings(ensemble)[name]);
     if (timing) timings[name] = timing;
   }
   return timings;
 }
 
-/** Takes the greatest of a server's values: any of them may have been in force, and the longest window misses no cause. */
+/**
+ * Takes the greatest of a server's values: any of them may have been in force, and a search with the longest
+ * timeout misses no cause.
+ */
 function ownTiming({ node }: Member, name: LocatedFact['trait']): Timing | undefined {
   const values = valuesOf(node.facts, name);
   const value = Math.max(...values);
@@ -50,23 +53,23 @@ function ownTiming({ node }: Member, name: LocatedFact['trait']): Timing | undef
 }
 
 /** The timings assumed for servers that have none of their own. Cached, since each such server needs them. */
-const othersTimings = cached((ensemble: Ensemble): Timings => {
+const sharedTimings = cached((ensemble: Ensemble): Timings => {
   const withTimings = ensemble.members.filter(({ node }) =>
     node.facts.some(({ trait }) => trait === 'tickTime' || trait === 'initLimit' || trait === 'syncLimit'),
   );
   return {
-    tickTime: othersTiming(withTimings, 'tickTime'),
-    initLimit: othersTiming(withTimings, 'initLimit'),
-    syncLimit: othersTiming(withTimings, 'syncLimit'),
+    tickTime: sharedTiming(withTimings, 'tickTime'),
+    initLimit: sharedTiming(withTimings, 'initLimit'),
+    syncLimit: sharedTiming(withTimings, 'syncLimit'),
   };
 });
 
-function othersTiming(members: readonly Member[], name: LocatedFact['trait']): Timing | undefined {
-  const knowing = members.filter(({ node }) => node.facts.some((fact) => isOwnTiming(fact, name)));
-  const values = new Set(knowing.flatMap(({ node }) => valuesOf(node.facts, name)));
+function sharedTiming(members: readonly Member[], name: LocatedFact['trait']): Timing | undefined {
+  const withValue = members.filter(({ node }) => node.facts.some((fact) => isOwnTiming(fact, name)));
+  const values = new Set(withValue.flatMap(({ node }) => valuesOf(node.facts, name)));
   const [value] = values;
   if (values.size !== 1 || value === undefined) return undefined;
-  const names = knowing.map(({ node }) => node.name).join(t(', '));
+  const names = withValue.map(({ node }) => node.name).join(t(', '));
   return { value, notes: [t('assuming the same {0} as on {1}', name, names)] };
 }
 
@@ -77,9 +80,9 @@ const valuesOf = (facts: readonly LocatedFact[], name: LocatedFact['trait']): nu
   ...new Set(facts.filter((fact) => isOwnTiming(fact, name)).map(({ value }) => Number(value))),
 ];
 
-const LEARNING: ReadonlySet<Role | 'unknown'> = new Set<Role>(['following', 'observing']);
+const LEARNER_ROLES: ReadonlySet<Role | 'unknown'> = new Set<Role>(['following', 'observing']);
 /** Roles that a learner may have by the time when the lost connection is noticed. */
-const AFTERWARDS: ReadonlySet<Role | 'unknown'> = new Set<Role>(['looking', 'starting', 'down']);
+const ROLES_AFTER_LOSS: ReadonlySet<Role | 'unknown'> = new Set<Role>(['looking', 'starting', 'down']);
 /** Accepted difference between the clocks of two servers, in ms. */
 const CLOCK_TOLERANCE_MS = 2_000;
 
@@ -96,14 +99,16 @@ export function phaseOf(
   const isOwn = silent === 'leader';
   const learner = isOwn ? member : ensemble && learnerAt(ensemble, address);
   // Some versions never log when they begin to serve.
-  if (!learner?.periods.some(({ role, servingFrom }) => LEARNING.has(role) && servingFrom !== undefined))
+  if (!learner?.periods.some(({ role, servingFrom }) => LEARNER_ROLES.has(role) && servingFrom !== undefined))
     return undefined;
   const slack = isOwn ? 0 : CLOCK_TOLERANCE_MS;
-  const period = learner.periods.findLast(({ role, from }) => !AFTERWARDS.has(role) && from < at + slack);
-  return period && LEARNING.has(period.role) ? phaseIn(period, at + slack) : undefined;
+  const period = learner.periods.findLast(
+    ({ role, from }) => !ROLES_AFTER_LOSS.has(role) && from < at + slack,
+  );
+  return period && LEARNER_ROLES.has(period.role) ? phaseIn(period, at + slack) : undefined;
 }
 
-/** Finds the phase within a period. Without a record at its beginning, only "synchronised" is sure. */
+/** Finds the phase within a period. Without a record at its beginning, only "synchronised" is certain. */
 function phaseIn(
   { servingFrom, at: begun, beganBefore }: RolePeriod,
   moment: number,

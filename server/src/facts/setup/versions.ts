@@ -13,11 +13,13 @@ export async function versionOf(
   cluster: Cluster,
   at?: Instant,
 ): Promise<Version | undefined> {
-  const logged = (await lastFullBanner(server, at)).findLast(isVersion);
-  if (logged) return parseVersion(String(logged.fields['version']));
+  const versionLine = (await lastFullBanner(server, at)).findLast(isVersion);
+  if (versionLine) return parseVersion(String(versionLine.fields['version']));
   const facts = cluster.ensemble.roster.nodes.find(({ name }) => name === server.node)?.facts ?? [];
-  const stated = facts.filter(({ trait, serverId }) => trait === 'ZooKeeper' && serverId === undefined);
+  const versionFacts = facts.filter(({ trait, serverId }) => trait === 'ZooKeeper' && serverId === undefined);
   // A banner after a restart does not show what ran before it.
   const isLastRun = runAt(server, at) === runAt(server, undefined);
-  return isLastRun ? parseVersion(only([...new Set(stated.map(({ value }) => value))]) ?? '') : undefined;
+  return isLastRun
+    ? parseVersion(only([...new Set(versionFacts.map(({ value }) => value))]) ?? '')
+    : undefined;
 }

@@ -111,11 +111,13 @@ const isSync = ({ kind }: Message): boolean =>
 /** Whether the election that a server began with a vote made it a leader with a quorum. */
 function isWinningVote({ kind, server, at }: Message): boolean {
   if (kind !== 'vote-proposed') return false;
-  const led = nextPeriod(server, 'leading', at);
+  const leadership = nextPeriod(server, 'leading', at);
   const others = (['looking', 'following', 'starting'] as const).map((role) =>
     nextPeriod(server, role, at + 1),
   );
-  return led?.servingFrom !== undefined && others.every((other) => !other || other.from > led.from);
+  return (
+    leadership?.servingFrom !== undefined && others.every((other) => !other || other.from > leadership.from)
+  );
 }
 
 /** A transaction is on disk within this time after its log was created, in ms. */

@@ -15,12 +15,13 @@ const MIN_SHARE = 0.75;
 export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | undefined {
   const from = shift(at, -server.timeoutMs);
   const lengthOf = ({ ms = 0 }: TroubleMessage): number => ms;
-  const within = (fsync: TroubleMessage): number =>
+  const overlapMs = (fsync: TroubleMessage): number =>
     Math.min(fsync.at, at) - Math.max(fsync.at - lengthOf(fsync), from);
   const fsyncs = troublesBetween(server, { from, to: shift(at, MAX_FSYNC_MS) }).filter(
-    (trouble) => trouble.category === 'disk-slow' && within(trouble) > 0,
+    (trouble) => trouble.category === 'disk-slow' && overlapMs(trouble) > 0,
   );
-  if (fsyncs.reduce((sum, fsync) => sum + within(fsync), 0) < MIN_SHARE * server.timeoutMs) return undefined;
+  if (fsyncs.reduce((sum, fsync) => sum + overlapMs(fsync), 0) < MIN_SHARE * server.timeoutMs)
+    return undefined;
   return fsyncs.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
 }
 
@@ -35,10 +36,10 @@ export function findCausingSlowFsync(outage: ServerOutage, cluster: Cluster): Tr
   if (dropout) return dropout.isOneOfSeveral ? undefined : slowFsyncBefore(from, server);
   if (!isInOwnLog(outage)) return undefined;
   const { leader, leaderTimeout } = leaderLinkOf(outage, cluster);
-  const missedAt = witnessBefore(shift(from, NEAR_MS), server, cluster)?.trouble.at ?? -Infinity;
-  const mayBeGivenUp =
+  const peerTimeoutAt = witnessBefore(shift(from, NEAR_MS), server, cluster)?.trouble.at ?? -Infinity;
+  const mayHaveTimedOut =
     leaderTimeout !== undefined ||
-    missedAt >= from - server.timeoutMs ||
+    peerTimeoutAt >= from - server.timeoutMs ||
     (lostRole.role === 'following' && !leader);
-  return mayBeGivenUp ? slowFsyncBefore(from, server) : undefined;
+  return mayHaveTimedOut ? slowFsyncBefore(from, server) : undefined;
 }

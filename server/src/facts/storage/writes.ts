@@ -11,7 +11,7 @@ import type { Cluster } from '../cluster.ts';
 /** How many sessions, and how many paths of each, are listed. */
 const MAX_WRITERS = 5;
 const MAX_PATHS = 3;
-/** Transactions that are counted for one answer. */
+/** The maximum number of transactions that are counted for one answer. */
 const MAX_TRANSACTIONS = 100_000;
 /** A lower rate of transactions is normal load. */
 const MIN_PER_SECOND = 100;
@@ -21,14 +21,14 @@ export async function writersIn(span: Interval, logs: readonly DatedLog[]): Prom
   const tallies = new Map<string, WriteCounter>();
   let [ofAll, allBytes] = [0, 0];
   try {
-    for (const dated of filesOver(span, logs)) {
-      const { log, clock } = dated;
+    for (const datedLog of transactionLogsFor(span, logs)) {
+      const { log, clock } = datedLog;
       const window = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
       for await (const batch of recordsBetween({ ...log, timeIndex: await log.timeIndex() }, window)) {
         if (ofAll >= MAX_TRANSACTIONS) break;
         for (const { record } of batch) {
           const session = String(record.fields['sessionId']);
-          const tally = tallies.get(session) ?? new WriteCounter(session, record, dated);
+          const tally = tallies.get(session) ?? new WriteCounter(session, record, datedLog);
           tallies.set(session, tally);
           allBytes += tally.add(record);
           ofAll++;
@@ -43,24 +43,32 @@ export async function writersIn(span: Interval, logs: readonly DatedLog[]): Prom
   return busiest.map((tally) => ({ ...tally.finish(), ofAll, allBytes }));
 }
 
-/** The transaction logs of one server that cover a span. All servers store the same; the one with the newest file was up longest. */
-function filesOver({ from, to }: Interval, logs: readonly DatedLog[]): DatedLog[] {
-  const beginOf = ({ log, clock }: DatedLog): number => {
+/**
+ * The transaction logs of one server that cover a span. All servers store the same transactions, so it uses
+ * the one with the newest file, which was up longest.
+ */
+function transactionLogsFor({ from, to }: Interval, logs: readonly DatedLog[]): DatedLog[] {
+  const startOf = ({ log, clock }: DatedLog): number => {
     const first = log.dialect.sessions?.isTransactionLog ? log.compressed?.firstStamp : undefined;
     return first === undefined ? Infinity : clock.toInstant(first);
   };
-  const folderOf = (dated?: DatedLog): string | undefined =>
-    dated?.log.uri.slice(0, dated.log.uri.lastIndexOf('/'));
-  const startedLogs = logs.filter((dated) => beginOf(dated) <= to).sort((a, b) => beginOf(a) - beginOf(b));
-  const latestFolderLogs = startedLogs.filter((dated) => folderOf(dated) === folderOf(startedLogs.at(-1)));
-  // A file may be present twice, once compressed.
-  const once = latestFolderLogs.filter(
-    (dated, index) => index === 0 || beginOf(dated) !== beginOf(latestFolderLogs[index - 1] ?? dated),
+  const folderOf = (datedLog?: DatedLog): string | undefined =>
+    datedLog?.log.uri.slice(0, datedLog.log.uri.lastIndexOf('/'));
+  const startedLogs = logs
+    .filter((datedLog) => startOf(datedLog) <= to)
+    .sort((a, b) => startOf(a) - startOf(b));
+  const latestFolderLogs = startedLogs.filter(
+    (datedLog) => folderOf(datedLog) === folderOf(startedLogs.at(-1)),
   );
-  return once.slice(
+  // A file may be present twice, once compressed.
+  const distinctLogs = latestFolderLogs.filter(
+    (datedLog, index) =>
+      index === 0 || startOf(datedLog) !== startOf(latestFolderLogs[index - 1] ?? datedLog),
+  );
+  return distinctLogs.slice(
     Math.max(
       0,
-      once.findLastIndex((dated) => beginOf(dated) <= from),
+      distinctLogs.findLastIndex((datedLog) => startOf(datedLog) <= from),
     ),
   );
 }
@@ -81,8 +89,8 @@ class WriteCounter {
     this.#transactions++;
     this.bytes += Number(bytes);
     if (typeof path === 'string') {
-      const family = path.replace(/\d{1,20}$/, '*');
-      this.#bytesByPath.set(family, (this.#bytesByPath.get(family) ?? 0) + Number(bytes));
+      const pathPattern = path.replace(/\d{1,20}$/, '*');
+      this.#bytesByPath.set(pathPattern, (this.#bytesByPath.get(pathPattern) ?? 0) + Number(bytes));
     }
     return Number(bytes);
   }
@@ -104,7 +112,7 @@ export const isLoad = ({ ofAll, bytes, allBytes }: Writer, { from, to }: Interva
 
 /** Whether there are transaction logs for a span. */
 export const hasTransactions = (span: Interval, { logs }: Cluster): boolean =>
-  filesOver(span, logs).length > 0;
+  transactionLogsFor(span, logs).length > 0;
 
 /** Finds the session that wrote most of the bytes in the second before a moment, under heavy write load. Never rejects. */
 export async function writerBefore(at: Instant, { logs }: Cluster): Promise<Writer | undefined> {
@@ -118,14 +126,17 @@ export async function isBurst({ bytes }: Writer, at: Instant, { logs }: Cluster)
   return earlier !== undefined && bytes > earlier.allBytes;
 }
 
-/** Bytes of server logs that are searched for the address of a client. */
+/** The maximum size of the server logs that are searched for the address of a client. */
 const MAX_SEARCH_BYTES = 64 << 20;
 
-/** Adds the addresses of clients, where the log of a server names them beside their sessions. Never rejects. */
-export async function withClients<One extends Pick<Writer, 'session' | 'client'>>(
-  writers: readonly One[],
+/**
+ * Adds the addresses of clients, where the log of a server has them on one line with their sessions. Never
+ * rejects.
+ */
+export async function withClients<Item extends Pick<Writer, 'session' | 'client'>>(
+  writers: readonly Item[],
   { servers, ensemble }: Cluster,
-): Promise<readonly One[]> {
+): Promise<readonly Item[]> {
   const logs = servers.flatMap((server) => server.logs.map(({ log }) => log));
   if (writers.length === 0 || logs.reduce((sum, { size }) => sum + size, 0) > MAX_SEARCH_BYTES)
     return writers;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { ConnectionHistory, StorySide } from '../../facts/links/connectionHistory.ts';
+import type { ConnectionHistory, HistorySide } from '../../facts/links/connectionHistory.ts';
 import type { Instant } from '../../log/instant.ts';
 import { formatTime } from '../../log/zone.ts';
 import { formatSpan } from '../../protocol/spans.ts';
@@ -27,7 +27,7 @@ export function packetRows(
 }
 
 function sideText(
-  { last, next, answers, full, resent }: StorySide,
+  { last, next, answers, full, resent }: HistorySide,
   at: Instant,
   { zone }: DisplayOptions,
 ): string {
