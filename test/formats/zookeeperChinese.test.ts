@@ -3,12 +3,15 @@ import { AUDIT_OPERATIONS } from '../../server/src/formats/zookeeper/auditEvent.
 import { BANNER } from '../../server/src/formats/zookeeper/clues.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
 import { compileTemplate } from '../../server/src/formats/zookeeper/catalogue/template.ts';
-import { GENERAL, MEANINGS } from '../../server/src/formats/zookeeper/exceptions.ts';
+import {
+  GENERIC_EXCEPTION_MEANINGS,
+  EXCEPTION_MEANINGS,
+} from '../../server/src/formats/zookeeper/exceptions.ts';
 import { labelOf, LEVEL_MEANINGS, titleOf } from '../../server/src/formats/zookeeper/explain.ts';
-import { KINDS } from '../../server/src/formats/zookeeper/threadNames.ts';
-import { PORTS } from '../../server/src/formats/zookeeper/words/addresses.ts';
+import { THREAD_KINDS } from '../../server/src/formats/zookeeper/threadNames.ts';
+import { USUAL_PORTS } from '../../server/src/formats/zookeeper/words/addresses.ts';
 import { FIELDS, STATES } from '../../server/src/formats/zookeeper/words/notification.ts';
-import { CODES, NO_CXID, OPERATIONS } from '../../server/src/formats/zookeeper/words/requests.ts';
+import { CODES, SPECIAL_CXIDS, OPERATIONS } from '../../server/src/formats/zookeeper/words/requests.ts';
 import { checkTranslated } from '../support/inChinese.ts';
 
 describe('Chinese translations of ZooKeeper texts', () => {
@@ -32,7 +35,7 @@ describe('Chinese translations of ZooKeeper texts', () => {
   });
 
   it('cover the title of every exception, and its meaning on either side', async () => {
-    const all = [...MEANINGS, ...Object.values(GENERAL)];
+    const all = [...EXCEPTION_MEANINGS, ...Object.values(GENERIC_EXCEPTION_MEANINGS)];
     const texts = all.flatMap(({ title, meaning, onLeader, onLearner }) => [
       title,
       meaning,
@@ -43,14 +46,19 @@ describe('Chinese translations of ZooKeeper texts', () => {
   });
 
   it('cover the title and description of every kind of thread', async () => {
-    const texts = KINDS.flatMap(({ title, does, rows = [], note }) => [title, does, ...rows.flat(), note]);
+    const texts = THREAD_KINDS.flatMap(({ title, description, rows = [], note }) => [
+      title,
+      description,
+      ...rows.flat(),
+      note,
+    ]);
     await checkTranslated(texts);
   });
 
   it('cover levels, votes, requests, errors and ports', async () => {
-    const tables = [LEVEL_MEANINGS, STATES, OPERATIONS, CODES, NO_CXID, AUDIT_OPERATIONS];
+    const tables = [LEVEL_MEANINGS, STATES, OPERATIONS, CODES, SPECIAL_CXIDS, AUDIT_OPERATIONS];
     const fields = Object.values(FIELDS).flatMap(({ title, meaning }) => [title, meaning]);
     await checkTranslated([...tables.flatMap((table) => Object.values(table)), ...fields]);
-    await checkTranslated([...PORTS.values(), ...Object.values(BANNER)]);
+    await checkTranslated([...USUAL_PORTS.values(), ...Object.values(BANNER)]);
   });
 });

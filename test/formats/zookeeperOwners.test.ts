@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import {
   SERVER,
-  KIN,
+  AMBIGUOUS,
   expectedOwner,
   actualOwner,
   variantsOf,
@@ -11,7 +11,9 @@ import {
 } from './zookeeperOwnersHelpers.ts';
 
 describe('the owner of a class', () => {
-  const inExpressions = [...`${SERVER.source} ${KIN.source}`.matchAll(/[A-Z]\w+/g)].map(([name]) => name);
+  const inExpressions = [...`${SERVER.source} ${AMBIGUOUS.source}`.matchAll(/[A-Z]\w+/g)].map(
+    ([name]) => name,
+  );
   const halves = ['SaslQuorumServerCallbackHandler', 'SaslQuorumCallbackHandler', 'WatchManagerOptimized'];
 
   it('matches the reference patterns for every name in them, and for every concatenated pair', () => {
@@ -22,7 +24,7 @@ describe('the owner of a class', () => {
       all.filter((name) => actualOwner(name) !== expectedOwner(name)),
       [],
     );
-    for (const owner of ['server', 'kin', 'other'])
+    for (const owner of ['server', 'ambiguous', 'other'])
       assert.ok(all.filter((name) => actualOwner(name) === owner).length > 30);
   });
 

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Header } from '../../server/src/formats/zookeeper/header.ts';
-import { ownerOf } from '../../server/src/formats/zookeeper/ownLines.ts';
+import { ownerOf } from '../../server/src/formats/zookeeper/lineOwner.ts';
 
 /** Reference patterns for the same classes. */
 export const SERVER =
   /^(?:Quorum(?:Peer\w*|CnxManager|ZooKeeperServer|Hierarchical|Maj|OracleMaj|Bean|BeanBase)|FastLeaderElection|Leader(?:ZooKeeperServer|RequestProcessor|SessionTracker|Bean|ElectionBean)|Learner(?:Handler\w*|ZooKeeperServer|SessionTracker|Sender|Master|CnxAcceptor\w*|SyncThrottler)?|Follower(?:ZooKeeperServer|RequestProcessor|Bean)|Observer(?:ZooKeeperServer|RequestProcessor|Master|Bean)|ZooKeeper(?:Server\w*|CriticalThread|Thread)|ReadOnly(?:ZooKeeperServer|RequestProcessor|Bean)|ZookeeperBanner|ZKDatabase|ZKAuditProvider|NIOServerCnxn\w*|NettyServerCnxn\w*|ServerCnxn\w*|FileTxn(?:Log|SnapLog)\w*|FileSnap|SnapStream|(?:Sync|Prep|Final|Proposal|Ack|SendAck|Unimplemented|ToBeApplied)RequestProcessor|CommitProcessor|SessionTrackerImpl|(?:Local|Upgradeable)SessionTracker|DatadirCleanupManager|VerifyingFileFactory|PurgeTxnLog|RequestThrottler|RequestPathMetricsCollector|JettyAdminServer|SaslQuorum(?:AuthLearner|AuthServer|\w*CallbackHandler)|UnifiedServerSocket|BlueThrottle|WatchManager\w+|FourLetterCommands|(?:Digest|X509|IP|SASL|Ensemble|KeyAuth)AuthenticationProvider|(?:Log4j|Slf4j)AuditLogger)$/;
-export const KIN =
+export const AMBIGUOUS =
   /^(?:ZooKeeper|ZooKeeperMain|ZooKeeperSaslClient|ClientCnxn\w*|ZKConfig|ZKClientConfig|Environment|Login|X509Util|ClientX509Util|FileChangeWatcher|StaticHostProvider|Leader|Follower|Observer|Util|DataTree|MBeanRegistry|ManagedUtil|JvmPauseMonitor|WorkerService|RateLogger|CommandExecutor|StatCommand|ServerMetrics|ContainerManager|AdminServerFactory|AuthenticationHelper|ResponseCache|ServiceUtils|AbstractDynamicMBean)$/;
 
 export function expectedOwner(className: string): string {
   if (/^(?:o\.a\.z\.s|org\.apache\.zookeeper\.server)\./.test(className)) return 'server';
   if (className.includes('.'))
-    return /^(?:o\.a\.z|org\.apache\.zookeeper)\./.test(className) ? 'kin' : 'other';
+    return /^(?:o\.a\.z|org\.apache\.zookeeper)\./.test(className) ? 'ambiguous' : 'other';
   const outer = className.replace(/\$.*/, '');
-  return SERVER.test(outer) ? 'server' : KIN.test(outer) ? 'kin' : 'other';
+  return SERVER.test(outer) ? 'server' : AMBIGUOUS.test(outer) ? 'ambiguous' : 'other';
 }
 
 export const actualOwner = (className: string): string => ownerOf({ className, thread: 'main' } as Header);

@@ -4,7 +4,7 @@ import { detect } from '../../server/src/formats/detect.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
 import { parseHeader } from '../../server/src/formats/zookeeper/header.ts';
 import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
-import { ownerOf } from '../../server/src/formats/zookeeper/ownLines.ts';
+import { ownerOf } from '../../server/src/formats/zookeeper/lineOwner.ts';
 import { dialectOf, headOf, sectionOf, stampsOf } from '../support/section.ts';
 
 const owner = (line: string): string => ownerOf(parseHeader(line)!);
@@ -18,12 +18,12 @@ describe("the owner of a line in ZooKeeper's layout", () => {
     ['2023-10-24 10:32:31,666 - WARN  [QuorumPeer[myid=8]/0:0:0:0:0:0:0:0:2181:Follower@82] - x', 'server'],
     ['2023-10-24 10:32:31,666 - WARN  [QuorumPeer:/0:0:0:0:0:0:0:0:2181:Leader@82] - x', 'server'],
     ['2023-10-24 10:32:31,666 - WARN  [NIOWorkerThread-3:SiteClass@1] - x', 'server'],
-    ['2023-10-24 10:32:31,666 - INFO  [main:ClientCnxn$SendThread@1] - x', 'kin'],
-    ['2023-10-24 10:32:31,666 - INFO  [main:Leader@1] - x', 'kin'],
-    ['2023-10-24 10:32:31,666 [myid:] - INFO  [main:SiteClass@1] - x', 'kin'],
+    ['2023-10-24 10:32:31,666 - INFO  [main:ClientCnxn$SendThread@1] - x', 'ambiguous'],
+    ['2023-10-24 10:32:31,666 - INFO  [main:Leader@1] - x', 'ambiguous'],
+    ['2023-10-24 10:32:31,666 [myid:] - INFO  [main:SiteClass@1] - x', 'ambiguous'],
     [
       '2023-10-24 10:32:31,666 [myid:zk1:2181] - INFO  [main-SendThread(zk1:2181):o.a.z.ClientCnxn@1] - x',
-      'kin',
+      'ambiguous',
     ],
     ['2023-10-24 10:32:31,666 [myid:] - INFO  [main:c.e.shop.Orders@1] - x', 'other'],
     ['2023-10-24 10:32:31,666 - INFO  [main:NiFi@1] - x', 'other'],

@@ -15,7 +15,7 @@ import {
 import { FieldList } from '../../server/src/formats/zookeeper/fieldList.ts';
 import { parseHeaderLeniently } from '../../server/src/formats/zookeeper/header.ts';
 import { knownHead } from '../../server/src/formats/zookeeper/knownHeads.ts';
-import { mayName, valuesIn } from '../../server/src/formats/zookeeper/values.ts';
+import { mayContainId, valuesIn } from '../../server/src/formats/zookeeper/values.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 
 const FIXTURES = [
@@ -116,14 +116,14 @@ describe('the quick check for ids in a message', () => {
         if (!kinds.has(kind)) continue;
         found[kind]++;
         assert.ok(
-          mayName(message, { session: kind === 'session', zxid: kind === 'zxid' }),
+          mayContainId(message, { session: kind === 'session', zxid: kind === 'zxid' }),
           `${kind}: ${message}`,
         );
       }
     }
     assert.ok(found.session > 1000 && found.zxid > 1000, JSON.stringify(found));
-    assert.ok(!mayName('Shutting down', { session: true, zxid: true }));
-    assert.ok(!mayName('session 0x2001776d0d90000 zxid 0x5', { session: false, zxid: false }));
+    assert.ok(!mayContainId('Shutting down', { session: true, zxid: true }));
+    assert.ok(!mayContainId('session 0x2001776d0d90000 zxid 0x5', { session: false, zxid: false }));
   });
 });
 

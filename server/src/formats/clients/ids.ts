@@ -1,13 +1,13 @@
 import { parseSessionId } from '../../cluster/ids.ts';
 import type { SessionReader } from '../../log/session.ts';
 import type { Token } from '../../log/token.ts';
-import { mayNameHex, mayNameNear } from '../zookeeper/sessions.ts';
+import { mayBeHexSessionId, maySessionIdFollow } from '../zookeeper/sessions.ts';
 
 /**
  * An id after the word `session`, after the hyphen of HBase's watcher name, or as go-zookeeper and Kafka
  * print it.
  */
-const ID =
+const SESSION_ID =
   /(?:session(?:[ _]?id)?|owner|authenticated: id)["']? ?[:=]? ?["']?(0x[0-9a-f]{1,16}|-?\d{14,19})\b|\w-(0x[0-9a-f]{15,16})\b/dgi;
 
 /** Other programs have sessions too: only a long hex id is accepted on a line without one of these words. */
@@ -17,7 +17,7 @@ const MIN_HEX_LENGTH = '0x'.length + 15;
 
 /** The session ids on a line of any program. */
 export function clientIdsOn(line: string): Token[] {
-  return [...line.matchAll(ID)].flatMap((match): Token[] => {
+  return [...line.matchAll(SESSION_ID)].flatMap((match): Token[] => {
     const [start = 0, end = 0] = match.indices?.[1] ?? match.indices?.[2] ?? [];
     const text = line.slice(start, end);
     const id = parseSessionId(text);
@@ -29,9 +29,9 @@ export function clientIdsOn(line: string): Token[] {
 /** Finds the sessions that an application's log mentions. */
 export const clientSessionReader: SessionReader = {
   texts: [
-    { text: 'ession', isWanted: mayNameNear },
+    { text: 'ession', isWanted: maySessionIdFollow },
     { text: 'uthenticated: id=' },
-    { text: '-0x', isWanted: (bytes, at) => mayNameHex(bytes, at + 1) },
+    { text: '-0x', isWanted: (bytes, at) => mayBeHexSessionId(bytes, at + 1) },
   ],
   on(line) {
     const ids = new Set(clientIdsOn(line).flatMap((token) => (token.kind === 'session' ? token.id : [])));

@@ -37,7 +37,7 @@ const JAVA: readonly ClientMessage[] = [
   ],
   ['Unable to reconnect to ZooKeeper service, ', /^[^,]+, session (?<id>\w+) has expired/, 'expired'],
   ['Unable to read additional data from server', /^(?:\S+ ){7}sessionid (?<id>\w+)/, 'connection-closed'],
-  // 3.6 has the typo.
+  // ZooKeeper 3.6 misspells "server" as "sever".
   ['Session 0x', /^Session (?<id>\w+) for ser?ver (?<server>\S+) (?:unexpected error|Closing socket)/],
   ['Socket error occurred: ', /^(?:\S+ ){3}(?<server>\S+) /, undefined, true],
   ['Session: 0x', /^Session: (?<id>\w+) closed/, 'closed'],
@@ -114,7 +114,7 @@ const KAZOO: readonly ClientMessage[] = [
   ['Zookeeper session ', /^(?:\S+ ){3}state: CLOSED/, 'closed'],
 ];
 
-/** Later versions begin their messages in lower case. */
+/** The first letters are left out, because later versions begin their messages in lower case. */
 const GO: readonly ClientMessage[] = [
   ['onnected to ', /^onnected to (?<server>\S+:\d+)(?:$|")/, 'socket-established', true],
   ['uthenticated: id=', /^[^=]+=(?<id>-?\d+), timeout=(?<timeoutMs>\d+)/, 'established'],
@@ -168,6 +168,7 @@ const CLICKHOUSE: readonly ClientMessage[] = [
 /** Each application words a missing connection in its own way. */
 const DISCONNECTED =
   /oo ?keeper (?:client |connection |session )?(?:is |was )?(?:not connected|disconnected)/i;
+/** The first letters are left out, so that either case matches. */
 const FAILED_TO_CONNECT = [
   'nable to connect to ',
   'ailed to connect to ',
@@ -218,7 +219,7 @@ const APPLICATIONS: readonly ClientMessage[] = [
   ['lost leadership', /^/, 'leadership-lost', true],
 ];
 
-/** The Java client's names of the errors that are logged in other words. */
+/** Maps other wordings of an error to its name in the Java client. */
 export const ERROR_CODES: ReadonlyMap<string, string> = new Map([
   ['asked for a password', 'LoginFailed'],
   ['Authentication failed', 'AuthFailed'],

@@ -2,18 +2,21 @@ import { parseSessionId } from '../../cluster/ids.ts';
 import type { ClientLine, ClientReader, ParsedClientLine } from '../../log/clientEvent.ts';
 import { CLIENT_MESSAGES, ERROR_CODES, NETWORK_EXCEPTIONS } from './messages.ts';
 
-const MAX_TEXT = 300;
+const MAX_TEXT_LENGTH = 300;
 
-/** Reads the lines of ZooKeeper's client libraries by their messages alone, so the layout and a shaded class name do not matter. */
+/**
+ * Reads the lines of ZooKeeper's client libraries by their messages alone, so the layout and a shaded class
+ * name do not matter.
+ */
 export const clientReader: ClientReader = {
   texts: [...new Set(CLIENT_MESSAGES.flatMap(([, messages]) => messages.map(([text]) => text)))],
   on: readClientLine,
 };
 
 function readClientLine(line: string, below: string): ParsedClientLine | undefined {
-  const found = firstMessageIn(line, below);
-  if (!found) return undefined;
-  const { library, kind, isAmbiguous, start, groups } = found;
+  const message = firstMessageIn(line, below);
+  if (!message) return undefined;
+  const { library, kind, isAmbiguous, start, groups } = message;
   const { id, hex, connectString, timeoutMs, ms, plannedMs = 0, state, version, code, path, reason } = groups;
   const rest = line.slice(start);
   // Some layouts put an empty line before an exception.
@@ -32,13 +35,13 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
   // The C client and HBase put these before the words that identify the message.
   const socket = /Socket (\S+)$/.exec(before)?.[1];
   const owner = /-(0x[0-9a-f]{1,16})$/.exec(before)?.[1];
-  const ends = library === 'Go' ? /tcp (\S{1,60})->(\S{1,60}): /.exec(rest) : null;
+  const endpoints = library === 'Go' ? /tcp (\S{1,60})->(\S{1,60}): /.exec(rest) : null;
   const session = parseSessionId(id ?? owner ?? `0x${hex}`);
-  const server = addressOf(groups['server'] ?? socket ?? ends?.[2]) ?? groups['host'];
-  const client = addressOf(groups['client'] ?? ends?.[1]);
+  const server = addressOf(groups['server'] ?? socket ?? endpoints?.[2]) ?? groups['host'];
+  const client = addressOf(groups['client'] ?? endpoints?.[1]);
   const firstWord = /(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '';
   return {
-    ...(kind ? { kind } : lostConnection(rest + exception + attempts)),
+    ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts)),
     ...(library && { library }),
     ...(session && { session }),
     ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
@@ -55,13 +58,15 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
     ...(timeoutMs && { timeoutMs: Number(timeoutMs) }),
     ...(ms && { ms: Number(ms) - Number(plannedMs) }),
     ...(state && { state: state as NonNullable<ClientLine['state']> }),
-    ...(kind === 'paused' && gcOf(rest + next)),
+    ...(kind === 'paused' && readGcFlag(rest + next)),
     ...(isAmbiguous && { isAmbiguous }),
-    text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception)).trim().slice(0, MAX_TEXT),
+    text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))
+      .trim()
+      .slice(0, MAX_TEXT_LENGTH),
   };
 }
 
-interface FoundMessage {
+interface MessageMatch {
   readonly start: number;
   readonly library: ClientLine['library'] | undefined;
   readonly kind: ClientLine['kind'] | undefined;
@@ -69,9 +74,9 @@ interface FoundMessage {
   readonly groups: Partial<Record<string, string>>;
 }
 
-/** The earliest message on a line: a later one is in an exception that a JSON layout appends. */
-function firstMessageIn(line: string, below: string): FoundMessage | undefined {
-  let first: FoundMessage | undefined;
+/** Finds the leftmost message on a line. A later one is part of an exception that a JSON layout appended. */
+function firstMessageIn(line: string, below: string): MessageMatch | undefined {
+  let first: MessageMatch | undefined;
   for (const [library, messages] of CLIENT_MESSAGES)
     for (const [text, pattern, kind, isAmbiguous] of messages) {
       const start = line.indexOf(text);
@@ -104,7 +109,9 @@ function withoutPrefix(line: string): string {
 const EXCEPTION = /^[\w.$]{0,200}(?:Exception|Error)\b/;
 
 /** Derives from a message and its exception why a connection was lost or could not be made. */
-function lostConnection(text: string): Pick<ClientLine, 'kind' | 'ms' | 'bytes' | 'maxBytes' | 'failure'> {
+function classifyConnectionLoss(
+  text: string,
+): Pick<ClientLine, 'kind' | 'ms' | 'bytes' | 'maxBytes' | 'failure'> {
   const [, bytes, maxBytes] =
     /Packet len ?(\d+) is out of range/.exec(text) ??
     /with length (\d+), which exceeds max buffer size (\d+)/.exec(text) ??
@@ -124,7 +131,7 @@ function lostConnection(text: string): Pick<ClientLine, 'kind' | 'ms' | 'bytes' 
     return { kind: 'connection-closed', failure: 'tls' };
   if (/error: None|dial tcp|Connect(?:Exception: .{0,30}timed out|Timeout)|connect timed out/.test(text))
     return { kind: 'connect-timeout' };
-  // The system's error may be in another language.
+  // The operating system's error text may be in another language.
   if (text.includes('ConnectException')) return { kind: 'connection-refused' };
   if (/i\/o timeout|timed out|Timeout: while|Timeout exceeded while/.test(text))
     return { kind: 'read-timeout' };
@@ -148,13 +155,13 @@ const CONNECT_FAILURES: readonly (readonly [NonNullable<ClientLine['failure']>, 
   ['unreachable', /no ?route|unreachable/i],
 ];
 
-/** JvmPauseMonitor lists the GCs of a pause below its message. */
-const gcOf = (text: string): Pick<ClientLine, 'isGc'> =>
+/** Reads whether a pause was a GC. JvmPauseMonitor lists the GCs below its message. */
+const readGcFlag = (text: string): Pick<ClientLine, 'isGc'> =>
   text.includes('No GCs detected') ? { isGc: false } : text.includes('GC pool ') ? { isGc: true } : {};
 
 /** Extracts `10.0.0.1:2181` from `zk-1/10.0.0.1:2181,`, `zk-1(10.0.0.1):2181` or `[10.0.0.1:2181]`. */
-function addressOf(written = ''): string | undefined {
-  const [, host, port] = /^(.{1,300}):(\d{1,5})(?![\w:.]*\w)/.exec(written) ?? [];
+function addressOf(text = ''): string | undefined {
+  const [, host, port] = /^(.{1,300}):(\d{1,5})(?![\w:.]*\w)/.exec(text) ?? [];
   const names = host?.split(/[/()]/).filter((name) => name !== '' && name !== '<unresolved>');
   const name = names?.at(-1)?.replace(/^\[(?=[^\]]*$)/, '');
   return name && `${name}:${port}`;

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { ClientEventKind } from '../../log/clientEvent.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { exceptionOn } from '../zookeeper/exceptions.ts';
-import { wordsBetween } from '../zookeeper/tokens.ts';
+import { fillGapsWithExplanation } from '../zookeeper/tokens.ts';
 import { valuesIn } from '../zookeeper/values.ts';
 import { clientIdsOn } from './ids.ts';
 import { clientReader } from './reader.ts';
@@ -139,24 +139,24 @@ const MAX_LINES = 60;
 export function clientTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';
   const ids = clientIdsOn(line);
-  const found = messageOn(lines, index) ?? exceptionIn(lines, index);
-  if (!found) return ids;
+  const explained = messageOn(lines, index) ?? exceptionIn(lines, index);
+  if (!explained) return ids;
   const values = [...ids, ...valuesIn(line).filter(({ kind }) => kind === 'zxid')].sort(
     (a, b) => a.start - b.start,
   );
-  const inMessage = values.filter(({ start }) => start >= found.start);
+  const inMessage = values.filter(({ start }) => start >= explained.start);
   return [
-    ...values.filter(({ end }) => end <= found.start),
-    ...wordsBetween(inMessage, line, found.start, found.explanation),
+    ...values.filter(({ end }) => end <= explained.start),
+    ...fillGapsWithExplanation(inMessage, line, explained.start, explained.explanation),
   ];
 }
 
-interface Explained {
+interface ExplainedText {
   readonly start: number;
   readonly explanation: Explanation;
 }
 
-function messageOn(lines: readonly string[], index: number): Explained | undefined {
+function messageOn(lines: readonly string[], index: number): ExplainedText | undefined {
   const line = lines[index] ?? '';
   const parsed = clientReader.on(line, lines[index + 1]?.trim() ?? '');
   const meaning =
@@ -167,11 +167,11 @@ function messageOn(lines: readonly string[], index: number): Explained | undefin
   return meaning && start >= 0 ? { start, explanation: toExplanation(meaning) } : undefined;
 }
 
-function exceptionIn(lines: readonly string[], index: number): Explained | undefined {
+function exceptionIn(lines: readonly string[], index: number): ExplainedText | undefined {
   const line = lines[index] ?? '';
   const start = /\sat \S{1,300}\(/.test(` ${line}`) ? undefined : EXCEPTION.exec(line)?.index;
-  const near = [lines[0] ?? '', ...lines.slice(index, index + MAX_LINES)];
-  if (start === undefined || !near.some((text) => CLIENT_WORDS.test(text))) return undefined;
+  const nearbyLines = [lines[0] ?? '', ...lines.slice(index, index + MAX_LINES)];
+  if (start === undefined || !nearbyLines.some((text) => CLIENT_WORDS.test(text))) return undefined;
   const text = line.slice(start);
   const meaning = exceptions().find(([pattern]) => pattern.test(text))?.[1];
   const explanation = meaning

@@ -1,13 +1,13 @@
 import { catalogue } from '../zookeeper/catalogue/index.ts';
 import type { CatalogueRow } from '../zookeeper/catalogue/row.ts';
-import { type Classified, classify } from '../zookeeper/classify.ts';
+import { type ClassifiedMessage, classify } from '../zookeeper/classify.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { classIn, isPrefix, levelIn, MAX_PREFIX_LENGTH } from './prefix.ts';
 
 /** A catalogue message that was found on a line, and the column at which it starts. */
 export interface KnownMessage {
   readonly start: number;
-  readonly classified: Classified;
+  readonly classified: ClassifiedMessage;
 }
 
 const WORD_START = /(?<=^|[\s|\]]|\d:)[A-Za-z*]/g;
@@ -29,7 +29,7 @@ export function knownMessageIn(text: string, suffix: string): KnownMessage | und
 const MIN_FIXED_LENGTH = 24;
 
 /** Whether a message identifies ZooKeeper without the name of its class. */
-export const isUnmistakable = ({ row, template }: Classified): boolean =>
+export const isUnmistakable = ({ row, template }: ClassifiedMessage): boolean =>
   row.distinctive ?? template.source.replace(/\{[^{}]*\}|…/g, '').length >= MIN_FIXED_LENGTH;
 
 /** How many characters of a message's fixed text are needed to identify it. */

@@ -2,7 +2,7 @@ import type { Level } from '../../log/record.ts';
 import { FIRST_DATE, styleOf, type ParsedDate } from '../layouts/dates.ts';
 import type { PartColumns } from '../layouts/layout.ts';
 import { levelOf } from '../zookeeper/header.ts';
-import { isZooKeeperClass } from '../zookeeper/ownLines.ts';
+import { isZooKeeperClass } from '../zookeeper/lineOwner.ts';
 
 // Finds what a logger wrote around a message, in any order. Any part may be missing.
 

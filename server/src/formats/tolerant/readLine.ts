@@ -4,7 +4,7 @@ import type { ParsedDate } from '../layouts/dates.ts';
 import type { PartColumns } from '../layouts/layout.ts';
 import { classify } from '../zookeeper/classify.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
-import { ownerOf } from '../zookeeper/ownLines.ts';
+import { ownerOf } from '../zookeeper/lineOwner.ts';
 import { classByBeginning, isUnmistakable, knownMessageIn } from './messages.ts';
 import { classIn, dateIn, isPrefix, levelIn, myidIn, suffixStart, threadIn, timeIn } from './prefix.ts';
 

@@ -2,14 +2,14 @@ import type { Dialect, FileHead, HeaderFinder, Section } from '../../log/format.
 import { NO_STAMP } from '../../log/instant.ts';
 import type { FieldValue, LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
-import { addAudit, isAuditEvent, landmarkOfAudit, meaningOfAudit } from './auditEvent.ts';
+import { addAuditFields, isAuditEvent, landmarkOfAudit, meaningOfAudit } from './auditEvent.ts';
 import { coloursOf } from './colours.ts';
 import { explainAudit } from './explain.ts';
 import {
   dateAt,
   isUpper,
   levelOf,
-  nulsBefore,
+  countLeadingNuls,
   simpleClass,
   skipNuls,
   STAMP_COLUMNS,
@@ -17,24 +17,24 @@ import {
 } from './header.ts';
 import { recordsIn } from './records.ts';
 import { sessionIdReader } from './sessions.ts';
-import { shifted } from './ids.ts';
-import { wordsBetween } from './tokens.ts';
+import { shiftTokens } from './ids.ts';
+import { fillGapsWithExplanation } from './tokens.ts';
 import { valuesIn } from './values.ts';
 
 /**
- * The shipped pattern of zookeeper_audit.log, `%d{ISO8601} %p %c{2}: %m%n` (conf/log4j.properties of 3.6 and 3.7,
- * conf/logback.xml from 3.8).
+ * The shipped pattern of zookeeper_audit.log, `%d{ISO8601} %p %c{2}: %m%n` (conf/log4j.properties of 3.6 and
+ * 3.7, conf/logback.xml from 3.8).
  */
 const AUDIT_HEAD = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3} ([A-Z]+) +([\w.$]+): /;
 
-/** Returns the share of dated lines that are audit events, from 0 to 1. */
+/** Returns the share of timestamped lines that are audit events, from 0 to 1. */
 export function auditShare({ lines }: FileHead): number {
   if (!lines.some((line) => line.includes('result='))) return 0;
   const dated = lines
-    .map((line) => line.slice(nulsBefore(line)))
+    .map((line) => line.slice(countLeadingNuls(line)))
     .filter((line) => /^\d{4}-\d\d-\d\d[T ]/.test(line));
-  const audit = dated.filter((line) => isAuditEvent(line.replace(AUDIT_HEAD, '')));
-  return dated.length === 0 ? 0 : audit.length / dated.length;
+  const events = dated.filter((line) => isAuditEvent(line.replace(AUDIT_HEAD, '')));
+  return dated.length === 0 ? 0 : events.length / dated.length;
 }
 
 /** Audit logs of ZooKeeper servers, 3.6 to 3.9. */
@@ -67,7 +67,7 @@ const isHead = (line: string): boolean =>
   /^.{23} [A-Z]{2}/.test(line.slice(0, STAMP_COLUMNS + 3)) && !Number.isNaN(stampOf(line));
 
 function readAudit(section: Section): LogRecord[] {
-  return recordsIn(section, isHead, (place, [line = '']) => ({ ...place, ...contentOf(line) }));
+  return recordsIn(section, isHead, (position, [line = '']) => ({ ...position, ...contentOf(line) }));
 }
 
 /** Reads a record, except for its position and timestamp. */
@@ -76,7 +76,7 @@ function contentOf(line: string): Omit<LogRecord, 'line' | 'endLine' | 'byteOffs
   const message = line.slice(head === '' ? STAMP_COLUMNS + 1 : head.length).trimEnd();
   const fields: Record<string, FieldValue> = {};
   if (className !== '') fields['class'] = simpleClass(className);
-  addAudit(message, fields);
+  addAuditFields(message, fields);
   const landmark = landmarkOfAudit(fields);
   return {
     level: levelOf(level),
@@ -89,19 +89,19 @@ function contentOf(line: string): Omit<LogRecord, 'line' | 'endLine' | 'byteOffs
 }
 
 function auditTokens(lines: readonly string[], index: number): Token[] {
-  const written = lines[index] ?? '';
-  const nuls = nulsBefore(written);
-  const line = written.slice(nuls);
-  if (!isHead(line)) return valuesIn(written);
+  const rawLine = lines[index] ?? '';
+  const nuls = countLeadingNuls(rawLine);
+  const line = rawLine.slice(nuls);
+  if (!isHead(line)) return valuesIn(rawLine);
   const from = AUDIT_HEAD.exec(line)?.[0].length ?? STAMP_COLUMNS;
   const tokens: Token[] = [
     { kind: 'timestamp', start: 0, end: STAMP_COLUMNS, stamp: stampOf(line) },
-    ...wordsBetween(
-      shifted(valuesIn(line.slice(from)), from),
+    ...fillGapsWithExplanation(
+      shiftTokens(valuesIn(line.slice(from)), from),
       line,
       from,
       explainAudit(contentOf(line).fields),
     ),
   ];
-  return shifted(tokens, nuls);
+  return shiftTokens(tokens, nuls);
 }

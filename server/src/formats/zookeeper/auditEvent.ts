@@ -12,14 +12,14 @@ export const isAuditEvent = (text: string): boolean =>
   /\bresult=(?:success|failure|invoked)\s*$/.test(text);
 
 const PAIR = /(?<![a-z_])([a-z_]+)=([^\t]*)/g;
-/** More pairs than any event has. */
+/** A limit for damaged lines. No real event has this many pairs. */
 const MAX_PAIRS = 20;
 
 /**
  * Adds the pairs of an audit event to `fields`: `sessionId`, `user`, `ip`, `operation`, `znode`, `znodeType`,
  * `acl`, `result`.
  */
-export function addAudit(text: string, fields: Record<string, FieldValue>): void {
+export function addAuditFields(text: string, fields: Record<string, FieldValue>): void {
   let pairs = 0;
   for (const [, key = '', value = ''] of text.matchAll(PAIR)) {
     if (++pairs > MAX_PAIRS) return;
@@ -46,19 +46,19 @@ export const AUDIT_OPERATIONS: Readonly<Record<string, string>> = {
     'An ephemeral znode was deleted because its session was closed or expired.',
 };
 
-const ANY_OPERATION = 'A client, or the server itself, requested this operation.';
+const UNKNOWN_OPERATION = 'A client, or the server itself, requested this operation.';
 
 /** Describes an audit event and its result. */
 export function meaningOfAudit(fields: Readonly<Record<string, FieldValue>>): string {
   const operation = String(fields['operation']);
-  const known = lookUp(AUDIT_OPERATIONS, operation);
+  const knownMeaning = lookUp(AUDIT_OPERATIONS, operation);
   // A multi request is audited under this name only when it fails, and its text says so.
   if (fields['result'] === 'failure' && operation !== 'multiOperation') {
-    return known === undefined
+    return knownMeaning === undefined
       ? t('The operation failed or was denied.')
       : t('The {0} operation failed or was denied.', operation);
   }
-  const meaning = t(known ?? ANY_OPERATION);
+  const meaning = t(knownMeaning ?? UNKNOWN_OPERATION);
   return fields['result'] === 'invoked' ? t('{0} The result is not logged.', meaning) : meaning;
 }
 

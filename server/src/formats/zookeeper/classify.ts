@@ -4,20 +4,20 @@ import { catalogue } from './catalogue/index.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
 import { type CompiledTemplate, compileTemplate, matchTemplate } from './catalogue/template.ts';
 import type { FieldList } from './fieldList.ts';
-import { detach, NO_CLASS, simpleClass } from './header.ts';
+import { detachedCopy, NO_CLASS, simpleClass } from './header.ts';
 
-/** A message that the catalogue knows. */
-export interface Classified {
+/** The result of matching a message against the catalogue. */
+export interface ClassifiedMessage {
   readonly row: CatalogueRow;
   readonly template: CompiledTemplate;
   /** The start and end of each placeholder, in one flat list. */
   readonly spans: readonly number[];
-  /** Whether it may show a server's identity, settings or role. */
+  /** Whether the message may show a server's identity, settings or role. */
   readonly isAboutServers: boolean;
 }
 
 /** The first character code beyond ASCII. */
-const ASCII = 0x80;
+const ASCII_LIMIT = 0x80;
 
 interface RowCandidate {
   readonly row: CatalogueRow;
@@ -32,8 +32,8 @@ interface RowCandidate {
  * change between versions. If the class is truncated or unknown, a distinctive message is recognised by its
  * text alone.
  */
-export const classify = (className: string, message: string, level?: Level): Classified | undefined =>
-  firstThatFits(candidatesFor(className, message), message, level);
+export const classify = (className: string, message: string, level?: Level): ClassifiedMessage | undefined =>
+  firstMatch(candidatesFor(className, message), message, level);
 
 /**
  * Works like {@link classify}, but only for messages about servers. The many other messages are rejected
@@ -43,30 +43,33 @@ export function classifyServerMessage(
   className: string,
   message: string,
   level: Level,
-): Classified | undefined {
+): ClassifiedMessage | undefined {
   const candidates = candidatesFor(className, message);
   if (!candidates.some(({ isAboutServers }) => isAboutServers)) return undefined;
-  const classified = firstThatFits(candidates, message, level);
+  const classified = firstMatch(candidates, message, level);
   return classified?.isAboutServers === true ? classified : undefined;
 }
 
 const candidatesFor = (className: string, message: string): readonly RowCandidate[] =>
   (templatesByName.get(className) ?? templatesOf(className)).candidates(message);
 
-function firstThatFits(
+function firstMatch(
   candidates: readonly RowCandidate[],
   message: string,
   level: Level | undefined,
-): Classified | undefined {
+): ClassifiedMessage | undefined {
   for (const { row, template, isAboutServers } of candidates) {
-    if (row.atItsLevels && level !== undefined && !row.levels.includes(level)) continue;
+    if (row.requiresLevel && level !== undefined && !row.levels.includes(level)) continue;
     const spans = matchTemplate(template, message);
     if (spans) return { row, template, spans, isAboutServers };
   }
   return undefined;
 }
 
-/** `QuorumCnxManager` for `o.a.z.s.q.QuorumCnxManager$Listener$ListenerHandler`. */
+/**
+ * Returns the outer class without its package: `QuorumCnxManager` for
+ * `o.a.z.s.q.QuorumCnxManager$Listener$ListenerHandler`.
+ */
 export function outerClass(className: string): string {
   const simple = simpleClass(className);
   const inner = simple.indexOf('$');
@@ -78,7 +81,7 @@ class Templates {
   readonly rows: CatalogueRow[];
   #all: readonly RowCandidate[] | undefined;
   /** Candidates by the message's first ASCII character, filled on demand. */
-  readonly #byFirst = Array.from<readonly RowCandidate[] | undefined>({ length: ASCII });
+  readonly #byFirstChar = Array.from<readonly RowCandidate[] | undefined>({ length: ASCII_LIMIT });
   readonly #compiled = new Map<string, CompiledTemplate>();
 
   constructor(rows: CatalogueRow[]) {
@@ -87,22 +90,24 @@ class Templates {
 
   /** Returns the templates that fit the first character of a message, in the order of the catalogue. */
   candidates(message: string): readonly RowCandidate[] {
-    const first = message.charCodeAt(0);
-    return (first < ASCII ? this.#byFirst[first] : undefined) ?? this.#candidatesOf(first);
+    const firstChar = message.charCodeAt(0);
+    return (
+      (firstChar < ASCII_LIMIT ? this.#byFirstChar[firstChar] : undefined) ?? this.#candidatesOf(firstChar)
+    );
   }
 
-  #candidatesOf(first: number): readonly RowCandidate[] {
-    if (!(first < ASCII)) return (this.#all ??= this.#candidatesWhere(() => true));
-    const candidates = this.#candidatesWhere((source) => mayOpen(source, first)).filter(
-      ({ template: { beginning } }) => beginning === '' || beginning.charCodeAt(0) === first,
+  #candidatesOf(firstChar: number): readonly RowCandidate[] {
+    if (!(firstChar < ASCII_LIMIT)) return (this.#all ??= this.#candidatesWhere(() => true));
+    const candidates = this.#candidatesWhere((source) => mayStartWith(source, firstChar)).filter(
+      ({ template: { beginning } }) => beginning === '' || beginning.charCodeAt(0) === firstChar,
     );
-    this.#byFirst[first] = candidates;
+    this.#byFirstChar[firstChar] = candidates;
     return candidates;
   }
 
-  #candidatesWhere(mayBe: (source: string) => boolean): RowCandidate[] {
+  #candidatesWhere(isCandidate: (source: string) => boolean): RowCandidate[] {
     return this.rows.flatMap((row) =>
-      row.templates.filter(mayBe).map((source) => ({
+      row.templates.filter(isCandidate).map((source) => ({
         row,
         template: this.#template(source),
         isAboutServers: row.scan !== undefined || row.describesServer === true || source.includes('{myid}'),
@@ -118,33 +123,33 @@ class Templates {
 }
 
 /** Whether a template that is not compiled yet may fit a message with this first character. */
-function mayOpen(source: string, first: number): boolean {
+function mayStartWith(source: string, firstChar: number): boolean {
   const code = source.charCodeAt(0);
-  return code === first || code === BRACE || code === SPACE || !(code < ASCII);
+  return code === firstChar || code === BRACE || code === SPACE || !(code < ASCII_LIMIT);
 }
 
 const BRACE = 0x7b;
 const SPACE = 0x20;
 
 /** The templates of rows that are recognised by their text alone. */
-const distinctive = new Templates(catalogue.filter((row) => row.distinctive));
+const distinctiveTemplates = new Templates(catalogue.filter((row) => row.distinctive));
 // The rows used if a layout writes no class: distinctive ones, and those whose templates all start with
 // literal words.
-const worded = catalogue.filter(
+const classlessRows = catalogue.filter(
   (row) =>
-    row.distinctive ?? (!row.atItsLevels && row.templates.every((template) => !/^[{…]/.test(template))),
+    row.distinctive ?? (!row.requiresLevel && row.templates.every((template) => !/^[{…]/.test(template))),
 );
 /** Classes that write through the logger of their superclass, whose name a layout with `%c` prints. */
-const LOGGERS: ReadonlyMap<string, string> = new Map([
+const LOGGER_CLASSES: ReadonlyMap<string, string> = new Map([
   ['Follower', 'Learner'],
   ['Observer', 'Learner'],
   ['QuorumZooKeeperServer', 'ZooKeeperServer'],
   ['ReadOnlyZooKeeperServer', 'ZooKeeperServer'],
   ['StatCommand', 'AbstractFourLetterCommand'],
 ]);
-const byClass = new Map([[NO_CLASS, new Templates(worded)]]);
+const byClass = new Map([[NO_CLASS, new Templates(classlessRows)]]);
 for (const row of catalogue) {
-  for (const className of new Set(row.classes.flatMap((name) => [name, LOGGERS.get(name) ?? name]))) {
+  for (const className of new Set(row.classes.flatMap((name) => [name, LOGGER_CLASSES.get(name) ?? name]))) {
     const templates = byClass.get(className);
     if (templates) templates.rows.push(row);
     else byClass.set(className, new Templates([row]));
@@ -156,19 +161,19 @@ export const isKnownClass = (className: string): boolean => byClass.has(outerCla
 
 /** A cache by class name as printed. A log repeats a few names very often. */
 const templatesByName = new Map<string, Templates>();
-/** Bounds that cache, because another program's log may print any number of names. */
-const MAX_KNOWN = 4_000;
+/** The size limit of that cache. Another program's log may print any number of names. */
+const MAX_CACHED_NAMES = 4_000;
 
 function templatesOf(className: string): Templates {
-  const templates = byClass.get(outerClass(className)) ?? distinctive;
-  if (templatesByName.size >= MAX_KNOWN) templatesByName.clear();
-  templatesByName.set(detach(className), templates);
+  const templates = byClass.get(outerClass(className)) ?? distinctiveTemplates;
+  if (templatesByName.size >= MAX_CACHED_NAMES) templatesByName.clear();
+  templatesByName.set(detachedCopy(className), templates);
   return templates;
 }
 
 /** Adds the placeholder values of a message to `fields`. Existing fields are kept. */
 export function addFields(
-  { template, spans }: Pick<Classified, 'template' | 'spans'>,
+  { template, spans }: Pick<ClassifiedMessage, 'template' | 'spans'>,
   message: string,
   fields: FieldList,
 ): void {
@@ -180,10 +185,10 @@ export function addFields(
     const value = type.read(text);
     if (value === undefined) continue;
     fields.add(name, value);
-    if (type.first !== undefined && type.first !== name) fields.add(type.first, value);
-    if (type.also) {
-      const further = type.also.read(text);
-      if (further !== undefined) fields.add(type.also.field, further);
+    if (type.firstField !== undefined && type.firstField !== name) fields.add(type.firstField, value);
+    if (type.derived) {
+      const extraValue = type.derived.read(text);
+      if (extraValue !== undefined) fields.add(type.derived.field, extraValue);
     }
   }
 }
@@ -191,10 +196,10 @@ export function addFields(
 const compiledNext = cached(({ next = [] }: CatalogueRow) => next.map(compileTemplate));
 
 /** Recognises the line after a message, if its row has templates for one. */
-export function classifyNext(
+export function classifyNextLine(
   row: CatalogueRow,
   line: string | undefined,
-): Pick<Classified, 'template' | 'spans'> | undefined {
+): Pick<ClassifiedMessage, 'template' | 'spans'> | undefined {
   if (!row.next || line === undefined) return undefined;
   for (const template of compiledNext(row)) {
     const spans = matchTemplate(template, line);

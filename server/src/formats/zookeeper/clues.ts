@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Clue } from '../../log/format.ts';
 import { lookUp } from '../lookUp.ts';
 import { classify } from './classify.ts';
-import { nulsBefore, parseHeader } from './header.ts';
+import { countLeadingNuls, parseHeader } from './header.ts';
 
 /** Maps the keys of the startup banner (Environment, all versions) to display names. */
 export const BANNER: Readonly<Record<string, string>> = {
@@ -23,11 +23,11 @@ export function cluesIn(lines: readonly string[]): Clue[] {
   const clues: Clue[] = [];
   lines.forEach((text, line) => {
     const [, key = '', value = ''] = ENVIRONMENT.exec(text) ?? [];
-    const what = lookUp(BANNER, key);
-    if (what === undefined || clues.some((clue) => clue.what === what && clue.value === value.trim())) return;
-    clues.push({ what, value: value.trim(), line });
+    const name = lookUp(BANNER, key);
+    if (name === undefined || clues.some((clue) => clue.what === name && clue.value === value.trim())) return;
+    clues.push({ what: name, value: value.trim(), line });
   });
-  return clues.some(({ what }) => what === 'ZooKeeper') ? clues : [...boundsIn(lines), ...clues];
+  return clues.some(({ what: name }) => name === 'ZooKeeper') ? clues : [...boundsIn(lines), ...clues];
 }
 
 interface VersionBound {
@@ -39,10 +39,10 @@ function boundsIn(lines: readonly string[]): Clue[] {
   let lowerBound: VersionBound | undefined;
   let upperBound: VersionBound | undefined;
   lines.forEach((text, line) => {
-    const plain = text.slice(nulsBefore(text));
-    const header = parseHeader(plain);
+    const withoutNuls = text.slice(countLeadingNuls(text));
+    const header = parseHeader(withoutNuls);
     const versions =
-      header && classify(header.className, plain.slice(header.messageStart).trimEnd())?.row.versions;
+      header && classify(header.className, withoutNuls.slice(header.messageStart).trimEnd())?.row.versions;
     if (versions === undefined) return;
     const from = /^(\d+\.\d+(?:\.\d+)?) and later/.exec(versions)?.[1];
     const upTo = /^(?:up|\d[\d.]*) to (\d+\.\d+(?:\.\d+)?)(?:;|$)/.exec(versions)?.[1];

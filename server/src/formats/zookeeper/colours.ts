@@ -6,12 +6,14 @@ import { idsOn } from './ids.ts';
 
 const IPV4 = String.raw`(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?`;
 const IPV6 = String.raw`(?:[0-9a-fA-F]{0,4}:){3,8}(?:${IPV4}|[0-9a-fA-F]{1,5})(?![\w:])`;
-const BRACKETED = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
+const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
 
-/** In the name of a thread, where `LearnerHandler-/1.2.3.4:5` has no host name before the slash. */
-const THREAD = [
+/**
+ * The rules for a thread name. In `LearnerHandler-/1.2.3.4:5`, the text before the slash is not a host name.
+ */
+const THREAD_RULES = [
   rule(
-    new RegExp(String.raw`/?(?:(?<![\d.])${IPV4}(?!\w|\.\d)|(?<![\w:.])${IPV6}|${BRACKETED})`, 'dg'),
+    new RegExp(String.raw`/?(?:(?<![\d.])${IPV4}(?!\w|\.\d)|(?<![\w:.])${IPV6}|${BRACKETED_IPV6})`, 'dg'),
     'address',
   ),
   rule(/(?<!\w)(myid|sid|cport)([=:])(-?\d{1,20})(?!\w)/dg, 'key', 'operator', 'server'),
@@ -39,7 +41,7 @@ const HEADS = [
     'info',
     'quiet',
     'keyword',
-    { rest: 'thread', rules: THREAD },
+    { rest: 'thread', rules: THREAD_RULES },
     'package',
     'class',
     'quiet',
@@ -70,14 +72,14 @@ const HEADS = [
   ),
 ];
 
-const LINES = [
+const CONTINUATION_RULES = [
   rule(/^[\t ]+at [\w$.<>/@-]+\(.*$/dg, 'quiet'),
   rule(/^[\t ]+\.\.\. \d+ (?:more|common frames omitted)\b.*$/dg, 'quiet'),
   rule(/^[\t ]*(Caused by|Suppressed|Wrapped by):(?= |$)/dg, 'keyword'),
   rule(/^--$/dg, 'quiet'),
 ];
 
-const MESSAGE = [
+const MESSAGE_RULES = [
   rule(
     /(?<![\w.$/-])([Ss]ession(?:[Ii]d| id)?)( ?[:=]) ?((?:0x)?0x[0-9a-fA-F]{1,16}(?!\w))/dg,
     'key',
@@ -101,7 +103,7 @@ const MESSAGE = [
   rule(/(?<!\w)(?:0x)?0x[0-9a-fA-F]{1,16}(?!\w)/dg, 'number'),
   rule(
     new RegExp(
-      String.raw`(?<![\w.:/-])(?:[\w.-]{0,253}/)?(?:${IPV4}(?!\w|\.\d)|${IPV6}|${BRACKETED}|<unresolved>(?::\d{1,5})?)`,
+      String.raw`(?<![\w.:/-])(?:[\w.-]{0,253}/)?(?:${IPV4}(?!\w|\.\d)|${IPV6}|${BRACKETED_IPV6}|<unresolved>(?::\d{1,5})?)`,
       'dg',
     ),
     'address',
@@ -133,20 +135,20 @@ const MESSAGE = [
 const GC_LINE =
   /^(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}: |\d{1,10}[.,]\d{3}: \[|\[(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}|\d{1,10}[.,]\d{3}s)\])/;
 
-const RULES = [...HEADS, ...LINES, ...MESSAGE];
+const RULES = [...HEADS, ...CONTINUATION_RULES, ...MESSAGE_RULES];
 
 /**
  * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and the ids that only the message can show,
  * such as a session in decimal.
  */
 export const coloursOf = (lines: readonly string[]): Colour[][] =>
-  lines.map((written) => {
-    const line = colouredPart(written);
+  lines.map((fullLine) => {
+    const line = colouredPart(fullLine);
     if (GC_LINE.test(line)) return gcColours(line);
-    return overlay(paint(line, RULES), coloured(idsOn(line)));
+    return overlay(paint(line, RULES), idColours(idsOn(line)));
   });
 
-const coloured = (ids: readonly Token[]): Colour[] =>
+const idColours = (ids: readonly Token[]): Colour[] =>
   ids.flatMap(({ kind, start, end }) =>
     kind === 'session' || kind === 'zxid' ? [{ start, end, kind }] : [],
   );

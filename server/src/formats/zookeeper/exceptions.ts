@@ -4,15 +4,16 @@ import { lookUp } from '../lookUp.ts';
 import { outerClass } from './classify.ts';
 
 const EXCEPTION = /^(Caused by: |Suppressed: )?((?:\w+[.$])*\w*(?:Exception|Error|Throwable))\b(?:: ?(.*))?/;
-const OWN_EXCEPTION = /^(?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable)\b/;
+/** Matches the top-level exception of a record, but not a `Caused by` or `Suppressed` line. */
+const TOP_EXCEPTION = /^(?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable)\b/;
 const MAX_EXCEPTION_LENGTH = 400;
 
-const ownExceptionAt = (lines: readonly string[]): number =>
-  lines.findIndex((line, index) => index > 0 && OWN_EXCEPTION.test(line));
+const topExceptionIndex = (lines: readonly string[]): number =>
+  lines.findIndex((line, index) => index > 0 && TOP_EXCEPTION.test(line));
 
 /** Returns the exception line (class and message) among a record's continuation lines. */
 export function exceptionIn(lines: readonly string[]): string | undefined {
-  const exceptionLine = lines[ownExceptionAt(lines)]?.trimEnd();
+  const exceptionLine = lines[topExceptionIndex(lines)]?.trimEnd();
   return exceptionLine && exceptionLine.length > MAX_EXCEPTION_LENGTH
     ? `${exceptionLine.slice(0, MAX_EXCEPTION_LENGTH)}…`
     : exceptionLine;
@@ -34,15 +35,15 @@ interface ExceptionMeaning {
   readonly pattern: RegExp;
   readonly title: string;
   readonly meaning: string;
-  /** Set if it applies only to an exception from file I/O. */
+  /** Set if this meaning applies only to an exception from file I/O. */
   readonly onlyFileIo?: true;
-  /** Its meaning on each side of a connection between leader and learner. */
+  /** The meaning on each side of a connection between leader and learner. */
   readonly onLeader?: string;
   readonly onLearner?: string;
 }
 
 /** The meanings of exceptions in a ZooKeeper server log. The first match wins. */
-export const MEANINGS: readonly ExceptionMeaning[] = [
+export const EXCEPTION_MEANINGS: readonly ExceptionMeaning[] = [
   {
     pattern: /^\w+: .{0,300}(?:No space left on device|Disk quota exceeded)/,
     title: 'Disk full',
@@ -251,8 +252,8 @@ export const MEANINGS: readonly ExceptionMeaning[] = [
 ];
 
 /** The classes at the leader's and the learner's end of their connection. */
-const LEADER = new Set(['LearnerHandler', 'Leader', 'LearnerMaster']);
-const LEARNER = new Set(['Follower', 'Observer', 'Learner', 'SendAckRequestProcessor']);
+const LEADER_CLASSES = new Set(['LearnerHandler', 'Leader', 'LearnerMaster']);
+const LEARNER_CLASSES = new Set(['Follower', 'Observer', 'Learner', 'SendAckRequestProcessor']);
 
 /** Frames that show whether a file or a connection was being accessed. The first such frame decides. */
 const FILE_FRAME =
@@ -265,10 +266,10 @@ const MAX_FRAMES = 40;
  */
 function isFromFile(following: readonly string[], className = ''): boolean {
   const decisive = following.find((line) => FILE_FRAME.test(line) || CONNECTION_FRAME.test(line));
-  return decisive === undefined ? WORKS_ON_FILES.test(outerClass(className)) : FILE_FRAME.test(decisive);
+  return decisive === undefined ? FILE_IO_CLASS.test(outerClass(className)) : FILE_FRAME.test(decisive);
 }
 
-const WORKS_ON_FILES = /^(?:File(?:Header|Snap|TxnLog|TxnSnapLog)|SnapStream|SnapshotInfo|TxnLogToolkit)$/;
+const FILE_IO_CLASS = /^(?:File(?:Header|Snap|TxnLog|TxnSnapLog)|SnapStream|SnapshotInfo|TxnLogToolkit)$/;
 
 /** Returns the lines after `index` that can show where an exception came from. */
 export const linesAfter = (lines: readonly string[], index: number): readonly string[] =>
@@ -304,7 +305,8 @@ export function explainException(
   className: string,
 ): Explanation | undefined {
   const meaning =
-    meaningOf(name, message, isFromFile([], className)) ?? lookUp(GENERAL, name.replace(/^.*[.$]/, ''));
+    meaningOf(name, message, isFromFile([], className)) ??
+    lookUp(GENERIC_EXCEPTION_MEANINGS, name.replace(/^.*[.$]/, ''));
   return meaning && explanationOf(meaning, name, className);
 }
 
@@ -314,54 +316,58 @@ function explanationOf(
   className: string,
 ): Explanation {
   const outer = outerClass(className);
-  const side = LEADER.has(outer) ? meaning.onLeader : LEARNER.has(outer) ? meaning.onLearner : undefined;
+  const sideMeaning = LEADER_CLASSES.has(outer)
+    ? meaning.onLeader
+    : LEARNER_CLASSES.has(outer)
+      ? meaning.onLearner
+      : undefined;
   return {
     title: meaning.title === '' ? name.replace(/^.*[.$]/, '') : t(meaning.title),
     rows: [
       [t('Meaning'), t(meaning.meaning)],
-      ...(side === undefined ? [] : ([[t('On this server'), t(side)]] as const)),
+      ...(sideMeaning === undefined ? [] : ([[t('On this server'), t(sideMeaning)]] as const)),
     ],
   };
 }
 
-const general = (meaning: string): Omit<ExceptionMeaning, 'pattern'> => ({ title: '', meaning });
+const generic = (meaning: string): Omit<ExceptionMeaning, 'pattern'> => ({ title: '', meaning });
 
 /** Generic explanations of exception classes, used if the message adds nothing. */
-export const GENERAL: Readonly<Record<string, Omit<ExceptionMeaning, 'pattern'>>> = {
-  IOException: general('A network, disk or parsing operation failed. The exception message has the details.'),
-  SocketException: general('A socket operation failed. The exception message has the details.'),
-  ConnectException: general('A connection could not be established. The exception message shows why.'),
-  SocketTimeoutException: general('A socket operation timed out.'),
-  TimeoutException: general('An operation timed out.'),
-  FileNotFoundException: general('A file does not exist or cannot be opened.'),
-  NoSuchFileException: general('A file does not exist.'),
-  AccessDeniedException: general('The process does not have permission to access a file.'),
-  NullPointerException: general('The code used a null reference. This is usually a bug.'),
-  ClassCastException: general('An object had an unexpected type. This is a bug, or the data is corrupt.'),
-  IllegalStateException: general('An operation was called in a state that does not allow it.'),
-  IllegalArgumentException: general('A method received an invalid argument.'),
-  NumberFormatException: general('A value that should be a number could not be parsed.'),
-  UnsupportedOperationException: general('This version does not support the requested operation.'),
-  ClassNotFoundException: general(
+export const GENERIC_EXCEPTION_MEANINGS: Readonly<Record<string, Omit<ExceptionMeaning, 'pattern'>>> = {
+  IOException: generic('A network, disk or parsing operation failed. The exception message has the details.'),
+  SocketException: generic('A socket operation failed. The exception message has the details.'),
+  ConnectException: generic('A connection could not be established. The exception message shows why.'),
+  SocketTimeoutException: generic('A socket operation timed out.'),
+  TimeoutException: generic('An operation timed out.'),
+  FileNotFoundException: generic('A file does not exist or cannot be opened.'),
+  NoSuchFileException: generic('A file does not exist.'),
+  AccessDeniedException: generic('The process does not have permission to access a file.'),
+  NullPointerException: generic('The code used a null reference. This is usually a bug.'),
+  ClassCastException: generic('An object had an unexpected type. This is a bug, or the data is corrupt.'),
+  IllegalStateException: generic('An operation was called in a state that does not allow it.'),
+  IllegalArgumentException: generic('A method received an invalid argument.'),
+  NumberFormatException: generic('A value that should be a number could not be parsed.'),
+  UnsupportedOperationException: generic('This version does not support the requested operation.'),
+  ClassNotFoundException: generic(
     'A class was not found. A setting has the wrong class name, or a JAR is missing.',
   ),
-  NoClassDefFoundError: general('A class could not be loaded. A JAR is missing or has the wrong version.'),
-  NoSuchMethodError: general('The classpath contains incompatible JAR versions.'),
-  StackOverflowError: general('The call stack overflowed because of deeply nested data or a bug.'),
-  ExecutionException: general('A task on another thread failed. The "Caused by" line shows why.'),
-  RejectedExecutionException: general('A thread pool rejected a task because it is shutting down or full.'),
-  ConfigException: general('The configuration is invalid. The exception message shows what is wrong.'),
-  KeeperException: general('A ZooKeeper request failed. The error code shows why.'),
+  NoClassDefFoundError: generic('A class could not be loaded. A JAR is missing or has the wrong version.'),
+  NoSuchMethodError: generic('The classpath contains incompatible JAR versions.'),
+  StackOverflowError: generic('The call stack overflowed because of deeply nested data or a bug.'),
+  ExecutionException: generic('A task on another thread failed. The "Caused by" line shows why.'),
+  RejectedExecutionException: generic('A thread pool rejected a task because it is shutting down or full.'),
+  ConfigException: generic('The configuration is invalid. The exception message shows what is wrong.'),
+  KeeperException: generic('A ZooKeeper request failed. The error code shows why.'),
 };
 
 function meaningOf(name: string, message = '', isFile = false): ExceptionMeaning | undefined {
   const text = `${name.replace(/^.*[.$]/, '')}: ${message.slice(0, MAX_EXCEPTION_LENGTH)}`;
-  return MEANINGS.find(({ pattern, onlyFileIo }) => (isFile || !onlyFileIo) && pattern.test(text));
+  return EXCEPTION_MEANINGS.find(({ pattern, onlyFileIo }) => (isFile || !onlyFileIo) && pattern.test(text));
 }
 
 /** Explains a record's exception in one sentence. Undefined if it is unknown. */
 export function meaningOfException(lines: readonly string[], className: string): string | undefined {
-  const at = ownExceptionAt(lines);
+  const at = topExceptionIndex(lines);
   const [, , name = '', message] = EXCEPTION.exec(lines[at] ?? '') ?? [];
   const meaning = meaningOf(name, message, isFromFile(linesAfter(lines, at), className));
   return meaning && t(meaning.meaning);

@@ -4,7 +4,7 @@ import type { FieldValue, Fields, Level } from '../../log/record.ts';
 import type { Explanation, ExplanationRow, TimedPing } from '../../log/token.ts';
 import { lookUp } from '../lookUp.ts';
 import { meaningOfAudit } from './auditEvent.ts';
-import { type Classified, outerClass } from './classify.ts';
+import { type ClassifiedMessage, outerClass } from './classify.ts';
 import { meaningOfException } from './exceptions.ts';
 import { FIELD_LABELS } from './fieldLabels.ts';
 import { simpleClass } from './header.ts';
@@ -12,19 +12,19 @@ import { fillTitle } from './landmarks.ts';
 
 /** Explains a catalogue message. `fields`, `lines` and `stamp` are those of its record. */
 export function explainMessage(
-  { row, template }: Classified,
+  { row, template }: ClassifiedMessage,
   fields: Fields,
   stamp: Stamp,
   lines: readonly string[],
 ): Explanation {
   const rows: ExplanationRow[] = [[t('Meaning'), t(row.meaning)]];
-  const named = new Set(template.placeholders.map(({ name }) => name));
+  const placeholderNames = new Set(template.placeholders.map(({ name }) => name));
   for (const [name, value] of Object.entries(fields)) {
-    if (named.has(name) || DERIVED.has(name)) rows.push(labelled(name, value));
+    if (placeholderNames.has(name) || DERIVED_FIELDS.has(name)) rows.push(fieldRow(name, value));
   }
   const meaning = meaningOfException(lines, String(fields['class']));
   if (meaning !== undefined) rows.push([t('Exception'), meaning]);
-  rows.push([t('Versions'), t(row.versions)], [t('Level'), row.levels.reduce(eitherOf, '')]);
+  rows.push([t('Versions'), t(row.versions)], [t('Level'), row.levels.reduce(joinWithOr, '')]);
   const { durationMs: ms, peerMyid, votedMyid } = fields;
   const isVote = peerMyid !== undefined && votedMyid !== undefined;
   return {
@@ -44,11 +44,11 @@ function timedPing(durationMs: number, isWriteOnly: boolean, head: string): Time
   return { durationMs, isWriteOnly, ...(myid === undefined ? {} : { myid: Number(myid) }) };
 }
 
-const eitherOf = (others: string, level: Level): string =>
+const joinWithOr = (others: string, level: Level): string =>
   others === '' ? level : t('{0} or {1}', others, level);
 
 /** Fields that come from the message although no placeholder has their name. */
-const DERIVED = new Set(['epoch', 'reason', 'gcPool', 'gcCount', 'gcMs']);
+const DERIVED_FIELDS = new Set(['epoch', 'reason', 'gcPool', 'gcCount', 'gcMs']);
 
 /** Derives the default title from a kind: `session-expired` gives `Session expired`. */
 export const titleOf = (kind: string): string => {
@@ -57,7 +57,7 @@ export const titleOf = (kind: string): string => {
 };
 
 /** Formats a field as a hover row. A name that ends in `Ms` gets the unit after its value. */
-const labelled = (name: string, value: FieldValue): ExplanationRow => [
+const fieldRow = (name: string, value: FieldValue): ExplanationRow => [
   t(labelOf(name)),
   `${value}${/Ms$/.test(name) ? ' ms' : ''}`,
 ];
@@ -81,7 +81,7 @@ export function explainAudit(fields: Fields): Explanation {
       [t('Meaning'), meaningOfAudit(fields)],
       ...Object.entries(fields)
         .filter(([name]) => AUDIT_FIELDS.has(name))
-        .map(([name, value]) => labelled(name, value)),
+        .map(([name, value]) => fieldRow(name, value)),
     ],
   };
 }

@@ -1,11 +1,13 @@
 import type { FieldValue } from '../../log/record.ts';
 
-/** Far more than the catalogue needs. The limit exists because audit events bring their own field names. */
+/**
+ * The number of cached shapes. The catalogue needs far fewer, but audit events bring their own field names.
+ */
 const MAX_SHAPES = 5_000;
-let shapes = 0;
+let shapeCount = 0;
 
 /**
- * An ordered list of field names. Growing an object name by name costs V8 a microsecond, so records with the
+ * An ordered list of field names. Adding a property to an object costs V8 a microsecond, so records with the
  * same names are created by copying a blank object.
  */
 export class Shape {
@@ -13,7 +15,7 @@ export class Shape {
 
   readonly names: readonly string[];
   readonly #blank: Readonly<Record<string, FieldValue>>;
-  readonly #longer = new Map<string, Shape>();
+  readonly #extensions = new Map<string, Shape>();
 
   private constructor(names: readonly string[], blank: Readonly<Record<string, FieldValue>>) {
     this.names = names;
@@ -21,18 +23,18 @@ export class Shape {
   }
 
   with(name: string): Shape {
-    const longerShape = this.#longer.get(name);
-    if (longerShape) return longerShape;
-    const longer = new Shape([...this.names, name], { ...this.#blank, [name]: '' });
-    if (shapes < MAX_SHAPES) {
-      this.#longer.set(name, longer);
-      shapes++;
+    const cachedShape = this.#extensions.get(name);
+    if (cachedShape) return cachedShape;
+    const extended = new Shape([...this.names, name], { ...this.#blank, [name]: '' });
+    if (shapeCount < MAX_SHAPES) {
+      this.#extensions.set(name, extended);
+      shapeCount++;
     }
-    return longer;
+    return extended;
   }
 
   /** Creates the fields from one value per name, in the same order. */
-  filled(values: readonly FieldValue[]): Record<string, FieldValue> {
+  toFields(values: readonly FieldValue[]): Record<string, FieldValue> {
     const fields = { ...this.#blank };
     const { names } = this;
     for (let index = 0; index < names.length; index++) fields[names[index] ?? ''] = values[index] ?? '';
@@ -63,6 +65,6 @@ export class FieldList {
   }
 
   toFields(): Record<string, FieldValue> {
-    return this.#shape.filled(this.#values);
+    return this.#shape.toFields(this.#values);
   }
 }

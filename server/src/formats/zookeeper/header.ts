@@ -12,7 +12,7 @@ export interface Header {
   /** As printed: `QuorumPeer`, `o.a.z.s.q.QuorumPeer`, `Learner$LeaderConnector`. */
   readonly className: string;
   readonly sourceLine: number | undefined;
-  /** Column at which the message begins. */
+  /** The column at which the message begins. */
   readonly messageStart: number;
 }
 
@@ -71,7 +71,9 @@ export function parseHeaderLeniently(line: string): Header | undefined {
   };
 }
 
-/** The class without its package, as log4j prints it: logback's `o.a.z.s.q.QuorumPeer` becomes `QuorumPeer`. */
+/**
+ * The class without its package, as log4j prints it: logback's `o.a.z.s.q.QuorumPeer` becomes `QuorumPeer`.
+ */
 export const simpleClass = (className: string): string => className.slice(className.lastIndexOf('.') + 1);
 
 /** The width of a head line's timestamp: `2023-10-24T10:32:31,666`. */
@@ -101,11 +103,11 @@ const finder: HeaderFinder = {
     let at = start + STAMP_COLUMNS;
     if (matchesAt(bytes, at, MYID)) {
       const limit = Math.min(end, at + MAX_MYID_LENGTH);
-      while (at < limit && bytes[at] !== CLOSE) at++;
+      while (at < limit && bytes[at] !== CLOSING_BRACKET) at++;
       if (at++ >= limit) return NO_STAMP;
     }
-    const dashed = bytes[at] === SPACE && bytes[at + 1] === DASH && bytes[at + 2] === SPACE;
-    return dashed && isUpper(bytes[at + 3]) && isUpper(bytes[at + 4]) ? date : NO_STAMP;
+    const hasDash = bytes[at] === SPACE && bytes[at + 1] === DASH && bytes[at + 2] === SPACE;
+    return hasDash && isUpper(bytes[at + 3]) && isUpper(bytes[at + 4]) ? date : NO_STAMP;
   },
 };
 
@@ -117,7 +119,7 @@ export const headerShape: HeaderShape = { bracket: ' [myid:', bracketLimit: 120,
 
 const SPACE = 0x20;
 const DASH = 0x2d;
-const CLOSE = 0x5d;
+const CLOSING_BRACKET = 0x5d;
 const MYID = encoder.encode(headerShape.bracket);
 const MAX_MYID_LENGTH = headerShape.bracketLimit;
 const MAX_HEAD_LENGTH = STAMP_COLUMNS + MAX_MYID_LENGTH + ' - WARN'.length;
@@ -143,17 +145,17 @@ export function skipNuls(bytes: Uint8Array, start: number, end: number): number 
 }
 
 /** Works like {@link skipNuls}, for a decoded line. */
-export function nulsBefore(line: string): number {
+export function countLeadingNuls(line: string): number {
   let at = 0;
   while (line.charCodeAt(at) === 0) at++;
   return at;
 }
 
-/** The date that begins at `start`; NaN when there is none. */
+/** Parses the timestamp that begins at `start`. NaN if there is none. */
 export function dateAt(bytes: Uint8Array, start: number, end: number): Stamp {
   if (end - start < STAMP_COLUMNS) return NO_STAMP;
-  const point = bytes[start + ISO_SECONDS];
-  if (point !== 0x2c && point !== 0x2e) return NO_STAMP;
+  const decimalMark = bytes[start + ISO_SECONDS];
+  if (decimalMark !== 0x2c && decimalMark !== 0x2e) return NO_STAMP;
   return stamp(isoDateAt(bytes, start, end) + threeDigits(bytes, start + ISO_SECONDS + 1));
 }
 
@@ -163,15 +165,16 @@ export function dateAt(bytes: Uint8Array, start: number, end: number): Stamp {
  */
 export function levelAt(bytes: Uint8Array, at: number, end: number): Level {
   const candidate = levelByFirstLetter[bytes[at] ?? 0];
-  if (!candidate) return OTHER;
+  if (!candidate) return FALLBACK_LEVEL;
   const { letters, level } = candidate;
   const after = at + letters.length;
-  if (after > end) return OTHER;
-  for (let index = 1; index < letters.length; index++) if (bytes[at + index] !== letters[index]) return OTHER;
-  return after < end && isUpper(bytes[after]) ? OTHER : level;
+  if (after > end) return FALLBACK_LEVEL;
+  for (let index = 1; index < letters.length; index++)
+    if (bytes[at + index] !== letters[index]) return FALLBACK_LEVEL;
+  return after < end && isUpper(bytes[after]) ? FALLBACK_LEVEL : level;
 }
 
-const OTHER = levelOf('');
+const FALLBACK_LEVEL = levelOf('');
 
 /** The levels by the code of their first letter, which is unique. */
 const levelByFirstLetter: ({ readonly letters: Uint8Array; readonly level: Level } | undefined)[] = [];
@@ -179,4 +182,4 @@ for (const level of ['FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'] as cons
   levelByFirstLetter[level.charCodeAt(0)] = { letters: new TextEncoder().encode(level), level };
 
 /** Copies a part of a line, so that a cache does not keep the whole line in memory. */
-export const detach = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
+export const detachedCopy = (text: string): string => JSON.parse(JSON.stringify(text)) as string;

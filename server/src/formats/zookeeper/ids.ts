@@ -1,28 +1,28 @@
 import type { Token } from '../../log/token.ts';
-import { type Classified, classify } from './classify.ts';
-import { type Header, nulsBefore, parseHeaderLeniently } from './header.ts';
+import { type ClassifiedMessage, classify } from './classify.ts';
+import { type Header, countLeadingNuls, parseHeaderLeniently } from './header.ts';
 import { valuesIn } from './values.ts';
 
 /** Finds the session ids and zxids on a line. Implements `Dialect.ids`. */
-export function idsOn(written: string): Token[] {
-  const nuls = nulsBefore(written);
-  const line = written.slice(nuls);
+export function idsOn(rawLine: string): Token[] {
+  const nuls = countLeadingNuls(rawLine);
+  const line = rawLine.slice(nuls);
   const header = parseHeaderLeniently(line);
-  if (!header) return valuesIn(written);
+  if (!header) return valuesIn(rawLine);
   const { messageStart } = header;
-  return shifted(idsIn(line.slice(messageStart), classifiedOn(line, header)), nuls + messageStart);
+  return shiftTokens(idsInMessage(line.slice(messageStart), classifyLine(line, header)), nuls + messageStart);
 }
 
 /** Looks up the message of a head line in the catalogue. */
-export const classifiedOn = (
+export const classifyLine = (
   line: string,
   { className, messageStart, level }: Header,
-): Classified | undefined => classify(className, line.slice(messageStart).trimEnd(), level);
+): ClassifiedMessage | undefined => classify(className, line.slice(messageStart).trimEnd(), level);
 
 /** Finds the ids in a message: those in the catalogue's placeholders, and those recognisable in any text. */
-export function idsIn(text: string, classified: Classified | undefined): Token[] {
-  const ids = classified ? idsOf(classified, text) : [];
-  const others = !classified || classified.template.open ? valuesIn(text) : [];
+export function idsInMessage(text: string, classified: ClassifiedMessage | undefined): Token[] {
+  const ids = classified ? placeholderIds(classified, text) : [];
+  const others = !classified || classified.template.hasFreeText ? valuesIn(text) : [];
   return [
     ...ids,
     ...others.filter((value) => !ids.some(({ start, end }) => value.start < end && value.end > start)),
@@ -30,7 +30,7 @@ export function idsIn(text: string, classified: Classified | undefined): Token[]
 }
 
 /** Reads the ids in the placeholders of a message. */
-export function idsOf({ template, spans }: Classified, text: string): Token[] {
+export function placeholderIds({ template, spans }: ClassifiedMessage, text: string): Token[] {
   return template.placeholders.flatMap(({ type }, index): Token[] => {
     const [start = 0, end = 0] = [spans[2 * index], spans[2 * index + 1]];
     const id = type.session?.(text.slice(start, end));
@@ -41,5 +41,5 @@ export function idsOf({ template, spans }: Classified, text: string): Token[] {
 }
 
 /** Shifts tokens to the right by a number of columns. */
-export const shifted = (tokens: readonly Token[], columns: number): Token[] =>
+export const shiftTokens = (tokens: readonly Token[], columns: number): Token[] =>
   tokens.map((token) => ({ ...token, start: token.start + columns, end: token.end + columns }));

@@ -11,15 +11,15 @@ import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
 import { heads, headerShape, levelAt } from './header.ts';
-import { isMostlyServer, isClientLog, recogniseLayout } from './recognise.ts';
 import { idsOn } from './ids.ts';
-import { messageReader } from './serverMessages/index.ts';
-import { searchTexts } from './searchTexts.ts';
-import { serverReader } from './servers.ts';
+import { isMostlyServer, isClientLog, recogniseLayout } from './recognise.ts';
 import { readRecords } from './records.ts';
+import { searchTexts } from './searchTexts.ts';
+import { messageReader } from './serverMessages/index.ts';
+import { serverReader } from './servers.ts';
 import { sessionReader } from './sessions.ts';
 import { sharedMoments } from './sharedMoments.ts';
-import { stepAt } from './steps.ts';
+import { stepAt } from './startupSteps.ts';
 import { tokensOf } from './tokens.ts';
 
 /** The share of dated lines that must be audit events in an audit log. */
@@ -46,8 +46,8 @@ export const zookeeper: LogFormat = {
     const share = auditShare(head);
     if (share < MIN_AUDIT_SHARE)
       return (
-        inOtherLayout(head) ??
-        (isPartialMatch ? undefined : notUnderstood(head)) ?? { format: zookeeper, confidence, reason }
+        recogniseOtherLayout(head) ??
+        (isPartialMatch ? undefined : unknownLayout(head)) ?? { format: zookeeper, confidence, reason }
       );
     return {
       format: zookeeper,
@@ -59,22 +59,22 @@ export const zookeeper: LogFormat = {
 };
 
 /**
- * A level, or a word that servers log often. GC logs have neither, and trying to learn their layout would
- * waste 50 ms each.
+ * Matches a level, or a word that servers log often. GC logs have neither, and trying to learn their layout
+ * would waste 50 ms each.
  */
-const MAY_BE_LOGGED =
+const SERVER_LOG_HINT =
   /FATAL|ERROR|SEVERE|WARN|INFO|DEBUG|TRACE|LOOKING|LEADING|FOLLOWING|myid|Zoo[Kk]eeper|zookeeper\.server|o\.a\.z|Cnxn|Txn|zxid|[Qq]uorum|[Ss]ession|[Ll]eader|[Ll]earner|[Ff]ollower|[Ss]napshot|[Cc]onnection|"(?:level|severity)"|level=/;
 
 /** Recognises a log with a custom layout or a collector's prefix. Each source is recognised separately. */
-function inOtherLayout(head: FileHead): Recognition | undefined {
-  if (!head.lines.some((line) => MAY_BE_LOGGED.test(line))) return undefined;
+function recogniseOtherLayout(head: FileHead): Recognition | undefined {
+  if (!head.lines.some((line) => SERVER_LOG_HINT.test(line))) return undefined;
   for (const { sources, sourceOf } of interpretationsOf(head, usualLevel)) {
     const logs = sources.flatMap(({ name, normaliser, texts, isOwn }): SourceLog[] => {
       const recognition = recogniseNormalised(texts, normaliser);
       return recognition ? [{ name, recognition, isOwn }] : [];
     });
-    const found = recogniseSources(logs, sourceOf);
-    if (found) return { ...found, isInferred: true };
+    const combined = recogniseSources(logs, sourceOf);
+    if (combined) return { ...combined, isInferred: true };
   }
   return undefined;
 }
@@ -86,17 +86,17 @@ const usualLevel: UsualLevel = (className, message) =>
  * Reports an unknown layout if a third of the lines look like a server's, so that the file is listed as
  * unread.
  */
-function notUnderstood({ lines }: FileHead): Recognition | undefined {
+function unknownLayout({ lines }: FileHead): Recognition | undefined {
   const candidates = lines.filter((line) => /\d/.test(line) && !/\sat [\w.$/]+\(/.test(line));
   const marked = candidates.filter((line) => MARKS.some((mark) => line.includes(mark))).length;
-  if (marked < MIN_MARKED || marked * 3 < candidates.length) return undefined;
+  if (marked < MIN_MARKED_LINES || marked * 3 < candidates.length) return undefined;
   const reason = t(
     'this ZooKeeper server log has an unknown layout; put its log4j.properties or logback.xml in the same folder',
   );
   return { format: zookeeper, confidence: 0, reason, isPartialMatch: true };
 }
 
-const MIN_MARKED = 3;
+const MIN_MARKED_LINES = 3;
 
 function recogniseNormalised(
   texts: readonly string[],
@@ -112,7 +112,7 @@ function recogniseNormalised(
   };
 }
 
-/** Reads ZooKeeper's own layout. */
+/** Creates the dialect for ZooKeeper's default layout. */
 export const serverDialect = (name: string): Dialect => ({
   name,
   timeBase: 'local',

@@ -1,6 +1,13 @@
 import type { LogRecord } from '../../log/record.ts';
 import { FieldList } from './fieldList.ts';
-import { detach, type Header, NO_CLASS, parseHeaderLeniently, simpleClass, STAMP_COLUMNS } from './header.ts';
+import {
+  detachedCopy,
+  type Header,
+  NO_CLASS,
+  parseHeaderLeniently,
+  simpleClass,
+  STAMP_COLUMNS,
+} from './header.ts';
 import { peerOfThread, serverOfThread } from './threadNames.ts';
 
 /** A parsed head, and the record fields that follow from it alone. */
@@ -8,7 +15,7 @@ export interface KnownHead {
   readonly header: Header;
   readonly fields: FieldList;
   /** The same fields as an object, for records that have no others. */
-  readonly own: LogRecord['fields'];
+  readonly plainFields: LogRecord['fields'];
   /** Taken from the thread name, for messages that do not give their own. */
   readonly address: string | undefined;
   readonly peerMyid: number | undefined;
@@ -18,7 +25,7 @@ export interface KnownHead {
  * The cache size. There is one head per thread and logging call, so thousands per log, and each learner
  * connection's thread has a new port in its name.
  */
-const MAX_KEPT = 4_000;
+const MAX_CACHED_HEADERS = 4_000;
 /** The longest text between timestamp and message that is cached. */
 const MAX_CACHED_LENGTH = 300;
 
@@ -29,21 +36,21 @@ const headsByText = new Map<string, KnownHead>();
  * often, so they are cached by the text between timestamp and message.
  */
 export function knownHead(line: string): KnownHead | undefined {
-  const level = line.indexOf(' - ', STAMP_COLUMNS);
-  const close = level < 0 ? -1 : line.indexOf('] - ', level + 3);
-  const end = close + 4;
-  if (close < 0 || end - STAMP_COLUMNS > MAX_CACHED_LENGTH)
+  const levelStart = line.indexOf(' - ', STAMP_COLUMNS);
+  const closeAt = levelStart < 0 ? -1 : line.indexOf('] - ', levelStart + 3);
+  const end = closeAt + 4;
+  if (closeAt < 0 || end - STAMP_COLUMNS > MAX_CACHED_LENGTH)
     return withFieldsIfAny(parseHeaderLeniently(line));
   const key = line.slice(STAMP_COLUMNS, end);
   const cached = headsByText.get(key);
   if (cached) return cached;
-  const header = parseHeaderLeniently(detach(line.slice(0, end)));
+  const header = parseHeaderLeniently(detachedCopy(line.slice(0, end)));
   // The thread name contains `] - `, so only the whole line shows where the head ends.
   if (header?.messageStart !== end || header.className === '')
     return withFieldsIfAny(parseHeaderLeniently(line));
-  if (headsByText.size >= MAX_KEPT) headsByText.clear();
+  if (headsByText.size >= MAX_CACHED_HEADERS) headsByText.clear();
   const head = withFields(header);
-  headsByText.set(detach(key), head);
+  headsByText.set(detachedCopy(key), head);
   return head;
 }
 
@@ -55,7 +62,7 @@ export function withFields(header: Header): KnownHead {
   return {
     header,
     fields,
-    own: fields.toFields(),
+    plainFields: fields.toFields(),
     address: addressIn(header.thread),
     peerMyid: peerOfThread(header.thread),
   };

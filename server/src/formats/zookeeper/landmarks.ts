@@ -9,13 +9,13 @@ const MAX_EXCEPTION_LENGTH = 100;
  * above. Undefined if the record is not in the outline.
  */
 export function landmarkOf(row: CatalogueRow | undefined, level: Level, fields: Fields): string | undefined {
-  const trouble = row?.harmless === true ? undefined : shortException(fields['exception']);
+  const exception = row?.harmless === true ? undefined : shortException(fields['exception']);
   if (row?.landmark !== undefined && isLongEnough(row, fields)) {
     const title = fillTitle(t(row.landmark), fields);
-    return trouble === undefined ? title : `${title} · ${trouble}`;
+    return exception === undefined ? title : `${title} · ${exception}`;
   }
-  return trouble !== undefined && weight({ level }) >= weight({ level: 'WARN' })
-    ? t('Exception: {0}', trouble)
+  return exception !== undefined && weight({ level }) >= weight({ level: 'WARN' })
+    ? t('Exception: {0}', exception)
     : undefined;
 }
 
@@ -35,8 +35,8 @@ const PERIODS: ReadonlyMap<string, 1 | 2> = new Map([
 
 export const periodOf = ({ kind }: CatalogueRow): 1 | 2 | undefined => PERIODS.get(kind);
 
-const isLongEnough = ({ landmarkFromMs = 0 }: CatalogueRow, fields: Fields): boolean =>
-  landmarkFromMs === 0 || Number(fields['durationMs']) >= landmarkFromMs;
+const isLongEnough = ({ landmarkMinMs = 0 }: CatalogueRow, fields: Fields): boolean =>
+  landmarkMinMs === 0 || Number(fields['durationMs']) >= landmarkMinMs;
 
 /** Fills in `{field}`. `[: {field}]` is dropped if the field is unknown. */
 export function fillTitle(title: string, fields: Fields): string {

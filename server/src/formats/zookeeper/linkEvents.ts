@@ -6,7 +6,10 @@ const NOT_A_LEARNER = 'is not FOLLOWERINFO or OBSERVERINFO';
 
 const CONNECT_FAILED = /ConnectException|NoRouteToHost|UnknownHost|Failed connect|onnect timed out/;
 
-/** Reads what a record says about the connection between a leader and a learner. `ownAddress` is the one in the writer's thread name. */
+/**
+ * Reads what a record says about the connection between a leader and a learner. `ownAddress` is the one in
+ * the writer's thread name.
+ */
 export function linkEventOf(record: LogRecord, ownAddress: string | undefined): LinkEvent | undefined {
   const { kind, fields, message } = record;
   const writer = typeof fields['myid'] === 'number' ? fields['myid'] : undefined;
@@ -41,7 +44,10 @@ export function linkEventOf(record: LogRecord, ownAddress: string | undefined): 
   }
 }
 
-/** The address in a GOODBYE, or in the name of the thread that handles the learner. The leader's main thread has its own address. */
+/**
+ * Returns a learner's address, from a GOODBYE or from the name of its handler thread. The name of the
+ * leader's main thread has the leader's own address, and is ignored.
+ */
 export function learnerAddress({ kind, fields: { address, thread } }: LogRecord): string | undefined {
   if (kind === 'learner-goodbye' && typeof address === 'string') return address;
   return /^(?:LearnerHandler|Sender)-[^/]{0,255}\/(\S{1,60}:\d{1,5})$/.exec(String(thread))?.[1];

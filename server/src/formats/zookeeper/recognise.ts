@@ -1,14 +1,14 @@
 import { t } from '@vscode/l10n';
 import type { FileHead } from '../../log/format.ts';
 import { layoutText } from '../layoutNames.ts';
-import { type Header, NO_CLASS, nulsBefore, parseHeader } from './header.ts';
-import { type LineOwner, ownerOfLine } from './ownLines.ts';
+import { type Header, NO_CLASS, countLeadingNuls, parseHeader } from './header.ts';
+import { type LineOwner, ownerOfLine } from './lineOwner.ts';
 
-/** The traits detected in the first lines of a ZooKeeper log. */
+/** The result of examining the first lines of a file for ZooKeeper's default layout. */
 export interface ZooKeeperDetection {
   readonly confidence: number;
   readonly reason: string;
-  /** As in `Recognition`. */
+  /** Set if only some of the lines are those of a ZooKeeper log. */
   readonly isPartialMatch?: true;
   /** A description such as `log4j 2 layout`. Undefined if the file is not a ZooKeeper log. */
   readonly name?: string;
@@ -35,7 +35,7 @@ export function isMostlyServer(lines: readonly string[]): boolean {
   const heads = headsAmong(lines);
   const count = (wanted: LineOwner): number => heads.filter(({ owner }) => owner === wanted).length;
   // The banner of a server comes from classes that clients have too.
-  return count('server') > count('other') && count('server') * 4 > count('kin');
+  return count('server') > count('other') && count('server') * 4 > count('ambiguous');
 }
 
 /** Whether these lines come from a client that logs in the servers' layout, such as zkCli. */
@@ -46,11 +46,11 @@ export function isClientLog(lines: readonly string[]): boolean {
 
 /** Examines the first lines of a file. The file name alone never identifies a ZooKeeper log. */
 export function recogniseLayout(head: FileHead): ZooKeeperDetection {
-  const lines = head.lines.map((line) => line.slice(nulsBefore(line)));
+  const lines = head.lines.map((line) => line.slice(countLeadingNuls(line)));
   const dated = lines.filter((line) => DATED.test(line));
   const heads = headsAmong(dated);
   const headers = heads.map(({ header }) => header);
-  if (headers.length === 0) return { confidence: 0, reason: noHeader(dated[0] ?? firstText(head)) };
+  if (headers.length === 0) return { confidence: 0, reason: noHeaderReason(dated[0] ?? firstText(head)) };
   const share = headers.length / dated.length;
   if (share < 0.5) {
     return partialMatch(
@@ -58,32 +58,36 @@ export function recogniseLayout(head: FileHead): ZooKeeperDetection {
     );
   }
   const owners = heads.map(({ owner }) => owner);
-  const ownCount = owners.filter((owner) => owner !== 'other').length;
+  const zooKeeperCount = owners.filter((owner) => owner !== 'other').length;
   if (
-    ownCount === 0 ||
+    zooKeeperCount === 0 ||
     (!owners.includes('server') && headers.every(({ className }) => className === NO_CLASS))
   ) {
     return partialMatch(t('the layout matches, but no line comes from a ZooKeeper class'));
   }
   if (
-    ownCount <
+    zooKeeperCount <
     headers.length * (owners.includes('server') ? MIN_SHARE_WITH_SERVER : MIN_SHARE_WITHOUT_SERVER)
   ) {
     return partialMatch(
       t(
         "this is another program's log (only {0} of {1} lines come from ZooKeeper)",
-        ownCount,
+        zooKeeperCount,
         headers.length,
       ),
     );
   }
-  const foreign = lines.filter((line) => !DATED.test(line) && isForeign(line)).length;
+  const foreignCount = lines.filter((line) => !DATED.test(line) && isForeign(line)).length;
   // A script may print any amount of text before it starts the server.
-  const before = lines.findIndex((line) => DATED.test(line));
-  const between = foreign - lines.slice(0, before).filter(isForeign).length;
-  if (between > 10 && between > 3 * headers.length) {
+  const firstDated = lines.findIndex((line) => DATED.test(line));
+  const foreignAfterStart = foreignCount - lines.slice(0, firstDated).filter(isForeign).length;
+  if (foreignAfterStart > 10 && foreignAfterStart > 3 * headers.length) {
     return partialMatch(
-      t('this text only quotes a ZooKeeper log ({0} log lines, {1} other lines)', headers.length, foreign),
+      t(
+        'this text only quotes a ZooKeeper log ({0} log lines, {1} other lines)',
+        headers.length,
+        foreignCount,
+      ),
     );
   }
   const name = layoutName(headers, dated[0] ?? '');
@@ -120,7 +124,7 @@ function layoutName(headers: readonly Header[], firstLine: string): string {
 
 const firstText = (head: FileHead): string | undefined => head.lines.find((line) => line.trim() !== '');
 
-function noHeader(line: string | undefined): string {
+function noHeaderReason(line: string | undefined): string {
   if (line === undefined) return t('the file is empty');
   const shown = line.length > 60 ? `${line.slice(0, 60)}…` : line;
   return t('no line has the layout of a ZooKeeper log; the first line is "{0}"', shown);

@@ -3,52 +3,58 @@ import { formatSessionId } from '../../cluster/ids.ts';
 import type { Purpose, Section } from '../../log/format.ts';
 import { NO_STAMP, stamp as stampAt } from '../../log/instant.ts';
 import type { FieldValue, LogRecord } from '../../log/record.ts';
-import { addAudit, landmarkOfAudit, meaningOfAudit } from './auditEvent.ts';
-import { addFields, type Classified, classify, classifyNext, classifyServerMessage } from './classify.ts';
+import { addAuditFields, landmarkOfAudit, meaningOfAudit } from './auditEvent.ts';
+import {
+  addFields,
+  type ClassifiedMessage,
+  classify,
+  classifyNextLine,
+  classifyServerMessage,
+} from './classify.ts';
 import { causesIn, exceptionIn } from './exceptions.ts';
 import { FieldList } from './fieldList.ts';
-import { type Header, isHead, nulsBefore, stampOf } from './header.ts';
+import { type Header, isHead, countLeadingNuls, stampOf } from './header.ts';
 import { addressIn, type KnownHead, knownHead } from './knownHeads.ts';
 import { landmarkOf, periodOf } from './landmarks.ts';
 import { timeoutOf } from './timeouts.ts';
-import { mayName, valuesIn } from './values.ts';
+import { mayContainId, valuesIn } from './values.ts';
 
 /**
  * Reads the records whose head lines are in the section. A stack trace belongs to the head above it.
  * Implements `Dialect.read`.
  */
 export function readRecords(section: Section, _memory?: object, purpose?: Purpose): LogRecord[] {
-  const toRecord = (purpose && FOR_PURPOSE[purpose]) ?? recordOf;
-  return recordsIn(section, isHead, (place, lines) => {
+  const toRecord = (purpose && BUILDERS_BY_PURPOSE[purpose]) ?? recordOf;
+  return recordsIn(section, isHead, (position, lines) => {
     const head = knownHead(lines[0] ?? '');
-    return head && toRecord(place, head, lines);
+    return head && toRecord(position, head, lines);
   });
 }
 
-const FOR_PURPOSE: Partial<Record<Purpose, typeof recordOf>> = {
-  row: rowOf,
+const BUILDERS_BY_PURPOSE: Partial<Record<Purpose, typeof recordOf>> = {
+  row: rowRecordOf,
   servers: serverRecordOf,
-  table: (place, head, lines) => recordOf(place, head, lines, false),
+  table: (position, head, lines) => recordOf(position, head, lines, false),
 };
 
 /** A record's position and timestamp. */
-type DatedPlace = Pick<LogRecord, 'line' | 'endLine' | 'byteOffset' | 'stamp'>;
+type RecordPosition = Pick<LogRecord, 'line' | 'endLine' | 'byteOffset' | 'stamp'>;
 
 /**
  * Splits a section into records, and builds each with `toRecord` from its lines without leading NULs.
- * `begins` finds the head lines if the section has no timestamps yet.
+ * `startsRecord` finds the head lines if the section has no timestamps yet.
  */
 export function recordsIn(
   section: Section,
-  begins: (line: string) => boolean,
-  toRecord: (place: DatedPlace, lines: readonly string[]) => LogRecord | undefined,
+  startsRecord: (line: string) => boolean,
+  toRecord: (position: RecordPosition, lines: readonly string[]) => LogRecord | undefined,
 ): LogRecord[] {
   const records: LogRecord[] = [];
   const { lines, firstLine, offsets } = section;
-  const stamps = section.stamps ?? lines.map((line) => stampWhere(withoutNuls(line), begins));
+  const stamps = section.stamps ?? lines.map((line) => stampOfLine(withoutNuls(line), startsRecord));
   for (let at = headFrom(stamps, 0); at < lines.length;) {
     const next = headFrom(stamps, at + 1);
-    const place = {
+    const position = {
       line: firstLine + at,
       endLine: firstLine + next - 1,
       byteOffset: offsets[at] ?? 0,
@@ -56,7 +62,7 @@ export function recordsIn(
     };
     const recordLines = [withoutNuls(lines[at] ?? '')];
     for (let index = at + 1; index < next; index++) recordLines.push(withoutNuls(lines[index] ?? ''));
-    const record = toRecord(place, recordLines);
+    const record = toRecord(position, recordLines);
     if (record) records.push(record);
     at = next;
   }
@@ -70,23 +76,23 @@ function headFrom(stamps: ArrayLike<number>, from: number): number {
   return at;
 }
 
-const stampWhere = (line: string, begins: (line: string) => boolean): number =>
-  begins(line) ? stampOf(line) : NO_STAMP;
+const stampOfLine = (line: string, startsRecord: (line: string) => boolean): number =>
+  startsRecord(line) ? stampOf(line) : NO_STAMP;
 
 const withoutNuls = (line: string): string =>
-  line.charCodeAt(0) === 0 ? line.slice(nulsBefore(line)) : line;
+  line.charCodeAt(0) === 0 ? line.slice(countLeadingNuls(line)) : line;
 
 /** Builds only the parts of a record that a list row shows. Finding the kind and fields is the slow part. */
-function rowOf(
-  { line, endLine, byteOffset, stamp }: DatedPlace,
+function rowRecordOf(
+  { line, endLine, byteOffset, stamp }: RecordPosition,
   { header }: KnownHead,
   lines: readonly string[],
 ): LogRecord {
-  const { level, message, fields } = rowIn(header, lines);
+  const { level, message, fields } = rowContentOf(header, lines);
   return { line, endLine, byteOffset, stamp, level, message, fields };
 }
 
-function rowIn(
+function rowContentOf(
   { level, messageStart }: Header,
   lines: readonly string[],
 ): Pick<LogRecord, 'message' | 'fields'> & { readonly level: Header['level'] } {
@@ -105,14 +111,14 @@ const NO_FIELDS: LogRecord['fields'] = {};
  * its head.
  */
 function serverRecordOf(
-  { line, endLine, byteOffset, stamp }: DatedPlace,
+  { line, endLine, byteOffset, stamp }: RecordPosition,
   head: KnownHead,
   lines: readonly string[],
 ): LogRecord {
   const { level, className, messageStart } = head.header;
   const message = (lines[0] ?? '').slice(messageStart).trimEnd();
   const classified = classifyServerMessage(className, message, level);
-  const fields = classified ? fieldsOf(head, message, lines, classified) : head.own;
+  const fields = classified ? fieldsOf(head, message, lines, classified) : head.plainFields;
   const record: MutableRecord = { line, endLine, byteOffset, stamp, level, message, fields };
   if (classified) record.kind = classified.row.kind;
   return record;
@@ -122,12 +128,17 @@ function serverRecordOf(
  * Builds a full record from the catalogue, the thread name and the stack trace. It gets an explanation only
  * if `isShown`.
  */
-function recordOf(place: DatedPlace, head: KnownHead, lines: readonly string[], isShown = true): LogRecord {
+function recordOf(
+  position: RecordPosition,
+  head: KnownHead,
+  lines: readonly string[],
+  isShown = true,
+): LogRecord {
   const { level, className, messageStart } = head.header;
   const message = (lines[0] ?? '').slice(messageStart).trimEnd();
   const classified = classify(className, message, level);
   const fields = fieldsOf(head, message, lines, classified);
-  const { line, endLine, byteOffset, stamp } = place;
+  const { line, endLine, byteOffset, stamp } = position;
   const record: MutableRecord = {
     line,
     endLine,
@@ -162,16 +173,16 @@ export function fieldsOf(
   head: KnownHead,
   message: string,
   lines: readonly string[],
-  classified: Classified | undefined,
+  classified: ClassifiedMessage | undefined,
 ): Record<string, FieldValue> {
   const fields = new FieldList(head.fields);
   if (classified) {
     addFields(classified, message, fields);
-    const next = classifyNext(classified.row, lines[1]);
+    const next = classifyNextLine(classified.row, lines[1]);
     if (next) addFields(next, lines[1] ?? '', fields);
-    if (classified.row.kind === 'audit') addEvent(message, fields);
+    if (classified.row.kind === 'audit') addAuditEvent(message, fields);
   }
-  if (!classified || classified.template.open) addValues(message, fields);
+  if (!classified || classified.template.hasFreeText) addValues(message, fields);
   if (head.address !== undefined) fields.add('address', head.address);
   if (head.peerMyid !== undefined) fields.add('peerMyid', head.peerMyid);
   const exception = lines.length > 1 ? exceptionIn(lines) : undefined;
@@ -188,15 +199,15 @@ const endedBeforeFirstPacket = (lines: readonly string[]): boolean =>
   lines.some((line) => /EOFException|Connection reset/.test(line)) &&
   lines.some((line) => /\.run\(LearnerHandler\.java:4[6-8]\d\)/.test(line));
 
-function addEvent(message: string, fields: FieldList): void {
+function addAuditEvent(message: string, fields: FieldList): void {
   const event: Record<string, FieldValue> = {};
-  addAudit(message, event);
+  addAuditFields(message, event);
   for (const [name, value] of Object.entries(event)) fields.add(name, value);
 }
 
 /** Adds the values that any text may contain: ids, an address, a duration. */
 function addValues(message: string, fields: FieldList): void {
-  if (mayName(message, { session: !fields.has('sessionId'), zxid: !fields.has('zxid') })) {
+  if (mayContainId(message, { session: !fields.has('sessionId'), zxid: !fields.has('zxid') })) {
     for (const value of valuesIn(message)) {
       if (value.kind === 'session') fields.add('sessionId', formatSessionId(value.id));
       if (value.kind === 'zxid') fields.add('zxid', `0x${value.zxid.toString(16)}`);

@@ -3,31 +3,31 @@ import { listsBy } from '../../log/listsBy.ts';
 import { catalogue, SCANNED_EXCEPTIONS } from './catalogue/index.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
 
-/** A shorter text is searched at the start of the message only, if it is there. */
-const MIN_FREE_LENGTH = 16;
-/** A shorter text is on too many lines to be worth searching. */
+/** A text shorter than this that starts its message is searched for only at the start of messages. */
+const MIN_UNANCHORED_LENGTH = 16;
+/** A text shorter than this is on too many lines to be worth searching for. */
 const MIN_LENGTH = 7;
 
 /**
- * A text ends at the first space after this length. The more spaces it has, the likelier some version doubles
- * one.
+ * A search text is cut at the first space after this length. With more spaces, it is likelier that some
+ * version prints one of them twice.
  */
-const ENOUGH_LENGTH = 28;
+const PREFERRED_LENGTH = 28;
 
-/** Finds the beginning of the longest fixed text of a template. */
+/** Returns the longest fixed text of a template, cut to about {@link PREFERRED_LENGTH}. */
 function longestText(template: string): string {
   const longest = template
     .split(/\{[^{}]*\}|…| {2,}/)
     .map((text) => text.trim())
     .reduce((a, b) => (b.length > a.length ? b : a));
-  const blank = longest.indexOf(' ', ENOUGH_LENGTH);
+  const blank = longest.indexOf(' ', PREFERRED_LENGTH);
   return blank < 0 ? longest : longest.slice(0, blank);
 }
 
 const textsOfRow = ({ kind, scan = true, searchText, templates }: CatalogueRow): SearchText[] =>
   templates.map((template) => {
     const text = searchText ?? longestText(template);
-    const beginsMessage = text.length < MIN_FREE_LENGTH && template.startsWith(text);
+    const beginsMessage = text.length < MIN_UNANCHORED_LENGTH && template.startsWith(text);
     return { text, names: [kind], mode: scan, ...(beginsMessage && { beginsMessage }) };
   });
 
@@ -37,23 +37,27 @@ const implies = (longer: SearchText, shorter: SearchText): boolean =>
     ? longer.beginsMessage === true && longer.text.startsWith(shorter.text)
     : longer.text.includes(shorter.text);
 
-/** Derives the texts of some rows. A text is left out if a shorter one of the same kind finds its lines. */
+/**
+ * Derives the search texts of some rows. A text is left out if a shorter one of the same kind finds its
+ * lines.
+ */
 function textsOfRows(rows: readonly CatalogueRow[]): SearchText[] {
-  const needed = [...listsBy(rows, ({ kind }) => kind).values()].flatMap((same) => {
-    const texts = same.flatMap(textsOfRow);
+  const needed = [...listsBy(rows, ({ kind }) => kind).values()].flatMap((group) => {
+    const texts = group.flatMap(textsOfRow);
     return texts.filter(
       (text) => !texts.some((other) => other.text.length < text.text.length && implies(text, other)),
     );
   });
-  return [...listsBy(needed, ({ text }) => text)].map(([text, same]) => ({
+  return [...listsBy(needed, ({ text }) => text)].map(([text, group]) => ({
     text,
-    names: [...new Set(same.flatMap(({ names }) => names))],
-    mode: same.map(({ mode }) => mode).reduce(moreGenerous),
-    ...(same.every(({ beginsMessage }) => beginsMessage) && { beginsMessage: true }),
+    names: [...new Set(group.flatMap(({ names }) => names))],
+    mode: group.map(({ mode }) => mode).reduce(widerMode),
+    ...(group.every(({ beginsMessage }) => beginsMessage) && { beginsMessage: true }),
   }));
 }
 
-const moreGenerous = (a: ScanMode, b: ScanMode): ScanMode => (a === 'unlimited' || b === 'counted' ? a : b);
+/** Returns the scan mode that keeps more records. */
+const widerMode = (a: ScanMode, b: ScanMode): ScanMode => (a === 'unlimited' || b === 'counted' ? a : b);
 
 const exceptionText = (text: string): SearchText => ({ text, names: [text], mode: true, finds: 'exception' });
 

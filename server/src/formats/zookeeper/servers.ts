@@ -84,12 +84,12 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
   return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleShown(fields);
 }
 
-const SHOWN: readonly RoleChange[] = [
+const ROLE_SIGNS: readonly RoleChange[] = [
   { kind: 'shows', role: 'leading' },
   { kind: 'shows', role: 'following' },
   { kind: 'shows', role: 'looking' },
 ];
-const [LEADS, FOLLOWS, LOOKS] = SHOWN;
+const [LEADS, FOLLOWS, LOOKS] = ROLE_SIGNS;
 
 /**
  * Infers a server's role from an election message: it waits for votes, or states its own role along with a
@@ -165,10 +165,10 @@ type AddFact = (trait: Trait, value: FieldValue | undefined, of?: FieldValue) =>
 
 function factsOf(record: LogRecord): readonly ServerFact[] {
   const { kind, fields, message } = record;
-  const all: ServerFact[] = [];
+  const facts: ServerFact[] = [];
   const add: AddFact = (trait, value, serverId) => {
     if (value === undefined || value === '') return;
-    all.push({
+    facts.push({
       trait,
       value: String(value),
       ...(typeof serverId === 'number' ? { serverId } : {}),
@@ -205,7 +205,7 @@ function factsOf(record: LogRecord): readonly ServerFact[] {
       addLearner(fields, add);
       break;
   }
-  return all;
+  return facts;
 }
 
 /** `Follower sid: 8 : info : 10.255.0.141:2888:3888:participant`, on the thread of its connection. */

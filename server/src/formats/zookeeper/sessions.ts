@@ -1,8 +1,8 @@
 import type { SessionsOnLine, SessionReader, SessionStepKind, TenureMark } from '../../log/session.ts';
 import type { Token } from '../../log/token.ts';
-import { type Classified, classify } from './classify.ts';
-import { nulsBefore, parseHeaderLeniently } from './header.ts';
-import { idsIn, idsOf } from './ids.ts';
+import { type ClassifiedMessage, classify } from './classify.ts';
+import { countLeadingNuls, parseHeaderLeniently } from './header.ts';
+import { idsInMessage, placeholderIds } from './ids.ts';
 import { valuesIn } from './values.ts';
 
 /** The step in the life of a session that a kind of record reports. */
@@ -25,7 +25,8 @@ const STEPS: ReadonlyMap<string, SessionStepKind> = new Map<string, SessionStepK
 ]);
 
 /**
- * Messages that bracket the clock read in `SessionTrackerImpl.initializeNextSessionId`.
+ * Messages logged just before or after `SessionTrackerImpl.initializeNextSessionId` reads the clock, which
+ * gives session ids their timestamp. `side` says whether the read is before or after the message.
  * - Learner.syncWithLeader reads the clock after a DIFF, SNAP or TRUNC packet and before NEWLEADER.
  * - A leader or standalone server reads it in ZooKeeperServer.startup.
  * - The AdminServer's restore reads it between its two lines.
@@ -42,20 +43,20 @@ const MARKS: ReadonlyMap<string, TenureMark> = new Map<string, TenureMark>([
 ]);
 
 /** Up to 3.4 a learner does not log NEWLEADER, but it logs the snapshot that it writes at that point. */
-const OWN_SNAPSHOT: TenureMark = { side: 'before', words: 'Snapshotting' };
-const RESTORE: readonly (readonly [begins: string, mark: TenureMark])[] = [
+const SNAPSHOT_MARK: TenureMark = { side: 'before', words: 'Snapshotting' };
+const RESTORE_MARKS: readonly (readonly [begins: string, mark: TenureMark])[] = [
   ['Before restore database', { side: 'after', words: 'Before restore database' }],
   ['After restore database', { side: 'before', words: 'After restore database' }],
 ];
 
 /** Reads the sessions on a line of a server's log, and what happens to them. */
-function sessionsOn(written: string): SessionsOnLine | undefined {
-  const line = written.slice(nulsBefore(written));
+function sessionsOn(rawLine: string): SessionsOnLine | undefined {
+  const line = rawLine.slice(countLeadingNuls(rawLine));
   const header = parseHeaderLeniently(line);
-  if (!header) return idsAlone(valuesIn(line));
+  if (!header) return onlySessionIds(valuesIn(line));
   const message = line.slice(header.messageStart);
   const classified = classify(header.className, message.trimEnd(), header.level);
-  const ids = sessionsOf(idsNear(message, classified));
+  const ids = sessionsOf(relevantIds(message, classified));
   const mark = classified && tenureMarkOf(classified, header.thread, message);
   if (ids.length === 0 && !mark) return undefined;
   const step = classified && stepOf(classified, message);
@@ -68,23 +69,23 @@ function sessionsOn(written: string): SessionsOnLine | undefined {
   };
 }
 
-/** Finds the relevant ids. Free text that cannot contain a session id is not searched. */
-function idsNear(message: string, classified: Classified | undefined): readonly Token[] {
-  if (!classified?.template.open) return idsIn(message, classified);
-  const messageIds = idsOf(classified, message);
+/** Finds the ids in a message. Its free text is skipped if it cannot contain a session id. */
+function relevantIds(message: string, classified: ClassifiedMessage | undefined): readonly Token[] {
+  if (!classified?.template.hasFreeText) return idsInMessage(message, classified);
+  const messageIds = placeholderIds(classified, message);
   const rest = messageIds.reduceRight(
     (text, { start, end }) => text.slice(0, start) + text.slice(end),
     message,
   );
-  return MAY_HOLD.test(rest) ? idsIn(message, classified) : messageIds;
+  return MAY_CONTAIN_SESSION.test(rest) ? idsInMessage(message, classified) : messageIds;
 }
 
 /** Every message that names a session matches this. */
-const MAY_HOLD = /0x|[0-9a-f]{14}|data:/i;
+const MAY_CONTAIN_SESSION = /0x|[0-9a-f]{14}|data:/i;
 
 const TIMEOUT = /timeout(?: of| =)? (\d{1,9}) ?ms|negotiated timeout (\d{1,9})\b/;
 
-function idsAlone(tokens: readonly Token[]): SessionsOnLine | undefined {
+function onlySessionIds(tokens: readonly Token[]): SessionsOnLine | undefined {
   const ids = sessionsOf(tokens);
   return ids.length === 0 ? undefined : { ids };
 }
@@ -97,28 +98,30 @@ function sessionsOf(tokens: readonly Token[]): bigint[] {
         ? token.touches.map(({ session }) => session)
         : [],
   );
-  const named = ids.filter((id) => id !== 0n);
-  return named.length > 1 ? [...new Set(named)] : named;
+  const nonZero = ids.filter((id) => id !== 0n);
+  return nonZero.length > 1 ? [...new Set(nonZero)] : nonZero;
 }
 
-function stepOf({ row }: Classified, message: string): SessionStepKind | undefined {
+function stepOf({ row }: ClassifiedMessage, message: string): SessionStepKind | undefined {
   const step = STEPS.get(row.kind);
   return step === 'requested' && /renew/i.test(message) ? 'renewing' : step;
 }
 
-function tenureMarkOf({ row }: Classified, thread: string, message: string): TenureMark | undefined {
-  if (row.kind === 'snapshot-started') return thread.startsWith('QuorumPeer') ? OWN_SNAPSHOT : undefined;
-  return MARKS.get(row.kind) ?? RESTORE.find(([begins]) => message.startsWith(begins))?.[1];
+function tenureMarkOf({ row }: ClassifiedMessage, thread: string, message: string): TenureMark | undefined {
+  if (row.kind === 'snapshot-started') return thread.startsWith('QuorumPeer') ? SNAPSHOT_MARK : undefined;
+  return MARKS.get(row.kind) ?? RESTORE_MARKS.find(([prefix]) => message.startsWith(prefix))?.[1];
 }
 
 /** Reads only the session ids, anywhere on a line. */
-export const sessionIdsOn: SessionReader['on'] = (line) => idsAlone(valuesIn(line.slice(nulsBefore(line))));
+export const sessionIdsOn: SessionReader['on'] = (line) =>
+  onlySessionIds(valuesIn(line.slice(countLeadingNuls(line))));
 
 /** The fewest hex digits in a session id, unless the server's id is 0. */
-const HEX_DIGITS = 15;
+const MIN_HEX_DIGITS = 15;
 /** An id that follows the word `session` ends within this many bytes. */
-const NEAR = 48;
-const BARE_DIGITS = 14;
+const MAX_ID_DISTANCE = 48;
+/** The fewest digits in a session id that is written without `0x`. */
+const MIN_BARE_DIGITS = 14;
 
 const isHex = (byte = 0): boolean =>
   (byte >= 0x30 && byte <= 0x39) || (byte >= 0x61 && byte <= 0x66) || (byte >= 0x41 && byte <= 0x46);
@@ -126,51 +129,53 @@ const X = 0x78;
 const ZERO = 0x30;
 
 /** Whether the hex number at `at` is long enough for a session id, or follows a word that marks it as one. */
-export function mayNameHex(bytes: Uint8Array, at: number): boolean {
+export function mayBeHexSessionId(bytes: Uint8Array, at: number): boolean {
   let end = at + 2;
   while (isHex(bytes[end])) end++;
   const digits = end - at - 2;
-  if (digits >= HEX_DIGITS) return true;
+  if (digits >= MIN_HEX_DIGITS) return true;
   if (digits === 0 || (digits === 1 && bytes[at + 2] === ZERO)) return false;
   for (let before = at - 1; before >= Math.max(0, at - 8); before--)
-    if (WORD_ENDS.some((word) => matchesAt(bytes, before, word))) return true;
+    if (LABEL_ENDINGS.some((word) => matchesAt(bytes, before, word))) return true;
   return false;
 }
 
-const WORD_ENDS = ['sid', 'ient', 'wner'].map((word) => new TextEncoder().encode(word));
+/** The ends of the labels `sid`, `client` and `owner`, which precede session ids. */
+const LABEL_ENDINGS = ['sid', 'ient', 'wner'].map((word) => new TextEncoder().encode(word));
 
 const matchesAt = (bytes: Uint8Array, at: number, word: Uint8Array): boolean =>
   word.every((byte, index) => bytes[at + index] === byte);
 
 /** Whether a possible session id follows closely: in decimal, or in hex with or without `0x`. */
-export function mayNameNear(bytes: Uint8Array, at: number): boolean {
+export function maySessionIdFollow(bytes: Uint8Array, at: number): boolean {
   let digits = 0;
-  for (let place = at; place < at + NEAR; place++) {
-    const byte = bytes[place];
+  for (let index = at; index < at + MAX_ID_DISTANCE; index++) {
+    const byte = bytes[index];
     if (isHex(byte)) {
-      if (++digits >= BARE_DIGITS) return true;
-    } else if (byte === X && bytes[place - 1] === ZERO && isHex(bytes[place + 1])) {
-      if (bytes[place + 1] !== ZERO || isHex(bytes[place + 2])) return true;
+      if (++digits >= MIN_BARE_DIGITS) return true;
+    } else if (byte === X && bytes[index - 1] === ZERO && isHex(bytes[index + 1])) {
+      if (bytes[index + 1] !== ZERO || isHex(bytes[index + 2])) return true;
     } else digits = 0;
   }
   return false;
 }
 
-const NAMING: SessionReader['texts'] = [
-  { text: '0x', isWanted: mayNameHex },
-  { text: '0X', isWanted: mayNameHex },
-  { text: 'ession', isWanted: mayNameNear },
-  { text: 'validating client', isWanted: mayNameNear },
+/** Search texts for the lines that may contain a session id. */
+const SESSION_ID_TEXTS: SessionReader['texts'] = [
+  { text: '0x', isWanted: mayBeHexSessionId },
+  { text: '0X', isWanted: mayBeHexSessionId },
+  { text: 'ession', isWanted: maySessionIdFollow },
+  { text: 'validating client', isWanted: maySessionIdFollow },
   { text: 'data:' },
 ];
 
 /** Reads sessions from audit logs. */
-export const sessionIdReader: SessionReader = { texts: NAMING, on: sessionIdsOn };
+export const sessionIdReader: SessionReader = { texts: SESSION_ID_TEXTS, on: sessionIdsOn };
 
 /** Reads sessions from server logs, and the role starts after which a server creates new session ids. */
 export const sessionReader: SessionReader = {
   texts: [
-    ...NAMING,
+    ...SESSION_ID_TEXTS,
     { text: 'Getting a diff from' },
     { text: 'Getting a snapshot from' },
     { text: 'Truncating log to' },

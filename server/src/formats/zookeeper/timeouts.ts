@@ -23,41 +23,47 @@ export function timeoutOf(row: CatalogueRow, fields: Fields): Timeout | undefine
 const TIMEOUTS: ReadonlyMap<string, (fields: Fields) => Timeout | undefined> = new Map([
   ['leader-lost-learner', (fields) => timeoutOfEndedConnection(fields, 'learner', false)],
   ['learner-lost-leader', (fields) => timeoutOfEndedConnection(fields, 'leader', true)],
-  ['learner-goodbye', ({ address }) => quorum('learner', address, { isAssumed: true })],
-  ['learner-transaction-timeout', ({ address }) => quorum('learner', address, { phase: 'synchronised' })],
-  ['leader-gave-up', gaveUp],
-  ['init-limit-too-small', () => quorum('learners', undefined, { phase: 'joining' })],
-  ['session-expired', sessionExpired],
+  ['learner-goodbye', ({ address }) => quorumTimeout('learner', address, { isAssumed: true })],
+  [
+    'learner-transaction-timeout',
+    ({ address }) => quorumTimeout('learner', address, { phase: 'synchronised' }),
+  ],
+  ['leader-gave-up', leaderTimeout],
+  ['init-limit-too-small', () => quorumTimeout('learners', undefined, { phase: 'joining' })],
+  ['session-expired', sessionTimeout],
 ]);
 
-/** Handles a connection that ended with an exception, whether or not the exception is quoted. */
+/**
+ * Returns the timeout that may have ended a connection. The exception is missing if the stack trace was not
+ * copied.
+ */
 function timeoutOfEndedConnection(
   { exception, address }: Fields,
   silent: 'leader' | 'learner',
   peerMayHaveTimedOut: boolean,
 ): Timeout | undefined {
-  if (typeof exception !== 'string') return quorum(silent, address, { isAssumed: true });
-  if (READ_TIMED_OUT.test(exception)) return quorum(silent, address, {});
+  if (typeof exception !== 'string') return quorumTimeout(silent, address, { isAssumed: true });
+  if (READ_TIMED_OUT.test(exception)) return quorumTimeout(silent, address, {});
   // The other side closed it, perhaps because it timed out there.
   return peerMayHaveTimedOut && CLOSED.test(exception)
-    ? quorum(silent, address, { isAssumed: true })
+    ? quorumTimeout(silent, address, { isAssumed: true })
     : undefined;
 }
 
 /**
- * Learners count as synced for syncLimit ticks after their last packet. Leader.lead checks this once per
- * tick.
+ * Returns the timeout after which a leader stepped down. Learners count as synced for syncLimit ticks after
+ * their last packet, which Leader.lead checks once per tick.
  */
-function gaveUp({ reason }: Fields): Timeout | undefined {
+function leaderTimeout({ reason }: Fields): Timeout | undefined {
   if (typeof reason !== 'string') return undefined;
   if (/^(?:Not sufficient followers synced|Only \d+ followers)/.test(reason))
-    return quorum('learners', undefined, { phase: 'synchronised', seenWithinTick: true });
+    return quorumTimeout('learners', undefined, { phase: 'synchronised', seenWithinTick: true });
   return reason.startsWith('Waiting for a quorum of followers')
-    ? quorum('learners', undefined, { phase: 'joining' })
+    ? quorumTimeout('learners', undefined, { phase: 'joining' })
     : undefined;
 }
 
-function sessionExpired({ sessionId, timeoutMs }: Fields): Timeout {
+function sessionTimeout({ sessionId, timeoutMs }: Fields): Timeout {
   return {
     kind: 'session',
     ...(typeof sessionId === 'string' ? { sessionId } : {}),
@@ -65,10 +71,10 @@ function sessionExpired({ sessionId, timeoutMs }: Fields): Timeout {
   };
 }
 
-type Quorum = Extract<Timeout, { kind: 'quorum' }>;
+type QuorumTimeout = Extract<Timeout, { kind: 'quorum' }>;
 
-const quorum = (
-  silent: Quorum['silent'],
+const quorumTimeout = (
+  silent: QuorumTimeout['silent'],
   address: Fields[string] | undefined,
-  more: Pick<Quorum, 'phase' | 'isAssumed' | 'seenWithinTick'>,
-): Timeout => ({ kind: 'quorum', silent, ...(typeof address === 'string' ? { address } : {}), ...more });
+  details: Pick<QuorumTimeout, 'phase' | 'isAssumed' | 'seenWithinTick'>,
+): Timeout => ({ kind: 'quorum', silent, ...(typeof address === 'string' ? { address } : {}), ...details });

@@ -1,18 +1,18 @@
 import { endpointsIn } from '../../log/endpoint.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { type Classified, classifyNext, outerClass } from './classify.ts';
+import { type ClassifiedMessage, classifyNextLine, outerClass } from './classify.ts';
 import { exceptionOn, linesAfter } from './exceptions.ts';
 import { explainAudit, explainClass, explainLevel, explainMessage, explainMyid } from './explain.ts';
 import {
   type Header,
   levelOf,
   NO_CLASS,
-  nulsBefore,
+  countLeadingNuls,
   parseHeaderLeniently,
   STAMP_COLUMNS,
   stampOf,
 } from './header.ts';
-import { classifiedOn, idsIn, shifted } from './ids.ts';
+import { classifyLine, idsInMessage, shiftTokens } from './ids.ts';
 import { withFields } from './knownHeads.ts';
 import { fieldsOf } from './records.ts';
 import { explainThread } from './threadNames.ts';
@@ -28,24 +28,24 @@ import { wordsIn } from './words/index.ts';
  * ```
  */
 export function tokensOf(lines: readonly string[], index: number): Token[] {
-  const written = lines[index] ?? '';
-  const nuls = nulsBefore(written);
-  const line = written.slice(nuls);
+  const rawLine = lines[index] ?? '';
+  const nuls = countLeadingNuls(rawLine);
+  const line = rawLine.slice(nuls);
   const header = parseHeaderLeniently(line);
-  if (!header) return continuation(lines, index);
+  if (!header) return continuationTokens(lines, index);
   const tokens: Token[] = [
     { kind: 'timestamp', start: 0, end: STAMP_COLUMNS, stamp: stampOf(line) },
-    ...beforeThread(line),
-    ...origin(line, header),
-    ...message(line, header, lines),
+    ...myidAndLevelTokens(line),
+    ...threadAndClassTokens(line, header),
+    ...messageTokens(line, header, lines),
   ];
-  return shifted(tokens, nuls);
+  return shiftTokens(tokens, nuls);
 }
 
 const BEFORE_THREAD = /^.{23}(?: (\[myid:([^\]]*)\]))? - ([A-Z]+)/d;
 
-/** The id of the server, in brackets, and the level. */
-function beforeThread(line: string): Token[] {
+/** Finds the tokens before the thread: `[myid:…]` and the level. */
+function myidAndLevelTokens(line: string): Token[] {
   const match = BEFORE_THREAD.exec(line);
   if (!match) return [];
   const [, bracket, myid = '', level = ''] = match;
@@ -58,47 +58,47 @@ function beforeThread(line: string): Token[] {
 }
 
 /** Finds the thread and the class, in brackets before the message. */
-function origin(line: string, { thread, className, sourceLine }: Header): Token[] {
+function threadAndClassTokens(line: string, { thread, className, sourceLine }: Header): Token[] {
   if (className === '') return [];
   const start = line.indexOf(`[${thread}:${className}@`) + 1;
   if (start === 0) return [];
   const classStart = start + thread.length + 1;
   return [
-    ...shifted(threadTokens(thread, className), start),
+    ...shiftTokens(threadTokens(thread, className), start),
     ...(className === NO_CLASS
       ? []
       : [fact(classStart, line.indexOf(']', classStart), explainClass(className, sourceLine))]),
   ];
 }
 
-/** Explains a thread, and the ends of connections in its name. */
+/** Explains a thread, and the addresses in its name. */
 function threadTokens(thread: string, className: string): Token[] {
   const meaning = explainThread(thread);
-  const ends = endpointsIn(thread).flatMap(({ start, end, endpoint }): Token[] => {
+  const endpoints = endpointsIn(thread).flatMap(({ start, end, endpoint }): Token[] => {
     const explanation =
       meaning ?? explainAddress(thread.slice(start, end), { className: outerClass(className) });
     return explanation ? [{ kind: 'endpoint', endpoint, start, end, explanation }] : [];
   });
-  return meaning ? wordsBetween(ends, thread, 0, meaning) : ends;
+  return meaning ? fillGapsWithExplanation(endpoints, thread, 0, meaning) : endpoints;
 }
 
 /** Finds the ids in a message, and explains the words between them if the catalogue knows the message. */
-function message(line: string, header: Header, lines: readonly string[]): Token[] {
+function messageTokens(line: string, header: Header, lines: readonly string[]): Token[] {
   const from = header.messageStart;
   const text = line.slice(from);
-  const classified = classifiedOn(line, header);
-  const ids = idsIn(text, classified);
-  const around = { className: outerClass(header.className) };
+  const classified = classifyLine(line, header);
+  const ids = idsInMessage(text, classified);
+  const context = { className: outerClass(header.className) };
   const isTruncated = header.className === '';
-  const placed = shifted(isTruncated ? ids : wordsIn(text, ids, around, !classified), from);
+  const tokens = shiftTokens(isTruncated ? ids : wordsIn(text, ids, context, !classified), from);
   return classified
-    ? wordsBetween(placed, line, from, explanationOf(classified, line, header, lines))
-    : placed;
+    ? fillGapsWithExplanation(tokens, line, from, explanationOf(classified, line, header, lines))
+    : tokens;
 }
 
 /** Explains the message of a head line; `lines` are those of its record. */
 function explanationOf(
-  classified: Classified,
+  classified: ClassifiedMessage,
   line: string,
   header: Header,
   lines: readonly string[],
@@ -110,25 +110,25 @@ function explanationOf(
 }
 
 /** Returns the tokens, plus a fact token with `explanation` for each run of words between them. */
-export function wordsBetween(
+export function fillGapsWithExplanation(
   tokens: readonly Token[],
   line: string,
   from: number,
   explanation: Explanation,
 ): Token[] {
-  const all: Token[] = [];
+  const filled: Token[] = [];
   let at = from;
   for (const token of [...tokens, undefined]) {
-    const stretch = line.slice(at, token?.start ?? line.length);
-    const words = stretch.replace(/^[\s,;:.)]+/, '').trimEnd();
-    const start = at + stretch.indexOf(words);
-    if (/[\p{L}\p{N}*]/u.test(words)) all.push(fact(start, start + words.length, explanation));
+    const gap = line.slice(at, token?.start ?? line.length);
+    const words = gap.replace(/^[\s,;:.)]+/, '').trimEnd();
+    const start = at + gap.indexOf(words);
+    if (/[\p{L}\p{N}*]/u.test(words)) filled.push(fact(start, start + words.length, explanation));
     if (token) {
-      all.push(token);
+      filled.push(token);
       at = token.end;
     }
   }
-  return all;
+  return filled;
 }
 
 /** Stack frames, which name source locations rather than values. */
@@ -138,15 +138,16 @@ const FRAME = /^\s*(?:at [\w$.<>/@-]+\(|\.\.\. \d+ )/;
  * Finds the tokens on a continuation line: ids, words, text that completes the head's message, and an
  * exception class, which is explained for the class that logged the head.
  */
-function continuation(lines: readonly string[], index: number): Token[] {
+function continuationTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';
   const first = lines[0] ?? '';
-  const head = first.slice(nulsBefore(first));
+  const head = first.slice(countLeadingNuls(first));
   const header = parseHeaderLeniently(head);
-  const classified = header && classifiedOn(head, header);
+  const classified = header && classifyLine(head, header);
   const words = continuationWords(line, header?.className ?? '', linesAfter(lines, index));
-  if (!header || !classified || !classifyNext(classified.row, line) || exceptionOn(line, '')) return words;
-  return wordsBetween(words, line, 0, explanationOf(classified, head, header, lines));
+  if (!header || !classified || !classifyNextLine(classified.row, line) || exceptionOn(line, ''))
+    return words;
+  return fillGapsWithExplanation(words, line, 0, explanationOf(classified, head, header, lines));
 }
 
 const EXCEPTION_CLASS = /^(?:Caused by: |Suppressed: )?[\w.$]{0,200}(?:Exception|Error)$/;
@@ -155,17 +156,17 @@ function continuationWords(line: string, className: string, following: readonly 
   const values = valuesIn(line);
   if (FRAME.test(line)) return values;
   const exception = exceptionOn(line, className, following);
-  const taken = exception
+  const reserved = exception
     ? [
         fact(exception.start, exception.end, exception.explanation),
         ...values.filter((value) => value.start >= exception.end),
       ]
     : values;
-  const words = wordsIn(line, taken, { className: outerClass(className) }, true);
+  const words = wordsIn(line, reserved, { className: outerClass(className) }, true);
   // The message of an exception is explained like its class.
   const [first] = words;
   const isException = first?.kind === 'fact' && EXCEPTION_CLASS.test(line.slice(0, first.end));
-  return isException ? wordsBetween(words, line, first.start, first.explanation) : words;
+  return isException ? fillGapsWithExplanation(words, line, first.start, first.explanation) : words;
 }
 
 const fact = (start: number, end: number, explanation: Explanation): Token => ({

@@ -3,17 +3,17 @@ import { parseSessionId, parseZxid } from '../../cluster/ids.ts';
 import type { Token } from '../../log/token.ts';
 import { merged } from '../../log/merged.ts';
 
-/** How a value is found in a message: the pattern's first group is the value. */
+/** A pattern that finds one kind of id in a message. Its first group is the id. */
 interface ValuePattern {
   readonly pattern: RegExp;
   readonly read: ValueReader;
   /** Lower-case texts, one of which the message must contain. This check is faster than the pattern. */
-  readonly needs: readonly string[];
+  readonly keywords: readonly string[];
   /** How many characters of a message are searched, for a value that can exceed `MAX_MESSAGE_LENGTH`. */
   readonly maxLength?: number;
 }
 
-type MarkedValue =
+type ParsedValue =
   | { readonly kind: 'session'; readonly id: bigint }
   | { readonly kind: 'zxid'; readonly zxid: bigint }
   | Extract<Token, { kind: 'touches' }>
@@ -21,34 +21,37 @@ type MarkedValue =
   | { readonly kind: 'other' };
 
 interface ValueReader {
-  readonly names: MarkedValue['kind'];
-  readonly value: (text: string) => MarkedValue | undefined;
+  readonly kind: ParsedValue['kind'];
+  readonly value: (text: string) => ParsedValue | undefined;
 }
 
 const session: ValueReader = {
-  names: 'session',
+  kind: 'session',
   value: (text) => {
     const id = parseSessionId(text);
     return id === undefined ? undefined : { kind: 'session', id };
   },
 };
-/** Hex without 0x may happen to consist of decimal digits. */
-const sessionHex: ValueReader = { names: 'session', value: (text) => session.value(`0x${text}`) };
-/** Special zxids (-1, -2) fill all 16 digits too. */
+/** Reads hex without 0x, which could be mistaken for decimal if it has no letters. */
+const sessionHex: ValueReader = { kind: 'session', value: (text) => session.value(`0x${text}`) };
+/**
+ * Reads an unlabelled long hex number as a session id. The special zxids -1 and -2 are just as long, and are
+ * excluded.
+ */
 const bareSession: ValueReader = {
-  names: 'session',
+  kind: 'session',
   value: (text) => (/^0xf{8}/i.test(text) ? { kind: 'other' } : session.value(text)),
 };
 const zxidIn = (radix: 10 | 16): ValueReader => ({
-  names: 'zxid',
+  kind: 'zxid',
   value: (text) => {
     const zxid = parseZxid(text, radix);
     return zxid === undefined ? undefined : { kind: 'zxid', zxid };
   },
 });
-const other: ValueReader = { names: 'other', value: () => ({ kind: 'other' }) };
+const notAnId: ValueReader = { kind: 'other', value: () => ({ kind: 'other' }) };
 const touches: ValueReader = {
-  names: 'touches',
+  kind: 'touches',
   value: (text) => {
     const decoded = decodeLearnerPing(text);
     return decoded && { kind: 'touches', touches: decoded, start: 0, end: 0 };
@@ -63,47 +66,47 @@ const MAX_PING_LENGTH = 1 << 20;
  * 3.9) that prints it. Regular forms follow, and last those recognised by length alone.
  */
 const PATTERNS: readonly ValuePattern[] = [
-  // Learner.ping of site builds: the reply's payload.
+  // Learner.ping in some patched builds: the reply's payload.
   {
     pattern: /\bdata: ?([A-Za-z0-9+/]{16,}={0,2})(?=\s|$)/dg,
-    needs: ['data:'],
+    keywords: ['data:'],
     read: touches,
     maxLength: MAX_PING_LENGTH,
   },
   // NettyServerCnxnFactory 3.4, 3.5: decimal after a literal 0x.
   {
     pattern: /\bcloseSession sessionid:0x(-?\d{17,19})\b/dg,
-    needs: ['closesession sessionid:0x'],
+    keywords: ['closesession sessionid:0x'],
     read: session,
   },
   // ConnectionBean: the getter has added 0x already.
-  { pattern: /\b((?:0x){2}[0-9a-f]{1,16})\b/dgi, needs: ['0x0x'], read: session },
+  { pattern: /\b((?:0x){2}[0-9a-f]{1,16})\b/dgi, keywords: ['0x0x'], read: session },
   // Values next to ids that are not ids themselves.
   {
     pattern:
       /\b(0x[0-9a-f]+) \((?:n\.round|n\.peerEpoch|n\.peerEPoch|n\.config version|message format version)\)/dg,
-    needs: ['round)', 'epoch)', 'version)'],
-    read: other,
+    keywords: ['round)', 'epoch)', 'version)'],
+    read: notAnId,
   },
   {
     pattern:
       /\b(?:n\.round|n\.peerEpoch|config version|message format version|cxid|round|peerEpoch|digest(?: is)?)\s?[:=]?\s?(0x[0-9a-f]+)\b/dgi,
-    needs: ['round', 'peerepoch', 'version', 'cxid', 'digest'],
-    read: other,
+    keywords: ['round', 'peerepoch', 'version', 'cxid', 'digest'],
+    read: notAnId,
   },
   // zxids with a label before or after. LearnerHandler up to 3.4 omits the space after one:
   // `0x11100200bfbsent zxid`.
-  { pattern: /\b(0x[0-9a-f]{1,16}) \((?:n\.|new|old)zxid\)/dg, needs: ['zxid)'], read: zxidIn(16) },
+  { pattern: /\b(0x[0-9a-f]{1,16}) \((?:n\.|new|old)zxid\)/dg, keywords: ['zxid)'], read: zxidIn(16) },
   {
     pattern:
       /\b(?:\w*zxid(?:ToSend)?|\w*CommittedLog)(?: of (?:peer|leader|db) (?:is|as)| is| of| as| outstanding)?\s{0,4}[:=]?\s{0,4}(0x[0-9a-f]{1,16})(?![0-9a-f])/dgi,
-    needs: ['zxid', 'committedlog'],
+    keywords: ['zxid', 'committedlog'],
     read: zxidIn(16),
   },
   {
     pattern:
       /\b(?:from (?:the )?leader|in sync with the leader|expected|Snapshotting:|next pending txn|but next proposal is|received before ACK for|ACK for|Committing|is less than(?: current)?|First is|truncate the log|too far behind \(0x[0-9a-f]+ <|different epoch - current|rece?ie?ved|(?:first|new epoch) proposal|last queued|not in txn|Start forwarding) (0x[0-9a-f]{1,16})\b/dg,
-    needs: [
+    keywords: [
       'leader 0x',
       'expected 0x',
       'snapshotting: 0x',
@@ -122,55 +125,55 @@ const PATTERNS: readonly ValuePattern[] = [
     ],
     read: zxidIn(16),
   },
-  { pattern: /\btoo far behind \((0x[0-9a-f]{1,16})\b/dg, needs: ['too far behind ('], read: zxidIn(16) },
+  { pattern: /\btoo far behind \((0x[0-9a-f]{1,16})\b/dg, keywords: ['too far behind ('], read: zxidIn(16) },
   // Leader, Learner, Follower, FollowerZooKeeperServer: hex without 0x.
   {
     pattern:
       /\b(?:NEWLEADER proposal has Zxid of|NEWLEADER ack to leader with zxid|truncate the log|Proposed leader epoch) ([0-9a-f]{1,16})\b/dg,
-    needs: ['newleader', 'truncate the log', 'proposed leader epoch'],
+    keywords: ['newleader', 'truncate the log', 'proposed leader epoch'],
     read: zxidIn(16),
   },
   {
     pattern: /\bCommitting ([0-9a-f]{1,16}) without seeing txn/dg,
-    needs: ['without seeing txn'],
+    keywords: ['without seeing txn'],
     read: zxidIn(16),
   },
   // Learner up to 3.5: as an observer it prints hex without 0x, else decimal.
   {
     pattern:
       /\bCommitting (?=\d{0,16}[a-f]|\d{1,20}, but next proposal is \d{0,16}[a-f])([0-9a-f]{5,16})\b/dg,
-    needs: ['committing '],
+    keywords: ['committing '],
     read: zxidIn(16),
   },
   {
     pattern:
       /(?<=\bCommitting \d{0,16}[a-f][0-9a-f]{0,16}, but next proposal is |proposal is (?=\d{0,16}[a-f]))([0-9a-f]{5,16})\b/dg,
-    needs: ['proposal is '],
+    keywords: ['proposal is '],
     read: zxidIn(16),
   },
   // LearnerHandler and FileTxnSnapLog up to 3.4.0: hex without 0x.
   {
     pattern: /\b(?:(?:max|min)CommittedLog|peerLastZxid) ?= ?([0-9a-f]{1,16})\b/dg,
-    needs: ['committedlog', 'peerlastzxid'],
+    keywords: ['committedlog', 'peerlastzxid'],
     read: zxidIn(16),
   },
-  { pattern: /\bSnapshotting: ([0-9a-f]{1,16})\b/dg, needs: ['snapshotting: '], read: zxidIn(16) },
+  { pattern: /\bSnapshotting: ([0-9a-f]{1,16})\b/dg, keywords: ['snapshotting: '], read: zxidIn(16) },
   // File names. Those of rotated logs look similar: `zookeeper.log.20231024`.
   {
     pattern: /(?<![\w.-])(?:log|snapshot)\.([0-9a-f]{5,16})\b/dg,
-    needs: ['log.', 'snapshot.'],
+    keywords: ['log.', 'snapshot.'],
     read: zxidIn(16),
   },
   {
     pattern: /(?<=\blog file: |\/)(?:log|snapshot)\.([0-9a-f]{1,4})(?![\w.])/dg,
-    needs: ['log.', 'snapshot.'],
+    keywords: ['log.', 'snapshot.'],
     read: zxidIn(16),
   },
   // FileTxnLog, FileTxnSnapLog, DataTree, QuorumPeer (all versions), Leader and Learner up to 3.5: decimal.
   {
     pattern:
       /\b(?:Current zxid|ACK for|Committing|but next proposal is|Zxid outstanding|is less than current|is <=|proposals from txnlog for zxid:|First is|older than the last zxid,) (\d{5,19})\b/dg,
-    needs: [
+    keywords: [
       'current zxid',
       'ack for',
       'committing',
@@ -187,12 +190,12 @@ const PATTERNS: readonly ValuePattern[] = [
   {
     pattern:
       /\b(?:[Pp]roposed zxid = |last processed zxid: |lastProcessedZxid=|New election: |Value is Zxid\. (?:Last v|V)alue: ?)(-?\d{1,19})\b/dg,
-    needs: ['proposed zxid', 'last processed zxid', 'lastprocessedzxid', 'new election', 'value is zxid'],
+    keywords: ['proposed zxid', 'last processed zxid', 'lastprocessedzxid', 'new election', 'value is zxid'],
     read: zxidIn(10),
   },
   {
     pattern: /(?<![\w.-])(-?\d{1,19}) ?\((?:n\.zxid|last zxid|high?estZxid|next log)\)/dg,
-    needs: ['zxid)', 'next log)'],
+    keywords: ['zxid)', 'next log)'],
     read: zxidIn(10),
   },
   // Sessions by the word before them: `session 0x…`, `sessionid: 0x…`, `sessionid 0x…`, `session id = 0x…`,
@@ -200,24 +203,25 @@ const PATTERNS: readonly ValuePattern[] = [
   {
     pattern:
       /\b(?:session(?:\s?id)?|sid|client|ephemeralOwner)\s{0,4}(?:id)?\s{0,4}[:=]?\s{0,4}(0x[0-9a-f]{1,16})\b/dgi,
-    needs: ['0x'],
+    keywords: ['0x'],
     read: session,
   },
   // LearnerHandler up to 3.5, the client of 3.4 and 3.5: hex without 0x.
   {
     pattern: /\b(?:Somehow session |sessionId=)([0-9a-f]{14,16})\b/dg,
-    needs: ['somehow session ', 'sessionid='],
+    keywords: ['somehow session ', 'sessionid='],
     read: sessionHex,
   },
-  // Learner 3.3, LearnerHandler.packetToString, NettyServerCnxnFactory 3.5.5, SerializeUtils, AdminServer: decimal.
+  // Learner 3.3, LearnerHandler.packetToString, NettyServerCnxnFactory 3.5.5, SerializeUtils, AdminServer:
+  // decimal.
   {
     pattern:
       /\b(?:Revalidating client:|session_?id"?\s{0,4}[:=]|handler for session|session in archive:)\s{0,4}(-?\d{14,19})\b/dgi,
-    needs: ['revalidating client', 'session'],
+    keywords: ['revalidating client', 'session'],
     read: session,
   },
   // A hex number too long for the zxid of any real epoch, unless it is padded, as addresses in frames are.
-  { pattern: /\b(0x[1-9a-f][0-9a-f]{14,15})\b/dg, needs: ['0x'], read: bareSession },
+  { pattern: /\b(0x[1-9a-f][0-9a-f]{14,15})\b/dg, keywords: ['0x'], read: bareSession },
 ];
 
 /** How many characters of a message are searched. A dump of megabytes has no relevant ids further on. */
@@ -227,10 +231,10 @@ const MAX_MESSAGE_LENGTH = 16_384;
 export function valuesIn(message: string): Token[] {
   const lower = message.slice(0, MAX_MESSAGE_LENGTH).toLowerCase();
   const tokens: Token[] = [];
-  /** Which characters belong to a value already. */
+  /** Marks the characters that already belong to a value. */
   let taken: Uint8Array | undefined;
-  for (const { pattern, read, needs, maxLength = MAX_MESSAGE_LENGTH } of PATTERNS) {
-    if (!containsAny(lower, needs)) continue;
+  for (const { pattern, read, keywords, maxLength = MAX_MESSAGE_LENGTH } of PATTERNS) {
+    if (!containsAny(lower, keywords)) continue;
     const text = message.slice(0, maxLength);
     for (const match of text.matchAll(pattern)) {
       const [start, end] = match.indices?.[1] ?? [0, 0];
@@ -250,22 +254,24 @@ export function valuesIn(message: string): Token[] {
 /**
  * Whether {@link valuesIn} might find an id of a wanted kind. It has false positives but no false negatives.
  */
-export function mayName(message: string, wanted: { session: boolean; zxid: boolean }): boolean {
+export function mayContainId(message: string, wanted: { session: boolean; zxid: boolean }): boolean {
   if (!wanted.session && !wanted.zxid) return false;
   const text = message.slice(0, MAX_MESSAGE_LENGTH);
-  return (wanted.session && NEEDS.session.test(text)) || (wanted.zxid && NEEDS.zxid.test(text));
+  return (wanted.session && KEYWORDS.session.test(text)) || (wanted.zxid && KEYWORDS.zxid.test(text));
 }
 
-const needsOf = (kind: MarkedValue['kind']): RegExp => {
-  const words = PATTERNS.flatMap(({ read, needs }) => (read.names === kind ? needs : []));
-  const minimal = [...new Set(words)].filter((word) => !words.some((o) => o !== word && word.includes(o)));
+const keywordPatternOf = (kind: ParsedValue['kind']): RegExp => {
+  const words = PATTERNS.flatMap(({ read, keywords }) => (read.kind === kind ? keywords : []));
+  const minimal = [...new Set(words)].filter(
+    (word) => !words.some((otherWord) => otherWord !== word && word.includes(otherWord)),
+  );
   return new RegExp(minimal.map((word) => word.replace(/[.()[\]]/g, '\\$&')).join('|'), 'i');
 };
 
 /** The texts that a message must contain to have an id of each kind. */
-const NEEDS = { session: needsOf('session'), zxid: needsOf('zxid') };
+const KEYWORDS = { session: keywordPatternOf('session'), zxid: keywordPatternOf('zxid') };
 
-const containsAny = (lower: string, needs: readonly string[]): boolean => {
-  for (const word of needs) if (lower.includes(word)) return true;
+const containsAny = (lower: string, keywords: readonly string[]): boolean => {
+  for (const word of keywords) if (lower.includes(word)) return true;
   return false;
 };

@@ -17,7 +17,7 @@ export const disk = [
     lookAt:
       'What else writes to this disk. If it stays slow, [move the transaction logs](causes.md#move-the-transaction-logs).',
     landmark: 'Slow fsync: {durationMs} ms',
-    landmarkFromMs: 1000,
+    landmarkMinMs: 1000,
     loggedAtEnd: true,
     distinctive: true,
     scan: true,

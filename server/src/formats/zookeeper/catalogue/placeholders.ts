@@ -32,11 +32,11 @@ export const endOfHex: FindEnd = (message, at) =>
 /** A hex number with one or two `0x` prefixes. */
 export const endOfSession: FindEnd = (message, at) => {
   if (!hasHexPrefix(message, at)) return -1;
-  const twice = endOfHex(message, at + 2);
-  return twice >= 0 ? twice : endOfAnyHex(message, at + 2);
+  const endWithTwoPrefixes = endOfHex(message, at + 2);
+  return endWithTwoPrefixes >= 0 ? endWithTwoPrefixes : endOfAnyHex(message, at + 2);
 };
 
-/** The text that a sticky pattern matches. */
+/** Creates a finder for the text that a sticky pattern matches. */
 export const endOfPattern =
   (pattern: RegExp): FindEnd =>
   (message, at) => {
@@ -63,16 +63,16 @@ export interface PlaceholderType {
    * Finds the end of the text that starts at `at`, or -1 if it is not of this type. Absent for free text,
    * which ends where the template's next words start.
    */
-  readonly end?: (message: string, at: number) => number;
+  readonly findEnd?: (message: string, at: number) => number;
   /** The field that it fills if the placeholder has no name. */
   readonly field?: string;
   /** An additional field that the first placeholder of this type in a message fills. */
-  readonly first?: 'sessionId' | 'zxid' | 'address';
+  readonly firstField?: 'sessionId' | 'zxid' | 'address';
   /** A further field that the same text fills. */
-  readonly also?: { readonly field: string; readonly read: (text: string) => FieldValue | undefined };
+  readonly derived?: { readonly field: string; readonly read: (text: string) => FieldValue | undefined };
   /** Parses the value. Undefined if the text is not valid. */
   readonly read: (text: string) => FieldValue | undefined;
-  /** The id in it, for types that hold one. */
+  /** Parse the id in the text, for types that hold one. */
   readonly session?: (text: string) => bigint | undefined;
   readonly zxid?: (text: string) => bigint | undefined;
 }
@@ -80,29 +80,29 @@ export interface PlaceholderType {
 /** A 64-bit number in our canonical id form, which most logs already use. */
 const CANONICAL = /^0x[1-9a-f][0-9a-f]{0,15}$/;
 
-const sessionType = (end: FindEnd, prefix = ''): PlaceholderType => {
+const sessionType = (findEnd: FindEnd, prefix = ''): PlaceholderType => {
   const session = (text: string): bigint | undefined => parseSessionId(prefix + text);
   const read = (text: string): string | undefined => {
     if (CANONICAL.test(text)) return text;
     const id = session(text);
     return id === undefined ? undefined : formatSessionId(id);
   };
-  return { end, field: 'sessionId', first: 'sessionId', read, session };
+  return { findEnd, field: 'sessionId', firstField: 'sessionId', read, session };
 };
 
-const zxidType = (end: FindEnd, radix: 10 | 16): PlaceholderType => {
+const zxidType = (findEnd: FindEnd, radix: 10 | 16): PlaceholderType => {
   const zxid = (text: string): bigint | undefined => parseZxid(text, radix);
   const read = (text: string): string | undefined => {
     if (CANONICAL.test(text)) return text;
     const value = zxid(text);
     return value === undefined ? undefined : `0x${value.toString(16)}`;
   };
-  return { end, field: 'zxid', first: 'zxid', read, zxid };
+  return { findEnd, field: 'zxid', firstField: 'zxid', read, zxid };
 };
 
 const withEpoch = (type: PlaceholderType): PlaceholderType => ({
   ...type,
-  also: {
+  derived: {
     field: 'epoch',
     read: (text) => {
       const zxid = type.zxid?.(text);
@@ -111,8 +111,8 @@ const withEpoch = (type: PlaceholderType): PlaceholderType => ({
   },
 });
 
-const numberType = (end: FindEnd, field?: string): PlaceholderType => ({
-  end,
+const numberType = (findEnd: FindEnd, field?: string): PlaceholderType => ({
+  findEnd,
   ...(field === undefined ? {} : { field }),
   read: Number,
 });
@@ -144,28 +144,37 @@ export const placeholderTypes: Readonly<Record<string, PlaceholderType>> = {
   /** A session timeout that has elapsed. */
   timeout: {
     ...numberType(endOfDigits, 'timeoutMs'),
-    also: { field: 'durationMs', read: Number },
+    derived: { field: 'durationMs', read: Number },
   },
   n: numberType(endOfPattern(/-?\d+(?:\.\d+)?/y)),
   /** A number in hex, with or without `0x`. */
-  hex: { end: endOfPattern(/(?:0x)?[0-9a-f]{1,16}/iy), read: hexNumber },
+  hex: { findEnd: endOfPattern(/(?:0x)?[0-9a-f]{1,16}/iy), read: hexNumber },
   /** A configuration version: the zxid that created it, in hex. 0 if it was never changed. */
   configuration: {
-    end: endOfPattern(/(?:0x)?[0-9a-f]{1,16}/iy),
+    findEnd: endOfPattern(/(?:0x)?[0-9a-f]{1,16}/iy),
     read: hexNumber,
     zxid: (text) => parseZxid(text, 16) || undefined,
   },
-  bool: { end: endOfPattern(/true|false/y), read: (text) => text === 'true' },
+  bool: { findEnd: endOfPattern(/true|false/y), read: (text) => text === 'true' },
   /**
    * A socket address as Java prints it. The field holds `ip:port`, and is absent for a name without an IP.
    */
-  address: { end: endOfPattern(/[^\s,;()|]+/y), field: 'address', first: 'address', read: ipAndPort },
+  address: {
+    findEnd: endOfPattern(/[^\s,;()|]+/y),
+    field: 'address',
+    firstField: 'address',
+    read: ipAndPort,
+  },
   /** An IP address without a port. */
-  ip: { end: endOfPattern(/[^\s,;()]+/y), field: 'ip', read: (text) => truncate(text.replace(/^.*\//, '')) },
+  ip: {
+    findEnd: endOfPattern(/[^\s,;()]+/y),
+    field: 'ip',
+    read: (text) => truncate(text.replace(/^.*\//, '')),
+  },
   /** Text up to a space or punctuation mark. */
-  word: { end: endOfPattern(/[^\s,;()]+/y), read: truncate },
+  word: { findEnd: endOfPattern(/[^\s,;()]+/y), read: truncate },
   /** The name of a setting or a command. */
-  name: { end: endOfPattern(/[\w.$-]+/y), read: truncate },
+  name: { findEnd: endOfPattern(/[\w.$-]+/y), read: truncate },
   /** Free text up to the template's next words, not empty. */
   text: { read: (text) => (text === '' ? undefined : truncate(text)) },
   path: { field: 'path', read: (text) => (text === '' ? undefined : truncate(text)) },

@@ -3,7 +3,7 @@ import type { Level } from '../../../log/record.ts';
 
 /**
  * One message that ZooKeeper prints, in all wordings it has had. Rows are data: a new message is a new row, and its
- * sample goes into the test beside the others.
+ * sample line goes into the catalogue's test.
  *
  * A template is the message as printed, with placeholders:
  * ```
@@ -42,18 +42,19 @@ export interface CatalogueRow {
    */
   readonly landmark?: string;
   /** The minimum `durationMs` at which it gets that label. */
-  readonly landmarkFromMs?: number;
-  /** True when its stack trace is no sign of trouble on this server. */
+  readonly landmarkMinMs?: number;
+  /** True if a stack trace below the message does not indicate a problem on this server. */
   readonly harmless?: true;
-  /** True when nothing else in a log has this text, whatever class prints it. */
+  /** True if the text alone identifies the message, whatever class prints it. */
   readonly distinctive?: true;
   /** True when its templates match almost any message of its classes, so the level must match too. */
-  readonly atItsLevels?: true;
+  readonly requiresLevel?: true;
   /** True when it is printed at the end of the period in `durationMs`. */
   readonly loggedAtEnd?: true;
   /**
-   * Set if it must be found anywhere in a log of any size. `true` is right for a cause: thousands are
-   * kept. Changes of role are `unlimited`. Do not scan what a healthy server logs for every session.
+   * Set if the message must be found anywhere in a log of any size. `true` keeps thousands, which suits the
+   * evidence for a cause. Role changes use `unlimited`. Do not scan what a healthy server logs for every
+   * session.
    */
   readonly scan?: ScanMode;
   /**

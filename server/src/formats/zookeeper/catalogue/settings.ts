@@ -159,7 +159,7 @@ export const settings = [
     ],
     versions: '3.4 and later',
     meaning: 'A setting in effect, logged at startup or when the server takes on a role.',
-    atItsLevels: true,
+    requiresLevel: true,
   },
   {
     id: 'X02',
@@ -176,7 +176,7 @@ export const settings = [
     templates: ['…'],
     versions: '3.5 and later',
     meaning: 'A server component logs its configuration at startup.',
-    atItsLevels: true,
+    requiresLevel: true,
   },
   {
     id: 'X03',

@@ -1,13 +1,13 @@
 import { type PlaceholderType, placeholderTypes } from './placeholders.ts';
 
 /** Literal words of a template. Only the spaces between them may differ in a message. */
-interface Words {
+interface Literal {
   readonly words: readonly string[];
   /** The words joined by single spaces, as in nearly every message. */
-  readonly plain: string;
+  readonly joined: string;
   /** Whether spaces precede the first word, and follow the last. */
-  readonly before: boolean;
-  readonly after: boolean;
+  readonly hasSpaceBefore: boolean;
+  readonly hasSpaceAfter: boolean;
 }
 
 /** One placeholder of a template. */
@@ -24,11 +24,11 @@ export interface CompiledTemplate {
   /** The text that every matching message starts with. It rejects nearly all other messages quickly. */
   readonly beginning: string;
   /** Whether it has free text, which may contain ids that no placeholder captures. */
-  readonly open: boolean;
-  readonly parts: readonly (Words | Placeholder)[];
+  readonly hasFreeText: boolean;
+  readonly parts: readonly (Literal | Placeholder)[];
 }
 
-const isWords = (part: Words | Placeholder | undefined): part is Words =>
+const isLiteral = (part: Literal | Placeholder | undefined): part is Literal =>
   part !== undefined && 'words' in part;
 
 /**
@@ -41,34 +41,39 @@ export function compileTemplate(source: string): CompiledTemplate {
     .map(partOf);
   parts.forEach((part, index) => {
     const next = parts[index + 1];
-    if (!isWords(part) && !part.type.end && next && !isWords(next))
+    if (!isLiteral(part) && !part.type.findEnd && next && !isLiteral(next))
       throw new Error(`Literal text must separate free text from the next placeholder: ${source}`);
   });
-  const placeholders = parts.filter((part): part is Placeholder => !isWords(part));
+  const placeholders = parts.filter((part): part is Placeholder => !isLiteral(part));
   const [first] = parts;
   return {
     source,
     parts,
     placeholders,
-    beginning: isWords(first) && !first.before ? (first.words[0] ?? '') : '',
-    open: placeholders.some(({ type }) => !type.end),
+    beginning: isLiteral(first) && !first.hasSpaceBefore ? (first.words[0] ?? '') : '',
+    hasFreeText: placeholders.some(({ type }) => !type.findEnd),
   };
 }
 
-function partOf(piece: string): Words | Placeholder {
+function partOf(piece: string): Literal | Placeholder {
   if (piece === '…') return { name: undefined, type: { read: () => undefined } };
   const placeholder = /^\{(?:(\w+):)?(\w+)\}$/.exec(piece);
   if (!placeholder) {
     const words = piece.split(/ +/).filter((word) => word !== '');
-    return { words, plain: words.join(' '), before: piece.startsWith(' '), after: piece.endsWith(' ') };
+    return {
+      words,
+      joined: words.join(' '),
+      hasSpaceBefore: piece.startsWith(' '),
+      hasSpaceAfter: piece.endsWith(' '),
+    };
   }
   const type = placeholderTypes[placeholder[2] ?? ''];
   if (!type) throw new Error(`No such placeholder: ${piece}`);
-  return { name: asKey(placeholder[1] ?? type.field), type };
+  return { name: intern(placeholder[1] ?? type.field), type };
 }
 
 /** Interns a property name. Otherwise V8 would look up the sliced string each time it is used as a key. */
-const asKey = (name: string | undefined): string | undefined =>
+const intern = (name: string | undefined): string | undefined =>
   name === undefined ? undefined : Object.keys({ [name]: true })[0];
 
 /**
@@ -82,24 +87,24 @@ export function matchTemplate({ parts, beginning }: CompiledTemplate, message: s
   for (let index = 0; index < parts.length; index++) {
     const part = parts[index];
     if (part === undefined) break;
-    if (isWords(part)) {
+    if (isLiteral(part)) {
       at = wordsEnd(part, message, at);
       if (at < 0) return undefined;
-    } else if (part.type.end) {
-      const end = part.type.end(message, at);
+    } else if (part.type.findEnd) {
+      const end = part.type.findEnd(message, at);
       if (end < 0) return undefined;
       spans.push(at, end);
       at = end;
     } else {
       const next = parts[index + 1];
-      if (!isWords(next)) {
+      if (!isLiteral(next)) {
         spans.push(at, message.length);
         return spans;
       }
-      const place = findWords(next, message, at, index + 2 === parts.length);
-      if (!place) return undefined;
-      spans.push(at, place.start);
-      at = place.end;
+      const range = findWords(next, message, at, index + 2 === parts.length);
+      if (!range) return undefined;
+      spans.push(at, range.start);
+      at = range.end;
       index++;
     }
   }
@@ -107,11 +112,15 @@ export function matchTemplate({ parts, beginning }: CompiledTemplate, message: s
 }
 
 /** Returns the end of `words` if they start at `at`, and otherwise -1. */
-function wordsEnd({ words, plain, before, after }: Words, message: string, at: number): number {
-  let end = before ? skipBlanks(message, at) : at;
-  if (message.startsWith(plain, end)) {
-    end += plain.length;
-    return after ? skipBlanks(message, end) : end;
+function wordsEnd(
+  { words, joined, hasSpaceBefore, hasSpaceAfter }: Literal,
+  message: string,
+  at: number,
+): number {
+  let end = hasSpaceBefore ? skipBlanks(message, at) : at;
+  if (message.startsWith(joined, end)) {
+    end += joined.length;
+    return hasSpaceAfter ? skipBlanks(message, end) : end;
   }
   for (let index = 0; index < words.length; index++) {
     const word = words[index] ?? '';
@@ -119,24 +128,27 @@ function wordsEnd({ words, plain, before, after }: Words, message: string, at: n
     if (!message.startsWith(word, end)) return -1;
     end += word.length;
   }
-  return after ? skipBlanks(message, end) : end;
+  return hasSpaceAfter ? skipBlanks(message, end) : end;
 }
 
-/** Finds the first occurrence of `words` at or after `from`. With `last`, it must also end the message. */
+/**
+ * Finds the first occurrence of `words` at or after `from`. With `mustEndMessage`, it must also end the
+ * message.
+ */
 function findWords(
-  words: Words,
+  words: Literal,
   message: string,
   from: number,
-  last: boolean,
+  mustEndMessage: boolean,
 ): { start: number; end: number } | undefined {
   const [first] = words.words;
   if (first === undefined) return undefined;
   for (let at = message.indexOf(first, from); at >= 0; at = message.indexOf(first, at + 1)) {
-    if (words.before && at > from && !isBlank(message.charCodeAt(at - 1))) continue;
+    if (words.hasSpaceBefore && at > from && !isBlank(message.charCodeAt(at - 1))) continue;
     const end = wordsEnd(words, message, at);
-    if (end < 0 || (last && skipBlanks(message, end) !== message.length)) continue;
+    if (end < 0 || (mustEndMessage && skipBlanks(message, end) !== message.length)) continue;
     let start = at;
-    if (words.before) while (start > from && isBlank(message.charCodeAt(start - 1))) start--;
+    if (words.hasSpaceBefore) while (start > from && isBlank(message.charCodeAt(start - 1))) start--;
     return { start, end };
   }
   return undefined;

@@ -47,12 +47,12 @@ const SESSION_KINDS: readonly MessageKind[] = [
 class TraceCollector implements MessageCollector {
   readonly traces: MessageTrace[] = [];
   readonly ends: SocketEnd[] = [];
-  readonly #parts;
-  #own: number | undefined;
+  readonly #tracers;
+  #ownId: number | undefined;
 
   constructor() {
     const add = (trace: MessageTrace): void => void this.traces.push(trace);
-    this.#parts = [
+    this.#tracers = [
       new VoteTraces(add),
       new JoinTraces(add),
       new LeaderTraces(add),
@@ -63,8 +63,8 @@ class TraceCollector implements MessageCollector {
   take(record: LogRecord): void {
     if (!Number.isFinite(record.stamp)) return;
     const { myid } = record.fields;
-    if (typeof myid === 'number') this.#own = myid;
-    for (const part of this.#parts) part.take(record, this.#own);
+    if (typeof myid === 'number') this.#ownId = myid;
+    for (const tracer of this.#tracers) tracer.take(record, this.#ownId);
     const { address } = record.fields;
     if (record.kind === 'leader-lost-learner' && typeof address === 'string' && this.ends.length < MAX_ENDS)
       this.ends.push({ address, stamp: record.stamp });

@@ -1,23 +1,24 @@
 import type { LogRecord } from '../../../log/record.ts';
+import { lossTraceOf, traceOf, timedOutReading, type AddTrace, wasClosedByPeer } from './trace.ts';
 import {
-  acknowledging,
-  arriving,
-  dropping,
+  newLeaderAckKey,
+  firstPacketKey,
+  leaderDisconnectKey,
   joinOf,
-  leaving,
-  serving,
-  synchronising,
-  transactionsOf,
-} from './names.ts';
-import { lossOf, traceOf, timedOutReading, type AddTrace, wasClosedByPeer } from './trace.ts';
+  learnerDisconnectKey,
+  upToDateKey,
+  syncDataKey,
+  firstTransactionKey,
+} from './traceKeys.ts';
 
 /** Traces how a learner joins and loses a leader, in the learner's own log. */
 export class JoinTraces {
   readonly #add: AddTrace;
   /** The last record before the learner contacted the leader. */
-  #begun: LogRecord | undefined;
+  #beforeContact: LogRecord | undefined;
+  /** The name of the current join, once the sync has begun. See {@link joinOf}. */
   #join: string | undefined;
-  /** Epochs with a transaction that was seen. */
+  /** The epochs whose first transaction is already traced. */
   readonly #epochs = new Set<string>();
 
   constructor(add: AddTrace) {
@@ -30,60 +31,62 @@ export class JoinTraces {
       case 'process-started':
       case 'role-leading':
       case 'vote-proposed':
-        this.#begun = this.#join = undefined;
+        this.#beforeContact = this.#join = undefined;
         break;
       case 'role-following':
       case 'role-observing':
-        this.#begun = record;
+        this.#beforeContact = record;
         this.#join = undefined;
         break;
       case 'election-decided':
       case 'leader-connected':
-        if (this.#begun && this.#join === undefined) this.#begun = record;
+        if (this.#beforeContact && this.#join === undefined) this.#beforeContact = record;
         break;
       case 'getting-diff':
       case 'getting-snapshot':
       case 'truncating-log':
-        this.#synchronised(record, ownId);
+        this.#onSync(record, ownId);
         break;
       case 'epoch-accepted':
         if (this.#join !== undefined && record.message.includes('NEWLEADER'))
-          this.#add(traceOf('cause', 'join', acknowledging(this.#join), record));
+          this.#add(traceOf('cause', 'join', newLeaderAckKey(this.#join), record));
         break;
       case 'serving-began':
         if (this.#join !== undefined && record.message.includes('UPTODATE'))
-          this.#add(traceOf('effect', 'join', serving(this.#join), record));
+          this.#add(traceOf('effect', 'join', upToDateKey(this.#join), record));
         break;
       case 'zxid-expected-after-joining':
       case 'transaction-log-created':
-        this.#transaction(record, fields['zxid']);
+        this.#onTransaction(record, fields['zxid']);
         break;
       case 'learner-lost-leader':
-        this.#lost(record);
+        this.#onLeaderLost(record);
     }
   }
 
-  #synchronised(record: LogRecord, ownId: number | undefined): void {
+  #onSync(record: LogRecord, ownId: number | undefined): void {
     const zxid = record.fields['zxid'];
-    if (!this.#begun || this.#join !== undefined || ownId === undefined || typeof zxid !== 'string') return;
+    if (!this.#beforeContact || this.#join !== undefined || ownId === undefined || typeof zxid !== 'string')
+      return;
     this.#join = joinOf(ownId, zxid);
-    this.#add(traceOf('cause', 'join', arriving(this.#join), this.#begun));
-    this.#add(traceOf('effect', 'join', synchronising(this.#join), record));
+    this.#add(traceOf('cause', 'join', firstPacketKey(this.#join), this.#beforeContact));
+    this.#add(traceOf('effect', 'join', syncDataKey(this.#join), record));
   }
 
-  #lost(record: LogRecord): void {
+  #onLeaderLost(record: LogRecord): void {
     if (this.#join === undefined) return;
-    if (timedOutReading(record)) this.#add(lossOf('cause', leaving, this.#join, record));
-    else if (wasClosedByPeer(record)) this.#add(lossOf('effect', dropping, this.#join, record));
-    this.#begun = this.#join = undefined;
+    if (timedOutReading(record)) this.#add(lossTraceOf('cause', learnerDisconnectKey, this.#join, record));
+    else if (wasClosedByPeer(record))
+      this.#add(lossTraceOf('effect', leaderDisconnectKey, this.#join, record));
+    this.#beforeContact = this.#join = undefined;
   }
 
-  /** No transaction of an epoch can precede the leader's quorum for that epoch. */
-  #transaction(record: LogRecord, zxid: unknown): void {
+  /** Traces the first transaction of an epoch, which cannot precede the leader's quorum for that epoch. */
+  #onTransaction(record: LogRecord, zxid: unknown): void {
     const epoch = epochOfTransaction(zxid);
     if (epoch === undefined || this.#epochs.has(epoch)) return;
     this.#epochs.add(epoch);
-    this.#add(traceOf('effect', 'epoch', transactionsOf(epoch), record));
+    this.#add(traceOf('effect', 'epoch', firstTransactionKey(epoch), record));
   }
 }
 

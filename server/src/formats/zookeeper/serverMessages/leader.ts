@@ -1,21 +1,21 @@
 import type { LogRecord } from '../../../log/record.ts';
+import { lossTraceOf, traceOf, timedOutReading, type AddTrace, wasClosedByPeer } from './trace.ts';
 import {
-  acknowledging,
-  arriving,
-  dropping,
+  newLeaderAckKey,
+  firstPacketKey,
+  leaderDisconnectKey,
   joinOf,
-  leaving,
-  serving,
-  synchronising,
-  transactionsOf,
-} from './names.ts';
-import { lossOf, traceOf, timedOutReading, type AddTrace, wasClosedByPeer } from './trace.ts';
+  learnerDisconnectKey,
+  upToDateKey,
+  syncDataKey,
+  firstTransactionKey,
+} from './traceKeys.ts';
 
 /** A learner's connection, by the thread that serves it. */
 interface LearnerHandler {
   readonly learner: number;
-  readonly arrived: LogRecord;
-  synchronising?: LogRecord;
+  readonly connectRecord: LogRecord;
+  syncRecord?: LogRecord;
   join?: string;
 }
 
@@ -23,7 +23,8 @@ interface LearnerHandler {
 export class LeaderTraces {
   readonly #add: AddTrace;
   #handlers = new Map<string, LearnerHandler>();
-  #quorum: LogRecord | undefined;
+  /** The record in which this leader reached its quorum. */
+  #quorumRecord: LogRecord | undefined;
 
   constructor(add: AddTrace) {
     this.#add = add;
@@ -36,7 +37,7 @@ export class LeaderTraces {
       case 'role-leading':
       case 'vote-proposed':
         this.#handlers = new Map();
-        this.#quorum = undefined;
+        this.#quorumRecord = undefined;
         break;
       case 'learner-connected':
         // Some layouts omit the thread, and then later records cannot be attributed to a learner.
@@ -45,67 +46,67 @@ export class LeaderTraces {
           fields['thread'] !== undefined &&
           this.#handlers.size < MAX_HANDLERS
         )
-          this.#handlers.set(threadOf(record), { learner: fields['peerMyid'], arrived: record });
+          this.#handlers.set(threadOf(record), { learner: fields['peerMyid'], connectRecord: record });
         break;
       case 'learner-synchronising': {
         const handler = this.#handlers.get(threadOf(record));
-        if (handler) handler.synchronising = record;
+        if (handler) handler.syncRecord = record;
         break;
       }
       case 'sending-diff':
       case 'sending-trunc':
-        this.#synchronises(record, fields['zxid']);
+        this.#onSync(record, fields['zxid']);
         break;
       case 'sending-snapshot':
-        this.#synchronises(record, fields['databaseZxid']);
+        this.#onSync(record, fields['databaseZxid']);
         break;
       case 'epoch-began':
-        this.#leads(record);
+        this.#onQuorum(record);
         break;
       case 'leader-lost-learner':
-        this.#lost(record);
+        this.#onLearnerLost(record);
         break;
       case 'leader-gave-up':
         for (const { join } of this.#handlers.values())
-          if (join !== undefined) this.#add(lossOf('cause', dropping, join, record));
+          if (join !== undefined) this.#add(lossTraceOf('cause', leaderDisconnectKey, join, record));
         this.#handlers = new Map();
     }
   }
 
-  #synchronises(record: LogRecord, zxid: unknown): void {
+  #onSync(record: LogRecord, zxid: unknown): void {
     const handler = this.#handlers.get(threadOf(record));
     if (!handler || handler.join !== undefined || typeof zxid !== 'string') return;
     handler.join = joinOf(handler.learner, zxid);
-    this.#add(traceOf('effect', 'join', arriving(handler.join), handler.arrived));
+    this.#add(traceOf('effect', 'join', firstPacketKey(handler.join), handler.connectRecord));
     // A snapshot is already being sent when its record is written.
-    const before = record.kind === 'sending-snapshot' ? handler.synchronising : record;
-    if (before) this.#add(traceOf('cause', 'join', synchronising(handler.join), before));
-    if (this.#quorum && before) this.#add(traceOf('cause', 'join', serving(handler.join), before));
+    const before = record.kind === 'sending-snapshot' ? handler.syncRecord : record;
+    if (before) this.#add(traceOf('cause', 'join', syncDataKey(handler.join), before));
+    if (this.#quorumRecord && before) this.#add(traceOf('cause', 'join', upToDateKey(handler.join), before));
   }
 
-  #leads(record: LogRecord): void {
-    this.#quorum = record;
+  #onQuorum(record: LogRecord): void {
+    this.#quorumRecord = record;
     const { supporters, zxid } = record.fields;
     const [, epoch] = /^0x([0-9a-f]{1,8})[0-9a-f]{8}$/.exec(String(zxid)) ?? [];
-    if (epoch !== undefined) this.#add(traceOf('cause', 'epoch', transactionsOf(epoch), record));
+    if (epoch !== undefined) this.#add(traceOf('cause', 'epoch', firstTransactionKey(epoch), record));
     const acknowledged = new Set([...String(supporters ?? '').matchAll(/\d+/g)].map(Number));
     const handlers = [...this.#handlers.values()];
     for (const { learner, join } of handlers) {
       if (join === undefined) continue;
-      this.#add(traceOf('cause', 'join', serving(join), record));
-      const isAlone = handlers.filter((other) => other.learner === learner).length === 1;
-      if (isAlone && acknowledged.has(learner))
-        this.#add(traceOf('effect', 'join', acknowledging(join), record));
+      this.#add(traceOf('cause', 'join', upToDateKey(join), record));
+      const hasOneHandler = handlers.filter((other) => other.learner === learner).length === 1;
+      if (hasOneHandler && acknowledged.has(learner))
+        this.#add(traceOf('effect', 'join', newLeaderAckKey(join), record));
     }
   }
 
-  #lost(record: LogRecord): void {
+  #onLearnerLost(record: LogRecord): void {
     const thread = threadOf(record);
     const join = this.#handlers.get(thread)?.join;
     this.#handlers.delete(thread);
     if (join === undefined) return;
-    if (timedOutReading(record)) this.#add(lossOf('cause', dropping, join, record));
-    else if (wasClosedByPeer(record)) this.#add(lossOf('effect', leaving, join, record));
+    if (timedOutReading(record)) this.#add(lossTraceOf('cause', leaderDisconnectKey, join, record));
+    else if (wasClosedByPeer(record)) this.#add(lossTraceOf('effect', learnerDisconnectKey, join, record));
   }
 }
 

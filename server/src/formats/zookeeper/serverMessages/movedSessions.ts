@@ -21,21 +21,21 @@ export class MovedSessionTraces {
     if (typeof id !== 'string') return;
     switch (kind) {
       case 'session-created':
-        if (ownId !== undefined && creatorOf(id) === (ownId & 0xff)) this.#once('cause', id, record);
+        if (ownId !== undefined && creatorOf(id) === (ownId & 0xff)) this.#addOnce('cause', id, record);
         break;
       case 'session-expired':
         if (this.#expired.size < MAX_SESSIONS) this.#expired.add(id);
         break;
       case 'session-moved-here':
-        if (ownId !== undefined && creatorOf(id) !== (ownId & 0xff)) this.#once('effect', id, record);
+        if (ownId !== undefined && creatorOf(id) !== (ownId & 0xff)) this.#addOnce('effect', id, record);
         break;
       case 'session-closing':
         if (ownId !== undefined && creatorOf(id) !== (ownId & 0xff) && !this.#expired.has(id))
-          this.#once('effect', id, record);
+          this.#addOnce('effect', id, record);
     }
   }
 
-  #once(side: 'cause' | 'effect', id: string, record: LogRecord): void {
+  #addOnce(side: 'cause' | 'effect', id: string, record: LogRecord): void {
     const key = `move of session ${id} to another server`;
     if (this.#keys.has(key) || this.#keys.size >= MAX_SESSIONS) return;
     this.#keys.add(key);

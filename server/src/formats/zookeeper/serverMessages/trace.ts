@@ -1,11 +1,13 @@
-import type { MessageTrace, TraceKind } from '../../../log/message.ts';
 import { merged } from '../../../log/merged.ts';
+import type { MessageTrace, TraceKind } from '../../../log/message.ts';
 import type { LogRecord } from '../../../log/record.ts';
-import { arriving, synchronising } from './names.ts';
+import { firstPacketKey, syncDataKey } from './traceKeys.ts';
 
 export type AddTrace = (trace: MessageTrace) => void;
 
-/** Makes the trace of a message from the record that shows it. */
+/**
+ * Creates a trace: a record that shows a message between servers being sent (`cause`) or received (`effect`).
+ */
 export const traceOf = (
   side: MessageTrace['side'],
   kind: TraceKind,
@@ -14,15 +16,16 @@ export const traceOf = (
 ): MessageTrace => ({ side, kind, key, stamp, line, byteOffset });
 
 /**
- * Creates the trace for the end of a join's connection. An idle server may join at the same zxid repeatedly.
+ * Creates the trace for the end of a join's connection. An idle server may join at the same zxid repeatedly,
+ * so `openedBy` names the messages that opened this connection.
  */
-export const lossOf = (
+export const lossTraceOf = (
   side: MessageTrace['side'],
   keyOf: (join: string) => string,
   join: string,
   record: LogRecord,
 ): MessageTrace =>
-  merged(traceOf(side, 'loss', keyOf(join), record), { openedBy: [arriving(join), synchronising(join)] });
+  merged(traceOf(side, 'loss', keyOf(join), record), { openedBy: [firstPacketKey(join), syncDataKey(join)] });
 
 /** Whether this side timed out, which means that it had the connection open until then. */
 export const timedOutReading = ({ fields }: LogRecord): boolean =>

@@ -9,14 +9,14 @@ export class VoteTraces {
   readonly #add: AddTrace;
   /** The record that started the current election. */
   #election: LogRecord | undefined;
-  /** Keys whose cause was added in this election. */
+  /** The keys of the votes that this server is known to have sent in this election. */
   #sent = new Set<string>();
   /** All keys received in the log. Only the first receipt can be close to its cause. */
   readonly #received = new Set<string>();
   /** The first receipt of each vote since the previous election. */
   #firstSeen = new Map<string, LogRecord>();
   /** Rounds up to this one belong to earlier elections. Each process counts rounds from 1. */
-  #roundBefore = 0;
+  #previousRound = 0;
   #round = 0;
 
   constructor(add: AddTrace) {
@@ -26,25 +26,25 @@ export class VoteTraces {
   take(record: LogRecord, ownId: number | undefined): void {
     switch (record.kind) {
       case 'process-started':
-        this.#end();
-        this.#roundBefore = this.#round = 0;
+        this.#endElection();
+        this.#previousRound = this.#round = 0;
         break;
       case 'role-following':
       case 'role-leading':
       case 'role-observing':
-        this.#end();
+        this.#endElection();
         break;
       case 'vote-proposed':
         this.#election = record;
         this.#sent = new Set();
-        this.#roundBefore = this.#round;
+        this.#previousRound = this.#round;
         break;
       case 'vote-received':
         if (ownId !== undefined) this.#vote(record, ownId);
     }
   }
 
-  #end(): void {
+  #endElection(): void {
     this.#election = undefined;
     this.#firstSeen = new Map();
   }
@@ -65,7 +65,8 @@ export class VoteTraces {
     }
     const election = this.#election;
     // A vote from the previous election may still be logged late.
-    if (!election || round <= this.#roundBefore || this.#sent.has(key) || this.#sent.size >= MAX_KEYS) return;
+    if (!election || round <= this.#previousRound || this.#sent.has(key) || this.#sent.size >= MAX_KEYS)
+      return;
     this.#round = Math.max(this.#round, round);
     this.#sent.add(key);
     const source = leader === ownId ? undefined : this.#firstSeen.get(vote);

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import { parseEndpoint } from '../../../log/endpoint.ts';
 import type { Explanation, ExplanationRow } from '../../../log/token.ts';
-import type { WordContext, Word } from './word.ts';
+import type { WordContext, WordRule } from './wordRule.ts';
 
 /** The ports of every example configuration. zoo.cfg may set others, and logs seldom show them. */
-export const PORTS: ReadonlyMap<number, string> = new Map([
+export const USUAL_PORTS: ReadonlyMap<number, string> = new Map([
   [2181, 'the usual client port'],
   [2888, 'the usual quorum port, where learners connect to the leader'],
   [3888, 'the usual leader election port'],
@@ -21,15 +21,15 @@ const LEARNER_ACCEPTORS = /^(?:LearnerHandler|LearnerMaster|Leader)$/;
 /** Explains an address as Java prints it: `/10.255.0.141:42652`, `host/10.255.0.141:2888`, `[::1]:2181`. */
 export function explainAddress(text: string, { className }: WordContext): Explanation | undefined {
   const slash = text.lastIndexOf('/');
-  const { host, port } = split(text.slice(slash + 1));
+  const { host, port } = splitHostAndPort(text.slice(slash + 1));
   const name = slash > 0 ? text.slice(0, slash) : undefined;
-  const purpose = port === undefined ? undefined : PORTS.get(port);
+  const purpose = port === undefined ? undefined : USUAL_PORTS.get(port);
   const isEphemeral = port !== undefined && purpose === undefined && port >= MIN_EPHEMERAL_PORT;
   const rows: ExplanationRow[] = [];
   // `LearnerHandler-/1.2.3.4:5` is the name of a thread.
   if (name !== undefined && name !== host && !name.endsWith('-')) rows.push([t('Name'), name]);
-  const kind = kindOf(host);
-  if (kind !== undefined) rows.push([t('Address'), kind]);
+  const specialHost = describeSpecialHost(host);
+  if (specialHost !== undefined) rows.push([t('Address'), specialHost]);
   else if (isEphemeral && CLIENT_ACCEPTORS.test(className))
     rows.push([t('Role'), t('a client of this server')]);
   else if (isEphemeral && LEARNER_ACCEPTORS.test(className))
@@ -50,13 +50,13 @@ export function explainAddress(text: string, { className }: WordContext): Explan
 }
 
 /** Java prints IPv6 without brackets too, all eight groups, then a colon and the port. */
-function split(text: string): { host: string; port: number | undefined } {
+function splitHostAndPort(text: string): { host: string; port: number | undefined } {
   const match = /^(\[[^\]]*\]|<unresolved>|[^:]*|(?:[^:]*:){7}[^:]*)(?::(\d{1,5}))?$/.exec(text);
   const [, host = text, port] = match ?? [];
   return { host, port: port === undefined ? undefined : Number(port) };
 }
 
-function kindOf(host: string): string | undefined {
+function describeSpecialHost(host: string): string | undefined {
   const bare = host.replace(/[[\]]/g, '');
   if (host === '<unresolved>') return t('unknown (the host name was unresolved when this line was logged)');
   if (/^(?:0\.0\.0\.0|::|(?:0:){7}0)$/.test(bare)) return t('all addresses of this host (wildcard)');
@@ -66,15 +66,15 @@ function kindOf(host: string): string | undefined {
 
 const IPV4 = String.raw`(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?`;
 const IPV6 = String.raw`(?:[0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}(?::\d{1,5})?(?![\w:])`;
-const BRACKETED = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
+const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
 
 /**
  * Addresses anywhere in a message. Four dotted numbers may also be a version, so they need a port or a slash.
  */
-export const addresses: readonly Word[] = [
+export const addresses: readonly WordRule[] = [
   {
     pattern: new RegExp(
-      String.raw`(?<![\w.:/-])((?:[\w.-]{0,253}/)(?:${IPV4}(?!\w|\.\d)|${IPV6}|${BRACKETED}|<unresolved>(?::\d{1,5})?)|(?:\d{1,3}\.){3}\d{1,3}:\d{1,5}(?!\w|\.\d)|${BRACKETED})`,
+      String.raw`(?<![\w.:/-])((?:[\w.-]{0,253}/)(?:${IPV4}(?!\w|\.\d)|${IPV6}|${BRACKETED_IPV6}|<unresolved>(?::\d{1,5})?)|(?:\d{1,3}\.){3}\d{1,3}:\d{1,5}(?!\w|\.\d)|${BRACKETED_IPV6})`,
       'dg',
     ),
     explain: ([, text = ''], context) => explainAddress(text, context),

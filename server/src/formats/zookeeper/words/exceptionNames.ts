@@ -1,9 +1,9 @@
 import type { Explanation } from '../../../log/token.ts';
 import { explainException } from '../exceptions.ts';
-import type { WordContext, Word } from './word.ts';
+import type { WordContext, WordRule } from './wordRule.ts';
 
 /** Exception classes within a line. The rest of the line is the exception's message. */
-export const exceptionNames: readonly Word[] = [
+export const exceptionNames: readonly WordRule[] = [
   {
     pattern: /(?<![\w.$])((?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable))(?![\w$])/dg,
     explain: (match: RegExpExecArray, { className }: WordContext): Explanation | undefined => {

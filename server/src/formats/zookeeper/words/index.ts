@@ -4,33 +4,33 @@ import { exceptionNames } from './exceptionNames.ts';
 import { notification } from './notification.ts';
 import { quantities } from './quantities.ts';
 import { requests } from './requests.ts';
-import type { WordContext, Word } from './word.ts';
+import type { WordContext, WordRule } from './wordRule.ts';
 
-/** If two match the same text, the earlier one wins. */
-const WORDS: readonly Word[] = [...notification, ...addresses, ...requests, ...exceptionNames];
+/** If two rules match the same text, the earlier one wins. */
+const WORD_RULES: readonly WordRule[] = [...notification, ...addresses, ...requests, ...exceptionNames];
 
 /** How many characters of a line are searched. */
 const MAX_LENGTH = 16_384;
 
 /**
- * Explains single words of a text, and returns them with the ids in `taken`, sorted by column.
+ * Explains single words of a text, and returns them with the ids in `ids`, sorted by column.
  * `isUnknownMessage` means that the catalogue does not explain the message, so its plain numbers are
  * explained too.
  */
 export function wordsIn(
   text: string,
-  taken: readonly Token[],
+  ids: readonly Token[],
   context: WordContext,
   isUnknownMessage: boolean,
 ): Token[] {
-  const all: Token[] = [...taken];
-  const shown = text.slice(0, MAX_LENGTH);
-  const covered = new Uint8Array(shown.length);
-  for (const { start, end } of taken) covered.fill(1, start, end);
+  const tokens: Token[] = [...ids];
+  const searched = text.slice(0, MAX_LENGTH);
+  const covered = new Uint8Array(searched.length);
+  for (const { start, end } of ids) covered.fill(1, start, end);
   for (const { pattern, explain, endpoint: endpointIn } of isUnknownMessage
-    ? [...WORDS, ...quantities]
-    : WORDS) {
-    for (const match of shown.matchAll(pattern)) {
+    ? [...WORD_RULES, ...quantities]
+    : WORD_RULES) {
+    for (const match of searched.matchAll(pattern)) {
       const explanation = explain(match, context);
       if (!explanation) continue;
       const endpoint = endpointIn?.(match);
@@ -38,7 +38,7 @@ export function wordsIn(
         const [start, end] = span ?? [0, 0];
         if (start === end || covered.subarray(start, end).includes(1)) continue;
         covered.fill(1, start, end);
-        all.push(
+        tokens.push(
           endpoint
             ? { kind: 'endpoint', endpoint, start, end, explanation }
             : { kind: 'fact', start, end, explanation },
@@ -46,5 +46,5 @@ export function wordsIn(
       }
     }
   }
-  return all.sort((a, b) => a.start - b.start);
+  return tokens.sort((a, b) => a.start - b.start);
 }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { parseZxid, readZxid } from '../../../cluster/ids.ts';
 import type { Explanation } from '../../../log/token.ts';
 import { lookUp } from '../../lookUp.ts';
-import type { Word } from './word.ts';
+import type { WordRule } from './wordRule.ts';
 
 export const STATES: Readonly<Record<string, string>> = {
   LOOKING: 'has no leader and is taking part in an election',
@@ -19,10 +19,10 @@ function stateOf(value: string): string | undefined {
 interface NotificationField {
   readonly title: string;
   readonly meaning: string;
-  readonly read?: (value: string) => string | undefined;
+  readonly describe?: (value: string) => string | undefined;
 }
 
-const hex = (value: string): string | undefined =>
+const hexToDecimal = (value: string): string | undefined =>
   /^0x[0-9a-f]{1,13}$/i.test(value) ? String(Number.parseInt(value, 16)) : undefined;
 
 /** The fields of a notification (FastLeaderElection.Notification and its printNotification, 3.4 to 3.9). */
@@ -30,32 +30,32 @@ export const FIELDS: Readonly<Record<string, NotificationField>> = {
   'n.sid': {
     title: 'Sender',
     meaning: 'The server that sent this vote.',
-    read: (value) => t('server {0}', value),
+    describe: (value) => t('server {0}', value),
   },
   'n.leader': {
     title: 'Vote',
     meaning: 'The server that the sender votes for, or already follows.',
-    read: (value) => t('server {0}', value),
+    describe: (value) => t('server {0}', value),
   },
   'n.state': {
     title: "Sender's state",
     meaning: 'The state of the sender when it sent this vote.',
-    read: stateOf,
+    describe: stateOf,
   },
   'my state': {
     title: "This server's state",
     meaning: 'The state of this server when the vote arrived.',
-    read: stateOf,
+    describe: stateOf,
   },
   'n.round': {
     title: 'Election round',
     meaning: "The sender's election round. Votes from an older round are ignored.",
-    read: hex,
+    describe: hexToDecimal,
   },
   'n.zxid': {
     title: "Proposed leader's zxid",
     meaning: 'The last zxid of the proposed leader. If the epochs are equal, the higher zxid wins.',
-    read: (value) => {
+    describe: (value) => {
       const zxid = parseZxid(value, 16);
       return zxid === undefined
         ? undefined
@@ -65,7 +65,7 @@ export const FIELDS: Readonly<Record<string, NotificationField>> = {
   'n.peerEpoch': {
     title: "Proposed leader's epoch",
     meaning: 'The current epoch of the proposed leader. Votes are compared by epoch first, then by zxid.',
-    read: hex,
+    describe: hexToDecimal,
   },
   'n.config version': {
     title: 'Configuration version',
@@ -81,11 +81,14 @@ export const FIELDS: Readonly<Record<string, NotificationField>> = {
 function explainField(name: string, value: string): Explanation | undefined {
   const field = FIELDS[/^n\.peerEP?och$/i.test(name) ? 'n.peerEpoch' : name];
   if (!field) return undefined;
-  const read = field.read?.(value);
+  const description = field.describe?.(value);
   return {
     title: t(field.title),
     rows: [
-      [t('Value'), read === undefined || read === value ? value : t('{0}: {1}', value, read)],
+      [
+        t('Value'),
+        description === undefined || description === value ? value : t('{0}: {1}', value, description),
+      ],
       [t('Meaning'), t(field.meaning)],
     ],
   };
@@ -93,8 +96,8 @@ function explainField(name: string, value: string): Explanation | undefined {
 
 const NAMES = String.raw`n\.(?:leader|zxid|round|state|sid|peerE[Pp]och|config version)|my state|message format version`;
 
-/** `0x10 (n.round)` up to 3.5, `n.round:0x10` from 3.6 on. */
-export const notification: readonly Word[] = [
+/** The fields of a vote: `0x10 (n.round)` up to 3.5, and `n.round:0x10` from 3.6 on. */
+export const notification: readonly WordRule[] = [
   {
     pattern: new RegExp(String.raw`(?<![\w.])(\w{1,20}) \((${NAMES})\)`, 'dg'),
     explain: ([, value = '', name = '']) => explainField(name, value),

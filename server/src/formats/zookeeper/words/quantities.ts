@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import type { Explanation } from '../../../log/token.ts';
-import type { Word } from './word.ts';
+import type { WordRule } from './wordRule.ts';
 
 /** Smaller numbers are readable without conversion. */
-const LONG_MS = 1000;
-const LARGE_BYTES = 1024;
+const MIN_MS = 1000;
+const MIN_BYTES = 1024;
 
 /** Durations and sizes in unknown messages, if another unit is easier to read. */
-export const quantities: readonly Word[] = [
+export const quantities: readonly WordRule[] = [
   {
     pattern: /(?<![\w.$/-])(\d{4,15} ?(?:ms|MS|milliseconds))(?!\w)/dg,
     explain: ([, text = '']) => explainMs(Number.parseInt(text, 10)),
@@ -19,7 +19,7 @@ export const quantities: readonly Word[] = [
 ];
 
 function explainMs(ms: number): Explanation | undefined {
-  if (ms < LONG_MS) return undefined;
+  if (ms < MIN_MS) return undefined;
   const seconds = ms / 1000;
   const parts: [number, string][] = [
     [Math.floor(seconds / 86_400), 'd'],
@@ -27,12 +27,12 @@ function explainMs(ms: number): Explanation | undefined {
     [Math.floor(seconds / 60) % 60, 'min'],
     [Number((seconds % 60).toFixed(3)), 's'],
   ];
-  const words = parts.filter(([count]) => count > 0).map(([count, unit]) => `${count} ${unit}`);
-  return { title: `${ms} ms`, rows: [[t('Equals'), words.join(' ')]] };
+  const texts = parts.filter(([count]) => count > 0).map(([count, unit]) => `${count} ${unit}`);
+  return { title: `${ms} ms`, rows: [[t('Equals'), texts.join(' ')]] };
 }
 
 function explainBytes(bytes: number): Explanation | undefined {
-  if (bytes < LARGE_BYTES) return undefined;
+  if (bytes < MIN_BYTES) return undefined;
   let size = bytes;
   let unit = -1;
   while (size >= 1024 && unit < 4) {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { OPERATION_NAMES } from '../../../cluster/operations.ts';
 import type { Explanation } from '../../../log/token.ts';
 import { lookUp } from '../../lookUp.ts';
-import type { Word } from './word.ts';
+import type { WordRule } from './wordRule.ts';
 
 /** The meanings of request types, by the names of Request.op2String, 3.4 to 3.9. */
 export const OPERATIONS: Readonly<Record<string, string>> = {
@@ -83,7 +83,7 @@ export const CODES: Readonly<Record<string, string>> = {
 const codeNames = Object.keys(CODES).sort((a, b) => b.length - a.length);
 
 /** Special cxid values, such as -2 for a ping and 0 for the server’s own request. */
-export const NO_CXID: Readonly<Record<string, string>> = {
+export const SPECIAL_CXIDS: Readonly<Record<string, string>> = {
   '0x0': "0 (issued by the server, or a client's session creation)",
   '0xfffffffffffffffe': '-2 (ping)',
   '0xfffffffffffffff8': '-8 (watches restored after a reconnect)',
@@ -91,12 +91,12 @@ export const NO_CXID: Readonly<Record<string, string>> = {
 };
 
 function cxidText(cxid: string): string {
-  const special = lookUp(NO_CXID, cxid);
+  const special = lookUp(SPECIAL_CXIDS, cxid);
   if (special !== undefined) return t(special);
   return cxid.length < 12 ? String(Number.parseInt(cxid, 16)) : cxid;
 }
 
-const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+const capitalise = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 const meaningOnly = (title: string, meaning: string): Explanation => ({
   title,
@@ -104,21 +104,21 @@ const meaningOnly = (title: string, meaning: string): Explanation => ({
 });
 
 /** The terms that Request.toString and KeeperException print. */
-export const requests: readonly Word[] = [
+export const requests: readonly WordRule[] = [
   {
     pattern: /(?<![\w.:])(type):(\w{2,24})(?!\w)/dg,
     explain: ([, , name = '']: RegExpExecArray) => explainOperation(name),
   },
   {
     pattern: /(?<=\(next log\) )(for type) (-?\d{1,3})(?!\w)/dg,
-    explain: ([, , number = '']) => transaction(number),
+    explain: ([, , number = '']) => explainTransactionType(number),
   },
   {
     pattern: /(?<![\w.:])(txntype):(-?\d{1,3}|unknown)(?!\w)/dg,
     explain: ([, , number = '']) =>
       number === 'unknown'
         ? meaningOnly(t('Transaction type'), 'The type is not known yet, or the request is a read.')
-        : transaction(number),
+        : explainTransactionType(number),
   },
   {
     pattern: /(?<![\w.:])(cxid):(0x[0-9a-f]{1,16})(?!\w)/dg,
@@ -141,7 +141,8 @@ export const requests: readonly Word[] = [
   {
     pattern:
       /(?<!\w)(?:for|[Pp]ath|quota|exceeded:) (\/(?:[\w@%+=~.:-]{1,200}(?:\/[\w@%+=~.:-]{1,200}){0,40})?)(?=[\s,;]|$)/dg,
-    explain: ([, path = '']) => (isNode(path) ? explainNode(path, t('A znode in the data tree')) : undefined),
+    explain: ([, path = '']) =>
+      isZnodePath(path) ? explainNode(path, t('A znode in the data tree')) : undefined,
   },
   {
     pattern: new RegExp(`(KeeperErrorCode) = (${codeNames.join('|')})(?![\\w])`, 'dg'),
@@ -160,10 +161,10 @@ export const requests: readonly Word[] = [
 
 /** Explains a request type. Undefined if the name is unknown. */
 export function explainOperation(name: string): Explanation | undefined {
-  const does = lookUp(OPERATIONS, name);
-  return does === undefined
+  const meaning = lookUp(OPERATIONS, name);
+  return meaning === undefined
     ? undefined
-    : { title: t('Request {0}', name), rows: [[t('Meaning'), capital(t(does))]] };
+    : { title: t('Request {0}', name), rows: [[t('Meaning'), capitalise(t(meaning))]] };
 }
 
 /** Explains why a request failed, by the text of its error code. */
@@ -179,7 +180,7 @@ export const explainCxid = (cxid: string): Explanation => ({
   ],
 });
 
-function transaction(number: string): Explanation | undefined {
+function explainTransactionType(number: string): Explanation | undefined {
   const name = OPERATION_NAMES.get(Number(number));
   if (name === undefined) return undefined;
   return {
@@ -192,17 +193,17 @@ function transaction(number: string): Explanation | undefined {
 }
 
 /** Whether a path is a znode path, rather than a path in the server's file system. */
-const isNode = (path: string): boolean =>
+const isZnodePath = (path: string): boolean =>
   !/^\/(?:etc|usr|var|opt|data|home|root|tmp|srv|mnt|proc|run|lib)(?:\/|$)/.test(path) &&
   !/\/version-2(?:\/|$)/.test(path);
 
 /** Explains a znode by its path. */
-export function explainNode(path: string, what: string): Explanation {
+export function explainNode(path: string, meaning: string): Explanation {
   const special = /^\/zookeeper\/(quota|config)/.exec(path)?.[1];
   return {
     title: t('Znode {0}', path),
     rows: [
-      [t('Meaning'), what],
+      [t('Meaning'), meaning],
       ...(special === 'quota' ? ([[t('Contains'), t('quota limits and usage')]] as const) : []),
       ...(special === 'config' ? ([[t('Contains'), t('the ensemble configuration')]] as const) : []),
       ...(/\d{10}$/.test(path)

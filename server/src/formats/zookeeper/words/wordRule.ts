@@ -7,8 +7,8 @@ export interface WordContext {
   readonly className: string;
 }
 
-/** A word that means something by itself, whatever the message around it. */
-export interface Word {
+/** A rule that finds and explains a word whose meaning does not depend on the message, such as an address. */
+export interface WordRule {
   /**
    * Needs the flags `d` and `g`, and must run in linear time. Each group becomes a token, unless it overlaps
    * an id.
