@@ -36,21 +36,21 @@ function walk(folder, below = '') {
   });
 }
 
-const written = ['incident-truth.json', 'README.md', ...walk(samples, 'incident')];
+const generatedFiles = ['incident-truth.json', 'README.md', ...walk(samples, 'incident')];
 
 function checkRepeatable() {
-  const again = mkdtempSync(join(tmpdir(), 'incident-'));
+  const secondRun = mkdtempSync(join(tmpdir(), 'incident-'));
   try {
-    execFileSync(process.execPath, [join(samples, 'generate.mjs'), again]);
-    for (const path of written) {
+    execFileSync(process.execPath, [join(samples, 'generate.mjs'), secondRun]);
+    for (const path of generatedFiles) {
       assert.ok(
-        readFileSync(join(samples, path)).equals(readFileSync(join(again, path))),
+        readFileSync(join(samples, path)).equals(readFileSync(join(secondRun, path))),
         `${path} is written anew`,
       );
     }
-    assert.equal(walk(again).length, written.length);
+    assert.equal(walk(secondRun).length, generatedFiles.length);
   } finally {
-    rmSync(again, { recursive: true });
+    rmSync(secondRun, { recursive: true });
   }
 }
 
@@ -109,7 +109,7 @@ function checkDropOuts(pauses, timing) {
 }
 
 /** Checks that the lines referenced by the ground truth and the guide exist. */
-function checkAnchors() {
+function checkLineReferences() {
   const instants = new Map();
   for (const { file, line, instant, node, key } of truth.events) {
     const host = hosts.get(node);
@@ -127,14 +127,14 @@ function checkAnchors() {
   const guide = readFileSync(join(samples, 'README.md'), 'utf8');
   const links = [...guide.matchAll(/\[`([^`]+)`\]\(incident\/([^)#]+)#L(\d+)\)/g)];
   assert.ok(links.length > 25);
-  for (const [, shown, file, line] of links) {
-    assert.equal(shown, `${file}:${line}`);
-    assert.ok(instants.has(shown), `the guide points at ${shown}`);
+  for (const [, label, file, line] of links) {
+    assert.equal(label, `${file}:${line}`);
+    assert.ok(instants.has(label), `the guide points at ${label}`);
   }
 }
 
 function main() {
-  const size = written.reduce((sum, path) => sum + statSync(join(samples, path)).size, 0);
+  const size = generatedFiles.reduce((total, path) => total + statSync(join(samples, path)).size, 0);
   assert.ok(size < 6 * 1024 * 1024);
   const timing = {
     tickTime: Number(leader.config.tickTime),
@@ -169,16 +169,16 @@ function main() {
     readTimeoutMs: timing.readTimeoutMs,
   });
   const expected = truth.retransmissions.map((node) => node.steps.map(({ to, line }) => [to / 1000, line]));
-  const seen = [steps.leader, steps.follower].map((list) =>
+  const actual = [steps.leader, steps.follower].map((list) =>
     list.map(({ second, lines }) => [second, lines.RetransTotal]),
   );
-  assert.deepEqual(expected, seen);
-  checkAnchors();
+  assert.deepEqual(expected, actual);
+  checkLineReferences();
   checkRecorded(join(samples, 'recorded/incident'));
   checkRepeatable();
-  const sum = [...pauses.values()].reduce((count, list) => count + list.length, 0);
+  const total = [...pauses.values()].reduce((count, list) => count + list.length, 0);
   console.log(
-    `${written.length} files, ${(size / 1024 / 1024).toFixed(2)} MB, ${sum} collections, ${mentions.length} mentions of sessions: all agree`,
+    `${generatedFiles.length} files, ${(size / 1024 / 1024).toFixed(2)} MB, ${total} collections, ${mentions.length} mentions of sessions: all agree`,
   );
 }
 

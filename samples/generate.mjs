@@ -18,8 +18,8 @@ import { zookeeperLogs } from './generator/zookeeper.mjs';
 const samples = process.argv[2] ?? dirname(fileURLToPath(import.meta.url));
 const incident = join(samples, 'incident');
 
-const collections = gcLogs();
-const zookeeper = zookeeperLogs(collections);
+const gcFiles = gcLogs();
+const zookeeper = zookeeperLogs(gcFiles);
 const exports = tcpmonExports(zookeeper.first, zookeeper.second);
 
 /** Every file of the incident: its relative path and its text. */
@@ -29,21 +29,21 @@ const files = [
     [`${node.host}/myid`, myid(node)],
   ]),
   ...zookeeper.logs.map(({ node, text }) => [`${node.host}/zookeeper.log`, text]),
-  ...collections.map(({ node, name, text }) => [`${node.host}/${name}`, text]),
+  ...gcFiles.map(({ node, name, text }) => [`${node.host}/${name}`, text]),
   ...exports.map(({ node, name, lines }) => [`${node.host}/${name}`, `${lines.join('\n')}\n`]),
 ];
 
-/** Every named event, with its time and its place in a log. */
+/** Every named event, with its time, file and line. */
 const marks = [
-  ...zookeeper.logs.flatMap(({ node, marks: found }) => placed(node, 'zookeeper.log', found)),
-  ...collections.flatMap(({ node, name, marks: found }) => placed(node, name, found)),
+  ...zookeeper.logs.flatMap(({ node, marks: logMarks }) => locateMarks(node, 'zookeeper.log', logMarks)),
+  ...gcFiles.flatMap(({ node, name, marks: logMarks }) => locateMarks(node, name, logMarks)),
 ].sort((a, b) => a.instant - b.instant);
 
-function placed(node, name, found) {
-  return found.map((mark) => ({ ...mark, file: `${node.host}/${name}`, node: node.id }));
+function locateMarks(node, name, logMarks) {
+  return logMarks.map((mark) => ({ ...mark, file: `${node.host}/${name}`, node: node.id }));
 }
 
-const truth = describeTruth({ zookeeper, collections, exports, marks });
+const truth = describeTruth({ zookeeper, gcFiles, exports, marks });
 
 rmSync(incident, { recursive: true, force: true });
 let bytes = 0;

@@ -49,7 +49,7 @@ const writeCommonJs = {
  * Replaces the getters of exported functions with plain values, which speeds up calls between files. Other
  * exports keep their getters, because some are assigned later.
  */
-const plainFunctions = `module.exports = Object.defineProperties({}, Object.fromEntries(
+const plainExportsFooter = `module.exports = Object.defineProperties({}, Object.fromEntries(
   Object.entries(Object.getOwnPropertyDescriptors(module.exports)).map(([name, own]) =>
     [name, typeof own.get?.() === 'function' ? { value: own.get(), enumerable: true } : own])));`;
 
@@ -60,7 +60,7 @@ async function writeModule(name, module) {
     format: 'cjs',
     // `import()` becomes `require()`, so loading our files does not wait for Node's ES module loader.
     supported: { 'dynamic-import': false },
-    footer: plainFunctions,
+    footer: plainExportsFooter,
     sourcefile: name,
     sourcemap: withMaps && 'external',
   });

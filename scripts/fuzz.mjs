@@ -10,8 +10,8 @@ const USAGE = `npm run fuzz -- [--minutes N] [--only WORDS] [--guided]
 Tries the properties of test/properties/ on new inputs, for N minutes (default: 10).
 With --guided, inputs are changed byte by byte, and kept where they reach new code.`;
 
-/** How long one property runs before the next has its turn. */
-const TURN_MS = 5_000;
+/** How long one property runs before the next one starts. */
+const TIME_SLICE_MS = 5_000;
 
 const { values } = parseArgs({
   options: {
@@ -38,9 +38,9 @@ if (!(minutes > 0) || chosen.length === 0) {
 }
 
 const end = Date.now() + minutes * 60_000;
-const tried = new Map(chosen.map(({ name }) => [name, 0]));
-/** The estimated number of inputs that fill one turn, by property. */
-const perTurn = new Map(chosen.map(({ name, defaultRuns }) => [name, defaultRuns]));
+const inputCounts = new Map(chosen.map(({ name }) => [name, 0]));
+/** The estimated number of inputs that fill one time slice, by property. */
+const inputsPerSlice = new Map(chosen.map(({ name, defaultRuns }) => [name, defaultRuns]));
 let failures = 0;
 while (Date.now() < end) {
   for (const { name, check } of chosen) {
@@ -48,10 +48,10 @@ while (Date.now() < end) {
     // If an input hangs, its seed is the last one printed.
     process.stderr.write(`\r${name}, seed ${seed}\u001b[K`);
     const start = Date.now();
-    const { inputs, failure, slow } = await check(seed, perTurn.get(name));
+    const { inputs, failure, slow } = await check(seed, inputsPerSlice.get(name));
     const ms = Math.max(1, Date.now() - start);
-    tried.set(name, tried.get(name) + inputs);
-    perTurn.set(name, Math.ceil(perTurn.get(name) * Math.min(10, TURN_MS / ms)));
+    inputCounts.set(name, inputCounts.get(name) + inputs);
+    inputsPerSlice.set(name, Math.ceil(inputsPerSlice.get(name) * Math.min(10, TIME_SLICE_MS / ms)));
     if (failure !== undefined) console.log(`\n✖ ${name}\n${failure}`);
     if (slow)
       console.log(
@@ -61,7 +61,7 @@ while (Date.now() < end) {
   }
 }
 process.stderr.write('\r\u001b[K');
-for (const [name, inputs] of tried) console.log(`${inputs.toLocaleString('en').padStart(12)}  ${name}`);
-const sum = [...tried.values()].reduce((a, b) => a + b, 0);
+for (const [name, inputs] of inputCounts) console.log(`${inputs.toLocaleString('en').padStart(12)}  ${name}`);
+const sum = [...inputCounts.values()].reduce((a, b) => a + b, 0);
 console.log(`${sum.toLocaleString('en').padStart(12)}  inputs, ${failures} failures`);
 process.exit(failures > 0 ? 1 : 0);

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 
-const HEAD = `# ZooKeeper log messages
+const INTRODUCTION = `# ZooKeeper log messages
 
 This page explains the messages that ZooKeeper servers 3.0 to 3.9 log, and what to check next. **Search it for a few words of the message.**
 Leave out numbers and addresses, which appear here as placeholders such as \`<session>\` or \`<ms>\`. In VS Code, hover over a message to see its meaning.
@@ -38,20 +38,20 @@ export function messagesPage(subjects) {
     ].join('\n'),
   );
   const note = '<!-- Generated from server/src/formats/zookeeper/catalogue/ by `npm run docs`. -->';
-  return [HEAD, ...tables, `${note}\n`].join('\n');
+  return [INTRODUCTION, ...tables, `${note}\n`].join('\n');
 }
 
 /** Renders a message with all its wordings. A meaning that equals the row above is not repeated. */
 function tableRow(row, above) {
   const meaning = row.meaning === above?.meaning ? 'Same as above.' : meaningOf(row);
-  const cells = [wordingsOf(row), row.levels.join(', '), row.versions, meaning];
+  const cells = [formatWordings(row), row.levels.join(', '), row.versions, meaning];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
 const meaningOf = ({ meaning, lookAt }) =>
   lookAt === undefined ? meaning : `${meaning}<br>**Check:** ${lookAt}`;
 
-function wordingsOf({ templates, classes }) {
+function formatWordings({ templates, classes }) {
   const texts = templates.map(displayTemplate);
   const wordings = texts.filter((text, at) => !texts.some((other, from) => subsumes(other, text, from < at)));
   if (wordings.some((text) => text === '…')) return `any message from ${classes.map(code).join(', ')}`;

@@ -15,8 +15,10 @@ const quorumPort = ':2888';
 /** Packs a sample. The same files give the same bytes. */
 export async function packSample(folder) {
   const tar = pack();
-  const found = await readdir(folder, { recursive: true, withFileTypes: true });
-  const files = found.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  const files = entries
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
   for (const file of files.sort()) {
     const name = file.slice(folder.length + 1).replaceAll('\\', '/');
     const bytes = await readFile(file);

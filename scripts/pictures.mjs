@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { openPage } from './editor/chromium.mjs';
-import { photographActions } from './pictures/actions.mjs';
+import { captureActions } from './pictures/actions.mjs';
 import { eventually } from '../test/journeys/eventually.mjs';
 import { openWorkbench } from '../test/journeys/workbench.mjs';
 
@@ -12,7 +12,7 @@ const usage = `node scripts/pictures.mjs [FOLDER] [--to docs/images] [--only NAM
 Takes the pictures of the docs: the timeline of the sample incident or of FOLDER (dark, light, high-contrast, high-contrast-light, chinese),
 a printed report (report), the Problems panel (problems), and of the sample: packets, transactions, and the main actions (actions). --theme and --extension apply to actions.`;
 
-const LOOKS = {
+const VARIANTS = {
   dark: {},
   light: { theme: 'Default Light Modern' },
   'high-contrast': { theme: 'Default High Contrast' },
@@ -32,7 +32,7 @@ const { values, positionals } = parseArgs({
 });
 
 /** Captures the timeline in one theme or language, under the name that the docs use. */
-async function photograph(look, { theme, language }) {
+async function captureTimeline(variant, { theme, language }) {
   const [folder] = positionals;
   const workbench = await openWorkbench({
     folder: folder ?? 'samples/recorded/incident',
@@ -47,7 +47,7 @@ async function photograph(look, { theme, language }) {
     await eventually(statusText, (text) => /\d/.test(text), 'the picture');
     await timeline.locator('#stage').focus();
     await workbench.page.waitForTimeout(3_000);
-    const name = ['timeline', folder && 'ensemble', look !== 'dark' && look].filter(Boolean).join('-');
+    const name = ['timeline', folder && 'ensemble', variant !== 'dark' && variant].filter(Boolean).join('-');
     await mkdir(values.to, { recursive: true });
     await rename(await workbench.screenshot(name), path.join(values.to, `${name}.png`));
   } finally {
@@ -56,7 +56,7 @@ async function photograph(look, { theme, language }) {
 }
 
 /** Captures the report in its print layout. */
-async function photographReport() {
+async function captureReport() {
   const folder = await mkdtemp(path.join(tmpdir(), 'log-lens-report-'));
   const file = path.join(folder, 'report.html');
   const logs = positionals[0] ?? 'samples/recorded/incident';
@@ -75,7 +75,7 @@ async function photographReport() {
 }
 
 /** Captures the Incidents view and the Problems panel. */
-async function photographProblems() {
+async function captureProblems() {
   const workbench = await openWorkbench({
     folder: positionals[0] ?? 'test/fixtures/failedStarts',
     settings: { 'breadcrumbs.enabled': false },
@@ -99,8 +99,8 @@ async function photographProblems() {
   }
 }
 
-/** Captures the decoded text of a binary file of the sample incident, after running `point` on it. */
-async function photographRecorded(name, { file, line, point, ...options }) {
+/** Captures the decoded text of a binary file of the sample incident, after running `beforeCapture` on it. */
+async function captureDecodedFile(name, { file, line, beforeCapture, ...options }) {
   const workbench = await openWorkbench({
     folder: 'samples/recorded/incident',
     settings: { 'breadcrumbs.enabled': false },
@@ -112,7 +112,7 @@ async function photographRecorded(name, { file, line, point, ...options }) {
     if (options.openFile) {
       await workbench.runCommand('View: Split Editor Down');
       await workbench.runCommand('View: Focus Editor Group Above');
-      await workbench.goToLine(TIMED_OUT);
+      await workbench.goToLine(TIMEOUT_LINE);
       await workbench.runCommand('View: Focus Editor Group Below');
     }
     await workbench.chooseFile(path.resolve('samples/recorded/incident', file));
@@ -120,7 +120,7 @@ async function photographRecorded(name, { file, line, point, ...options }) {
     await workbench.goToLine(line);
     // Colours and status items arrive late, and redrawing closes a hover.
     await workbench.page.waitForTimeout(4_000);
-    await point?.(workbench);
+    await beforeCapture?.(workbench);
     await workbench.page.waitForTimeout(700);
     await rename(await workbench.screenshot(name), path.join(values.to, `${name}.png`));
   } finally {
@@ -129,23 +129,24 @@ async function photographRecorded(name, { file, line, point, ...options }) {
 }
 
 /** The line where the leader times out on server 4. */
-const TIMED_OUT = 311;
+const TIMEOUT_LINE = 311;
 /** The first unanswered packets from server 4, shown below the leader's timeout. */
 const PACKETS = { openFile: 'zk-5/zookeeper.log', line: 1477, file: 'zk-4/capture/quorum.pcap' };
 /** The end of the session that held the lock. */
 const TRANSACTIONS = {
   file: 'zk-5/version-2/log.100000001',
   line: 118,
-  point: (workbench) => workbench.hoverText(118, '0x400021d7c6d0000'),
+  beforeCapture: (workbench) => workbench.hoverText(118, '0x400021d7c6d0000'),
 };
 
 if (values.help) console.log(usage);
 else {
-  const isWanted = (look) => !values.only || values.only.split(',').includes(look);
-  for (const [look, options] of Object.entries(LOOKS)) if (isWanted(look)) await photograph(look, options);
-  if (isWanted('actions')) await photographActions(values.to, values);
-  if (isWanted('report')) await photographReport();
-  if (isWanted('problems')) await photographProblems();
-  if (isWanted('packets')) await photographRecorded('packets', PACKETS);
-  if (isWanted('transactions')) await photographRecorded('transactions', TRANSACTIONS);
+  const isWanted = (variant) => !values.only || values.only.split(',').includes(variant);
+  for (const [variant, options] of Object.entries(VARIANTS))
+    if (isWanted(variant)) await captureTimeline(variant, options);
+  if (isWanted('actions')) await captureActions(values.to, values);
+  if (isWanted('report')) await captureReport();
+  if (isWanted('problems')) await captureProblems();
+  if (isWanted('packets')) await captureDecodedFile('packets', PACKETS);
+  if (isWanted('transactions')) await captureDecodedFile('transactions', TRANSACTIONS);
 }

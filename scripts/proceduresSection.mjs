@@ -34,10 +34,10 @@ const oneOut = example(['out', 'up', 'leader']);
 const list = (steps) =>
   flatSteps(steps)
     .map((step, index) => {
-      const words = stepText({ ...step, words: step.text })
+      const text = stepText({ ...step, words: step.text })
         .replaceAll(/[“”]/g, '`')
         .replaceAll('*', '\\*');
-      return `${index + 1}. ${words}${step.command ? ` \`${step.command}\`` : ''}`;
+      return `${index + 1}. ${text}${step.command ? ` \`${step.command}\`` : ''}`;
     })
     .join('\n');
 

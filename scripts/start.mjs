@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { openDesktop } from './editor/desktop.mjs';
 import { ensureVsCodeServer } from './editor/installServer.mjs';
 import { SetupError, findOnPath } from './editor/programs.mjs';
-import { cacheFolder, projectRoot, serverRunsHere, startView } from './editor/releases.mjs';
+import { cacheFolder, projectRoot, isServerSupported, startView } from './editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from './editor/runFolder.mjs';
 import { startServer } from './editor/server.mjs';
 import sample from './editor/startView/sample.cjs';
@@ -49,7 +49,7 @@ async function start(args) {
   // The window inherits this variable and uses it to distinguish a start from a reload.
   process.env.LOG_LENS_START = String(Date.now());
   if (values.editor === 'code') return openDesktop(folders);
-  if (!serverRunsHere()) {
+  if (!isServerSupported()) {
     console.log('The embedded VS Code runs on Linux x64 only. Opening desktop VS Code instead.');
     return openDesktop(folders);
   }
@@ -109,10 +109,11 @@ async function serve(folders, port, openBrowser) {
     settings: trustSettings,
     builtIn: [startView],
   });
-  const target = folders.length === 1 ? { folder: folders[0] } : { workspace: workspaceOf(folders, profile) };
+  const target =
+    folders.length === 1 ? { folder: folders[0] } : { workspace: writeWorkspaceFile(folders, profile) };
   const address = server.urlFor({
     ...target,
-    payload: [['extensionDevelopmentPath', server.uriFor(projectRoot)], ...firstLine(folders, server)],
+    payload: [['extensionDevelopmentPath', server.uriFor(projectRoot)], ...samplePayload(folders, server)],
   });
   console.log(
     `\nVS Code ${installed.version} with ZooKeeper Log Lens, on ${folders.join(', ')}:\n\n${address}\n`,
@@ -120,18 +121,18 @@ async function serve(folders, port, openBrowser) {
   console.log('Keep this URL secret: anyone who has it can use this machine as you. Press Ctrl-C to stop.');
   if (openBrowser) openInBrowser(address);
 
-  const asked = new Promise((resolve) => {
+  const interrupted = new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => resolve('asked'));
   });
-  const ending = await Promise.race([asked, server.exited]);
+  const ending = await Promise.race([interrupted, server.exited]);
   await server.stop();
   removeRunFolder(runFolder);
   if (ending === 'asked') return 0;
   throw new SetupError(`The VS Code server exited unexpectedly:\n${server.output()}`);
 }
 
-/** Opens the sample's line before the first extension runs. */
-function firstLine([folder, ...others], server) {
+/** Returns the URL payload that opens the sample's line before the first extension runs. */
+function samplePayload([folder, ...others], server) {
   if (folder !== sample.folder || others.length > 0) return [];
   return [
     ['openFile', `${server.uriFor(sample.log)}:${sample.line}:${sample.column}`],
@@ -139,7 +140,7 @@ function firstLine([folder, ...others], server) {
   ];
 }
 
-function workspaceOf(folders, profile) {
+function writeWorkspaceFile(folders, profile) {
   const file = path.join(profile, 'logs.code-workspace');
   fs.writeFileSync(
     file,

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** Matches the names of a package's licence files. */
-const TERMS = /^(?:licen[cs]e|copying|notice)\b/i;
+const LICENCE_FILE = /^(?:licen[cs]e|copying|notice)\b/i;
 
 /**
  * Finds the packages that contribute code to the bundles.
@@ -25,17 +25,19 @@ export async function bundledPackages(metafiles) {
 
 /** Joins the licences of the packages into one text. Rejects if a package names no licence. */
 export async function thirdPartyNotices(packages) {
-  /** Packages with the same terms share one copy of them. */
-  const namesByTerms = new Map();
+  /** Packages with the same licence text share one copy of it. */
+  const namesByLicenceText = new Map();
   for (const { folder, name, version, license, homepage } of packages) {
     if (!license) throw new Error(`${name} names no licence`);
-    const files = (await readdir(folder)).filter((file) => TERMS.test(file)).sort();
+    const files = (await readdir(folder)).filter((file) => LICENCE_FILE.test(file)).sort();
     const texts = await Promise.all(files.map((file) => readFile(join(folder, file), 'utf8')));
-    const terms = texts.join('\n\n').replaceAll('\r', '').trim();
+    const licenceText = texts.join('\n\n').replaceAll('\r', '').trim();
     const heading = [`${name} ${version}, ${license}`, homepage].filter(Boolean).join('\n');
-    namesByTerms.set(terms, [...(namesByTerms.get(terms) ?? []), heading]);
+    namesByLicenceText.set(licenceText, [...(namesByLicenceText.get(licenceText) ?? []), heading]);
   }
-  const sections = [...namesByTerms].map(([terms, names]) => [...names, terms].join('\n\n').trim());
+  const sections = [...namesByLicenceText].map(([licenceText, names]) =>
+    [...names, licenceText].join('\n\n').trim(),
+  );
   const rule = `\n\n${'-'.repeat(80)}\n\n`;
   return `ZooKeeper Log Lens contains code of these packages, each under its own licence.${rule}${sections.join(rule)}\n`;
 }

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-const HEAD =
+const FIRST_LINE =
   /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d),(\d{3}) \[myid:\] - ([A-Z]+) *\[(.*?):([\w.$]+)@(\d+)\] - (.*)$/;
 
 /** Converts an offset such as `+0800` to minutes east of UTC. */
@@ -15,31 +15,31 @@ const linesOf = (path) => readFileSync(path, 'utf8').replace(/\n$/, '').split('\
 
 /** Returns a host's UTC offset from its GC log. */
 function zoneOf(lines) {
-  const found = new Set(lines.flatMap((line) => /\d\.\d{3}([+-]\d{4})/.exec(line)?.[1] ?? []));
-  if (found.size !== 1) {
-    throw new Error(`expected one zone, found ${[...found].join(' ')}`);
+  const offsets = new Set(lines.flatMap((line) => /\d\.\d{3}([+-]\d{4})/.exec(line)?.[1] ?? []));
+  if (offsets.size !== 1) {
+    throw new Error(`expected one zone, found ${[...offsets].join(' ')}`);
   }
-  return [...found][0];
+  return [...offsets][0];
 }
 
 /** Parses the records of a ZooKeeper log, with their continuation lines and instants. */
-function records(lines, offset) {
-  const found = [];
+function parseRecords(lines, offset) {
+  const records = [];
   lines.forEach((text, index) => {
-    const head = HEAD.exec(text);
-    if (head) {
-      const [, time, millis, level, thread, place, source, message] = head;
+    const match = FIRST_LINE.exec(text);
+    if (match) {
+      const [, time, millis, level, thread, className, sourceLine, message] = match;
       const instant = Date.parse(`${time}.${millis}Z`) - offset * 60_000;
-      found.push({ instant, level, thread, place, source, message, line: index + 1, trace: [] });
+      records.push({ instant, level, thread, className, sourceLine, message, line: index + 1, trace: [] });
     } else {
-      found.at(-1).trace.push(text);
+      records.at(-1).trace.push(text);
     }
   });
-  return found;
+  return records;
 }
 
 /** Reads all files of one host. */
-function host(folder, name) {
+function readHost(folder, name) {
   const files = readdirSync(join(folder, name)).sort();
   const read = (file) => linesOf(join(folder, name, file));
   const gcName = files.find((file) => file.startsWith('gc.log'));
@@ -54,7 +54,7 @@ function host(folder, name) {
     myid: Number(read('myid')[0]),
     config: Object.fromEntries(read('zoo.cfg').map((line) => line.split('='))),
     gc: { name: gcName, lines: gcLines },
-    log: records(read('zookeeper.log'), offsetOf(zone)),
+    log: parseRecords(read('zookeeper.log'), offsetOf(zone)),
     logLines: read('zookeeper.log').length,
     tcpmon: metrics.map((file) => ({ file, lines: read(file) })),
   };
@@ -62,17 +62,17 @@ function host(folder, name) {
 
 /** Reads all hosts of the incident, by myid. */
 export function readIncident(folder) {
-  const hosts = readdirSync(folder).map((name) => host(folder, name));
+  const hosts = readdirSync(folder).map((name) => readHost(folder, name));
   return new Map(hosts.map((entry) => [entry.myid, entry]));
 }
 
 /** Decodes a session id. */
-export function decode(text) {
+export function decodeSessionId(text) {
   const id = BigInt(text);
   return {
     text,
     myid: Number(id >> 56n),
-    stamp: Number((id >> 16n) & 0xffffffffffn),
+    uptime: Number((id >> 16n) & 0xffffffffffn),
     counter: Number(id & 0xffffn),
     prefix: (id >> 16n).toString(16),
   };

@@ -13,12 +13,12 @@ function packetsIn(path) {
   for (let at = 24; at < bytes.length; at += 16 + bytes.readUInt32LE(at + 8)) {
     const ip = at + 30;
     const tcp = ip + (bytes[ip] & 15) * 4;
-    const heads = tcp - ip + (bytes[tcp + 12] >> 4) * 4;
+    const headerBytes = tcp - ip + (bytes[tcp + 12] >> 4) * 4;
     packets.push({
       at: bytes.readUInt32LE(at) * 1000 + bytes.readUInt32LE(at + 4) / 1000,
       from: bytes.subarray(ip + 12, ip + 16).join('.'),
       to: bytes.subarray(ip + 16, ip + 20).join('.'),
-      data: bytes.readUInt16BE(ip + 2) - heads,
+      data: bytes.readUInt16BE(ip + 2) - headerBytes,
     });
   }
   return packets;
@@ -47,14 +47,11 @@ export function checkRecorded(folder) {
   const [, end, ms] = /^\[(\S+?)\].* Pause Full .* ([\d.]+)ms$/m.exec(
     readFileSync(path('zk-4/gc.log'), 'utf8'),
   );
-  const collected = Date.parse(end);
-  const inPause = arrived.filter(({ at }) => at > collected - Number(ms) && at < collected);
+  const gcEnd = Date.parse(end);
+  const inPause = arrived.filter(({ at }) => at > gcEnd - Number(ms) && at < gcEnd);
   assert.ok(Number(ms) > 12_000 && inPause.every(({ data }) => data === 0), 'no data during the collection');
   assert.ok(inPause.length > 10 && longestGap(inPause) < 5_000, 'its kernel answers');
-  assert.ok(
-    longestGap(arrived.filter(({ at }) => at > collected)) > 12_000,
-    'nothing comes over the cut link',
-  );
+  assert.ok(longestGap(arrived.filter(({ at }) => at > gcEnd)) > 12_000, 'nothing comes over the cut link');
   const lost = sentBy4('zk-4/capture/quorum.pcap').filter(
     ({ at }) => !arrived.some((packet) => Math.abs(packet.at - at) < 100),
   );
@@ -64,8 +61,8 @@ export function checkRecorded(folder) {
   const closed = transactions.findIndex(({ operation }) => operation === CLOSE_SESSION);
   const { session, time } = transactions[closed];
   const log = readFileSync(path('zk-5/zookeeper.log'), 'utf8');
-  const [, stamp] = new RegExp(`^(\\S+ \\S+) .* Expiring session ${session},`, 'm').exec(log);
-  const expired = Date.parse(`${stamp.replace(' ', 'T').replace(',', '.')}+08:00`);
+  const [, timestamp] = new RegExp(`^(\\S+ \\S+) .* Expiring session ${session},`, 'm').exec(log);
+  const expired = Date.parse(`${timestamp.replace(' ', 'T').replace(',', '.')}+08:00`);
   assert.ok(Math.abs(time - expired) < 100, 'the session ends in the log as among the transactions');
   const owners = transactions.filter((transaction) => transaction.path === '/locks/backup');
   assert.deepEqual(

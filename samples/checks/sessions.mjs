@@ -8,36 +8,36 @@ export function checkSessions(mentions, joins, truth) {
   }
   assert.deepEqual([...prefixes.keys()].sort(), [2, 3, 7, 8, 9]);
   for (const { id, hostUpSince, tookRoleAt } of truth.nodes) {
-    const stamps = new Set(mentions.filter(({ myid }) => myid === id).map(({ stamp }) => stamp));
-    assert.equal(stamps.size, id === 8 ? 3 : 1, `node ${id} has one prefix for each role it took`);
-    for (const stamp of stamps) {
+    const uptimes = new Set(mentions.filter(({ myid }) => myid === id).map(({ uptime }) => uptime));
+    assert.equal(uptimes.size, id === 8 ? 3 : 1, `node ${id} has one prefix for each role it took`);
+    for (const uptime of uptimes) {
       assert.ok(
-        tookRoleAt.some((at) => Math.abs(at - hostUpSince - stamp) <= 1),
+        tookRoleAt.some((at) => Math.abs(at - hostUpSince - uptime) <= 1),
         `node ${id}: a stamp is an uptime`,
       );
     }
     if (id === 8) {
-      const [, ...later] = [...stamps].sort((a, b) => a - b);
-      later.forEach((stamp, index) => {
+      const [, ...later] = [...uptimes].sort((a, b) => a - b);
+      later.forEach((uptime, index) => {
         const { diff, newLeader } = joins[index];
-        const boot = hostUpSince + stamp;
+        const boot = hostUpSince + uptime;
         assert.ok(boot >= diff && boot <= newLeader, 'the uptime was read between DIFF and NEWLEADER');
       });
     }
   }
-  checkLives(mentions);
-  const spread = new Map();
+  checkLifecycles(mentions);
+  const serversBySession = new Map();
   for (const { text, host } of mentions) {
-    spread.set(text, (spread.get(text) ?? new Set()).add(host.myid));
+    serversBySession.set(text, (serversBySession.get(text) ?? new Set()).add(host.myid));
   }
   assert.ok(
-    [...spread.values()].filter((hosts) => hosts.size > 1).length > 60,
+    [...serversBySession.values()].filter((hosts) => hosts.size > 1).length > 60,
     'the same ids appear in several logs',
   );
 }
 
 /** Checks that a session closes only once, and is not active afterwards. */
-function checkLives(mentions) {
+function checkLifecycles(mentions) {
   const closed = new Map();
   for (const { text, record, instant, host } of mentions) {
     if (record && /^Submitting global closeSession/.test(record.message)) {
@@ -52,8 +52,8 @@ function checkLives(mentions) {
   }
   const counters = new Map();
   for (const { prefix, counter, text } of mentions) {
-    const known = counters.get(`${prefix} ${counter}`);
-    assert.ok(known === undefined || known === text);
+    const previous = counters.get(`${prefix} ${counter}`);
+    assert.ok(previous === undefined || previous === text);
     counters.set(`${prefix} ${counter}`, text);
   }
 }
@@ -63,17 +63,17 @@ function checkLives(mentions) {
  */
 export function checkExpiry(hosts, pings, truth, timing) {
   const leader = hosts.get(9);
-  const found = leader.log.filter(({ message }) => message.startsWith('Expiring session'));
-  assert.equal(found.length, 1);
-  const [, id, timeout] = /session (0x\w+), timeout of (\d+)ms exceeded/.exec(found[0].message);
+  const expiries = leader.log.filter(({ message }) => message.startsWith('Expiring session'));
+  assert.equal(expiries.length, 1);
+  const [, id, timeout] = /session (0x\w+), timeout of (\d+)ms exceeded/.exec(expiries[0].message);
   assert.equal(id, truth.expiry.session);
-  assert.equal(found[0].thread, 'SessionTracker');
+  assert.equal(expiries[0].thread, 'SessionTracker');
   const upSince = truth.nodes.find((node) => node.id === 9).hostUpSince;
-  assert.ok((found[0].instant - upSince) % timing.tickTime < 10, 'deadlines fall on ticks of the uptime');
-  const silent = found[0].instant - truth.expiry.touched;
+  assert.ok((expiries[0].instant - upSince) % timing.tickTime < 10, 'deadlines fall on ticks of the uptime');
+  const silentMs = expiries[0].instant - truth.expiry.touched;
   assert.ok(
-    silent >= Number(timeout) && silent <= Number(timeout) + timing.tickTime + 10,
-    `silent for ${silent} ms`,
+    silentMs >= Number(timeout) && silentMs <= Number(timeout) + timing.tickTime + 10,
+    `silent for ${silentMs} ms`,
   );
   const lastPing = pings.get(8).find(({ duration }) => duration > 12000);
   assert.ok(
@@ -84,13 +84,13 @@ export function checkExpiry(hosts, pings, truth, timing) {
     .get(2)
     .log.filter(({ message }) => message.startsWith(`Invalid session ${id} for client`));
   assert.equal(refused.length, 1);
-  assert.ok(refused[0].instant > found[0].instant);
+  assert.ok(refused[0].instant > expiries[0].instant);
   const moved = [2, 3, 7].flatMap((node) =>
     hosts
       .get(node)
       .log.filter(
         ({ message, instant }) =>
-          /^Revalidating/.test(message) && instant < found[0].instant && instant > lastPing.begin,
+          /^Revalidating/.test(message) && instant < expiries[0].instant && instant > lastPing.begin,
       ),
   );
   assert.ok(moved.length >= 3, 'others moved in time');

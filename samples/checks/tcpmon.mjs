@@ -17,22 +17,22 @@ const FRACTIONS = /^(PacingRate|DeliveryRate|Send|Rto|Rtt|Rttvar|Minrtt|RcvRtt|A
 const TIMER = /^Timer="(on|keepalive|timewait|persist)",ExpireTimeUs=\d+,Retrans=\d+$/;
 
 /** Parses an export into one record per series and second, and checks each line. */
-export function readExport(lines, what) {
+export function readExport(lines, label) {
   const records = [];
   lines.forEach((text, index) => {
-    const [tags, field, stamp, ...rest] = text.split(' ');
-    assert.equal(rest.length, 0, `${what}:${index + 1}`);
-    assert.match(stamp, /^\d{10}$/);
+    const [tags, field, timestamp, ...rest] = text.split(' ');
+    assert.equal(rest.length, 0, `${label}:${index + 1}`);
+    assert.match(timestamp, /^\d{10}$/);
     const kind = tags.split(',')[0];
-    assert.match(tags, TAGS[kind], `${what}:${index + 1}`);
+    assert.match(tags, TAGS[kind], `${label}:${index + 1}`);
     let record = records.at(-1);
-    if (!record || record.tags !== tags || record.second !== Number(stamp)) {
-      record = { kind, tags, second: Number(stamp), line: index + 1, fields: new Map() };
+    if (!record || record.tags !== tags || record.second !== Number(timestamp)) {
+      record = { kind, tags, second: Number(timestamp), line: index + 1, fields: new Map() };
       records.push(record);
     }
     if (field.startsWith('Timer=')) {
       assert.match(field, TIMER);
-      assert.equal(record.fields.size, 0, `${what}:${index + 1}: the timer comes first`);
+      assert.equal(record.fields.size, 0, `${label}:${index + 1}: the timer comes first`);
       record.timer = {
         expires: Number(/ExpireTimeUs=(\d+)/.exec(field)[1]),
         retrans: Number(/Retrans=(\d+)/.exec(field)[1]),
@@ -42,18 +42,18 @@ export function readExport(lines, what) {
     const [name, value] = field.split('=');
     assert.ok(
       /^[A-Z]\w*=(-?\d+|"TCP_[A-Z0-9_]+")$/.test(field) || FRACTIONS.test(field),
-      `${what}:${index + 1} ${field}`,
+      `${label}:${index + 1} ${field}`,
     );
     record.fields.set(name, value);
     record.lines = { ...record.lines, [name]: index + 1 };
   });
   for (const { kind, fields, line } of records) {
-    assert.equal(fields.size, KINDS[kind].count, `${what}:${line}`);
+    assert.equal(fields.size, KINDS[kind].count, `${label}:${line}`);
     const digest = createHash('sha256')
       .update([...fields.keys()].join(' '))
       .digest('hex')
       .slice(0, 16);
-    assert.equal(digest, KINDS[kind].digest, `${what}:${line}: names and order of the fields`);
+    assert.equal(digest, KINDS[kind].digest, `${label}:${line}: names and order of the fields`);
   }
   return records;
 }
@@ -88,13 +88,13 @@ function checkCounters(records) {
 
 /** Checks one end of the cut connection: five retransmissions, a doubling timeout, and a collapsed window. */
 function checkCut(records, port, gaveUp, readTimeoutMs) {
-  const mine = records.filter(({ tags }) => tags.split(',Hostname=')[0].includes(`:${port}`));
+  const connectionRecords = records.filter(({ tags }) => tags.split(',Hostname=')[0].includes(`:${port}`));
   const steps = [];
-  for (let index = 1; index < mine.length; index++) {
-    const [before, after] = mine.slice(index - 1, index + 1);
-    const more = number(after, 'RetransTotal') - number(before, 'RetransTotal');
-    if (more) {
-      assert.equal(more, 1, 'one at a time');
+  for (let index = 1; index < connectionRecords.length; index++) {
+    const [before, after] = connectionRecords.slice(index - 1, index + 1);
+    const increase = number(after, 'RetransTotal') - number(before, 'RetransTotal');
+    if (increase) {
+      assert.equal(increase, 1, 'one at a time');
       assert.equal(number(after, 'Rto'), 2 * number(before, 'Rto'), 'the timeout doubles');
       assert.equal(number(after, 'Cwnd'), 1);
       steps.push(after);
@@ -110,7 +110,7 @@ function checkCut(records, port, gaveUp, readTimeoutMs) {
     steps.every(({ second }) => second * 1000 < gaveUp),
     'before the read timed out',
   );
-  const silent = mine.filter(({ second }) => second >= steps[0].second);
+  const silent = connectionRecords.filter(({ second }) => second >= steps[0].second);
   silent.slice(1).forEach((record, index) => {
     const grown = number(record, 'Lastrcv') - number(silent[index], 'Lastrcv');
     const passed = (record.second - silent[index].second) * 1000;
@@ -118,8 +118,8 @@ function checkCut(records, port, gaveUp, readTimeoutMs) {
     assert.equal(record.fields.get('BytesReceived'), silent[index].fields.get('BytesReceived'));
   });
   for (const record of silent) {
-    const heard = record.second * 1000 - number(record, 'Lastrcv');
-    const missing = gaveUp - readTimeoutMs - heard;
+    const lastReceivedAt = record.second * 1000 - number(record, 'Lastrcv');
+    const missing = gaveUp - readTimeoutMs - lastReceivedAt;
     assert.ok(
       missing > 0 && missing < 300,
       `the last packet came ${readTimeoutMs} ms before the read timed out`,
@@ -139,15 +139,15 @@ export function checkTcpmon(
   { ports, leaderGaveUp, followerGaveUp, joinedAgain, readTimeoutMs },
 ) {
   const [full] = leader.tcpmon.map(({ file, lines }) => readExport(lines, file));
-  const [grepped] = follower.tcpmon.map(({ file, lines }) => readExport(lines, file));
+  const [filtered] = follower.tcpmon.map(({ file, lines }) => readExport(lines, file));
   checkCounters(full);
-  checkCounters(grepped);
-  const found = {
+  checkCounters(filtered);
+  const retransmissions = {
     leader: checkCut(full, ports.between, leaderGaveUp, readTimeoutMs),
-    follower: checkCut(grepped, ports.between, followerGaveUp, readTimeoutMs),
+    follower: checkCut(filtered, ports.between, followerGaveUp, readTimeoutMs),
   };
-  assert.ok(grepped.every(({ tags }) => tags.includes(':2888')));
-  for (const records of [full, grepped]) {
+  assert.ok(filtered.every(({ tags }) => tags.includes(':2888')));
+  for (const records of [full, filtered]) {
     const fresh = records.filter(({ tags }) => tags.includes(`:${ports.after}`));
     assert.ok(
       fresh.length > 10 &&
@@ -163,5 +163,5 @@ export function checkTcpmon(
   );
   const host = full.filter(({ kind }) => kind === 'net').map((record) => number(record, 'TcpRetransSegs'));
   assert.equal(host.at(-1) - host[0], 5, 'the host counts the same repetitions');
-  return found;
+  return retransmissions;
 }

@@ -1,8 +1,8 @@
 /** Checks the ZooKeeper logs on their own: layout, votes, joins, zxids, pings and sessions. */
 import assert from 'node:assert/strict';
-import { decode } from './read.mjs';
+import { decodeSessionId } from './read.mjs';
 
-const message = (host, pattern) => host.log.filter((record) => pattern.test(record.message));
+const recordsMatching = (host, pattern) => host.log.filter((record) => pattern.test(record.message));
 const quorumThread = (host) =>
   `QuorumPeer[myid=${host.myid}](plain=${host.config.clientPortAddress}:2181)(secure=disabled)`;
 
@@ -27,14 +27,14 @@ export function checkLayout(host, hour) {
 
 /** Checks both rejoins: the duration of the election, and matching zxids on both sides of the sync. */
 export function checkJoins(follower, leader) {
-  const looking = message(follower, /^LOOKING$/);
-  const took = message(follower, /^FOLLOWING - LEADER ELECTION TOOK/);
-  const diffs = message(follower, /^Getting a diff/);
-  const sent = message(leader, /^Sending DIFF/);
-  const synchronizing = message(leader, /^Synchronizing with Follower sid: 8 /);
-  const proposed = message(follower, /^New election/);
-  const newLeader = message(follower, /^Learner received NEWLEADER/);
-  const upToDate = message(follower, /^Learner received UPTODATE/);
+  const looking = recordsMatching(follower, /^LOOKING$/);
+  const took = recordsMatching(follower, /^FOLLOWING - LEADER ELECTION TOOK/);
+  const diffs = recordsMatching(follower, /^Getting a diff/);
+  const sent = recordsMatching(leader, /^Sending DIFF/);
+  const synchronizing = recordsMatching(leader, /^Synchronizing with Follower sid: 8 /);
+  const proposed = recordsMatching(follower, /^New election/);
+  const newLeader = recordsMatching(follower, /^Learner received NEWLEADER/);
+  const upToDate = recordsMatching(follower, /^Learner received UPTODATE/);
   for (const list of [looking, took, diffs, sent, synchronizing, proposed, newLeader, upToDate]) {
     assert.equal(list.length, 2);
   }
@@ -75,7 +75,7 @@ export function checkJoins(follower, leader) {
 /** Checks the votes: all have the same election round, and the existing quorum votes for server 9. */
 export function checkVotes(hosts) {
   for (const host of hosts.values()) {
-    for (const { message: text, instant, line } of message(host, /^Notification: 2/)) {
+    for (const { message: text, instant, line } of recordsMatching(host, /^Notification: 2/)) {
       const vote =
         /, (\d) \(n\.leader\), (0x\w+) .* (0x\w+) \(n\.round\), (\w+) \(n\.state\), (\d) \(n\.sid\), 0x111 .*, (\w+) \(my state\)0 /;
       const [, elected, , round, state, sid, my] = vote.exec(text);
@@ -88,7 +88,7 @@ export function checkVotes(hosts) {
       if (host.myid !== 8) {
         assert.equal(my, host.myid === 9 ? 'LEADING' : 'FOLLOWING');
         assert.ok(
-          message(hosts.get(8), /^New election/).some((record) => record.instant <= instant),
+          recordsMatching(hosts.get(8), /^New election/).some((record) => record.instant <= instant),
           'a vote was sent first',
         );
       }
@@ -121,7 +121,7 @@ export function checkZxids(hosts) {
       `${at} is ${counter - expected} transactions off the curve`,
     );
   }
-  const failed = message(hosts.get(9), /^Got user-level/).map(({ message: text }) =>
+  const failed = recordsMatching(hosts.get(9), /^Got user-level/).map(({ message: text }) =>
     BigInt(/zxid:(0x\w+)/.exec(text)[1]),
   );
   assert.ok(
@@ -142,8 +142,8 @@ function bucket(id) {
  */
 export function checkPings(host) {
   const pairs = [];
-  const sent = message(host, /^Learner ping/);
-  const took = message(host, /^Follower ping\(\)/);
+  const sent = recordsMatching(host, /^Learner ping/);
+  const took = recordsMatching(host, /^Follower ping\(\)/);
   assert.equal(sent.length, took.length);
   sent.forEach((record, index) => {
     const [, length, text] = /data len: (\d+), view: 0ms, data: (\S+)$/.exec(record.message);
@@ -174,12 +174,12 @@ export function sessionsOf(hosts, pings) {
   for (const host of hosts.values()) {
     for (const record of host.log) {
       for (const [, text] of record.message.matchAll(/(?:session(?:id)?:?|client:) ?(0x[0-9a-f]{15})\b/g)) {
-        mentions.push({ ...decode(text), host, record, instant: record.instant });
+        mentions.push({ ...decodeSessionId(text), host, record, instant: record.instant });
       }
     }
     for (const { begin, sessions } of pings.get(host.myid)) {
       for (const { id } of sessions) {
-        mentions.push({ ...decode(`0x${id.toString(16)}`), host, instant: begin });
+        mentions.push({ ...decodeSessionId(`0x${id.toString(16)}`), host, instant: begin });
       }
     }
   }

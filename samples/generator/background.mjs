@@ -8,7 +8,7 @@ import { localTime, javaDate } from './clock.mjs';
 import { randomStream } from './random.mjs';
 import { FROM, HOUR, LEADER, MANUAL_CHECKS, MINUTE, NODES, SECOND, SLOW_PINGS, TO } from './story.mjs';
 import { nearDropOut, purgeAt, zxid, zxidAt, zxidCounter } from './story.mjs';
-import { hex, pingPayload, whereabouts } from './sessions.mjs';
+import { hex, pingPayload, serverOf } from './sessions.mjs';
 
 const DATA = '/var/lib/zookeeper/version-2';
 
@@ -16,12 +16,12 @@ const DATA = '/var/lib/zookeeper/version-2';
  * Logs four-letter commands from the exporter on each host, a load balancer, and an operator after each
  * dropout.
  */
-export function probes(node, book) {
+export function probes(node, log) {
   const random = randomStream(`probes ${node.id}`);
   const command = (at, word, from) =>
-    book.info(
+    log.info(
       at,
-      book.worker(),
+      log.worker(),
       'NIOServerCnxn@518',
       `Processing ${word} command from /${from}:${random.port()}`,
     );
@@ -34,24 +34,24 @@ export function probes(node, book) {
       const check = at + random.between(3, 22) * SECOND;
       const text =
         'Unable to read additional data from client sessionid 0x0, likely client has closed socket';
-      book.warn(check, book.worker(), 'NIOServerCnxn@366', text);
+      log.warn(check, log.worker(), 'NIOServerCnxn@366', text);
     }
   }
-  for (const look of MANUAL_CHECKS) {
-    command(look + NODES.indexOf(node) * 230 + random.between(0, 90), 'srvr', '10.20.0.143');
+  for (const checkTime of MANUAL_CHECKS) {
+    command(checkTime + NODES.indexOf(node) * 230 + random.between(0, 90), 'srvr', '10.20.0.143');
   }
 }
 
 /** Logs the sessions of short jobs: a warning when an old client library connects, and the close of each. */
-export function shortLives(sessions, books) {
+export function logShortSessions(sessions, serverLogs) {
   for (const session of sessions) {
-    const book = books.get(session.minted);
-    if (session.old) {
+    const log = serverLogs.get(session.createdOn);
+    if (session.isOldClient) {
       const text = `Connection request from old client /${session.client}; will be dropped if server is in r-o mode`;
-      book.warn(session.bornAt, book.worker(), 'ZooKeeperServer@1028', text);
+      log.warn(session.createdAt, log.worker(), 'ZooKeeperServer@1028', text);
     }
     const text = `Submitting global closeSession request for session ${hex(session.id)}`;
-    book.info(session.closedAt, book.worker(), 'QuorumZooKeeperServer@157', text);
+    log.info(session.closedAt, log.worker(), 'QuorumZooKeeperServer@157', text);
   }
 }
 
@@ -72,7 +72,7 @@ const FAILURES = [
 /**
  * Logs requests that fail through the client's own fault. The leader logs each one and uses a zxid for it.
  */
-export function failedRequests(sessions, book) {
+export function failedRequests(sessions, log) {
   const random = randomStream('failed requests');
   let lastCounter = 0;
   for (
@@ -82,8 +82,8 @@ export function failedRequests(sessions, book) {
   ) {
     const unreachable = nearDropOut(at) ? 8 : undefined;
     const alive = sessions.filter((session) => {
-      const here = whereabouts(session, at);
-      return here && here !== unreachable && here === whereabouts(session, at + 5);
+      const here = serverOf(session, at);
+      return here && here !== unreachable && here === serverOf(session, at + 5);
     });
     const recent = alive.filter(({ closedAt }) => closedAt);
     const session = random.pick(recent.length && random.happens(0.5) ? recent : alive);
@@ -98,7 +98,7 @@ export function failedRequests(sessions, book) {
     const text =
       `Got user-level KeeperException when processing ${request}${multi ? ' aborting remaining multi ops.' : ''} ` +
       `Error Path:${path} Error:KeeperErrorCode = ${code} for ${path}`;
-    book.info(
+    log.info(
       at,
       `ProcessThread(sid:${LEADER.id} cport:-1):`,
       `PrepRequestProcessor@${multi ? 816 : 879}`,
@@ -108,36 +108,36 @@ export function failedRequests(sessions, book) {
 }
 
 /** Logs the snapshot and new transaction log that a server starts every 50,000 to 100,000 transactions. */
-export function snapshots(node, book) {
+export function snapshots(node, log) {
   const random = randomStream(`snapshots ${node.id}`);
   for (let at = FROM + random.between(3, 40) * MINUTE; at < TO; at += random.between(37, 70) * MINUTE) {
     const moment = nearDropOut(at) ? at + 2 * MINUTE : at;
     const rolled = zxidCounter(moment);
     const file = `${DATA}/snapshot.${zxid(rolled).slice(2)}`;
-    book.info(moment, 'Snapshot Thread', 'FileTxnSnapLog@404', `Snapshotting: ${zxid(rolled)} to ${file}`);
+    log.info(moment, 'Snapshot Thread', 'FileTxnSnapLog@404', `Snapshotting: ${zxid(rolled)} to ${file}`);
     const next = `Creating new log file: log.${zxid(rolled + 1).slice(2)}`;
-    book.info(moment + random.between(6, 61), `SyncThread:${node.id}`, 'FileTxnLog@218', next);
+    log.info(moment + random.between(6, 61), `SyncThread:${node.id}`, 'FileTxnLog@218', next);
   }
 }
 
 /** Logs the hourly purge of old snapshots and transaction logs. */
-export function purge(node, book) {
+export function purge(node, log) {
   const random = randomStream(`purge ${node.id}`);
   const at = purgeAt(node);
-  book.info(at, 'PurgeTask', 'DatadirCleanupManager$PurgeTask@138', 'Purge task started.');
-  book.info(at + 1.3, 'PurgeTask', 'FileTxnSnapLog@115', 'zookeeper.snapshot.trust.empty : false');
+  log.info(at, 'PurgeTask', 'DatadirCleanupManager$PurgeTask@138', 'Purge task started.');
+  log.info(at + 1.3, 'PurgeTask', 'FileTxnSnapLog@115', 'zookeeper.snapshot.trust.empty : false');
   let step = at + random.between(4, 9);
   for (const kind of ['log', 'snapshot'].filter(() => random.happens(0.7))) {
     const written = at - random.between(11, 13) * HOUR;
     const text = `Removing file: ${javaDate(written, node.zone)}\t${DATA}/${kind}.${zxidAt(written).slice(2)}`;
-    book.info(step, 'PurgeTask', 'PurgeTxnLog@156', text);
+    log.info(step, 'PurgeTask', 'PurgeTxnLog@156', text);
     step += random.between(2, 80);
   }
-  book.info(step, 'PurgeTask', 'DatadirCleanupManager$PurgeTask@144', 'Purge task completed.');
+  log.info(step, 'PurgeTask', 'DatadirCleanupManager$PurgeTask@144', 'Purge task completed.');
 }
 
 /** Logs occasional slow fsyncs. The timestamp is the end of the write. */
-export function slowDisk(node, book, truth) {
+export function slowDisk(node, log, truth) {
   const random = randomStream(`slow disk ${node.id}`);
   for (let at = FROM + random.between(2, 17) * MINUTE; at < TO; at += random.between(16, 44) * MINUTE) {
     if (nearDropOut(at)) {
@@ -148,24 +148,26 @@ export function slowDisk(node, book, truth) {
       `fsync-ing the write ahead log in SyncThread:${node.id} took ${took}ms which will adversely effect operation ` +
       'latency. File size is 67108880 bytes. See the ZooKeeper troubleshooting guide';
     const key = `fsync.${node.id}.${localTime(at, 'Asia/Shanghai').slice(11, 16).replace(':', '')}`;
-    book.warn(at, `SyncThread:${node.id}`, 'FileTxnLog@343', text, { key });
+    log.warn(at, `SyncThread:${node.id}`, 'FileTxnLog@343', text, { key });
     truth.fsyncs.push({ node: node.id, end: Math.floor(at), took, key });
   }
 }
 
 /** Logs the two lines that this site's patch adds for each slow learner ping. */
-export function slowPings(nodes, sessions, books, truth) {
+export function slowPings(nodes, sessions, serverLogs, truth) {
   const random = randomStream('slow pings');
-  for (const slow of SLOW_PINGS) {
-    const node = nodes.find(({ id }) => id === slow.node);
-    const here = sessions.filter((session) => whereabouts(session, slow.ping) === node.id);
+  for (const slowPing of SLOW_PINGS) {
+    const node = nodes.find(({ id }) => id === slowPing.node);
+    const here = sessions.filter((session) => serverOf(session, slowPing.ping) === node.id);
     const touched = here.filter(() => random.happens(0.5)).slice(0, 6);
-    const end = slow.pause ? Math.floor(slow.ping + 2.6 + slow.pause) + 2 : slow.ping + slow.took;
-    const key = `slowPing.${node.id}.${localTime(slow.ping, 'Asia/Shanghai').slice(11, 16).replace(':', '')}`;
+    const end = slowPing.pause
+      ? Math.floor(slowPing.ping + 2.6 + slowPing.pause) + 2
+      : slowPing.ping + slowPing.took;
+    const key = `slowPing.${node.id}.${localTime(slowPing.ping, 'Asia/Shanghai').slice(11, 16).replace(':', '')}`;
     pingLines(
       node,
-      books.get(node.id),
-      slow.ping,
+      serverLogs.get(node.id),
+      slowPing.ping,
       end,
       touched.length ? touched : here.slice(0, 4),
       key,
@@ -175,12 +177,12 @@ export function slowPings(nodes, sessions, books, truth) {
 }
 
 /** Logs one pair of ping lines. The timestamps differ by the stated duration. */
-export function pingLines(node, book, begin, end, touched, key, truth) {
+export function pingLines(node, log, begin, end, touched, key, truth) {
   const took = Math.floor(end) - Math.floor(begin);
   const payload = pingPayload(touched);
   const text = `Learner ping writePacket() takes 0ms, data len: ${payload.length}, view: 0ms, data: ${payload.toString('base64')}`;
-  book.warn(begin, node.thread, 'Learner@661', text, { key: `${key}.sent` });
-  book.warn(end, node.thread, 'Follower@123', `Follower ping() takes ${took}`, { key: `${key}.took` });
+  log.warn(begin, node.thread, 'Learner@661', text, { key: `${key}.sent` });
+  log.warn(end, node.thread, 'Follower@123', `Follower ping() takes ${took}`, { key: `${key}.took` });
   truth.pings.push({
     node: node.id,
     begin: Math.floor(begin),
@@ -192,43 +194,43 @@ export function pingLines(node, book, begin, end, touched, key, truth) {
 }
 
 /** Logs clients that lose their connection in normal operation and reconnect elsewhere. */
-export function ordinaryMoves(sessions, books, truth) {
+export function ordinaryMoves(sessions, serverLogs, truth) {
   const random = randomStream('ordinary moves');
   for (let at = FROM + 5 * MINUTE; at < TO - 3 * MINUTE; at += random.wait(4.2 * MINUTE, MINUTE)) {
     const session = random.pick(sessions);
     if (nearDropOut(at) || nearDropOut(at + 20 * SECOND)) {
       continue;
     }
-    const from = whereabouts(session, at);
+    const from = serverOf(session, at);
     const to = random.pick(NODES.filter(({ id }) => id !== from && id !== 8));
-    leave(session, at, books);
-    moveTo(session, to.id, at + random.between(40, 1300), books, truth);
+    logDisconnect(session, at, serverLogs);
+    moveTo(session, to.id, at + random.between(40, 1300), serverLogs, truth);
   }
 }
 
 /** Logs applications that are restarted minutes after the second dropout, and connect to server 8 again. */
-export function comebacks(sessions, books, truth) {
+export function returnsToServer8(sessions, serverLogs, truth) {
   const random = randomStream('comebacks');
   for (const session of sessions) {
     const at = MANUAL_CHECKS[1] + random.between(60, 260) * SECOND;
-    leave(session, at, books);
-    moveTo(session, 8, at + random.between(40, 1300), books, truth);
+    logDisconnect(session, at, serverLogs);
+    moveTo(session, 8, at + random.between(40, 1300), serverLogs, truth);
   }
 }
 
 /** Logs that a client has closed its connection. */
-function leave(session, at, books) {
-  const book = books.get(whereabouts(session, at));
+function logDisconnect(session, at, serverLogs) {
+  const log = serverLogs.get(serverOf(session, at));
   const text = `Unable to read additional data from client sessionid ${hex(session.id)}, likely client has closed socket`;
-  book.warn(at, book.worker(), 'NIOServerCnxn@366', text);
+  log.warn(at, log.worker(), 'NIOServerCnxn@366', text);
 }
 
 /** Moves a session to a server. A learner logs its revalidation, but the leader logs nothing. */
-export function moveTo(session, id, at, books, truth, key) {
+export function moveTo(session, id, at, serverLogs, truth, key) {
   session.stays.push({ from: at, node: id });
   if (id !== LEADER.id) {
-    const book = books.get(id);
-    book.info(at, book.worker(), 'Learner@113', `Revalidating client: ${hex(session.id)}`, { key });
+    const log = serverLogs.get(id);
+    log.info(at, log.worker(), 'Learner@113', `Revalidating client: ${hex(session.id)}`, { key });
   }
   truth.moves.push({ session: hex(session.id), at: Math.floor(at), to: id, logged: id !== LEADER.id });
 }

@@ -16,7 +16,7 @@ export const HOUR = 60 * MINUTE;
 const OFFSETS = { 'Asia/Shanghai': 480, UTC: 0, 'America/New_York': -240 };
 
 /** Converts a Shanghai time on the day of the incident to an instant. */
-export function shanghai(time, day = DAY) {
+export function shanghaiTime(time, day = DAY) {
   return Date.parse(`${day}T00:00:00+08:00`) + timeOfDay(time);
 }
 
@@ -32,7 +32,7 @@ export function localTime(instant, zone) {
 }
 
 /** Formats a ZooKeeper timestamp: local time with a comma, and no offset. */
-export function zookeeperStamp(instant, zone) {
+export function zookeeperTimestamp(instant, zone) {
   return localTime(instant, zone).replace('.', ',');
 }
 
@@ -44,12 +44,12 @@ export function zoneSuffix(zone) {
 }
 
 /** Formats a GC timestamp: `2023-10-25T14:17:38.214+0800`. */
-export function gcStamp(instant, zone) {
+export function gcTimestamp(instant, zone) {
   return localTime(instant, zone) + zoneSuffix(zone);
 }
 
 /** Formats a time as in the header of a rotated GC log: `2023-10-25 12:00:03`. */
-export function plainStamp(instant, zone) {
+export function headerTimestamp(instant, zone) {
   return localTime(instant, zone).slice(0, 19).replace('T', ' ');
 }
 

@@ -1,7 +1,7 @@
 /** The two dropouts of server 8, as they appear in the ZooKeeper logs of all servers. */
 import { randomStream } from './random.mjs';
 import { pingLines, moveTo } from './background.mjs';
-import { exchangeVotes, joinLeader, loseRole, ownVote, receiveVote, standingVote } from './rejoin.mjs';
+import { exchangeVotes, joinLeader, loseRole, ownVote, receiveVote, quorumVote } from './rejoin.mjs';
 import { expiryOf, hex, survivesThePause } from './sessions.mjs';
 import {
   DROPPED,
@@ -20,23 +20,23 @@ const NOT_RUNNING = 'ZooKeeperServer not running';
 const goodbye = (port) => `******* GOODBYE /${DROPPED.ip}:${port} ********`;
 
 /** Logs the leader's read timeout for the learner on this port. */
-function leaderGivesUp(book, at, port, key) {
+function logLeaderTimeout(log, at, port, key) {
   const handler = `LearnerHandler-/${DROPPED.ip}:${port}`;
   const text = 'Unexpected exception causing shutdown while sock still open';
   const trace = traces.LEARNER_READ_TIMED_OUT;
-  book.error(at, handler, 'LearnerHandler@629', text, { trace, key: `${key}.readTimedOut` });
-  book.warn(at + 1.2, handler, 'LearnerHandler@644', goodbye(port), { key: `${key}.goodbye` });
+  log.error(at, handler, 'LearnerHandler@629', text, { trace, key: `${key}.readTimedOut` });
+  log.warn(at + 1.2, handler, 'LearnerHandler@644', goodbye(port), { key: `${key}.goodbye` });
 }
 
 /** Moves the clients with a short timeout, which reconnect elsewhere long before server 8 resumes. */
-function firstMoves(books, sessions, wake, truth) {
+function firstMoves(serverLogs, sessions, wake, truth) {
   const random = randomStream('first moves');
-  const own = books.get(DROPPED.id);
+  const followerLog = serverLogs.get(DROPPED.id);
   for (const session of sessions) {
     const { fate, to, id } = session;
     if (fate === 'moves early' || fate === 'expires') {
       const text = `Unable to read additional data from client sessionid ${hex(id)}, likely client has closed socket`;
-      own.warn(wake + random.between(2, 7), own.worker(), 'NIOServerCnxn@366', text);
+      followerLog.warn(wake + random.between(2, 7), followerLog.worker(), 'NIOServerCnxn@366', text);
     }
     if (fate === 'moves early') {
       const touched = FIRST.pauseStart - random.between(200, 1300);
@@ -44,15 +44,15 @@ function firstMoves(books, sessions, wake, truth) {
       if (at >= expiryOf(touched, session.timeout)) {
         throw new Error(`${hex(id)} would have expired before it moved`);
       }
-      moveTo(session, to, at, books, truth, `first.moved.${hex(id)}`);
+      moveTo(session, to, at, serverLogs, truth, `first.moved.${hex(id)}`);
     }
   }
 }
 
 /** Expires the one session whose client was too slow. Server 2 refuses it afterwards. */
-function expiry(books, session, truth) {
+function expireSession(serverLogs, session, truth) {
   const id = hex(session.id);
-  const leader = books.get(LEADER.id);
+  const leader = serverLogs.get(LEADER.id);
   const touched = pingFrom(pingFrom(FIRST.pauseStart) - 2.5 * SECOND) + 0.8;
   const at = expiryOf(touched, session.timeout) + 2.3;
   const text = `Expiring session ${id}, timeout of ${session.timeout}ms exceeded`;
@@ -62,12 +62,12 @@ function expiry(books, session, truth) {
   session.closedAt = at;
   const back = FIRST.expiringSessionReturns;
   const node = nodeOf(session.to);
-  const book = books.get(node.id);
-  book.info(back, book.worker(), 'Learner@113', `Revalidating client: ${id}`, {
+  const log = serverLogs.get(node.id);
+  log.info(back, log.worker(), 'Learner@113', `Revalidating client: ${id}`, {
     key: 'first.expiredReturns',
   });
   const refused = `Invalid session ${id} for client /${session.client}:41822, probably expired`;
-  book.info(back + 1.4, node.thread, 'ZooKeeperServer@777', refused, { key: 'first.invalidSession' });
+  log.info(back + 1.4, node.thread, 'ZooKeeperServer@777', refused, { key: 'first.invalidSession' });
   truth.expiry = {
     session: id,
     touched: Math.floor(touched),
@@ -78,22 +78,22 @@ function expiry(books, session, truth) {
 }
 
 /** Server 8 pauses for a Full GC, is dropped by the leader, resumes and rejoins. */
-export function firstDropOut(books, sessions, truth) {
+export function firstDropOut(serverLogs, sessions, truth) {
   const random = randomStream('first drop-out');
-  const own = books.get(DROPPED.id);
+  const followerLog = serverLogs.get(DROPPED.id);
   const begin = FIRST.pauseStart - 2.7;
   const wake = Math.ceil(FIRST.pauseEnd);
-  pingLines(DROPPED, own, begin, wake + 1.3, sessions.slice(0, 4), 'first.lastPing', truth);
-  leaderGivesUp(books.get(LEADER.id), FIRST.lastPacket + READ_TIMEOUT + 1, PORTS.before, 'first');
-  own.info(
+  pingLines(DROPPED, followerLog, begin, wake + 1.3, sessions.slice(0, 4), 'first.lastPing', truth);
+  logLeaderTimeout(serverLogs.get(LEADER.id), FIRST.lastPacket + READ_TIMEOUT + 1, PORTS.before, 'first');
+  followerLog.info(
     wake + 2.1,
-    own.worker(),
+    followerLog.worker(),
     'NIOServerCnxn@518',
     `Processing ruok command from /10.20.0.5:${random.port()}`,
   );
-  firstMoves(books, sessions, wake, truth);
-  expiry(
-    books,
+  firstMoves(serverLogs, sessions, wake, truth);
+  expireSession(
+    serverLogs,
     sessions.find(({ fate }) => fate === 'expires'),
     truth,
   );
@@ -102,27 +102,27 @@ export function firstDropOut(books, sessions, truth) {
   const lastCounter = zxidCounter(pingFrom(pingFrom(FIRST.pauseStart) + 1) + 0.3);
   const more = (at) => {
     const text = 'Closing connection to leader, exception during packet send';
-    own.warn(at, `SyncThread:${DROPPED.id}`, 'SendAckRequestProcessor@64', text, {
+    followerLog.warn(at, `SyncThread:${DROPPED.id}`, 'SendAckRequestProcessor@64', text, {
       trace: traces.ACK_INTO_BROKEN_PIPE,
     });
   };
   const exception = { trace: traces.PING_INTO_BROKEN_PIPE, more };
-  const looking = loseRole(own, wake + 13.4, { exception, lastCounter, key: 'first' });
+  const looking = loseRole(followerLog, wake + 13.4, { exception, lastCounter, key: 'first' });
   for (const session of sessions.filter(survivesThePause).slice(0, 3)) {
     const text = `Exception causing close of session ${hex(session.id)}: ${NOT_RUNNING}`;
-    own.warn(wake + 14.2 + random.between(0, 1.5), own.worker(), 'NIOServerCnxn@370', text);
+    followerLog.warn(wake + 14.2 + random.between(0, 1.5), followerLog.worker(), 'NIOServerCnxn@370', text);
   }
-  const knocks = looking + 9;
-  own.warn(
-    knocks,
-    own.worker(),
+  const refusedAt = looking + 9;
+  followerLog.warn(
+    refusedAt,
+    followerLog.worker(),
     'NIOServerCnxn@370',
     `Exception causing close of session 0x0: ${NOT_RUNNING}`,
   );
-  const everybody = [...STEADY_FOLLOWERS, LEADER];
-  const settled = exchangeVotes(books, looking + 1.2, zxid(lastCounter), everybody, random, 'first');
+  const peers = [...STEADY_FOLLOWERS, LEADER];
+  const settled = exchangeVotes(serverLogs, looking + 1.2, zxid(lastCounter), peers, random, 'first');
   const steps = { connect: 4.3, catchUp: 31.7, write: 118.4 };
-  const joined = joinLeader(books, settled + 0.9, {
+  const joined = joinLeader(serverLogs, settled + 0.9, {
     looking,
     lastCounter,
     port: PORTS.between,
@@ -133,44 +133,51 @@ export function firstDropOut(books, sessions, truth) {
   for (const session of sessions.filter(survivesThePause)) {
     const wait = session.to === DROPPED.id ? 260 : 90;
     const at = Math.max(joined.serving + (session.to === DROPPED.id ? 30 : -200), wake + wait);
-    moveTo(session, session.to, at + random.between(0, 900), books, truth, `first.moved.${hex(session.id)}`);
+    moveTo(
+      session,
+      session.to,
+      at + random.between(0, 900),
+      serverLogs,
+      truth,
+      `first.moved.${hex(session.id)}`,
+    );
   }
   return { ...joined, lastCounter, looking };
 }
 
 /** Logs the votes that are queued on the election connection to the leader until the link is back. */
-function votesToTheLeader(books, lastZxid, delivered, sent) {
-  const own = books.get(DROPPED.id);
-  const leader = books.get(LEADER.id);
+function votesToTheLeader(serverLogs, lastZxid, delivered, sent) {
+  const followerLog = serverLogs.get(DROPPED.id);
+  const leader = serverLogs.get(LEADER.id);
   for (let vote = 0; vote < sent; vote++) {
     const key = vote === 0 ? 'second.voteSeen.9' : undefined;
     receiveVote(leader, LEADER, delivered + 1.4 + vote * 0.3, ownVote(lastZxid), 'LEADING', key);
     const my = vote === 0 ? 'LOOKING' : 'FOLLOWING';
     receiveVote(
-      own,
+      followerLog,
       DROPPED,
       delivered + 3.1 + (vote === 0 ? 0 : 2.1 + vote * 0.3),
-      standingVote(LEADER),
+      quorumVote(LEADER),
       my,
     );
   }
 }
 
 /** No packets pass between servers 8 and 9 for almost 13 s, so both reads time out. */
-export function secondDropOut(books, sessions, truth) {
+export function secondDropOut(serverLogs, sessions, truth) {
   const random = randomStream('second drop-out');
-  const own = books.get(DROPPED.id);
+  const followerLog = serverLogs.get(DROPPED.id);
   const { followerTimedOut, leaderTimedOut, lastPacketAtFollower, votesDelivered } = SECOND_DROP;
-  leaderGivesUp(books.get(LEADER.id), leaderTimedOut, PORTS.between, 'second');
+  logLeaderTimeout(serverLogs.get(LEADER.id), leaderTimedOut, PORTS.between, 'second');
   const lastCounter = zxidCounter(lastPacketAtFollower);
   const exception = { trace: traces.LEADER_READ_TIMED_OUT };
-  const looking = loseRole(own, followerTimedOut, { exception, lastCounter, key: 'second' });
+  const looking = loseRole(followerLog, followerTimedOut, { exception, lastCounter, key: 'second' });
 
   let at = looking + 1.2;
   let sent = 0;
   for (let wait = 200; at < votesDelivered; wait *= 2) {
     const settled = exchangeVotes(
-      books,
+      serverLogs,
       at,
       zxid(lastCounter),
       STEADY_FOLLOWERS,
@@ -180,21 +187,28 @@ export function secondDropOut(books, sessions, truth) {
     sent++;
     at = settled + wait + 0.4;
     if (at < votesDelivered) {
-      own.info(at, DROPPED.thread, 'FastLeaderElection@937', `Notification time out: ${wait * 2}`);
+      followerLog.info(at, DROPPED.thread, 'FastLeaderElection@937', `Notification time out: ${wait * 2}`);
       at += 0.3;
     }
   }
-  for (let knock = 0; knock < 5; knock++) {
+  for (let attempt = 0; attempt < 5; attempt++) {
     const text = `Exception causing close of session 0x0: ${NOT_RUNNING}`;
-    own.warn(looking + random.between(60, 2700), own.worker(), 'NIOServerCnxn@370', text);
+    followerLog.warn(looking + random.between(60, 2700), followerLog.worker(), 'NIOServerCnxn@370', text);
   }
-  votesToTheLeader(books, zxid(lastCounter), votesDelivered, sent);
+  votesToTheLeader(serverLogs, zxid(lastCounter), votesDelivered, sent);
   const steps = { connect: 5.1, catchUp: 38.2, write: 141.6 };
   const options = { looking, lastCounter, port: PORTS.after, key: 'second', steps };
-  const joined = joinLeader(books, votesDelivered + 4.1, options);
+  const joined = joinLeader(serverLogs, votesDelivered + 4.1, options);
   sessions.forEach((session, index) => {
     const to = [2, 7, 3][index % 3];
-    moveTo(session, to, looking + random.between(80, 1400), books, truth, `second.moved.${hex(session.id)}`);
+    moveTo(
+      session,
+      to,
+      looking + random.between(80, 1400),
+      serverLogs,
+      truth,
+      `second.moved.${hex(session.id)}`,
+    );
   });
   return { ...joined, lastCounter, looking, votesSent: sent };
 }

@@ -1,6 +1,6 @@
 /** Generates each server's GC log: the times and durations of its pauses, and the text of the file. */
-import { shanghai } from './clock.mjs';
-import { head, parallelHeap, serialHeap } from './gcLegacy.mjs';
+import { shanghaiTime } from './clock.mjs';
+import { fileHeader, parallelHeap, serialHeap } from './gcLegacy.mjs';
 import { g1Heap } from './gcUnified.mjs';
 import { randomStream } from './random.mjs';
 import { FIRST, SECOND, SLOW_PINGS, TO, nodeOf } from './story.mjs';
@@ -11,29 +11,33 @@ const FLAGS =
 const ROTATION = '-XX:GCLogFileSize=10485760 -XX:NumberOfGCLogFiles=5 -XX:+UseGCLogFileRotation';
 
 /** Returns the GC pauses that delay a ping. Each begins just after the ping's first log line. */
-const slowOf = (id) =>
+const pingPausesOf = (id) =>
   SLOW_PINGS.filter(({ node, pause }) => node === id && pause).map(({ ping, pause }) => ({
     at: ping + 2.6,
     ms: pause,
   }));
 
 /** Returns irregular instants, none of them close to one of the given pauses. */
-function moments(random, from, mean, taken) {
-  const found = [];
+function randomInstants(random, from, mean, fixedPauses) {
+  const instants = [];
   for (let at = from; at < TO; at += random.wait(mean, mean * 0.6)) {
     const moment = at + random.next();
-    if (taken.every((other) => moment < other.at - 9 * SECOND || moment > other.at + other.ms + 9 * SECOND)) {
-      found.push(moment);
+    if (
+      fixedPauses.every(
+        (other) => moment < other.at - 9 * SECOND || moment > other.at + other.ms + 9 * SECOND,
+      )
+    ) {
+      instants.push(moment);
     }
   }
-  return found;
+  return instants;
 }
 
 /** Runs minor collections so that the old generation holds `target` KB after the last one. */
-function fill(heap, found, random, target, ms) {
-  let left = found.length;
-  return found.map((at) => {
-    const share = (target - heap.heldInOld()) / left--;
+function fillOldGeneration(heap, instants, random, target, ms) {
+  let left = instants.length;
+  return instants.map((at) => {
+    const share = (target - heap.usedInOld()) / left--;
     return heap.minor(at, ms(), Math.max(9, Math.round(left ? share * random.between(0.6, 1.4) : share)));
   });
 }
@@ -43,44 +47,47 @@ function droppedFollower() {
   const node = nodeOf(8);
   const random = randomStream('gc of node 8');
   const heap = serialHeap({ node, old: 151377, metaspace: 16501 });
-  const created = shanghai('12:00:03.118');
-  const turns = slowOf(8).map((slow, index) => ({
+  const created = shanghaiTime('12:00:03.118');
+  const plannedPauses = pingPausesOf(8).map((slow, index) => ({
     ...slow,
     left: [214212, 251371, 282944, 311082, 331557][index],
   }));
-  const stop = { at: FIRST.pauseStart, ms: FIRST.pauseSeconds * SECOND, left: 98211 };
-  const taken = [...turns, stop];
-  const found = moments(random, created + 41 * SECOND, 58 * SECOND, taken);
-  const quick = () => random.around(11, 4.5);
+  const fullGc = { at: FIRST.pauseStart, ms: FIRST.pauseSeconds * SECOND, left: 98211 };
+  const fixedPauses = [...plannedPauses, fullGc];
+  const instants = randomInstants(random, created + 41 * SECOND, 58 * SECOND, fixedPauses);
+  const shortPauseMs = () => random.around(11, 4.5);
   const collections = [];
   let from = 0;
-  for (const turn of taken) {
-    const until = found.filter((at) => at > from && at < turn.at);
-    const target = turn === stop ? 349566 : 349568 - random.integer(120, 2900);
-    collections.push(...fill(heap, until, random, target, quick));
+  for (const planned of fixedPauses) {
+    const until = instants.filter((at) => at > from && at < planned.at);
+    const target = planned === fullGc ? 349566 : 349568 - random.integer(120, 2900);
+    collections.push(...fillOldGeneration(heap, until, random, target, shortPauseMs));
     collections.push(
-      turn === stop
-        ? { ...heap.full(turn.at, turn.ms, turn.left, { user: 1.38, sys: 3.92 }), key: 'first.fullGc' }
-        : heap.minorBecomesFull(turn.at, turn.ms, turn.left),
+      planned === fullGc
+        ? {
+            ...heap.full(planned.at, planned.ms, planned.left, { user: 1.38, sys: 3.92 }),
+            key: 'first.fullGc',
+          }
+        : heap.minorBecomesFull(planned.at, planned.ms, planned.left),
     );
-    from = turn.at;
+    from = planned.at;
   }
   collections.push(
-    ...fill(
+    ...fillOldGeneration(
       heap,
-      found.filter((at) => at > from),
+      instants.filter((at) => at > from),
       random,
       118402,
-      quick,
+      shortPauseMs,
     ),
   );
   const memory = 'Memory: 4k page, physical 131751912k(2113748k free), swap 16777212k(9604480k free)';
   const flags = `-XX:InitialHeapSize=536870912 -XX:MaxHeapSize=536870912 ${ROTATION} ${FLAGS} -XX:+UseSerialGC`;
   const file = '/var/log/zookeeper/gc.log.0';
-  return legacy(
+  return legacyLog(
     node,
     'gc.log.0.current',
-    head({ node, created, file, memory, flags, rotated: true }),
+    fileHeader({ node, created, file, memory, flags, rotated: true }),
     collections,
   );
 }
@@ -90,83 +97,85 @@ function leader() {
   const node = nodeOf(9);
   const random = randomStream('gc of node 9');
   const heap = serialHeap({ node, old: 93718, metaspace: 16388 });
-  const created = shanghai('12:00:03.402');
-  const turn = { at: shanghai('14:29:58.417'), ms: 207.9389 };
-  const found = moments(random, created + 17 * SECOND, 71 * SECOND, [turn]);
-  const quick = () => random.around(8, 3);
+  const created = shanghaiTime('12:00:03.402');
+  const planned = { at: shanghaiTime('14:29:58.417'), ms: 207.9389 };
+  const instants = randomInstants(random, created + 17 * SECOND, 71 * SECOND, [planned]);
+  const shortPauseMs = () => random.around(8, 3);
   const collections = [
-    ...fill(
+    ...fillOldGeneration(
       heap,
-      found.filter((at) => at < turn.at),
+      instants.filter((at) => at < planned.at),
       random,
       349230,
-      quick,
+      shortPauseMs,
     ),
-    heap.minorBecomesFull(turn.at, turn.ms, 31655),
-    ...fill(
+    heap.minorBecomesFull(planned.at, planned.ms, 31655),
+    ...fillOldGeneration(
       heap,
-      found.filter((at) => at > turn.at),
+      instants.filter((at) => at > planned.at),
       random,
       52310,
-      quick,
+      shortPauseMs,
     ),
   ];
   const memory = 'Memory: 4k page, physical 131751912k(58120544k free), swap 16777212k(16777212k free)';
   const flags = `-XX:InitialHeapSize=536870912 -XX:MaxHeapSize=536870912 ${ROTATION} ${FLAGS} -XX:+UseSerialGC`;
   const file = '/var/log/zookeeper/gc.log.0';
-  return legacy(
+  return legacyLog(
     node,
     'gc.log.0.current',
-    head({ node, created, file, memory, flags, rotated: true }),
+    fileHeader({ node, created, file, memory, flags, rotated: true }),
     collections,
   );
 }
 
 /** Servers 2 and 3 use the parallel collector. Server 2 has one file since the start of its process. */
-function parallel(id, { name, begun, old, target, rotated }) {
+function parallel(id, { name, startedAt, old, target, rotated }) {
   const node = nodeOf(id);
   const random = randomStream(`gc of node ${id}`);
   const heap = parallelHeap({ node, old, metaspace: id === 2 ? 16218 : 16501 });
-  const taken = slowOf(id);
-  const found = moments(random, begun, 171 * SECOND, taken);
-  const quick = () => random.around(17, 6);
+  const fixedPauses = pingPausesOf(id);
+  const instants = randomInstants(random, startedAt, 171 * SECOND, fixedPauses);
+  const shortPauseMs = () => random.around(17, 6);
   const collections = [];
   let from = 0;
-  for (const turn of taken) {
+  for (const planned of fixedPauses) {
     collections.push(
-      ...fill(
+      ...fillOldGeneration(
         heap,
-        found.filter((at) => at > from && at < turn.at),
+        instants.filter((at) => at > from && at < planned.at),
         random,
         target,
-        quick,
+        shortPauseMs,
       ),
     );
-    collections.push(id === 3 ? heap.full(turn.at, turn.ms, 1128665) : heap.minor(turn.at, turn.ms, 18244));
-    from = turn.at;
+    collections.push(
+      id === 3 ? heap.full(planned.at, planned.ms, 1128665) : heap.minor(planned.at, planned.ms, 18244),
+    );
+    from = planned.at;
   }
   collections.push(
-    ...fill(
+    ...fillOldGeneration(
       heap,
-      found.filter((at) => at > from),
+      instants.filter((at) => at > from),
       random,
-      heap.heldInOld() + 9120,
-      quick,
+      heap.usedInOld() + 9120,
+      shortPauseMs,
     ),
   );
   const memory = 'Memory: 4k page, physical 263856244k(81221544k free), swap 4194300k(4194300k free)';
   const flags = `-XX:InitialHeapSize=1680343040 -XX:MaxHeapSize=1680343040 ${rotated ? `${ROTATION} ` : ''}${FLAGS} -XX:+UseParallelGC`;
   const file = '/var/log/zookeeper/gc.log.0';
-  return legacy(
+  return legacyLog(
     node,
     name,
-    head({ node, created: begun - 31 * SECOND, file, memory, flags, rotated }),
+    fileHeader({ node, created: startedAt - 31 * SECOND, file, memory, flags, rotated }),
     collections,
   );
 }
 
-function legacy(node, name, headLines, collections) {
-  const lines = [...headLines];
+function legacyLog(node, name, headerLines, collections) {
+  const lines = [...headerLines];
   const marks = [];
   const pauses = collections.map(({ start, ms, full, line, key }) => {
     lines.push(line);
@@ -187,22 +196,22 @@ function legacy(node, name, headLines, collections) {
 }
 
 /** Server 7 runs JDK 11 with unified logging. Its file begins after the last rotation. */
-function unified() {
+function unifiedLog() {
   const node = nodeOf(7);
   const random = randomStream('gc of node 7');
   const heap = g1Heap({ node, firstId: 1184 });
-  const cycleAt = { at: shanghai('14:37:21.846'), ms: 9.413 };
+  const cycleAt = { at: shanghaiTime('14:37:21.846'), ms: 9.413 };
   const mixed = [
     { at: cycleAt.at + 48210, ms: 5.204, kind: 'Prepare Mixed' },
     { at: cycleAt.at + 103870, ms: 7.118, kind: 'Mixed' },
   ];
-  const young = moments(random, shanghai('13:52:40.307'), 66 * SECOND, [cycleAt, ...mixed]);
-  const turns = [
+  const young = randomInstants(random, shanghaiTime('13:52:40.307'), 66 * SECOND, [cycleAt, ...mixed]);
+  const plannedPauses = [
     ...young.map((at) => ({ at, run: () => ({ pauses: [heap.young(at, random.around(5.2, 1.6))] }) })),
     { at: cycleAt.at, run: () => heap.cycle(cycleAt.at, cycleAt.ms) },
     ...mixed.map(({ at, ms, kind }) => ({ at, run: () => ({ pauses: [heap.mixed(at, ms, kind)] }) })),
   ];
-  const events = turns.sort((a, b) => a.at - b.at).map(({ run }) => run());
+  const events = plannedPauses.sort((a, b) => a.at - b.at).map(({ run }) => run());
   const lines = [];
   const pauses = [];
   const write = (pause) => {
@@ -218,8 +227,8 @@ function unified() {
     });
     lines.push(...pause.lines);
   };
-  for (const { pauses: stops, steps = [] } of events) {
-    stops.forEach(write);
+  for (const { pauses: eventPauses, steps = [] } of events) {
+    eventPauses.forEach(write);
     steps.forEach((step) => (step.note ? lines.push(step.note) : write(step)));
   }
   return { node, name: 'gc.log', text: `${lines.join('\n')}\n`, marks: [], pauses };
@@ -230,19 +239,19 @@ export function gcLogs() {
   return [
     parallel(2, {
       name: 'gc.log',
-      begun: shanghai('14:31:53.294', '2023-10-24'),
+      startedAt: shanghaiTime('14:31:53.294', '2023-10-24'),
       old: 61230,
       target: 402118,
       rotated: false,
     }),
     parallel(3, {
       name: 'gc.log.0.current',
-      begun: shanghai('08:00:34.561'),
+      startedAt: shanghaiTime('08:00:34.561'),
       old: 908112,
       target: 1228786,
       rotated: true,
     }),
-    unified(),
+    unifiedLog(),
     droppedFollower(),
     leader(),
   ];

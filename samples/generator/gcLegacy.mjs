@@ -2,7 +2,7 @@
  * GC logs of JDK 8: `-XX:+PrintGCDetails -XX:+PrintGCDateStamps -XX:+PrintGCTimeStamps`. A collection's
  * timestamp is its start.
  */
-import { gcStamp, plainStamp } from './clock.mjs';
+import { gcTimestamp, headerTimestamp } from './clock.mjs';
 import { randomStream } from './random.mjs';
 import { SECOND } from './story.mjs';
 
@@ -11,11 +11,11 @@ const BANNER =
   'built on Mar 15 2017 01:23:40 by "java_re" with gcc 4.3.0 20080428 (Red Hat 4.3.0-8)';
 
 /** Returns the header that the JVM prints in each log file that it opens. */
-export function head({ node, created, file, memory, flags, rotated }) {
+export function fileHeader({ node, created, file, memory, flags, rotated }) {
   const byName = (flag) => flag.replace(/^-XX:[+-]?/, '');
   const sorted = flags.split(' ').sort((a, b) => (byName(a) < byName(b) ? -1 : 1));
   const lines = [BANNER, memory, `CommandLine flags: ${sorted.join(' ')} `];
-  return rotated ? [`${plainStamp(created, node.zone)} GC log file created ${file}`, ...lines] : lines;
+  return rotated ? [`${headerTimestamp(created, node.zone)} GC log file created ${file}`, ...lines] : lines;
 }
 
 const secs = (milliseconds) => (milliseconds / SECOND).toFixed(7);
@@ -30,7 +30,7 @@ const change = (before, after, capacity) => `${before}K->${after}K(${capacity}K)
 
 /** Formats the timestamp and uptime that precede each bracket. */
 const prefix = (node, at) =>
-  `${gcStamp(at, node.zone)}: ${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}: `;
+  `${gcTimestamp(at, node.zone)}: ${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}: `;
 
 /**
  * Simulates the heap of a server with the serial collector.
@@ -44,18 +44,18 @@ export function serialHeap({ node, old, metaspace }) {
   const oldCapacity = 349568;
   const heap = young + oldCapacity;
   let survivors = random.integer(4300, 6100);
-  let held = old;
+  let oldUsed = old;
 
   return {
-    heldInOld: () => held,
+    usedInOld: () => oldUsed,
     /** A young collection that promotes `promoted` KB. */
     minor(at, ms, promoted) {
-      const [before, total] = [eden + survivors, eden + survivors + held];
+      const [before, total] = [eden + survivors, eden + survivors + oldUsed];
       survivors = random.integer(4200, 7900);
-      held += promoted;
+      oldUsed += promoted;
       const inner = `[DefNew: ${change(before, survivors, young)}, ${secs(ms * 0.981)} secs]`;
       const cpu = { user: (ms / SECOND) * random.between(0.8, 1.1), sys: random.happens(0.1) ? 0.01 : 0, ms };
-      const body = `${inner} ${change(total, survivors + held, heap)}, ${secs(ms)} secs]${times(cpu)}`;
+      const body = `${inner} ${change(total, survivors + oldUsed, heap)}, ${secs(ms)} secs]${times(cpu)}`;
       return {
         start: at,
         ms,
@@ -64,22 +64,22 @@ export function serialHeap({ node, old, metaspace }) {
       };
     },
     /** A young collection that finds no room in the old generation, and collects that too. */
-    minorBecomesFull(at, ms, left) {
-      const [before, total, oldBefore] = [eden + survivors, eden + survivors + held, held];
+    minorBecomesFull(at, ms, remainingKb) {
+      const [before, total, oldBefore] = [eden + survivors, eden + survivors + oldUsed, oldUsed];
       const youngMs = ms * random.between(0.04, 0.06);
       const oldAt = at + youngMs + 0.6;
       survivors = 0;
-      held = left;
+      oldUsed = remainingKb;
       const inner =
         `[DefNew: ${change(before, random.integer(7000, 9000), young)}, ${secs(youngMs)} secs]` +
-        `${prefix(node, oldAt)}[Tenured: ${change(oldBefore, held, oldCapacity)}, ${secs(ms - youngMs - 0.9)} secs]`;
+        `${prefix(node, oldAt)}[Tenured: ${change(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - youngMs - 0.9)} secs]`;
       const meta = `[Metaspace: ${change(metaspace, metaspace, 1064960)}]`;
       const cpu = {
         user: (ms / SECOND) * random.between(0.5, 0.7),
         sys: (ms / SECOND) * random.between(0.1, 0.3),
         ms,
       };
-      const body = `${inner} ${change(total, held, heap)}, ${meta}, ${secs(ms)} secs]${times(cpu)}`;
+      const body = `${inner} ${change(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times(cpu)}`;
       return {
         start: at,
         ms,
@@ -88,13 +88,13 @@ export function serialHeap({ node, old, metaspace }) {
       };
     },
     /** A collection that is logged as a Full GC. */
-    full(at, ms, left, { user, sys }) {
-      const [total, oldBefore] = [eden + survivors + held, held];
+    full(at, ms, remainingKb, { user, sys }) {
+      const [total, oldBefore] = [eden + survivors + oldUsed, oldUsed];
       survivors = 0;
-      held = left;
-      const inner = `[Tenured: ${change(oldBefore, held, oldCapacity)}, ${secs(ms - 0.1145)} secs]`;
+      oldUsed = remainingKb;
+      const inner = `[Tenured: ${change(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - 0.1145)} secs]`;
       const meta = `[Metaspace: ${change(metaspace, metaspace, 1064960)}]`;
-      const body = `${inner} ${change(total, held, heap)}, ${meta}, ${secs(ms)} secs]${times({ user, sys, ms })}`;
+      const body = `${inner} ${change(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times({ user, sys, ms })}`;
       return {
         start: at,
         ms,
@@ -113,34 +113,34 @@ export function parallelHeap({ node, old, metaspace }) {
   const oldCapacity = 1228800;
   const heap = young + oldCapacity;
   let survivors = random.integer(5200, 9100);
-  let held = old;
+  let oldUsed = old;
 
   return {
-    heldInOld: () => held,
+    usedInOld: () => oldUsed,
     minor(at, ms, promoted) {
       // After a Full GC, the survivors are still in eden, so they do not add to its size.
       const before = Math.min(eden + survivors, young - 3072);
-      const total = before + held;
+      const total = before + oldUsed;
       survivors = random.integer(4800, 12400);
-      held += promoted;
+      oldUsed += promoted;
       const cpu = {
         user: (ms / SECOND) * random.between(4.1, 4.8),
         sys: (ms / SECOND) * random.between(0, 0.6),
         ms,
       };
       const body =
-        `[PSYoungGen: ${change(before, survivors, young)}] ${change(total, survivors + held, heap)}, ` +
+        `[PSYoungGen: ${change(before, survivors, young)}] ${change(total, survivors + oldUsed, heap)}, ` +
         `${secs(ms)} secs]${times(cpu)}`;
       return { start: at, ms, full: false, line: `${prefix(node, at)}[GC (Allocation Failure) ${body}` };
     },
-    full(at, ms, left) {
-      const [before, total, oldBefore] = [232448 + survivors, 232448 + survivors + held, held];
+    full(at, ms, remainingKb) {
+      const [before, total, oldBefore] = [232448 + survivors, 232448 + survivors + oldUsed, oldUsed];
       survivors = random.integer(140000, 150000);
-      held = left;
+      oldUsed = remainingKb;
       const cpu = { user: (ms / SECOND) * 3.23, sys: (ms / SECOND) * 0.25, ms };
       const body =
-        `[PSYoungGen: ${change(before, survivors, young)}] [ParOldGen: ${change(oldBefore, held, oldCapacity)}] ` +
-        `${change(total, survivors + held, heap)}, [Metaspace: ${change(metaspace, metaspace, 1064960)}], ` +
+        `[PSYoungGen: ${change(before, survivors, young)}] [ParOldGen: ${change(oldBefore, oldUsed, oldCapacity)}] ` +
+        `${change(total, survivors + oldUsed, heap)}, [Metaspace: ${change(metaspace, metaspace, 1064960)}], ` +
         `${secs(ms)} secs]${times(cpu)}`;
       return { start: at, ms, full: true, line: `${prefix(node, at)}[Full GC (Ergonomics) ${body}` };
     },

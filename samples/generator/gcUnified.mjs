@@ -3,7 +3,7 @@
  *
  * The summary line of a pause has the time of its end, and the line tagged `gc,start` that of its start.
  */
-import { gcStamp } from './clock.mjs';
+import { gcTimestamp } from './clock.mjs';
 import { randomStream } from './random.mjs';
 import { SECOND } from './story.mjs';
 
@@ -20,7 +20,7 @@ export function g1Heap({ node, firstId }) {
   let old = 131;
 
   const line = (at, tags, message) =>
-    `[${gcStamp(at, node.zone)}][${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}s][info][` +
+    `[${gcTimestamp(at, node.zone)}][${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}s][info][` +
     `${tags.padEnd(TAG_WIDTH)}] GC(${id}) ${message}`;
 
   const cpu = (end, ms, share) =>
@@ -58,7 +58,7 @@ export function g1Heap({ node, firstId }) {
     return { start: at, ms, full: false, lines, summary: 11 };
   }
 
-  function helper(at, ms, name) {
+  function cyclePause(at, ms, name) {
     const end = at + ms;
     const size = `${old + survivors + 40}M->${old + survivors + 40}M(${capacity}M)`;
     const lines = [
@@ -75,8 +75,8 @@ export function g1Heap({ node, firstId }) {
     /** A concurrent cycle: it starts with a young pause and stops the world twice more. */
     cycle(at, ms) {
       const pauses = [evacuation(at, ms, 'Concurrent Start')];
-      const begun = at + ms + 0.2;
-      const step = (offset, tags, message) => ({ note: line(begun + offset, tags, message) });
+      const cycleStart = at + ms + 0.2;
+      const step = (offset, tags, message) => ({ note: line(cycleStart + offset, tags, message) });
       const steps = [
         step(0, 'gc', 'Concurrent Cycle'),
         step(0.1, 'gc,marking', 'Concurrent Clear Claimed Marks'),
@@ -86,10 +86,10 @@ export function g1Heap({ node, firstId }) {
         step(
           5.1,
           'gc,marking',
-          `Concurrent Mark (${((Math.floor(begun + 5.1) - node.jvmStart) / SECOND).toFixed(3)}s)`,
+          `Concurrent Mark (${((Math.floor(cycleStart + 5.1) - node.jvmStart) / SECOND).toFixed(3)}s)`,
         ),
-        helper(begun + 96.4, 3.182, 'Pause Remark'),
-        helper(begun + 141.9, 0.604, 'Pause Cleanup'),
+        cyclePause(cycleStart + 96.4, 3.182, 'Pause Remark'),
+        cyclePause(cycleStart + 141.9, 0.604, 'Pause Cleanup'),
         step(146.3, 'gc', 'Concurrent Cycle 146.341ms'),
       ];
       id++;

@@ -5,17 +5,17 @@ import { recordedGuide } from './recorded.mjs';
 /** Returns the guide, and the file and line of each event that it refers to. */
 export function readme(truth) {
   const used = new Map();
-  const at = (key) => {
-    const found = truth.events.find((event) => event.key === key);
-    if (!found) {
+  const linkTo = (key) => {
+    const match = truth.events.find((event) => event.key === key);
+    if (!match) {
       throw new Error(`no event named ${key}`);
     }
-    used.set(key, `${found.file}:${found.line}`);
-    return link(found);
+    used.set(key, `${match.file}:${match.line}`);
+    return link(match);
   };
   const link = ({ file, line }) => `[\`${file}:${line}\`](incident/${file}#L${line})`;
   const time = (instant) => localTime(instant, 'Asia/Shanghai').slice(11);
-  const when = (key) => time(truth.events.find((event) => event.key === key).instant);
+  const timeOf = (key) => time(truth.events.find((event) => event.key === key).instant);
 
   const [leader, follower] = truth.retransmissions;
   leader.steps.forEach((step, index) =>
@@ -32,7 +32,7 @@ export function readme(truth) {
     ({ node, begin }) => node === 8 && begin < truth.first.pauseStart - 10000,
   );
   const slow = warnings.map(
-    ({ begin, took, key }) => `| ${time(begin)} | ${took} ms | ${at(`${key}.took`)} |`,
+    ({ begin, took, key }) => `| ${time(begin)} | ${took} ms | ${linkTo(`${key}.took`)} |`,
   );
 
   const text = `${recordedGuide()}
@@ -56,14 +56,14 @@ Open the folder and try to answer this before you read on: **server 8 drops out 
 Each ZooKeeper log uses its host's local time without a time zone. The GC log next to it has the UTC offset. The two
 tcpmon exports use Unix time. All times below are Shanghai time.
 
-## First dropout, ${when('first.readTimedOut')}: a Full GC
+## First dropout, ${timeOf('first.readTimedOut')}: a Full GC
 
-1. The leader logs \`Read timed out\` for 10.20.0.141 (${at('first.readTimedOut')}), then \`GOODBYE\` (${at('first.goodbye')}).
+1. The leader logs \`Read timed out\` for 10.20.0.141 (${linkTo('first.readTimedOut')}), then \`GOODBYE\` (${linkTo('first.goodbye')}).
    \`tickTime\` 2000 × \`syncLimit\` 5 is 10 s, so the last packet arrived at about ${time(truth.first.lastPacketAtLeader)}.
-2. Server 8 had just answered a ping at that time (${at('first.lastPing.sent')}). Its next line is 12.876 s later
-   (${at('first.lastPing.took')}).
+2. Server 8 had just answered a ping at that time (${linkTo('first.lastPing.sent')}). Its next line is 12.876 s later
+   (${linkTo('first.lastPing.took')}).
 3. Server 8's GC log explains the gap: a Full GC of 12.87 s started at ${time(truth.first.pauseStart)}
-   (${at('first.fullGc')}). \`user=1.38 sys=3.92, real=12.87\` shows that the collector used no CPU for most of
+   (${linkTo('first.fullGc')}). \`user=1.38 sys=3.92, real=12.87\` shows that the collector used no CPU for most of
    that time. The host was probably waiting for swapped-out memory.
 4. There were warning signs. Each of these pings on server 8 overlapped a GC pause, and the pauses kept getting longer:
 
@@ -71,17 +71,17 @@ tcpmon exports use Unix time. All times below are Shanghai time.
    | --- | --- | --- |
 ${slow.map((row) => `   ${row}`).join('\n')}
 
-5. Server 8 noticed only after the pause (${at('first.exception')}). It logs \`Broken pipe\` rather than \`Read timed out\`,
-   because the leader had already closed the connection. It started an election (${at('first.looking')}), found the
-   leader at once (${at('first.electionTook')}), and rejoined at ${when('first.upToDate')} (${at('first.upToDate')}).
+5. Server 8 noticed only after the pause (${linkTo('first.exception')}). It logs \`Broken pipe\` rather than \`Read timed out\`,
+   because the leader had already closed the connection. It started an election (${linkTo('first.looking')}), found the
+   leader at once (${linkTo('first.electionTook')}), and rejoined at ${timeOf('first.upToDate')} (${linkTo('first.upToDate')}).
 6. During the pause, clients with a 4 s timeout moved to other servers (\`Revalidating client\`). Session
-   \`${truth.expiry.session}\` was too late. The leader expired it at ${when('first.expiring')} (${at('first.expiring')}),
-   and server 2 refused it at ${when('first.invalidSession')} (${at('first.invalidSession')}).
+   \`${truth.expiry.session}\` was too late. The leader expired it at ${timeOf('first.expiring')} (${linkTo('first.expiring')}),
+   and server 2 refused it at ${timeOf('first.invalidSession')} (${linkTo('first.invalidSession')}).
 
-## Second dropout, ${when('second.readTimedOut')}: packet loss
+## Second dropout, ${timeOf('second.readTimedOut')}: packet loss
 
-1. The leader logs the same error (${at('second.readTimedOut')}). This time server 8 also logs \`Read timed out\`, at
-   ${when('second.exception')} (${at('second.exception')}). Each was waiting for the other, so neither was paused.
+1. The leader logs the same error (${linkTo('second.readTimedOut')}). This time server 8 also logs \`Read timed out\`, at
+   ${timeOf('second.exception')} (${linkTo('second.exception')}). Each was waiting for the other, so neither was paused.
 2. The GC logs of servers 8 and 9 show only pauses of a few milliseconds around that time.
 3. The leader's tcpmon export has the quorum socket 10.20.0.143:2888 ↔ 10.20.0.141:42652. \`RetransTotal\` increases at
    ever longer intervals, and \`Rto\` doubles each time (310, 620, 1240, … ms). \`Cwnd\` falls to 1, \`SendQ\` grows, and
@@ -95,10 +95,10 @@ ${rows.map((row) => `   ${row}`).join('\n')}
    since 14:41:56. The socket to server 2 in the same export stays healthy.
 4. Server 8's \`metrics.txt\` has the other end of the connection, as two minutes of \`grep\` output for port 2888. It shows
    ${follower.steps.length} retransmissions, starting at ${link(follower.steps[0])}.
-5. Server 8 started an election at ${when('second.looking')} (${at('second.looking')}). Servers 2, 3 and 7 answered at
+5. Server 8 started an election at ${timeOf('second.looking')} (${linkTo('second.looking')}). Servers 2, 3 and 7 answered at
    once, but server 9 could not, so \`Notification time out\` repeats. When the network recovered, four of server 8's votes
-   reached the leader together, at ${when('second.voteSeen.9')} (${at('second.voteSeen.9')}). The election ended
-   (${at('second.electionTook')}), and server 8 rejoined at ${when('second.upToDate')}.
+   reached the leader together, at ${timeOf('second.voteSeen.9')} (${linkTo('second.voteSeen.9')}). The election ended
+   (${linkTo('second.electionTook')}), and server 8 rejoined at ${timeOf('second.upToDate')}.
 
 ## Other things to look at
 

@@ -11,8 +11,8 @@ const folder = join(import.meta.dirname, '../recorded');
 function linesWith(file, text, sample = 'incident') {
   const lines = readFileSync(join(folder, sample, file), 'utf8').split('\n');
   return lines.flatMap((line, index) => {
-    const place = `${file}:${index + 1}`;
-    const link = `[\`${place}\`](recorded/${sample}/${file}#L${index + 1})`;
+    const location = `${file}:${index + 1}`;
+    const link = `[\`${location}\`](recorded/${sample}/${file}#L${index + 1})`;
     return line.includes(text) ? [{ time: line.slice(11, 23).replace(',', '.'), link }] : [];
   });
 }
@@ -22,9 +22,9 @@ export const recordedGuide = () => `${incidentGuide()}\n${clientGuide()}`;
 function incidentGuide() {
   const [first, second] = linesWith('zk-5/zookeeper.log', 'Unexpected exception in LearnerHandler');
   const [expired] = linesWith('zk-5/zookeeper.log', 'Expiring session');
-  const [, collected] = linesWith('zk-4/gc.log', 'Pause Full');
-  const [taken] = linesWith('apps/backup-b.log', 'I hold the lock');
-  const [learnt] = linesWith('apps/backup-a.log', 'my session has expired');
+  const [, fullGc] = linesWith('zk-4/gc.log', 'Pause Full');
+  const [lockTaken] = linesWith('apps/backup-b.log', 'I hold the lock');
+  const [noticed] = linesWith('apps/backup-a.log', 'my session has expired');
   return `# The sample incident
 
 \`samples/recorded/incident\` was recorded from five real servers running Debian's ZooKeeper 3.8.0. It has their server logs,
@@ -36,12 +36,12 @@ The leader, server 5, loses server 4 twice. **What was the cause each time? And 
 1. The leader logs \`Read timed out\` both times: at ${first.time} (${first.link}) and at
    ${second.time} (${second.link}). Run *Correlate Around This Line* on each.
 2. The first time, server 4 sends no data, but its host keeps sending TCP ACKs. So the host and the network were fine, and
-   the process was paused. Its GC log shows why: the heap filled up for a minute, which led to a Full GC (${collected.link}).
+   the process was paused. Its GC log shows why: the heap filled up for a minute, which led to a Full GC (${fullGc.link}).
 3. The second time, no packets get through between servers 4 and 5, and both sides retransmit. The network link was down.
 4. The program \`backup-a\` was connected to server 4. Its session expired during the Full GC, at ${expired.time}
    (${expired.link}). In the transaction logs, \`closeSession by the server\` removes \`/locks/backup\`, and a \`create\` by
-   \`backup-b\` follows. \`backup-b\` holds the lock from ${taken.time} (${taken.link}), but \`backup-a\` finds out only at
-   ${learnt.time} (${learnt.link}). Until then, both believed that they held the lock.
+   \`backup-b\` follows. \`backup-b\` holds the lock from ${lockTaken.time} (${lockTaken.link}), but \`backup-a\` finds out only at
+   ${noticed.time} (${noticed.link}). Until then, both believed that they held the lock.
 5. Server 2 logs in UTC, server 3 in New York time, and the others in Shanghai time. No server log states its time zone.
    Log Lens derives it from the GC logs and transaction logs.
 
@@ -52,7 +52,7 @@ packets of one link for 14 s. The only lines removed from the logs are those in 
 }
 
 function clientGuide() {
-  const [learnt] = linesWith('broker-1/server.log', 'has expired', 'client-pause');
+  const [noticed] = linesWith('broker-1/server.log', 'has expired', 'client-pause');
   const [expired] = linesWith('zk-3/zookeeper.log', 'Expiring session', 'client-pause');
   const [, first] = linesWith('broker-1/gc.log', 'GC(8) Pause', 'client-pause');
   const [, second] = linesWith('broker-1/gc.log', 'GC(9) Pause', 'client-pause');
@@ -61,7 +61,7 @@ function clientGuide() {
 \`samples/recorded/client-pause\` was recorded from three real servers and one Java client, which logs in Kafka's layout and
 has a GC log. The servers are healthy. **Why did the client lose its session?**
 
-1. The client learns that its session has expired (${learnt.link}). Run *Correlate Around This Line* there.
+1. The client learns that its session has expired (${noticed.link}). Run *Correlate Around This Line* there.
 2. Its heap was filling up. Two GC pauses in a row (${first.link} and ${second.link})
    were each shorter than the session timeout of 6 s, but together longer. The session had survived two earlier runs of pauses.
 3. The leader expired the session during the second pause, at ${expired.time} (${expired.link}). That deleted \`/brokers/ids/1\`.

@@ -53,8 +53,8 @@ export function expiryOf(touched, timeout) {
  * @typedef {object} Session
  * @property {bigint} id
  * @property {number} timeout
- * @property {number} minted server that created the id
- * @property {number} bornAt
+ * @property {number} createdOn server that created the id
+ * @property {number} createdAt
  * @property {{from: number, node: number}[]} stays where it is connected, in time order
  * @property {string} client address it comes from
  * @property {number} cxid last request number used, counts up
@@ -70,21 +70,21 @@ export function rolesOf(node, joins) {
 const CLIENT_NETWORK = '10.20.1';
 const client = (random) => `${CLIENT_NETWORK}.${random.integer(11, 38)}`;
 
-/** Returns the sessions that existed when the hour began, with counters after almost a day. */
+/** Returns the sessions that existed when the hour began. Their counters are high, as after almost a day. */
 function longSessions(roles) {
   const random = randomStream('long sessions');
   const sessions = [];
-  const add = (minted, at, timeout, extra = {}) => {
-    const role = roles.get(minted)[0];
+  const add = (createdOn, at, timeout, extra = {}) => {
+    const role = roles.get(createdOn)[0];
     role.next += random.integer(700, 3100);
-    const id = createId(nodeOf(minted), role.servingSince, role.next);
+    const id = createId(nodeOf(createdOn), role.servingSince, role.next);
     const stays = [{ from: FROM - MINUTE, node: at }];
-    const bornAt = FROM - random.between(1, 600) * MINUTE;
+    const createdAt = FROM - random.between(1, 600) * MINUTE;
     sessions.push({
       id,
       timeout,
-      minted,
-      bornAt,
+      createdOn,
+      createdAt,
       stays,
       client: client(random),
       cxid: random.integer(900, 90000),
@@ -102,30 +102,30 @@ function longSessions(roles) {
 }
 
 /** Returns the sessions that are connected to server 8 when it pauses. `fate` says what happens to each. */
-function sessionsOfTheDropped(roles) {
+function sessionsOnDroppedServer(roles) {
   const random = randomStream('sessions of the dropped');
   const plan = [
-    { minted: 8, timeout: 4000, fate: 'moves early', to: 2 },
-    { minted: 8, timeout: 4000, fate: 'moves early', to: 3 },
-    { minted: 3, timeout: 4000, fate: 'moves early', to: 7 },
-    { minted: 8, timeout: 4000, fate: 'moves early', to: 7 },
-    { minted: 7, timeout: 4000, fate: 'moves early', to: 9 },
-    { minted: 8, timeout: 4000, fate: 'expires', to: 2 },
-    { minted: 8, timeout: 30000, fate: 'moves late', to: 3 },
-    { minted: 2, timeout: 30000, fate: 'moves late', to: 2 },
-    { minted: 8, timeout: 40000, fate: 'moves late', to: 7 },
-    { minted: 9, timeout: 30000, fate: 'comes back', to: 8 },
-    { minted: 8, timeout: 40000, fate: 'comes back', to: 8 },
-    { minted: 8, timeout: 30000, fate: 'comes back', to: 8 },
+    { createdOn: 8, timeout: 4000, fate: 'moves early', to: 2 },
+    { createdOn: 8, timeout: 4000, fate: 'moves early', to: 3 },
+    { createdOn: 3, timeout: 4000, fate: 'moves early', to: 7 },
+    { createdOn: 8, timeout: 4000, fate: 'moves early', to: 7 },
+    { createdOn: 7, timeout: 4000, fate: 'moves early', to: 9 },
+    { createdOn: 8, timeout: 4000, fate: 'expires', to: 2 },
+    { createdOn: 8, timeout: 30000, fate: 'moves late', to: 3 },
+    { createdOn: 2, timeout: 30000, fate: 'moves late', to: 2 },
+    { createdOn: 8, timeout: 40000, fate: 'moves late', to: 7 },
+    { createdOn: 9, timeout: 30000, fate: 'comes back', to: 8 },
+    { createdOn: 8, timeout: 40000, fate: 'comes back', to: 8 },
+    { createdOn: 8, timeout: 30000, fate: 'comes back', to: 8 },
   ];
-  return plan.map(({ minted, timeout, fate, to }) => {
-    const role = roles.get(minted)[0];
+  return plan.map(({ createdOn, timeout, fate, to }) => {
+    const role = roles.get(createdOn)[0];
     role.next += random.integer(700, 3100);
     return {
-      id: createId(nodeOf(minted), role.servingSince, role.next),
+      id: createId(nodeOf(createdOn), role.servingSince, role.next),
       timeout,
-      minted,
-      bornAt: FROM - random.between(1, 500) * MINUTE,
+      createdOn,
+      createdAt: FROM - random.between(1, 500) * MINUTE,
       stays: [{ from: FROM - MINUTE, node: DROPPED.id }],
       client: client(random),
       cxid: random.integer(900, 90000),
@@ -136,7 +136,7 @@ function sessionsOfTheDropped(roles) {
 }
 
 /**
- * Returns the sessions of jobs that connect, do something and close. They account for most of a server's
+ * Returns the sessions of short jobs, which connect and soon close. They use up most of a server's session
  * counter.
  */
 function shortSessions(roles) {
@@ -148,25 +148,25 @@ function shortSessions(roles) {
       at < TO;
       at += random.wait(38 * SECOND, 3 * SECOND)
     ) {
-      const lasts = random.wait(9 * SECOND, 0.4 * SECOND);
-      if (nearDropOut(at) || nearDropOut(at + lasts) || at + lasts > TO) {
+      const duration = random.wait(9 * SECOND, 0.4 * SECOND);
+      if (nearDropOut(at) || nearDropOut(at + duration) || at + duration > TO) {
         continue;
       }
       const role = roles.get(node.id).findLast(({ servingSince }) => servingSince < at);
       const id = createId(node, role.servingSince, role.next++);
       const stays = [{ from: at, node: node.id }];
-      const old = random.happens(0.3);
-      const from = `${old ? `${CLIENT_NETWORK}.14` : client(random)}:${random.port()}`;
+      const isOldClient = random.happens(0.3);
+      const from = `${isOldClient ? `${CLIENT_NETWORK}.14` : client(random)}:${random.port()}`;
       sessions.push({
         id,
         timeout: 10000,
-        minted: node.id,
-        bornAt: at,
+        createdOn: node.id,
+        createdAt: at,
         stays,
-        old,
+        isOldClient,
         client: from,
         cxid: 0,
-        closedAt: at + lasts,
+        closedAt: at + duration,
       });
     }
   }
@@ -178,10 +178,10 @@ function shortSessions(roles) {
  *
  * @param {number[]} joins when server 8 took its second and third role
  */
-export function everySession(joins) {
+export function allSessions(joins) {
   const roles = new Map(NODES.map((node) => [node.id, rolesOf(node, joins)]));
   const long = longSessions(roles).filter(({ stays }) => stays[0].node !== DROPPED.id);
-  const dropped = sessionsOfTheDropped(roles);
+  const dropped = sessionsOnDroppedServer(roles);
   for (const counters of roles.values()) {
     counters[0].next += 40;
   }
@@ -189,8 +189,8 @@ export function everySession(joins) {
 }
 
 /** Returns the server that a session is connected to, if any. */
-export function whereabouts(session, instant) {
-  if (instant < session.bornAt || instant >= (session.closedAt ?? Infinity)) {
+export function serverOf(session, instant) {
+  if (instant < session.createdAt || instant >= (session.closedAt ?? Infinity)) {
     return undefined;
   }
   return session.stays.findLast(({ from }) => from <= instant)?.node;

@@ -1,9 +1,9 @@
 /** The story: the servers, and what happened when. Every line of every log is derived from it. */
-import { HOUR, MINUTE, SECOND, shanghai } from './clock.mjs';
+import { HOUR, MINUTE, SECOND, shanghaiTime } from './clock.mjs';
 
 /** The hour that was collected. */
-export const FROM = shanghai('14:00:00');
-export const TO = shanghai('15:00:00');
+export const FROM = shanghaiTime('14:00:00');
+export const TO = shanghaiTime('15:00:00');
 
 /** Timing of the cluster, as in zoo.cfg. */
 export const TICK_TIME = 2000;
@@ -11,10 +11,10 @@ export const SYNC_LIMIT = 5;
 export const READ_TIMEOUT = TICK_TIME * SYNC_LIMIT;
 
 /** The cluster was upgraded the day before, and server 9 won the election that followed. */
-const ELECTED = shanghai('14:52:04.000', '2023-10-24');
+const ELECTED = shanghaiTime('14:52:04.000', '2023-10-24');
 const DAY_BEFORE = '2023-10-24';
 
-const days = (count, time) => count * 24 * HOUR + (shanghai(time) - shanghai('00:00:00'));
+const days = (count, time) => count * 24 * HOUR + (shanghaiTime(time) - shanghaiTime('00:00:00'));
 
 /**
  * The five servers. `upSince` is the host's boot time, from which the timestamp in a session id counts.
@@ -56,7 +56,7 @@ function node(id, ip, host, zone, hostUptime, enteredAfter, jvmStart, workers) {
     workers,
     servingSince,
     upSince: servingSince - hostUptime,
-    jvmStart: shanghai(jvmStart, DAY_BEFORE),
+    jvmStart: shanghaiTime(jvmStart, DAY_BEFORE),
     thread: `QuorumPeer[myid=${id}](plain=${ip}:2181)(secure=disabled)`,
   };
 }
@@ -85,7 +85,7 @@ export function zxid(counter) {
 export const zxidAt = (instant) => zxid(zxidCounter(instant));
 
 /** The leader pings its learners twice per tick. Its loop loses a little time in each iteration. */
-const PING_ZERO = shanghai('14:17:38.2105');
+const PING_ZERO = shanghaiTime('14:17:38.2105');
 const PING_EVERY = TICK_TIME / 2 + 0.35;
 
 /** Returns the first ping that is sent at or after an instant. */
@@ -100,15 +100,15 @@ export const PORTS = { before: 37630, between: 42652, after: 45186 };
  * The first dropout. Server 8 pauses for 12.87 s in a Full GC. It had just answered a ping, so the leader's
  * read times out 10 s after that answer.
  */
-const pauseStart = shanghai('14:17:38.214');
+const pauseStart = shanghaiTime('14:17:38.214');
 const pauseSeconds = 12.8713889;
 export const FIRST = {
   pauseStart,
   pauseSeconds,
   pauseEnd: pauseStart + pauseSeconds * SECOND,
-  lastPacket: shanghai('14:17:38.212'),
-  readTimedOut: shanghai('14:17:48.213'),
-  expiringSessionReturns: shanghai('14:17:46.871'),
+  lastPacket: shanghaiTime('14:17:38.212'),
+  readTimedOut: shanghaiTime('14:17:48.213'),
+  expiringSessionReturns: shanghaiTime('14:17:46.871'),
 };
 
 /**
@@ -116,14 +116,14 @@ export const FIRST = {
  * others. Both reads time out, and server 8 finds its leader again only once the link is back.
  */
 export const SECOND_DROP = {
-  congestedFrom: shanghai('14:41:56'),
-  cut: shanghai('14:42:07.280'),
-  restored: shanghai('14:42:20.100'),
-  lastPacketAtLeader: shanghai('14:42:07.262'),
-  lastPacketAtFollower: shanghai('14:42:07.246'),
-  followerTimedOut: shanghai('14:42:17.247'),
-  leaderTimedOut: shanghai('14:42:17.263'),
-  votesDelivered: shanghai('14:42:20.272'),
+  congestedFrom: shanghaiTime('14:41:56'),
+  cut: shanghaiTime('14:42:07.280'),
+  restored: shanghaiTime('14:42:20.100'),
+  lastPacketAtLeader: shanghaiTime('14:42:07.262'),
+  lastPacketAtFollower: shanghaiTime('14:42:07.246'),
+  followerTimedOut: shanghaiTime('14:42:17.247'),
+  leaderTimedOut: shanghaiTime('14:42:17.263'),
+  votesDelivered: shanghaiTime('14:42:20.272'),
   leaderRto: 310,
   followerRto: 288,
 };
@@ -145,15 +145,15 @@ export function retransmissions(first, rto, until) {
  * something else, most likely the disk that its log is on.
  */
 export const SLOW_PINGS = [
-  { node: 8, at: shanghai('14:05:51'), pause: 213.8847 },
-  { node: 8, at: shanghai('14:09:37'), pause: 331.6918 },
-  { node: 2, at: shanghai('14:11:20'), pause: 411.7653 },
-  { node: 8, at: shanghai('14:12:44'), pause: 463.2071 },
-  { node: 8, at: shanghai('14:15:19'), pause: 727.4936 },
-  { node: 8, at: shanghai('14:16:50'), pause: 1115.2684 },
-  { node: 7, at: shanghai('14:26:05'), took: 128 },
-  { node: 3, at: shanghai('14:34:12'), pause: 1188.2767 },
-  { node: 8, at: shanghai('14:51:33'), took: 187 },
+  { node: 8, at: shanghaiTime('14:05:51'), pause: 213.8847 },
+  { node: 8, at: shanghaiTime('14:09:37'), pause: 331.6918 },
+  { node: 2, at: shanghaiTime('14:11:20'), pause: 411.7653 },
+  { node: 8, at: shanghaiTime('14:12:44'), pause: 463.2071 },
+  { node: 8, at: shanghaiTime('14:15:19'), pause: 727.4936 },
+  { node: 8, at: shanghaiTime('14:16:50'), pause: 1115.2684 },
+  { node: 7, at: shanghaiTime('14:26:05'), took: 128 },
+  { node: 3, at: shanghaiTime('14:34:12'), pause: 1188.2767 },
+  { node: 8, at: shanghaiTime('14:51:33'), took: 187 },
 ].map((slow) => ({ ...slow, ping: pingFrom(slow.at) + 1 }));
 
 /** Whether an instant is in or near a dropout. Harmless traffic stays away from the key lines. */
@@ -168,6 +168,6 @@ export const purgeAt = ({ jvmStart }) => {
 };
 
 /** When the operator on call queried every server with `srvr`. */
-export const MANUAL_CHECKS = [shanghai('14:19:31'), shanghai('14:44:52')];
+export const MANUAL_CHECKS = [shanghaiTime('14:19:31'), shanghaiTime('14:44:52')];
 
-export { HOUR, MINUTE, SECOND, shanghai };
+export { HOUR, MINUTE, SECOND, shanghaiTime };

@@ -3,7 +3,16 @@
  * seconds. The leader's is complete, and that of server 8 was filtered with `grep :2888`.
  */
 import { randomStream } from './random.mjs';
-import { DROPPED, LEADER, PORTS, SECOND, SECOND_DROP, nodeOf, retransmissions, shanghai } from './story.mjs';
+import {
+  DROPPED,
+  LEADER,
+  PORTS,
+  SECOND,
+  SECOND_DROP,
+  nodeOf,
+  retransmissions,
+  shanghaiTime,
+} from './story.mjs';
 import { HOST_FIELDS, INTERFACE_FIELDS, SOCKET_FIELDS, SOCKET_FRACTIONS } from './tcpmonFields.mjs';
 import * as sockets from './tcpmonSockets.mjs';
 
@@ -46,7 +55,12 @@ function quorumSockets(node, joinedAgain, serving) {
     rates,
     queues: leads ? 4630 : 310,
   });
-  const fresh = sockets.busySocket({ name: `fresh ${node.id}`, since: joinedAgain, retransmitted: 0, rates });
+  const reconnected = sockets.busySocket({
+    name: `fresh ${node.id}`,
+    since: joinedAgain,
+    retransmitted: 0,
+    rates,
+  });
   const ends = (port) =>
     leads ? [mapped(here.ip, 2888), mapped(there.ip, port)] : [mapped(here.ip, port), mapped(there.ip, 2888)];
   return [
@@ -54,13 +68,13 @@ function quorumSockets(node, joinedAgain, serving) {
     {
       ends: ends(PORTS.after),
       fd: leads ? 171 : 167,
-      read: (at) => (at < joinedAgain ? undefined : fresh(at)),
+      read: (at) => (at < joinedAgain ? undefined : reconnected(at)),
     },
   ];
 }
 
 /** Returns the lines of one socket for one second. */
-function socketLines(node, { ends, fd, read }, at, stamp) {
+function socketLines(node, { ends, fd, read }, at, timestamp) {
   const values = read(at);
   if (!values) {
     return [];
@@ -70,14 +84,14 @@ function socketLines(node, { ends, fd, read }, at, stamp) {
   if (values.timer) {
     const { name, left, retrans } = values.timer;
     lines.push(
-      `${series} Timer="${name}",ExpireTimeUs=${sockets.expireTime(left)},Retrans=${retrans} ${stamp}`,
+      `${series} Timer="${name}",ExpireTimeUs=${sockets.expireTime(left)},Retrans=${retrans} ${timestamp}`,
     );
   }
   for (const field of SOCKET_FIELDS) {
     const value = values[field] ?? 0;
     const text =
       field === 'State' ? `"${value}"` : SOCKET_FRACTIONS.has(field) ? value.toFixed(6) : String(value);
-    lines.push(`${series} ${field}=${text} ${stamp}`);
+    lines.push(`${series} ${field}=${text} ${timestamp}`);
   }
   return lines;
 }
@@ -132,7 +146,7 @@ const CONSTANT = {
   IcmpOutDestUnreachs: 80892,
 };
 
-function hostLines(node, at, stamp, from) {
+function hostLines(node, at, timestamp, from) {
   const repeated = retransmissions(cut, leaderRto, RESET).filter((moment) => moment <= at).length;
   const values = { ...CONSTANT, TcpRetransSegs: 263199 + repeated, TcpTimeouts: 66905 + repeated };
   for (const [field, [base, rate]] of Object.entries(RISING)) {
@@ -140,15 +154,15 @@ function hostLines(node, at, stamp, from) {
     values[field] = base + Math.floor(seconds * rate + Math.sin(seconds * 0.9 + base) * rate * 0.2);
   }
   values.TcpAbortOnData += at > RESET ? 1 : 0;
-  return HOST_FIELDS.map((field) => `net,Hostname=${node.host} ${field}=${values[field] ?? 0} ${stamp}`);
+  return HOST_FIELDS.map((field) => `net,Hostname=${node.host} ${field}=${values[field] ?? 0} ${timestamp}`);
 }
 
-function interfaceLines(node, at, stamp, from) {
+function interfaceLines(node, at, timestamp, from) {
   const dropped = { lo: 0, 'port-storage': 2958 + Math.floor((at - from) / (7 * SECOND)) };
   return Object.entries(dropped).flatMap(([name, count]) =>
     INTERFACE_FIELDS.map((field) => {
       const value = { RxDropped: count, TxDropped: name === 'lo' ? 0 : 2 }[field] ?? 0;
-      return `nic,Name=${name},Hostname=${node.host} ${field}=${value} ${stamp}`;
+      return `nic,Name=${name},Hostname=${node.host} ${field}=${value} ${timestamp}`;
     }),
   );
 }
@@ -156,8 +170,8 @@ function interfaceLines(node, at, stamp, from) {
 /** Returns everything that the leader recorded for 45 s around the second dropout. */
 function leaderExport(serving, joinedAgain, votes) {
   const node = LEADER;
-  const from = shanghai('14:41:53');
-  const elected = shanghai('14:52:04.9', '2023-10-24');
+  const from = shanghaiTime('14:41:53');
+  const elected = shanghaiTime('14:52:04.9', '2023-10-24');
   const busy = (name, since, retransmitted, rtt) =>
     sockets.busySocket({ name, since, retransmitted, rates: LEADER_RATES, rtt });
   const all = [
@@ -176,14 +190,16 @@ function leaderExport(serving, joinedAgain, votes) {
     },
   ];
   const lines = [];
-  for (let second = from; second <= shanghai('14:42:37'); second += SECOND) {
-    const stamp = second / SECOND;
+  for (let second = from; second <= shanghaiTime('14:42:37'); second += SECOND) {
+    const timestamp = second / SECOND;
     const at = sampledAt(node, second);
-    const random = randomStream(`order ${stamp}`);
+    const random = randomStream(`order ${timestamp}`);
     const records = [
-      second === shanghai('14:42:31') ? [] : all.flatMap((socket) => socketLines(node, socket, at, stamp)),
-      interfaceLines(node, at, stamp, from),
-      second === shanghai('14:41:59') ? [] : hostLines(node, at, stamp, from),
+      second === shanghaiTime('14:42:31')
+        ? []
+        : all.flatMap((socket) => socketLines(node, socket, at, timestamp)),
+      interfaceLines(node, at, timestamp, from),
+      second === shanghaiTime('14:41:59') ? [] : hostLines(node, at, timestamp, from),
     ];
     // The three are collected concurrently, and whichever finishes first is written first.
     records.sort(() => random.next() - 0.5);
@@ -194,10 +210,10 @@ function leaderExport(serving, joinedAgain, votes) {
 
 /** Returns two minutes of server 8's lines that mention the quorum port. */
 function followerExport(serving, joinedAgain) {
-  const missing = [shanghai('14:41:37'), shanghai('14:42:52')];
+  const missing = [shanghaiTime('14:41:37'), shanghaiTime('14:42:52')];
   const both = quorumSockets(DROPPED, joinedAgain, serving);
   const lines = [];
-  for (let second = shanghai('14:41:08'); second <= shanghai('14:43:06'); second += SECOND) {
+  for (let second = shanghaiTime('14:41:08'); second <= shanghaiTime('14:43:06'); second += SECOND) {
     if (!missing.includes(second)) {
       const at = sampledAt(DROPPED, second);
       lines.push(...both.flatMap((socket) => socketLines(DROPPED, socket, at, second / SECOND)));

@@ -3,7 +3,7 @@
  * cut.
  */
 import { randomStream } from './random.mjs';
-import { SECOND, SECOND_DROP, retransmissions, shanghai } from './story.mjs';
+import { SECOND, SECOND_DROP, retransmissions, shanghaiTime } from './story.mjs';
 
 const { congestedFrom, cut } = SECOND_DROP;
 const MSS = 1448;
@@ -33,7 +33,7 @@ const DEFAULTS = {
  * Returns the values that depend only on the network path: the round-trip time, and from it the timeout and
  * the rates.
  */
-function path(rtt, rttvar, cwnd) {
+function pathValues(rtt, rttvar, cwnd) {
   const send = (cwnd * MSS * 8 * SECOND) / rtt;
   return {
     Rtt: Math.round(rtt * 1000) / 1000,
@@ -65,7 +65,7 @@ export function busySocket({ name, since, retransmitted, rates, rtt = 0.31 }) {
     const last = random.integer(3, 41);
     return {
       ...DEFAULTS,
-      ...path(now, now * random.between(0.3, 0.8), 10),
+      ...pathValues(now, now * random.between(0.3, 0.8), 10),
       ...traffic(at - since, rates),
       RetransTotal: retransmitted,
       RcvRtt: Math.round(random.between(88, 91) * 1000),
@@ -85,7 +85,7 @@ export function electionSocket(exchanges) {
     const age = Math.floor(at - last);
     return {
       ...DEFAULTS,
-      ...path(0.294, 0.118, 10),
+      ...pathValues(0.294, 0.118, 10),
       BytesAcked: 1361 + seen * 341,
       BytesReceived: 1023 + seen * 341,
       SegsOut: 21 + seen * 2,
@@ -149,7 +149,7 @@ export function cutSocket({
     const now = healthy(at);
     const rtt = now.Rtt + (worst.rtt - now.Rtt) * progress ** 2;
     const rttvar = now.Rttvar + (worst.rttvar - now.Rttvar) * progress ** 2;
-    return { ...now, ...(progress && path(rtt, rttvar, progress > 0.7 ? 7 : 10)) };
+    return { ...now, ...(progress && pathValues(rtt, rttvar, progress > 0.7 ? 7 : 10)) };
   }
 
   return (at) => {
@@ -159,21 +159,21 @@ export function cutSocket({
     if (at < lost) {
       return congested(at);
     }
-    const times = retries.filter((moment) => moment <= at).length;
-    const sent = times ? retries[times - 1] : lost;
+    const retryCount = retries.filter((moment) => moment <= at).length;
+    const sent = retryCount ? retries[retryCount - 1] : lost;
     const waiting = Math.floor(((Math.min(at, closed) - lost) / SECOND) * queues) + 212;
-    const gone = at >= closed;
+    const isClosed = at >= closed;
     return {
       ...DEFAULTS,
       ...traffic(lastReceived - since, rates),
-      ...path(worst.rtt, worst.rttvar, times ? 1 : 7),
-      State: gone ? 'TCP_FIN_WAIT1' : 'TCP_ESTABLISHED',
-      orphan: gone,
-      Rto: worst.rto * 2 ** times,
-      RetransNow: times ? 1 : 0,
-      RetransTotal: retransmitted + times,
-      SegsOut: traffic(lastReceived - since, rates).SegsOut + times + 1,
-      SendQ: waiting + (gone ? 1 : 0),
+      ...pathValues(worst.rtt, worst.rttvar, retryCount ? 1 : 7),
+      State: isClosed ? 'TCP_FIN_WAIT1' : 'TCP_ESTABLISHED',
+      orphan: isClosed,
+      Rto: worst.rto * 2 ** retryCount,
+      RetransNow: retryCount ? 1 : 0,
+      RetransTotal: retransmitted + retryCount,
+      SegsOut: traffic(lastReceived - since, rates).SegsOut + retryCount + 1,
+      SendQ: waiting + (isClosed ? 1 : 0),
       WmemQueued: Math.ceil(waiting / MSS) * 1280 + waiting,
       WmemAlloc: 0,
       RcvRtt: 89412,
@@ -184,12 +184,14 @@ export function cutSocket({
       timer: {
         name: 'on',
         left:
-          retries[times] === undefined ? lost + worst.rto * (2 ** (times + 1) - 1) - at : retries[times] - at,
-        retrans: times,
+          retries[retryCount] === undefined
+            ? lost + worst.rto * (2 ** (retryCount + 1) - 1) - at
+            : retries[retryCount] - at,
+        retrans: retryCount,
       },
     };
   };
 }
 
 /** The times of the votes on the election connection between servers 9 and 8. */
-export const votesExchanged = (first, second) => [shanghai('14:52:02.311', '2023-10-24'), first, second];
+export const votesExchanged = (first, second) => [shanghaiTime('14:52:02.311', '2023-10-24'), first, second];

@@ -10,9 +10,9 @@ export function retransmissionSteps(file, lines, port) {
   const steps = [];
   let last;
   lines.forEach((text, index) => {
-    const found = / RetransTotal=(\d+) (\d+)$/.exec(text);
-    if (found && text.startsWith('tcp,') && text.split(',Hostname=')[0].includes(`:${port}`)) {
-      const [total, second] = [Number(found[1]), Number(found[2])];
+    const match = / RetransTotal=(\d+) (\d+)$/.exec(text);
+    if (match && text.startsWith('tcp,') && text.split(',Hostname=')[0].includes(`:${port}`)) {
+      const [total, second] = [Number(match[1]), Number(match[2])];
       if (last && total > last.total) {
         const span = { from: last.second * SECOND, to: second * SECOND };
         steps.push({ ...span, before: last.total, after: total, file, line: index + 1 });
@@ -24,7 +24,7 @@ export function retransmissionSteps(file, lines, port) {
 }
 
 /** Builds the ground truth file. */
-export function describeTruth({ zookeeper, collections, exports, marks }) {
+export function describeTruth({ zookeeper, gcFiles, exports, marks }) {
   const { first, second, sessions, truth } = zookeeper;
   const nodes = NODES.map(({ id, host, ip, zone, upSince, jvmStart, servingSince }) => {
     const joined = id === 8 ? [first.servingSince, second.servingSince] : [];
@@ -40,7 +40,7 @@ export function describeTruth({ zookeeper, collections, exports, marks }) {
       tookRoleAt: [servingSince, ...joined.map(Math.floor)],
     };
   });
-  const gc = collections.map(({ node, name, pauses }) => ({
+  const gc = gcFiles.map(({ node, name, pauses }) => ({
     node: node.id,
     file: `${node.host}/${name}`,
     pauses: pauses.length,

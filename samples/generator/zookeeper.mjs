@@ -1,16 +1,16 @@
 /** The ZooKeeper logs of all servers. */
 import * as background from './background.mjs';
 import { firstDropOut, secondDropOut } from './dropouts.mjs';
-import { LogBook } from './logbook.mjs';
-import { everySession, hex, survivesTheCut, whereabouts } from './sessions.mjs';
+import { LogBuilder } from './logBuilder.mjs';
+import { allSessions, hex, survivesTheCut, serverOf } from './sessions.mjs';
 import { DROPPED, LEADER, NODES, SECOND_DROP } from './story.mjs';
 
 /** Finds the two instants at which server 8 takes a new role, by a dry run of both dropouts. */
 function dryRun() {
-  const scratchBooks = () => new Map(NODES.map((node) => [node.id, new LogBook(node)]));
-  const { dropped } = everySession([]);
-  const first = firstDropOut(scratchBooks(), dropped, emptyTruth());
-  const second = secondDropOut(scratchBooks(), [], emptyTruth());
+  const scratchLogs = () => new Map(NODES.map((node) => [node.id, new LogBuilder(node)]));
+  const { dropped } = allSessions([]);
+  const first = firstDropOut(scratchLogs(), dropped, emptyTruth());
+  const second = secondDropOut(scratchLogs(), [], emptyTruth());
   return [first.servingSince, second.servingSince];
 }
 
@@ -19,51 +19,51 @@ const emptyTruth = () => ({ pings: [], moves: [], fsyncs: [], expiry: undefined 
 /**
  * Writes the logs.
  *
- * @param {{node: object, pauses: object[]}[]} collections the GC logs, whose pauses silence the servers
+ * @param {{node: object, pauses: object[]}[]} gcFiles the GC logs, whose pauses silence the servers
  */
-export function zookeeperLogs(collections) {
+export function zookeeperLogs(gcFiles) {
   const joins = dryRun();
   const truth = emptyTruth();
-  const books = new Map(NODES.map((node) => [node.id, new LogBook(node)]));
-  const { long, dropped, short } = everySession(joins);
+  const serverLogs = new Map(NODES.map((node) => [node.id, new LogBuilder(node)]));
+  const { long, dropped, short } = allSessions(joins);
 
-  background.ordinaryMoves(long, books, truth);
-  const first = firstDropOut(books, dropped, truth);
-  const there = dropped.filter((session) => whereabouts(session, SECOND_DROP.cut) === DROPPED.id);
-  if (!there.every(survivesTheCut)) {
+  background.ordinaryMoves(long, serverLogs, truth);
+  const first = firstDropOut(serverLogs, dropped, truth);
+  const onDroppedServer = dropped.filter((session) => serverOf(session, SECOND_DROP.cut) === DROPPED.id);
+  if (!onDroppedServer.every(survivesTheCut)) {
     throw new Error('a session would expire while node 8 is cut off');
   }
-  const second = secondDropOut(books, there, truth);
-  background.comebacks(
-    [...there.slice(1), ...dropped.filter(({ fate }) => fate === 'moves late').slice(1)],
-    books,
+  const second = secondDropOut(serverLogs, onDroppedServer, truth);
+  background.returnsToServer8(
+    [...onDroppedServer.slice(1), ...dropped.filter(({ fate }) => fate === 'moves late').slice(1)],
+    serverLogs,
     truth,
   );
 
   const sessions = [...long, ...dropped, ...short];
   for (const node of NODES) {
-    const book = books.get(node.id);
-    background.probes(node, book);
-    background.snapshots(node, book);
-    background.purge(node, book);
-    background.slowDisk(node, book, truth);
+    const log = serverLogs.get(node.id);
+    background.probes(node, log);
+    background.snapshots(node, log);
+    background.purge(node, log);
+    background.slowDisk(node, log, truth);
   }
-  background.shortLives(short, books);
-  background.failedRequests(sessions, books.get(LEADER.id));
-  background.slowPings(NODES, sessions, books, truth);
+  background.logShortSessions(short, serverLogs);
+  background.failedRequests(sessions, serverLogs.get(LEADER.id));
+  background.slowPings(NODES, sessions, serverLogs, truth);
 
   const logs = NODES.map((node) => {
-    const { pauses } = collections.find((log) => log.node === node);
-    return { node, ...books.get(node.id).render(pauses) };
+    const { pauses } = gcFiles.find((log) => log.node === node);
+    return { node, ...serverLogs.get(node.id).render(pauses) };
   });
-  return { logs, sessions: sessions.map(describe), truth, first, second };
+  return { logs, sessions: sessions.map(describeSession), truth, first, second };
 }
 
-function describe(session) {
+function describeSession(session) {
   const stamp = Number((session.id >> 16n) & 0xffffffffffn);
   return {
     id: hex(session.id),
-    myid: session.minted,
+    myid: session.createdOn,
     stamp,
     counter: Number(session.id & 0xffffn),
     timeout: session.timeout,

@@ -1,25 +1,25 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import { foreignFiles } from './foreignFiles.mjs';
+import { measureForeignFiles } from './foreignFiles.mjs';
 import { filesUnder } from './files.mjs';
-import { gcPauses } from './gcPauses.mjs';
-import { incidents } from './incidents.mjs';
-import { freezes } from './freezes.mjs';
+import { measureGcPauses } from './gcPauses.mjs';
+import { measureIncidents } from './incidents.mjs';
+import { measureFreezes } from './freezes.mjs';
 import { asMarkdown } from './table.mjs';
-import { tcpmonEdge } from './tcpmonEdge.mjs';
-import { tcpmonRaw } from './tcpmonRaw.mjs';
-import { tcpmonSteps } from './tcpmonSteps.mjs';
-import { zookeeperHeads } from './zookeeperHeads.mjs';
+import { measureEdgeCases } from './tcpmonEdge.mjs';
+import { measureRawValues } from './tcpmonRaw.mjs';
+import { measureRetransmissions } from './tcpmonSteps.mjs';
+import { measureZookeeperRecords } from './zookeeperRecords.mjs';
 
 const MEASURES = [
-  gcPauses,
-  zookeeperHeads,
-  tcpmonRaw,
-  tcpmonSteps,
-  tcpmonEdge,
-  foreignFiles,
-  incidents,
-  freezes,
+  measureGcPauses,
+  measureZookeeperRecords,
+  measureRawValues,
+  measureRetransmissions,
+  measureEdgeCases,
+  measureForeignFiles,
+  measureIncidents,
+  measureFreezes,
 ];
 
 /**
@@ -30,12 +30,12 @@ const MEASURES = [
  * or code 2 and why there is nothing to measure
  */
 export async function accuracyOf(folders) {
-  const usageError = (why) => ({ code: 2, out: '', err: `${why}\n` });
+  const usageError = (message) => ({ code: 2, out: '', err: `${message}\n` });
   if (folders.length === 0 || folders.some((argument) => argument.startsWith('-')))
     return usageError('npm run accuracy -- FOLDER…: folders of logs, with files of truth beside them');
   for (const folder of folders) {
     const isFolder = await stat(folder).then(
-      (found) => found.isDirectory(),
+      (stats) => stats.isDirectory(),
       () => false,
     );
     if (!isFolder) return usageError(`${folder}: no such folder`);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { recordsOf } from './logs.mjs';
-import { isSame, plainReading, subject, subjectOfRecord } from './plainExport.mjs';
-import { stepsOf } from './tcpmonSteps.mjs';
+import { isSameValue, parseExportLine, seriesKey, seriesKeyOfRecord } from './exportLine.mjs';
+import { retransmissionSteps } from './tcpmonSteps.mjs';
 
 /**
  * Extra checks by file name, besides that exactly the intact lines are read. Each gets the lines and records,
@@ -16,7 +16,7 @@ const extraChecks = {
       ? 'a carriage return is read as text'
       : undefined),
   'cut-last-line.txt': (lines, records) =>
-    plainReading(lines.at(-1) ?? '')
+    parseExportLine(lines.at(-1) ?? '')
       ? 'the last line is not cut'
       : records.some(({ line }) => line >= lines.length - 1)
         ? 'the cut line is read as a record'
@@ -26,12 +26,12 @@ const extraChecks = {
       ? undefined
       : 'the first line is lost',
   'blank-lines.txt': (lines) => (lines.includes('') ? undefined : 'the file has no blank line'),
-  'mixed-2-hosts.txt': (lines, records) => hostsAre(2, records),
-  'cat-3-hosts.txt': (lines, records) => hostsAre(3, records),
+  'mixed-2-hosts.txt': (lines, records) => expectHosts(2, records),
+  'cat-3-hosts.txt': (lines, records) => expectHosts(3, records),
   'noise-2to1.txt': (lines) =>
-    lines.every((line) => plainReading(line)) ? 'the file has no noise' : undefined,
-  'grep-2888.txt': (lines, records) => onlyOf('tcp', records),
-  'net-only.txt': (lines, records) => onlyOf('net', records),
+    lines.every((line) => parseExportLine(line)) ? 'the file has no noise' : undefined,
+  'grep-2888.txt': (lines, records) => expectOnly('tcp', records),
+  'net-only.txt': (lines, records) => expectOnly('net', records),
   'starts-mid-record.txt': () => undefined,
   'hostname-odd.txt': (lines, records) =>
     records.every(({ fields }) => /[ ,=]/.test(fields.Hostname)) ? undefined : 'the host name is cut',
@@ -42,22 +42,22 @@ const extraChecks = {
       ? undefined
       : 'the host name is damaged',
   'one-line.txt': (lines, records) => (records.length === 1 ? undefined : `${records.length} records`),
-  'ms-precision.txt': (lines) => digitsAre(13, lines),
-  'ns-precision.txt': (lines) => digitsAre(19, lines),
+  'ms-precision.txt': (lines) => expectDigits(13, lines),
+  'ns-precision.txt': (lines) => expectDigits(19, lines),
   'sorted.txt': (lines) =>
     lines.every((line, at) => at === 0 || Buffer.compare(Buffer.from(lines[at - 1]), Buffer.from(line)) <= 0)
       ? undefined
       : 'the file is not sorted',
 };
 
-const hostsAre = (count, records) => {
+const expectHosts = (count, records) => {
   const hosts = new Set(records.map(({ fields }) => fields.Hostname));
   return hosts.size === count ? undefined : `${hosts.size} hosts`;
 };
-const onlyOf = (measurement, records) =>
+const expectOnly = (measurement, records) =>
   records.every(({ fields }) => fields.measurement === measurement) ? undefined : `not only ${measurement}`;
-const digitsAre = (count, lines) =>
-  lines.some((line) => plainReading(line)?.digits.length === count)
+const expectDigits = (count, lines) =>
+  lines.some((line) => parseExportLine(line)?.digits.length === count)
     ? undefined
     : `no stamp of ${count} digits`;
 
@@ -78,19 +78,20 @@ async function checkText(file, check) {
 function checkLines(lines, records) {
   const byLine = new Map();
   for (const record of records) byLine.set(record.line, [...(byLine.get(record.line) ?? []), record]);
-  for (const [line, written] of lines.entries()) {
-    const reading = plainReading(written);
-    const there = byLine.get(line) ?? [];
-    if (!reading) {
-      if (there.length > 0) return `line ${line + 1} is no sample and was read as one`;
+  for (const [line, lineText] of lines.entries()) {
+    const parsed = parseExportLine(lineText);
+    const lineRecords = byLine.get(line) ?? [];
+    if (!parsed) {
+      if (lineRecords.length > 0) return `line ${line + 1} is no sample and was read as one`;
       continue;
     }
-    const own = there.find((record) => subjectOfRecord(record) === subject(reading));
-    if (!own) return `line ${line + 1} was not read`;
-    if (own.fields.Hostname !== reading.host) return `line ${line + 1}: Hostname "${own.fields.Hostname}"`;
-    for (const [name, value] of reading.fields) {
-      if (!isSame(own.fields[name], value))
-        return `line ${line + 1}: ${name} ${own.fields[name]} for ${value}`;
+    const matching = lineRecords.find((record) => seriesKeyOfRecord(record) === seriesKey(parsed));
+    if (!matching) return `line ${line + 1} was not read`;
+    if (matching.fields.Hostname !== parsed.host)
+      return `line ${line + 1}: Hostname "${matching.fields.Hostname}"`;
+    for (const [name, value] of parsed.fields) {
+      if (!isSameValue(matching.fields[name], value))
+        return `line ${line + 1}: ${name} ${matching.fields[name]} for ${value}`;
     }
   }
   return undefined;
@@ -98,33 +99,33 @@ function checkLines(lines, records) {
 
 /** Checks that the reported retransmission steps are exactly those that the counters show. */
 function checkSteps(lines, records) {
-  const wanted = plainSteps(lines);
-  const found = stepsOf(records);
-  const missing = [...wanted].filter((step) => !found.has(step));
-  const wrong = [...found].filter((step) => !wanted.has(step));
+  const expected = expectedSteps(lines);
+  const actual = retransmissionSteps(records);
+  const missing = [...expected].filter((step) => !actual.has(step));
+  const wrong = [...actual].filter((step) => !expected.has(step));
   if (missing.length > 0) return `step not reported: ${missing[0]}`;
   return wrong.length > 0 ? `false step: ${wrong[0]}` : undefined;
 }
 
-function plainSteps(lines) {
+function expectedSteps(lines) {
   const series = new Map();
   for (const line of lines) {
-    const reading = plainReading(line);
-    const total = reading?.fields.find(([name]) => name === 'RetransTotal')?.[1];
+    const parsed = parseExportLine(line);
+    const total = parsed?.fields.find(([name]) => name === 'RetransTotal')?.[1];
     if (total === undefined) continue;
-    const key = `${reading.host}\n${reading.local}>${reading.peer}`;
+    const key = `${parsed.host}\n${parsed.local}>${parsed.peer}`;
     const seconds = series.get(key) ?? new Map();
     series.set(key, seconds);
-    const before = seconds.get(reading.stamp);
-    if (before === undefined || before < BigInt(total)) seconds.set(reading.stamp, BigInt(total));
+    const before = seconds.get(parsed.stamp);
+    if (before === undefined || before < BigInt(total)) seconds.set(parsed.stamp, BigInt(total));
   }
-  const found = new Set();
+  const steps = new Set();
   for (const [key, seconds] of series) {
-    const readings = [...seconds].sort(([a], [b]) => a - b);
-    readings.forEach(([to, total], at) => {
-      const [from, before] = readings[at - 1] ?? [to, total];
-      if (total > before) found.add(`${key.split('\n')[1]} ${from / 1000} → ${to / 1000} +${total - before}`);
+    const samples = [...seconds].sort(([a], [b]) => a - b);
+    samples.forEach(([to, total], at) => {
+      const [from, before] = samples[at - 1] ?? [to, total];
+      if (total > before) steps.add(`${key.split('\n')[1]} ${from / 1000} → ${to / 1000} +${total - before}`);
     });
   }
-  return found;
+  return steps;
 }

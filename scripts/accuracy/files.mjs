@@ -16,7 +16,7 @@ export const filesUnder = (folder) =>
  * @param {string[]} files
  * @param {string} name
  */
-export const called = (files, name) => files.filter((file) => path.basename(file) === name);
+export const filesNamed = (files, name) => files.filter((file) => path.basename(file) === name);
 
 /** Whether a file is in a folder of other programs' logs: `foreign`, or a name that begins with `not-`. */
 export const isForeign = (/** @type {string} */ file) =>
@@ -29,4 +29,4 @@ export const isForeign = (/** @type {string} */ file) =>
  * Shortens a path to its last three parts.
  * @param {string} file
  */
-export const shown = (file) => file.split(path.sep).slice(-3).join('/');
+export const shortPath = (file) => file.split(path.sep).slice(-3).join('/');

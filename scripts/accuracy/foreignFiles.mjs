@@ -1,18 +1,18 @@
 import { isLog } from '../../server/src/files/logFile.ts';
-import { isForeign, shown } from './files.mjs';
-import { open } from './logs.mjs';
+import { isForeign, shortPath } from './files.mjs';
+import { openFile } from './logs.mjs';
 
 /**
  * Checks that no log of another program is recognised as a supported format.
  * @param {string[]} files
  */
-export async function foreignFiles(files) {
+export async function measureForeignFiles(files) {
   const foreign = files.filter(isForeign);
   if (foreign.length === 0) return [];
   const notes = [];
   for (const file of foreign) {
-    const log = await open(file);
-    if (isLog(log)) notes.push(`${shown(file)}: taken for a ${log.recognition.format.title}`);
+    const log = await openFile(file);
+    if (isLog(log)) notes.push(`${shortPath(file)}: taken for a ${log.recognition.format.title}`);
   }
   return [
     {

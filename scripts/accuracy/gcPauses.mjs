@@ -1,29 +1,29 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { called } from './files.mjs';
+import { filesNamed } from './files.mjs';
 import { recordsOf } from './logs.mjs';
-import { share } from './table.mjs';
+import { formatShare } from './table.mjs';
 
 /** The share of files that must match, where two parsers agree on the ground truth and where they do not. */
-const BOUND_OF_BOTH = 0.97;
-const BOUND_OF_OTHERS = 0.9;
+const MIN_SHARE_AGREED = 0.97;
+const MIN_SHARE_DISPUTED = 0.9;
 /**
  * The relative tolerance for the sum, and the tolerance in seconds for the longest pause, which is printed in
  * microseconds.
  */
-const SUM_WITHIN = 0.001;
-const LONGEST_WITHIN = 1e-6;
+const SUM_TOLERANCE = 0.001;
+const LONGEST_TOLERANCE = 1e-6;
 
 /**
  * Compares the count, sum and longest of each GC log's pauses with expected-pauses.tsv.
  * @param {string[]} files
  */
-export async function gcPauses(files) {
+export async function measureGcPauses(files) {
   /** @type {Record<'both' | 'others', { ok: number, all: number, notes: string[] }>} */
-  const found = { both: { ok: 0, all: 0, notes: [] }, others: { ok: 0, all: 0, notes: [] } };
-  for (const truth of called(files, 'expected-pauses.tsv')) {
-    for (const row of rowsOf(truth)) {
-      const tally = row.trust === 'both' ? found.both : found.others;
+  const tallies = { both: { ok: 0, all: 0, notes: [] }, others: { ok: 0, all: 0, notes: [] } };
+  for (const truth of filesNamed(files, 'expected-pauses.tsv')) {
+    for (const row of readTruth(truth)) {
+      const tally = row.trust === 'both' ? tallies.both : tallies.others;
       const log = path.join(path.dirname(truth), row.file);
       if (!existsSync(log)) {
         tally.notes.push(`${row.file}: absent`);
@@ -36,20 +36,30 @@ export async function gcPauses(files) {
     }
   }
   return [
-    rowOf('GC: pauses, sum and longest pause, truth that two parsers share', found.both, BOUND_OF_BOTH),
-    rowOf('GC: the same, truth of one parser or disputed', found.others, BOUND_OF_OTHERS),
+    resultRow(
+      'GC: pauses, sum and longest pause, truth that two parsers share',
+      tallies.both,
+      MIN_SHARE_AGREED,
+    ),
+    resultRow('GC: the same, truth of one parser or disputed', tallies.others, MIN_SHARE_DISPUTED),
   ].filter((row) => row !== undefined);
 }
 
-function rowOf(what, { ok, all, notes }, bound) {
+function resultRow(what, { ok, all, notes }, bound) {
   if (all === 0 && notes.length === 0) return undefined;
-  return { what, found: share(ok, all), bound: `≥ ${bound * 100} % of files`, met: ok >= bound * all, notes };
+  return {
+    what,
+    found: formatShare(ok, all),
+    bound: `≥ ${bound * 100} % of files`,
+    met: ok >= bound * all,
+    notes,
+  };
 }
 
 /** @param {string} truth */
-function rowsOf(truth) {
-  const [head = '', ...lines] = readFileSync(truth, 'utf8').trimEnd().split(/\r?\n/);
-  const names = head.split('\t');
+function readTruth(truth) {
+  const [header = '', ...lines] = readFileSync(truth, 'utf8').trimEnd().split(/\r?\n/);
+  const names = header.split('\t');
   return lines.map((line) => {
     const cells = line.split('\t');
     const cell = (name) => cells[names.indexOf(name)] ?? '';
@@ -67,16 +77,16 @@ function rowsOf(truth) {
 /** Returns what differs, or undefined if everything matches. */
 function compare(records, { pauses, sum, longest }) {
   // A log without a pause may not even be recognised as a GC log.
-  const read = typeof records === 'string' ? [] : records;
-  const seconds = read
+  const parsed = typeof records === 'string' ? [] : records;
+  const seconds = parsed
     .filter(({ kind, fields }) => kind === 'pause' && fields.durationMs !== undefined)
     .map(({ fields }) => Number(fields.durationMs) / 1000);
   const total = seconds.reduce((a, b) => a + b, 0);
   const max = seconds.reduce((a, b) => Math.max(a, b), 0);
   const wrong = [
     ...(seconds.length === pauses ? [] : [`${seconds.length} pauses for ${pauses}`]),
-    ...(Math.abs(total - sum) <= SUM_WITHIN * sum ? [] : [`${total} s in all for ${sum}`]),
-    ...(Math.abs(max - longest) <= LONGEST_WITHIN ? [] : [`longest ${max} s for ${longest}`]),
+    ...(Math.abs(total - sum) <= SUM_TOLERANCE * sum ? [] : [`${total} s in all for ${sum}`]),
+    ...(Math.abs(max - longest) <= LONGEST_TOLERANCE ? [] : [`longest ${max} s for ${longest}`]),
   ];
   if (wrong.length === 0) return undefined;
   return typeof records === 'string' ? `not read: ${records}` : wrong.join(', ');

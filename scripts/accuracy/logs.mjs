@@ -11,7 +11,7 @@ import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecor
  * Opens a file as the server does. Returns a log, or why it is not one.
  * @param {string} file
  */
-export const open = (file) => openLogFile(pathToFileURL(file).href);
+export const openFile = (file) => openLogFile(pathToFileURL(file).href);
 
 /**
  * Returns all records of a file in order, or the reason why there are none. A `.gz` that cannot be read
@@ -20,15 +20,15 @@ export const open = (file) => openLogFile(pathToFileURL(file).href);
  * @returns {Promise<import('../../server/src/log/record.ts').LogRecord[] | string>}
  */
 export async function recordsOf(file) {
-  const log = await open(file);
+  const log = await openFile(file);
   if (isLog(log)) return readAll(log);
   if (!file.endsWith('.gz')) return log.reason;
   const folder = mkdtempSync(path.join(os.tmpdir(), 'accuracy-'));
   try {
-    const unpacked = path.join(folder, path.basename(file, '.gz'));
-    writeFileSync(unpacked, gunzipSync(readFileSync(file)));
-    const inside = await open(unpacked);
-    return isLog(inside) ? await readAll(inside) : inside.reason;
+    const decompressedPath = path.join(folder, path.basename(file, '.gz'));
+    writeFileSync(decompressedPath, gunzipSync(readFileSync(file)));
+    const decompressed = await openFile(decompressedPath);
+    return isLog(decompressed) ? await readAll(decompressed) : decompressed.reason;
   } finally {
     rmSync(folder, { recursive: true });
   }

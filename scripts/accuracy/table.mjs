@@ -1,7 +1,6 @@
 /**
- * The result of one measure. `what` is measured, `found` is the figure, `bound` what it must reach, `met`
- * whether it does; `notes` are lines for a person: what failed and why, and what was not there to be
- * measured.
+ * The result of one measure. `what` is its label, `found` the measured figure, `bound` the threshold, and
+ * `met` whether it was reached. `notes` list the failures and the missing input.
  * @typedef {{ what: string, found: string, bound: string, met: boolean, notes: string[] }} Row
  */
 
@@ -19,14 +18,14 @@ export function asMarkdown(rows) {
   ];
   const widths = cells[0].map((_, column) => Math.max(...cells.map((row) => row[column].length)));
   const line = (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(' | ')} |\n`;
-  const [head, ...body] = cells;
-  const table = [line(head), line(widths.map((width) => '-'.repeat(width))), ...body.map(line)].join('');
+  const [header, ...body] = cells;
+  const table = [line(header), line(widths.map((width) => '-'.repeat(width))), ...body.map(line)].join('');
   const notes = rows
     .filter((row) => row.notes.length > 0)
     .map(({ what, notes: all }) => {
-      const shown = all.slice(0, MAX_NOTES).map((note) => `- ${note}\n`);
+      const listed = all.slice(0, MAX_NOTES).map((note) => `- ${note}\n`);
       const rest = all.length > MAX_NOTES ? [`- and ${all.length - MAX_NOTES} more\n`] : [];
-      return `\n${what}:\n\n${[...shown, ...rest].join('')}`;
+      return `\n${what}:\n\n${[...listed, ...rest].join('')}`;
     });
   return table + notes.join('');
 }
@@ -36,7 +35,7 @@ export function asMarkdown(rows) {
  * @param {number} part
  * @param {number} whole
  */
-export function share(part, whole) {
+export function formatShare(part, whole) {
   if (whole === 0) return 'none';
   const percent = Math.floor((1000 * part) / whole) / 10;
   return `${part} of ${whole} (${percent} %)`;

@@ -3,17 +3,17 @@ import path from 'node:path';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { rawChecks } from './edgeRaw.mjs';
 import { textChecks } from './edgeText.mjs';
-import { called, shown } from './files.mjs';
-import { open } from './logs.mjs';
-import { share } from './table.mjs';
+import { filesNamed, shortPath } from './files.mjs';
+import { openFile } from './logs.mjs';
+import { formatShare } from './table.mjs';
 
 /**
  * Checks each damaged or unusual file against its note in NOTES.json.
  * @param {string[]} files
  */
-export async function tcpmonEdge(files) {
+export async function measureEdgeCases(files) {
   const rows = [];
-  for (const truth of called(files, 'NOTES.json')) {
+  for (const truth of filesNamed(files, 'NOTES.json')) {
     const folder = path.dirname(truth);
     const absent = [];
     const problems = [];
@@ -25,13 +25,13 @@ export async function tcpmonEdge(files) {
         continue;
       }
       all++;
-      const problem = await checked(file, name, files);
+      const problem = await checkFile(file, name, files);
       if (problem === undefined) right++;
       else problems.push(`${name}: ${problem} (${note})`);
     }
     rows.push({
-      what: `tcpmon: damaged and unusual files as their notes say, ${shown(folder)}`,
-      found: share(right, all),
+      what: `tcpmon: damaged and unusual files as their notes say, ${shortPath(folder)}`,
+      found: formatShare(right, all),
       bound: '100 %',
       met: right === all,
       notes: [...problems, ...(absent.length > 0 ? [`absent: ${absent.join(', ')}`] : [])],
@@ -41,15 +41,15 @@ export async function tcpmonEdge(files) {
 }
 
 /** Returns how a file differs from its note, or undefined if it matches. */
-function checked(file, name, files) {
+function checkFile(file, name, files) {
   const [folder = ''] = name.split('/');
   const base = path.basename(name);
-  if (folder.startsWith('not-')) return unclaimed(file);
+  if (folder.startsWith('not-')) return checkNotRecognised(file);
   const check = textChecks[base] ?? rawChecks[base];
   return check ? check(file, files) : Promise.resolve('nobody has written down what this demands');
 }
 
-async function unclaimed(file) {
-  const log = await open(file);
+async function checkNotRecognised(file) {
+  const log = await openFile(file);
   return isLog(log) ? `taken for a ${log.recognition.format.title}` : undefined;
 }

@@ -1,50 +1,50 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { called, shown } from './files.mjs';
+import { filesNamed, shortPath } from './files.mjs';
 import { recordsOf } from './logs.mjs';
-import { plainReading, subject, subjectOfRecord } from './plainExport.mjs';
-import { share } from './table.mjs';
+import { parseExportLine, seriesKey, seriesKeyOfRecord } from './exportLine.mjs';
+import { formatShare } from './table.mjs';
 
 /**
  * Compares the values in tcpmon's raw data with the export of the same host.
  * @param {string[]} files
  */
-export async function tcpmonRaw(files) {
+export async function measureRawValues(files) {
   const rows = [];
-  for (const truth of called(files, 'truth.json')) {
+  for (const truth of filesNamed(files, 'truth.json')) {
     const folder = path.dirname(truth);
     const hosts = JSON.parse(readFileSync(truth, 'utf8')).hosts ?? {};
     let [equal, all] = [0, 0];
     const notes = [];
     for (const host of Object.keys(hosts)) {
-      const printed = path.join(folder, 'exports', `${host}.txt`);
-      const stored = files.filter((file) => file.startsWith(path.join(folder, 'db', host) + path.sep));
+      const exportFile = path.join(folder, 'exports', `${host}.txt`);
+      const dataFiles = files.filter((file) => file.startsWith(path.join(folder, 'db', host) + path.sep));
       const backups = files.filter((file) => file.startsWith(folder) && isBackupOf(file, host));
-      if (!existsSync(printed) || stored.length + backups.length === 0) {
+      if (!existsSync(exportFile) || dataFiles.length + backups.length === 0) {
         notes.push(`${host}: absent`);
         continue;
       }
-      const wanted = valuesOfText(readFileSync(printed, 'utf8'));
-      const found = await valuesOfRaw(stored, notes);
-      const missing = stored.length === 0 ? [] : [...wanted.keys()].filter((key) => !found.has(key));
+      const expected = valuesOfText(readFileSync(exportFile, 'utf8'));
+      const actual = await valuesOfRaw(dataFiles, notes);
+      const missing = dataFiles.length === 0 ? [] : [...expected.keys()].filter((key) => !actual.has(key));
       if (missing.length > 0)
         notes.push(`${host}: ${missing.length} values are not in db, such as ${missing[0]}`);
-      for (const from of [
-        found,
+      for (const rawValues of [
+        actual,
         ...(await Promise.all(backups.map((backup) => valuesOfRaw([backup], notes)))),
       ]) {
-        for (const [key, value] of from) {
+        for (const [key, value] of rawValues) {
           all++;
-          if (wanted.get(key) === value) equal++;
-          else notes.push(`${host}: ${key} = ${value} for ${wanted.get(key)}`);
+          if (expected.get(key) === value) equal++;
+          else notes.push(`${host}: ${key} = ${value} for ${expected.get(key)}`);
         }
       }
       all += missing.length;
     }
     if (all === 0) continue;
     rows.push({
-      what: `tcpmon: values of raw data as in the export, ${shown(folder)}`,
-      found: share(equal, all),
+      what: `tcpmon: values of raw data as in the export, ${shortPath(folder)}`,
+      found: formatShare(equal, all),
       bound: '100 %, none missing',
       met: equal === all,
       notes,
@@ -60,9 +60,9 @@ const isBackupOf = (file, host) =>
 function valuesOfText(text) {
   const values = new Map();
   for (const line of text.split('\n')) {
-    const reading = plainReading(line);
-    if (!reading) continue;
-    for (const [name, value] of reading.fields) values.set(`${subject(reading)} ${name}`, comparable(value));
+    const parsed = parseExportLine(line);
+    if (!parsed) continue;
+    for (const [name, value] of parsed.fields) values.set(`${seriesKey(parsed)} ${name}`, normalise(value));
   }
   return values;
 }
@@ -72,21 +72,20 @@ async function valuesOfRaw(files, notes) {
   const values = new Map();
   for (const file of files) {
     const records = await recordsOf(file);
-    if (typeof records === 'string') notes.push(`${shown(file)}: not read: ${records}`);
+    if (typeof records === 'string') notes.push(`${shortPath(file)}: not read: ${records}`);
     else for (const record of records) addValues(record, values);
   }
   return values;
 }
 
-/** Tags, and the fields that a record adds to those of its line. */
-const TAGS_AND_ADDED = /^(?:measurement|Hostname|LocalAddr|PeerAddr|Name|Process|[a-z]\w*)$/;
+/** Matches the fields that are not measured values: tags, and those that the parser derives. */
+const NOT_A_VALUE = /^(?:measurement|Hostname|LocalAddr|PeerAddr|Name|Process|[a-z]\w*)$/;
 
 function addValues(record, values) {
   for (const [name, value] of Object.entries(record.fields)) {
-    if (!TAGS_AND_ADDED.test(name))
-      values.set(`${subjectOfRecord(record)} ${name}`, comparable(String(value)));
+    if (!NOT_A_VALUE.test(name)) values.set(`${seriesKeyOfRecord(record)} ${name}`, normalise(String(value)));
   }
 }
 
 /** Strips the redundant zeros of `%f` from decimals, and keeps all digits of other values. */
-const comparable = (value) => (/^-?\d+\.\d+$/.test(value) ? String(Number(value)) : value);
+const normalise = (value) => (/^-?\d+\.\d+$/.test(value) ? String(Number(value)) : value);

@@ -1,47 +1,47 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { called, shown } from './files.mjs';
+import { filesNamed, shortPath } from './files.mjs';
 import { recordsOf } from './logs.mjs';
-import { share } from './table.mjs';
+import { formatShare } from './table.mjs';
 
 /**
  * Compares the provoked retransmissions with the reported ones.
  * @param {string[]} files
  */
-export async function tcpmonSteps(files) {
+export async function measureRetransmissions(files) {
   const rows = [];
-  for (const truth of called(files, 'truth.json')) {
+  for (const truth of filesNamed(files, 'truth.json')) {
     const folder = path.dirname(truth);
     const { hosts = {} } = JSON.parse(readFileSync(truth, 'utf8'));
-    const sum = { right: 0, wanted: 0, false: 0, logs: 0 };
+    const totals = { right: 0, wanted: 0, false: 0, logs: 0 };
     const notes = [];
     for (const [host, { retrans = [] }] of Object.entries(hosts)) {
       const wanted = new Set(retrans.map(({ conn, from, to, by }) => `${conn} ${from} → ${to} +${by}`));
       for (const file of files.filter(
         (candidate) => candidate.startsWith(folder) && isExportOf(candidate, host),
       )) {
-        sum.logs++;
-        sum.wanted += wanted.size;
+        totals.logs++;
+        totals.wanted += wanted.size;
         const records = await recordsOf(file);
-        const found = typeof records === 'string' ? new Set() : stepsOf(records);
-        if (typeof records === 'string') notes.push(`${shown(file)}: not read: ${records}`);
+        const actual = typeof records === 'string' ? new Set() : retransmissionSteps(records);
+        if (typeof records === 'string') notes.push(`${shortPath(file)}: not read: ${records}`);
         for (const step of wanted) {
-          if (found.has(step)) sum.right++;
-          else notes.push(`${shown(file)}: not reported: ${step}`);
+          if (actual.has(step)) totals.right++;
+          else notes.push(`${shortPath(file)}: not reported: ${step}`);
         }
-        for (const step of found) {
+        for (const step of actual) {
           if (wanted.has(step)) continue;
-          sum.false++;
-          notes.push(`${shown(file)}: not so: ${step}`);
+          totals.false++;
+          notes.push(`${shortPath(file)}: not so: ${step}`);
         }
       }
     }
-    if (sum.logs === 0) continue;
+    if (totals.logs === 0) continue;
     rows.push({
-      what: `tcpmon: steps of retransmissions in ${sum.logs} exports, ${shown(folder)}`,
-      found: `${share(sum.right, sum.wanted)}, ${sum.false} false`,
+      what: `tcpmon: steps of retransmissions in ${totals.logs} exports, ${shortPath(folder)}`,
+      found: `${formatShare(totals.right, totals.wanted)}, ${totals.false} false`,
       bound: '100 %, 0 false',
-      met: sum.right === sum.wanted && sum.false === 0,
+      met: totals.right === totals.wanted && totals.false === 0,
       notes,
     });
   }
@@ -55,7 +55,7 @@ const isExportOf = (file, host) =>
 /**
  * Formats the retransmission steps in records: the connection, the seconds around the step, and the increase.
  */
-export const stepsOf = (records) =>
+export const retransmissionSteps = (records) =>
   new Set(
     records
       .filter(({ kind }) => kind === 'retransmission')

@@ -12,13 +12,13 @@ import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
 import { parseSize } from './folders.mjs';
 import { layouts } from './layouts.mjs';
-import { many } from './many.mjs';
+import { many } from './manyLogs.mjs';
 import { hover } from './hover.mjs';
 import { incidents } from './incidents.mjs';
-import { raw } from './raw.mjs';
+import { raw } from './rawTcpmon.mjs';
 import { references } from './references.mjs';
 import { timeline } from './timeline.mjs';
-import { captures, transactions } from './wire.mjs';
+import { captures, transactions } from './binaryFiles.mjs';
 import { dropouts, large, newest, rotated, small } from './workloads.mjs';
 
 /** The parts that can be measured separately, in the order of the report. */

@@ -8,7 +8,7 @@ export const isInstalled = (program) =>
 const TIME = '/usr/bin/time';
 const hasTime = existsSync(TIME);
 /** A shorter command is repeated within one run, because the system measures CPU time coarsely. */
-const MIN_WALL = 0.15;
+const MIN_WALL_SECONDS = 0.15;
 
 /**
  * Runs a shell command and discards its output. Resolves to the wall and CPU seconds per run, and to the peak
@@ -22,7 +22,7 @@ export async function measure(command, repeat = 1) {
   const [, wall, user, system] = /log-lens-time ([\d.]+) ([\d.]+) ([\d.]+)/.exec(errors) ?? [];
   if (wall === undefined) throw new Error(`${command}: exit code ${code}\n${errors}`);
   const peak = /log-lens-peak (\d+)/.exec(errors)?.[1];
-  if (Number(wall) < MIN_WALL && repeat < 64) return measure(command, repeat * 4);
+  if (Number(wall) < MIN_WALL_SECONDS && repeat < 64) return measure(command, repeat * 4);
   return {
     wall: Number(wall) / repeat,
     cpu: (Number(user) + Number(system)) / repeat,
@@ -40,13 +40,13 @@ function run([program, ...args]) {
   });
 }
 
-/** Calls `once` with 0 to warm up, then with 1 to `rounds`. Resolves to the results after the warm-up. */
-export async function inRounds(rounds, once) {
-  await once(0);
+/** Calls `runOnce` with 0 to warm up, then with 1 to `rounds`. Resolves to the results after the warm-up. */
+export async function runRounds(rounds, runOnce) {
+  await runOnce(0);
   const results = [];
-  for (let round = 1; round <= rounds; round++) results.push(await once(round));
+  for (let round = 1; round <= rounds; round++) results.push(await runOnce(round));
   return results;
 }
 
 /** Quotes a path for the shell. */
-export const quoted = (path) => `'${path.replaceAll("'", String.raw`'\''`)}'`;
+export const shellQuote = (path) => `'${path.replaceAll("'", String.raw`'\''`)}'`;

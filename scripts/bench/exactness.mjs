@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { figure } from './figures.mjs';
 import { disorderedFolder } from './folders.mjs';
 import { LanguageServer } from './languageServer.mjs';
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 const INSTANTS = 10_000;
 const WINDOW_MS = 2000;
@@ -15,27 +15,27 @@ const MIN_BYTES = 12e6;
 /** Compares answers at random instants with a full scan, on logs with clock steps and out-of-order lines. */
 export async function exactness({ size, dir, server: program }) {
   const { folder, logs, span } = disorderedFolder(Math.max(MIN_BYTES, Math.ceil(size / SIZE_DIVISOR)), dir);
-  const stampsByPath = new Map(logs.map((path) => [path, stampsOf(path)]));
+  const timestampsByPath = new Map(logs.map((path) => [path, readTimestamps(path)]));
   const server = new LanguageServer(program);
   await server.initialize(folder);
-  const random = seeded(900);
+  const random = seededRandom(900);
   let answers = 0;
   const differing = [];
-  for (let asked = 0; asked < INSTANTS;) {
+  for (let count = 0; count < INSTANTS;) {
     const margin = 600_000;
-    const moment = Math.floor(span.from - margin + random.next() * (span.to - span.from + 2 * margin));
-    const time = new Date(moment).toISOString();
-    const question = { time, windowMs: WINDOW_MS, scope: 'workspace' };
-    const answer = await server.execute('logLens.correlate', question);
+    const instant = Math.floor(span.from - margin + random.next() * (span.to - span.from + 2 * margin));
+    const time = new Date(instant).toISOString();
+    const request = { time, windowMs: WINDOW_MS, scope: 'workspace' };
+    const answer = await server.execute('logLens.correlate', request);
     // A provisional answer is allowed to differ.
-    const settled = answer.logs.filter(({ provisional }) => !provisional);
-    for (const log of settled) {
+    const finalLogs = answer.logs.filter(({ provisional }) => !provisional);
+    for (const log of finalLogs) {
       const path = fileURLToPath(log.uri);
-      const problem = difference(stampsByPath.get(path), moment, log);
+      const problem = describeDifference(timestampsByPath.get(path), instant, log);
       if (problem) differing.push(`${path} at ${time}: ${problem}`);
     }
-    answers += settled.length;
-    if (settled.length === answer.logs.length) asked++;
+    answers += finalLogs.length;
+    if (finalLogs.length === answer.logs.length) count++;
   }
   await server.stop();
   if (differing.length > 0) console.error(differing.slice(0, 10).join('\n'));
@@ -45,45 +45,49 @@ export async function exactness({ size, dir, server: program }) {
 }
 
 /** Describes how an answer contradicts the timestamps of its log. Returns undefined if it does not. */
-function difference(stamps, moment, { nearest, landing, hits, more }) {
-  const at = lowerBound(stamps, moment);
-  const minDistance = Math.min(moment - (stamps[at - 1] ?? -Infinity), (stamps[at] ?? Infinity) - moment);
-  const found = Math.abs(nearest?.deltaMs ?? NaN);
-  if (found !== minDistance) return `the nearest is ${found} ms away, not ${minDistance}`;
+function describeDifference(timestamps, instant, { nearest, landing, hits, more }) {
+  const at = lowerBound(timestamps, instant);
+  const minDistance = Math.min(
+    instant - (timestamps[at - 1] ?? -Infinity),
+    (timestamps[at] ?? Infinity) - instant,
+  );
+  const distance = Math.abs(nearest?.deltaMs ?? NaN);
+  if (distance !== minDistance) return `the nearest is ${distance} ms away, not ${minDistance}`;
   if ((landing === 'exact') !== (minDistance === 0)) return `it landed ${landing}, ${minDistance} ms away`;
-  const inWindow = lowerBound(stamps, moment + WINDOW_MS + 1) - lowerBound(stamps, moment - WINDOW_MS);
+  const inWindow =
+    lowerBound(timestamps, instant + WINDOW_MS + 1) - lowerBound(timestamps, instant - WINDOW_MS);
   const counted = hits.length + more;
   // If the window is empty, the nearest record outside it is shown.
   if (inWindow > 0 && counted !== inWindow) return `${counted} records in the window, not ${inWindow}`;
   return undefined;
 }
 
-function lowerBound(column, value) {
-  let [low, high] = [0, column.length];
+function lowerBound(sorted, value) {
+  let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (column[middle] < value) low = middle + 1;
+    if (sorted[middle] < value) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
 /** Returns the sorted timestamps of all lines that begin with a date. */
-function stampsOf(path) {
+function readTimestamps(path) {
   const bytes = readFileSync(path);
-  const stamps = [];
+  const timestamps = [];
   let minute = '';
   let minuteMs = 0;
   for (let start = 0; start < bytes.length;) {
     if (bytes[start + 4] === 45 && bytes[start + 13] === 58 && bytes[start + 19] === 44) {
-      const head = bytes.latin1Slice(start, start + 23);
-      const key = head.slice(0, 16);
+      const prefix = bytes.latin1Slice(start, start + 23);
+      const key = prefix.slice(0, 16);
       if (key !== minute) [minute, minuteMs] = [key, Date.parse(`${key.replace(' ', 'T')}:00Z`)];
-      stamps.push(minuteMs + Number(head.slice(17, 19)) * 1000 + Number(head.slice(20, 23)));
+      timestamps.push(minuteMs + Number(prefix.slice(17, 19)) * 1000 + Number(prefix.slice(20, 23)));
     }
     const newline = bytes.indexOf(10, start);
     if (newline < 0) break;
     start = newline + 1;
   }
-  return Float64Array.from(stamps).sort();
+  return Float64Array.from(timestamps).sort();
 }

@@ -1,13 +1,13 @@
 import { performance } from 'node:perf_hooks';
-import { incidentFolder, warm } from './folders.mjs';
+import { incidentFolder, warmPageCache } from './folders.mjs';
 import { LanguageServer } from './languageServer.mjs';
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 /** Five ZooKeeper logs of `size` bytes each, in the page cache. */
 export function fiveLogs({ size, dir }) {
-  const found = incidentFolder(size, dir, ['zookeeper']);
-  warm(found.logs);
-  return found;
+  const generated = incidentFolder(size, dir, ['zookeeper']);
+  warmPageCache(generated.logs);
+  return generated;
 }
 
 /** Starts a server that has not read the logs yet. */
@@ -20,8 +20,8 @@ export async function startServer(program, { folder }, options) {
 /**
  * Returns a function that correlates all logs at the next random instant and reports the time taken in ms.
  */
-export function asker(server, { span, format = 'zookeeper' }, seed) {
-  const random = seeded(seed);
+export function correlator(server, { span, format = 'zookeeper' }, seed) {
+  const random = seededRandom(seed);
   return async () => {
     const time = new Date(span.from + random.next() * (span.to - span.from)).toISOString();
     const startedAt = performance.now();
@@ -37,7 +37,7 @@ export function asker(server, { span, format = 'zookeeper' }, seed) {
 }
 
 /** Correlates once and waits until the server has read all logs. Resolves to the total time in seconds. */
-export async function readAll(server, ask) {
+export async function readAll(server, correlateOnce) {
   const settled = new Promise((resolve) => {
     server.onNotification = (method, params) => {
       // Notifications about members and clocks are sent independently of this request.
@@ -46,7 +46,7 @@ export async function readAll(server, ask) {
     };
   });
   const startedAt = performance.now();
-  const { isProvisional } = await ask();
+  const { isProvisional } = await correlateOnce();
   if (isProvisional) await settled;
   return (performance.now() - startedAt) / 1000;
 }

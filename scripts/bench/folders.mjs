@@ -46,26 +46,26 @@ export function incidentFolder(size, dir, kinds = ['zookeeper', 'gc', 'tcpmon'])
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-${kinds.join('-')}`);
   const logs = [];
   const hours = (HOURS_PER_GB * size) / 1e9;
-  const addLog = (path, pieces) => {
+  const addLog = (path, chunks) => {
     logs.push(path);
-    if (!existsSync(path)) write(path, pieces);
+    if (!existsSync(path)) write(path, chunks);
   };
   for (const { id, layout } of NODES) {
-    const home = join(folder, `zk-${id}`);
-    mkdirSync(home, { recursive: true });
+    const directory = join(folder, `zk-${id}`);
+    mkdirSync(directory, { recursive: true });
     // The logs use +08:00 if a GC log next to them reveals the offset, and UTC otherwise.
     const local = kinds.includes('gc') ? START + 8 * 3_600_000 : START;
     if (kinds.includes('zookeeper'))
       addLog(
-        join(home, 'zookeeper.log'),
+        join(directory, 'zookeeper.log'),
         zookeeperLog({ node: id, layout, size, hours, seed: 100 + id, start: local }),
       );
     const smaller = Math.ceil(size / SIZE_DIVISOR);
     if (kinds.includes('gc'))
-      addLog(join(home, 'gc.log'), gcLog({ size: smaller, hours, seed: 200 + id, start: START }));
+      addLog(join(directory, 'gc.log'), gcLog({ size: smaller, hours, seed: 200 + id, start: START }));
     if (id === 9 && kinds.includes('tcpmon'))
       addLog(
-        join(home, 'tcpmon-export-zk-9.txt'),
+        join(directory, 'tcpmon-export-zk-9.txt'),
         tcpmonExport({ size: smaller, hours, seed: 300, start: START }),
       );
   }
@@ -84,13 +84,13 @@ export function stormFolder(size, dir, rotated = 0) {
     const older = Array.from({ length: rotated }, (_, index) => `${current}.${rotated - index}.gz`);
     if (existsSync(current)) return [...older, current];
     mkdirSync(join(folder, `zk-${id}`), { recursive: true });
-    const pieces = stormLog({ id, size, hours, start: START });
+    const chunks = stormLog({ id, size, hours, start: START });
     for (const path of older) {
       const part = [];
-      while (part.length < size / (rotated + 1) / 2 ** 20) part.push(Buffer.from(pieces.next().value ?? ''));
+      while (part.length < size / (rotated + 1) / 2 ** 20) part.push(Buffer.from(chunks.next().value ?? ''));
       write(path, [gzipSync(Buffer.concat(part))]);
     }
-    write(current, pieces);
+    write(current, chunks);
     return [...older, current];
   });
   return { folder, logs, outages: outagesIn(START, hours) };
@@ -99,7 +99,7 @@ export function stormFolder(size, dir, rotated = 0) {
 /**
  * The irregularities of each log in {@link disorderedFolder}. Traits that are not listed keep their defaults.
  */
-const DISORDERED = {
+const IRREGULARITIES = {
   2: { steps: [[0.4, -2000]] },
   3: { steps: [[0.6, -3_600_000]] },
   7: { lineEnd: '\r\n' },
@@ -120,10 +120,18 @@ export function disorderedFolder(size, dir) {
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-disordered`);
   const hours = (HOURS_PER_GB * size) / 1e9;
   const logs = NODES.map(({ id, layout }) => {
-    const home = join(folder, `zk-${id}`);
-    mkdirSync(home, { recursive: true });
-    const path = join(home, 'zookeeper.log');
-    const options = { node: id, layout, size, hours, seed: 500 + id, start: START, traits: DISORDERED[id] };
+    const directory = join(folder, `zk-${id}`);
+    mkdirSync(directory, { recursive: true });
+    const path = join(directory, 'zookeeper.log');
+    const options = {
+      node: id,
+      layout,
+      size,
+      hours,
+      seed: 500 + id,
+      start: START,
+      traits: IRREGULARITIES[id],
+    };
     if (!existsSync(path)) write(path, zookeeperLog(options));
     return path;
   });
@@ -152,50 +160,50 @@ export function manyLogsFolder(count, dir) {
   return { folder, logs };
 }
 
-const HEAD = /^(\S+) (\S+) \[myid:\] - (\w+) +\[(.*):([\w.$]+)@\d+\] - (.*)$/;
+const FIRST_LINE = /^(\S+) (\S+) \[myid:\] - (\w+) +\[(.*):([\w.$]+)@\d+\] - (.*)$/;
 
 /**
- * Generates five ZooKeeper logs of about `size` bytes in another layout. `head` formats the first line of a
+ * Generates five ZooKeeper logs of about `size` bytes in another layout. `firstLine` formats the first line of a
  * record from its parts. `continuation` formats the following lines, which are unchanged by default.
  */
-export function reformattedFolder(size, dir, { name, file, head, continuation = (line) => line }) {
-  const home = join(
+export function reformattedFolder(size, dir, { name, file, firstLine, continuation = (line) => line }) {
+  const directory = join(
     dir ?? join(tmpdir(), 'log-lens-bench'),
     `${GENERATION}-${size}-${name.replace(/\W+/g, '-')}`,
   );
   const hours = (HOURS_PER_GB * size) / 1e9;
   let last;
   const reformat = (line) => {
-    const [, date, time, level, thread, className, message] = HEAD.exec(line) ?? [];
+    const [, date, time, level, thread, className, message] = FIRST_LINE.exec(line) ?? [];
     if (message === undefined) return last ? continuation(line, last) : line;
     last = { line, date, time, level, thread, className, message };
-    return head(last);
+    return firstLine(last);
   };
-  function* inLayout(pieces) {
+  function* inLayout(chunks) {
     let rest = '';
-    for (const piece of pieces) {
-      const lines = (rest + piece).split('\n');
+    for (const chunk of chunks) {
+      const lines = (rest + chunk).split('\n');
       rest = lines.pop();
       yield lines.map((line) => `${reformat(line)}\n`).join('');
     }
   }
   const logs = NODES.map(({ id }) => {
-    const path = join(home, `zk-${id}`, file);
-    mkdirSync(join(home, `zk-${id}`), { recursive: true });
+    const path = join(directory, `zk-${id}`, file);
+    mkdirSync(join(directory, `zk-${id}`), { recursive: true });
     const options = { node: id, layout: 'logback', size, hours, seed: 700 + id, start: START };
     if (!existsSync(path)) write(path, inLayout(zookeeperLog(options)));
     return path;
   });
-  return { folder: home, logs, span: { from: START, to: START + hours * 3_600_000 } };
+  return { folder: directory, logs, span: { from: START, to: START + hours * 3_600_000 } };
 }
 
 /** Writes a file, and removes it if writing fails. */
-function write(path, pieces) {
+function write(path, chunks) {
   process.stderr.write(`writing ${path}\n`);
   const handle = openSync(path, 'w');
   let isComplete = false;
   try {
-    for (const piece of pieces) writeSync(handle, piece);
+    for (const chunk of chunks) writeSync(handle, chunk);
     isComplete = true;
   } finally {
     closeSync(handle);
@@ -204,7 +212,7 @@ function write(path, pieces) {
 }
 
 /** Reads the files once, so that the next measurement finds them in the page cache. */
-export function warm(paths) {
+export function warmPageCache(paths) {
   const buffer = Buffer.alloc(1 << 20);
   for (const path of paths) {
     const handle = openSync(path, 'r');

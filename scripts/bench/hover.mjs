@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { durationFigure, percentile } from './figures.mjs';
 import { incidentFolder } from './folders.mjs';
 import { LanguageServer } from './languageServer.mjs';
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 /** The largest document that editors synchronize with a server. */
 const DOCUMENT_BYTES = 16e6;
@@ -29,16 +29,16 @@ export async function hover({ dir, server: program }) {
     const server = new LanguageServer(program);
     await server.initialize(folder);
     server.notify('textDocument/didOpen', { textDocument: { uri, languageId, version: 1, text } });
-    const random = seeded(77);
+    const random = seededRandom(77);
     const times = [];
-    for (let asked = 0; asked <= REQUESTS; asked++) {
+    for (let count = 0; count <= REQUESTS; count++) {
       let line = random.below(lines.length);
       while (!token.test(lines[line])) line = (line + 1) % lines.length;
       const character = token.exec(lines[line]).index + 1;
       const startedAt = performance.now();
       await server.request('textDocument/hover', { textDocument: { uri }, position: { line, character } });
       // The first hover waits until the server has scanned the folder.
-      if (asked > 0) times.push(performance.now() - startedAt);
+      if (count > 0) times.push(performance.now() - startedAt);
     }
     await server.stop();
     slowest.push(percentile(times, 99));

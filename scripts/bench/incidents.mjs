@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { inRounds, measure, quoted } from './commands.mjs';
+import { runRounds, measure, shellQuote } from './commands.mjs';
 import { median, ratioFigure } from './figures.mjs';
 import { fiveLogs, startServer } from './fiveLogs.mjs';
 
@@ -9,22 +9,22 @@ import { fiveLogs, startServer } from './fiveLogs.mjs';
  */
 export async function incidents({ size, dir, server, cli, rounds }) {
   const logs = fiveLogs({ size, dir });
-  const runs = await inRounds(rounds, async () => {
-    const lines = (await measure(`wc -l ${logs.logs.map(quoted).join(' ')}`)).wall;
+  const runs = await runRounds(rounds, async () => {
+    const baselineSeconds = (await measure(`wc -l ${logs.logs.map(shellQuote).join(' ')}`)).wall;
     const { wall, peak = NaN } = await measure(
-      [process.execPath, cli, 'incidents', '--no-cache', logs.folder].map(quoted).join(' '),
+      [process.execPath, cli, 'incidents', '--no-cache', logs.folder].map(shellQuote).join(' '),
     );
-    return { lines, Terminal: { seconds: wall, peak }, Editor: await askServer(server, logs) };
+    return { baselineSeconds, Terminal: { seconds: wall, peak }, Editor: await timeServer(server, logs) };
   });
-  return ['Terminal', 'Editor'].map((where) => {
-    const medianOf = (name) => median(runs.map((run) => run[where][name]));
-    const ratio = median(runs.map((run) => run[where].seconds / run.lines));
+  return ['Terminal', 'Editor'].map((frontEnd) => {
+    const medianOf = (name) => median(runs.map((run) => run[frontEnd][name]));
+    const ratio = median(runs.map((run) => run[frontEnd].seconds / run.baselineSeconds));
     const details = { seconds: medianOf('seconds'), peak: medianOf('peak'), maxPeak: 250e6 };
-    return ratioFigure(`${where}: incidents, five mixed logs`, ratio, '`wc -l`', 5, details);
+    return ratioFigure(`${frontEnd}: incidents, five mixed logs`, ratio, '`wc -l`', 5, details);
   });
 }
 
-async function askServer(program, logs) {
+async function timeServer(program, logs) {
   const startedAt = performance.now();
   const server = await startServer(program, logs);
   const { servers, pending } = await server.execute('logLens.incidents', {});

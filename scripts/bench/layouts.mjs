@@ -1,7 +1,7 @@
-import { inRounds } from './commands.mjs';
+import { runRounds } from './commands.mjs';
 import { durationFigure, FIRST_ANSWER_MS, median } from './figures.mjs';
-import { asker, startServer } from './fiveLogs.mjs';
-import { reformattedFolder, warm } from './folders.mjs';
+import { correlator, startServer } from './fiveLogs.mjs';
+import { reformattedFolder, warmPageCache } from './folders.mjs';
 
 /** The same records in the layouts of other programs and log collectors. */
 const LAYOUTS = [
@@ -9,21 +9,21 @@ const LAYOUTS = [
     name: "Kafka's layout",
     file: 'zookeeper.log',
     format: 'zookeeper',
-    head: ({ date, time, level, className, message }) =>
+    firstLine: ({ date, time, level, className, message }) =>
       `[${date} ${time}] ${level} ${message} (${className.replace(/^o\.a\.z\.s\./, 'org.apache.zookeeper.server.')})`,
   },
   {
     name: '`kubectl logs --timestamps`',
     file: 'zookeeper.log',
     format: 'zookeeper',
-    head: ({ line, date, time }) => `${date}T${time.replace(',', '.')}118260Z ${line}`,
+    firstLine: ({ line, date, time }) => `${date}T${time.replace(',', '.')}118260Z ${line}`,
     continuation: (line, { date, time }) => `${date}T${time.replace(',', '.')}118260Z ${line}`,
   },
   {
     name: 'application logs',
     file: 'orders.log',
     format: 'other',
-    head: ({ date, time, level, message }) =>
+    firstLine: ({ date, time, level, message }) =>
       `${date} ${time} ${level} [worker-1] com.example.Orders - ${message}`,
   },
 ];
@@ -33,10 +33,10 @@ export async function layouts({ size, dir, server: program, rounds }) {
   const medians = [];
   for (const layout of LAYOUTS) {
     const logs = { ...reformattedFolder(size, dir, layout), format: layout.format };
-    warm(logs.logs);
-    const times = await inRounds(rounds, async (round) => {
+    warmPageCache(logs.logs);
+    const times = await runRounds(rounds, async (round) => {
       const server = await startServer(program, logs, { ids: false });
-      const { took } = await asker(server, logs, 4000 + round)();
+      const { took } = await correlator(server, logs, 4000 + round)();
       await server.stop();
       return took;
     });

@@ -1,19 +1,19 @@
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 /** Yields the unified G1 log of a JDK 17 in chunks, `size` bytes in total. */
 export function* gcLog({ size, hours, seed, start }) {
-  const random = seeded(seed);
-  const perByte = (hours * 3_600_000) / size;
+  const random = seededRandom(seed);
+  const msPerByte = (hours * 3_600_000) / size;
   let written = 0;
-  let piece = '';
+  let chunk = '';
   let collection = 0;
   const line = (ms, tags, text) => {
     const date = new Date(ms + 8 * 3_600_000).toISOString().slice(0, 23);
-    piece += `[${date}+0800][${((ms - start) / 1000).toFixed(3)}s][info][${tags.padEnd(12)}] ${text}\n`;
+    chunk += `[${date}+0800][${((ms - start) / 1000).toFixed(3)}s][info][${tags.padEnd(12)}] ${text}\n`;
   };
   line(start, 'gc', 'Using G1');
   while (written < size) {
-    const ms = start + Math.floor((written + piece.length) * perByte);
+    const ms = start + Math.floor((written + chunk.length) * msPerByte);
     const id = `GC(${collection++})`;
     const cause = random.oneOf(['G1 Evacuation Pause', 'G1 Evacuation Pause', 'G1 Humongous Allocation']);
     const took = (2 + random.next() * (random.below(200) === 0 ? 900 : 30)).toFixed(3);
@@ -27,10 +27,10 @@ export function* gcLog({ size, hours, seed, start }) {
     line(ms, 'gc,heap', `${id} Old regions: ${10 + eden}->${11 + eden}`);
     line(ms, 'gc', `${id} Pause Young (Normal) (${cause}) ${20 + eden}M->${20}M(64M) ${took}ms`);
     line(ms, 'gc,cpu', `${id} User=0.02s Sys=0.00s Real=0.01s`);
-    if (piece.length > 1 << 20 || written + piece.length >= size) {
-      written += piece.length;
-      yield piece;
-      piece = '';
+    if (chunk.length > 1 << 20 || written + chunk.length >= size) {
+      written += chunk.length;
+      yield chunk;
+      chunk = '';
     }
   }
 }
@@ -49,24 +49,24 @@ const FIELDS = [
  * second.
  */
 export function* tcpmonExport({ size, hours, seed, start }) {
-  const random = seeded(seed);
+  const random = seededRandom(seed);
   const sockets = Array.from({ length: 8 }, (_, peer) => 41168 + 7 * peer);
-  const perByte = (hours * 3600) / size;
+  const secondsPerByte = (hours * 3600) / size;
   let written = 0;
-  let piece = '';
+  let chunk = '';
   while (written < size) {
-    const second = Math.floor(start / 1000 + (written + piece.length) * perByte);
+    const second = Math.floor(start / 1000 + (written + chunk.length) * secondsPerByte);
     for (const port of sockets) {
       for (const [name, value] of FIELDS) {
-        piece += `tcp,LocalAddr=::ffff:10.0.0.9:2888,PeerAddr=::ffff:10.0.0.7:${port},Hostname=zk-9,Process=cmd:java;pid:5283;fd:167 ${name}=${value(random)} ${second}\n`;
+        chunk += `tcp,LocalAddr=::ffff:10.0.0.9:2888,PeerAddr=::ffff:10.0.0.7:${port},Hostname=zk-9,Process=cmd:java;pid:5283;fd:167 ${name}=${value(random)} ${second}\n`;
       }
     }
-    piece += `net,Hostname=zk-9 TcpRetransSegs=${random.below(2 ** 31)} ${second}\n`;
-    piece += `nic,Name=port-storage,Hostname=zk-9 RxDropped=${random.below(600)} ${second}\n`;
-    if (piece.length > 1 << 20 || written + piece.length >= size) {
-      written += piece.length;
-      yield piece;
-      piece = '';
+    chunk += `net,Hostname=zk-9 TcpRetransSegs=${random.below(2 ** 31)} ${second}\n`;
+    chunk += `nic,Name=port-storage,Hostname=zk-9 RxDropped=${random.below(600)} ${second}\n`;
+    if (chunk.length > 1 << 20 || written + chunk.length >= size) {
+      written += chunk.length;
+      yield chunk;
+      chunk = '';
     }
   }
 }

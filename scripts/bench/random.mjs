@@ -1,5 +1,5 @@
 /** A seeded pseudo-random generator. `next()` is in [0, 1). */
-export function seeded(seed) {
+export function seededRandom(seed) {
   let state = seed >>> 0 || 1;
   const next = () => {
     state ^= state << 13;

@@ -1,5 +1,5 @@
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 /**
  * The integer fields of a socket (`Socket` in tcpmon's proto/tcpmon.proto), each with its value per second.
@@ -61,11 +61,11 @@ function socket(writer, random, second, index) {
 }
 
 /** Frames a record as in a data file: magic, length and body. */
-function framed(body) {
-  const head = Buffer.alloc(6);
-  head.writeUInt16LE(0xadde, 0);
-  head.writeUInt32LE(body.length, 2);
-  return Buffer.concat([head, body]);
+function frame(body) {
+  const header = Buffer.alloc(6);
+  header.writeUInt16LE(0xadde, 0);
+  header.writeUInt32LE(body.length, 2);
+  return Buffer.concat([header, body]);
 }
 
 /** Encodes a Metric of one kind (1: sockets, 2: interfaces, 3: the host) for one second. */
@@ -76,7 +76,7 @@ function metric(kind, second, fill) {
     writer.tag(2, WireType.Varint).uint32(kind - 1);
     fill(writer);
   });
-  return framed(writer.finish());
+  return frame(writer.finish());
 }
 
 /**
@@ -84,7 +84,7 @@ function metric(kind, second, fill) {
  * counters.
  */
 export function* rawData({ sockets, seconds, seed, start }) {
-  const random = seeded(seed);
+  const random = seededRandom(seed);
   const first = Math.floor(start / 1000);
   for (let at = 0; at < seconds; at++) {
     const second = first + at;

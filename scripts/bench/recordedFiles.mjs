@@ -2,7 +2,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const recorded = join(import.meta.dirname, '../../test/fixtures/cutAndFrozen/zk-3');
+const RECORDING = join(import.meta.dirname, '../../test/fixtures/cutAndFrozen/zk-3');
 /** Increment this when the generated files change. */
 const GENERATION = 2;
 
@@ -17,12 +17,12 @@ const ROUNDS_PER_CONNECTION = 100;
  * occasional new connections.
  */
 export function largeCapture(size, dir) {
-  const source = readFileSync(join(recorded, 'capture/quorum.pcap'));
+  const source = readFileSync(join(RECORDING, 'capture/quorum.pcap'));
   const headerOffsets = [];
   for (let at = 24; at < source.length; at += 16 + source.readUInt32LE(at + 8)) headerOffsets.push(at - 24);
   const body = source.subarray(24);
   const rounds = Math.floor((size - 24) / body.length);
-  const path = largeFile(dir, `capture-${size}`, 'zk-3/quorum.pcap', function* () {
+  const path = writeOnce(dir, `capture-${size}`, 'zk-3/quorum.pcap', function* () {
     yield source.subarray(0, 24);
     for (let round = 0; round < rounds; round++) {
       const bytes = Buffer.from(body);
@@ -54,14 +54,14 @@ const portOf = (round) => 32_768 + Math.floor(round / ROUNDS_PER_CONNECTION);
  * its path and the time of its middle.
  */
 export function largeTransactionLog(size, dir) {
-  const source = readFileSync(join(recorded, 'version-2/log.100000001'));
+  const source = readFileSync(join(RECORDING, 'version-2/log.100000001'));
   const headerOffsets = [];
   let end = 16;
   for (; source.readInt32BE(end + 8) > 0; end += 13 + source.readInt32BE(end + 8))
     headerOffsets.push(end - 16);
   const body = source.subarray(16, end);
   const rounds = Math.ceil(size / body.length);
-  const path = largeFile(dir, `transactions-${size}`, 'zk-3/version-2/log.100000001', function* () {
+  const path = writeOnce(dir, `transactions-${size}`, 'zk-3/version-2/log.100000001', function* () {
     yield source.subarray(0, 16);
     for (let round = 0; round < rounds; round++) {
       const bytes = Buffer.from(body);
@@ -94,7 +94,7 @@ function adler32(bytes) {
 }
 
 /** Writes a file unless it exists, and removes it if writing fails. */
-function largeFile(dir, name, file, pieces) {
+function writeOnce(dir, name, file, chunks) {
   const path = join(dir ?? join(tmpdir(), 'log-lens-bench'), `recorded-${GENERATION}-${name}`, file);
   if (existsSync(path)) return path;
   process.stderr.write(`writing ${path}\n`);
@@ -102,7 +102,7 @@ function largeFile(dir, name, file, pieces) {
   const handle = openSync(path, 'w');
   let isComplete = false;
   try {
-    for (const piece of pieces()) writeSync(handle, piece);
+    for (const chunk of chunks()) writeSync(handle, chunk);
     isComplete = true;
   } finally {
     closeSync(handle);

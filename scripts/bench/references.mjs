@@ -1,33 +1,37 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { inRounds, isInstalled, measure, quoted } from './commands.mjs';
+import { runRounds, isInstalled, measure, shellQuote } from './commands.mjs';
 import { durationFigure, median, ratioFigure } from './figures.mjs';
-import { asker, fiveLogs, readAll, startServer } from './fiveLogs.mjs';
+import { correlator, fiveLogs, readAll, startServer } from './fiveLogs.mjs';
 
 /** Times Find All References for session ids in five logs, before and after they are indexed. */
 export async function references({ size, dir, server: program, rounds }) {
   const logs = fiveLogs({ size, dir });
-  const ids = logs.logs.map(idIn);
-  const search = `rg -F -n -e ${ids[0]} ${logs.logs.map(quoted).join(' ')} | cat`;
+  const ids = logs.logs.map(findSessionId);
+  const search = `rg -F -n -e ${ids[0]} ${logs.logs.map(shellQuote).join(' ')} | cat`;
   const hasRg = isInstalled('rg');
-  const runs = await inRounds(rounds, async (round) => {
+  const runs = await runRounds(rounds, async (round) => {
     const fresh = await startServer(program, logs);
-    const unread = await timeReferences(fresh, ids[0]);
+    const unindexedMs = await timeReferences(fresh, ids[0]);
     await fresh.stop();
     const server = await startServer(program, logs);
-    await readAll(server, asker(server, logs, 4000 + round));
-    const read = [];
-    for (const id of ids) read.push(await timeReferences(server, id));
+    await readAll(server, correlator(server, logs, 4000 + round));
+    const indexedMs = [];
+    for (const id of ids) indexedMs.push(await timeReferences(server, id));
     await server.stop();
-    return { unread, read, rg: hasRg ? (await measure(search)).wall * 1000 : undefined };
+    return { unindexedMs, indexedMs, rg: hasRg ? (await measure(search)).wall * 1000 : undefined };
   });
-  const unread = median(runs.map((run) => run.unread));
-  const before = 'References to a session id, unindexed logs';
+  const unindexedMs = median(runs.map((run) => run.unindexedMs));
+  const unindexedLabel = 'References to a session id, unindexed logs';
   return [
-    durationFigure('References to a session id, indexed logs', median(runs.flatMap(({ read }) => read)), 50),
+    durationFigure(
+      'References to a session id, indexed logs',
+      median(runs.flatMap(({ indexedMs }) => indexedMs)),
+      50,
+    ),
     hasRg
-      ? ratioFigure(before, unread / median(runs.map(({ rg }) => rg)), '`rg -F -n`', 2.5)
-      : durationFigure(before, unread),
+      ? ratioFigure(unindexedLabel, unindexedMs / median(runs.map(({ rg }) => rg)), '`rg -F -n`', 2.5)
+      : durationFigure(unindexedLabel, unindexedMs),
   ];
 }
 
@@ -54,10 +58,10 @@ async function timeReferences(server, id) {
 }
 
 /** Returns a session id from the middle of a log. */
-function idIn(path) {
+function findSessionId(path) {
   const bytes = Buffer.alloc(1 << 16);
   const handle = openSync(path, 'r');
-  const read = readSync(handle, bytes, 0, bytes.length, Math.floor(statSync(path).size / 2));
+  const bytesRead = readSync(handle, bytes, 0, bytes.length, Math.floor(statSync(path).size / 2));
   closeSync(handle);
-  return /session (0x[0-9a-f]{9,16})\b/.exec(bytes.toString('latin1', 0, read))?.[1];
+  return /session (0x[0-9a-f]{9,16})\b/.exec(bytes.toString('latin1', 0, bytesRead))?.[1];
 }

@@ -1,4 +1,4 @@
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 import { READ_TIMED_OUT } from './zookeeperLog.mjs';
 
 export const SERVERS = [1, 2, 3, 4, 5];
@@ -39,7 +39,7 @@ function roleLines(id, start, outages) {
     log(at + 9, 'QuorumPeer@1742', 'tickTime set to 2000', main);
     log(at + 9, 'QuorumPeer@2009', 'syncLimit set to 5', main);
   };
-  const admit = (at, learner) =>
+  const admitLearner = (at, learner) =>
     log(
       at,
       'LearnerHandler@511',
@@ -57,26 +57,26 @@ function roleLines(id, start, outages) {
     log(end - 200, 'QuorumPeer@1537', role.toUpperCase());
     const took = `${role.toUpperCase()} - LEADER ELECTION TOOK - 200 MS`;
     log(end - 190, leader === id ? 'Leader@591' : 'Follower@77', took);
-    if (leader === id) for (const other of SERVERS) if (other !== id) admit(end - 100, other);
+    if (leader === id) for (const other of SERVERS) if (other !== id) admitLearner(end - 100, other);
     log(end, 'QuorumPeer@917', `Peer state changed: ${role} - broadcast`, { role });
   };
-  const lose = (at, trace) =>
+  const loseLeader = (at, trace) =>
     log(at, 'Follower@128', ['Exception when following the leader', ...trace].join('\n'), { level: 'WARN ' });
   boot(start);
   elect(start + 1_000, 5);
   for (const [index, { at, leader, next, server }] of outages.entries()) {
     zxid = `0x${(1 + Math.floor(index / 3)).toString(16)}00${(0x100000 + index).toString(16)}`;
-    const back = at + OUTAGE_MS;
+    const rejoinedAt = at + OUTAGE_MS;
     if (id === server && id === leader) {
       lines.push([at, undefined, 'down']);
-      boot(back - 1_000);
-      elect(back, next);
+      boot(rejoinedAt - 1_000);
+      elect(rejoinedAt, next);
     } else if (id === server) {
       lines.push([at - 10_000, undefined, 'down']);
-      lose(back - 1, READ_TIMED_OUT);
-      elect(back, next);
+      loseLeader(rejoinedAt - 1, READ_TIMED_OUT);
+      elect(rejoinedAt, next);
     } else if (server === leader) {
-      lose(at, ['java.io.EOFException: null', ...READ_TIMED_OUT.slice(3)]);
+      loseLeader(at, ['java.io.EOFException: null', ...READ_TIMED_OUT.slice(3)]);
       elect(at + 1, next);
     } else if (id === leader) {
       const handler = { thread: `LearnerHandler-/${host(server)}:40000` };
@@ -85,7 +85,7 @@ function roleLines(id, start, outages) {
       const goodbye = `******* GOODBYE /${host(server)}:40000 ********`;
       log(at + 1, 'LearnerHandler@736', goodbye, { ...handler, level: 'WARN ' });
     }
-    if (id === next) admit(back + ELECTION_MS - 100, server);
+    if (id === next) admitLearner(rejoinedAt + ELECTION_MS - 100, server);
   }
   return lines;
 }
@@ -137,7 +137,7 @@ const ROUTINE = [
  * The servers agree on roles and outages. Sessions expire constantly.
  */
 export function* stormLog({ id, size, hours, start }) {
-  const random = seeded(900 + id);
+  const random = seededRandom(900 + id);
   const source = {
     ...random,
     id,
@@ -149,28 +149,28 @@ export function* stormLog({ id, size, hours, start }) {
   };
   const roles = roleLines(id, start, outagesIn(start, hours));
   let [second, date] = [NaN, ''];
-  const stamped = (ms, line) => {
+  const withTimestamp = (ms, line) => {
     if (Math.floor(ms / 1000) !== second) {
       second = Math.floor(ms / 1000);
       date = new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
     }
     return `${date},${String(ms % 1000).padStart(3, '0')} [myid:${id}] - ${line}\n`;
   };
-  let piece = '';
+  let chunk = '';
   // Bytes that the server would have written if it had served all the time.
-  for (let due = 0; due < size;) {
-    const ms = start + Math.floor((due * hours * HOUR_MS) / size);
+  for (let nominalBytes = 0; nominalBytes < size;) {
+    const ms = start + Math.floor((nominalBytes * hours * HOUR_MS) / size);
     while (roles[0]?.[0] <= ms) {
       const [at, line, role] = roles.shift();
-      if (line) piece += stamped(at, line);
+      if (line) chunk += withTimestamp(at, line);
       source.role = role ?? source.role;
     }
-    const line = stamped(ms, random.oneOf(ROUTINE)(source));
-    due += line.length;
-    if (source.role === 'leading' || source.role === 'following') piece += line;
-    if (piece.length < 1 << 20) continue;
-    yield piece;
-    piece = '';
+    const line = withTimestamp(ms, random.oneOf(ROUTINE)(source));
+    nominalBytes += line.length;
+    if (source.role === 'leading' || source.role === 'following') chunk += line;
+    if (chunk.length < 1 << 20) continue;
+    yield chunk;
+    chunk = '';
   }
-  yield piece;
+  yield chunk;
 }

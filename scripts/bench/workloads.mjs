@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inRounds, isInstalled, measure, quoted } from './commands.mjs';
+import { runRounds, isInstalled, measure, shellQuote } from './commands.mjs';
 import { figure, median, ratioFigure } from './figures.mjs';
 import { startServer } from './fiveLogs.mjs';
-import { stormFolder, warm } from './folders.mjs';
+import { stormFolder, warmPageCache } from './folders.mjs';
 
-const all = (paths) => paths.map(quoted).join(' ');
-const lens = (cli, ...args) => all([process.execPath, cli, ...args]);
+const shellWords = (paths) => paths.map(shellQuote).join(' ');
+const cliCommand = (cli, ...args) => shellWords([process.execPath, cli, ...args]);
 
 /** The memory limit of a command, in bytes. */
 const MAX_PEAK = 350e6;
@@ -19,8 +19,8 @@ export async function small(run) {
   const [{ id }] = runJson(run, 'sessions', run.folder).sessions;
   const name = 'the other build';
   const against = (...args) => ({
-    baseline: lens(join(run.against, 'cli.js'), ...args),
-    commands: [lens(run.cli, ...args)],
+    baseline: cliCommand(join(run.against, 'cli.js'), ...args),
+    commands: [cliCommand(run.cli, ...args)],
   });
   return [
     ...(await compare(run, name, against('incidents', run.folder), [
@@ -35,12 +35,15 @@ export async function small(run) {
 /** `log-lens incidents` on five large logs, and `correlate --at` during one of their incidents right after it. */
 export function large(run) {
   const { folder, logs, outages } = run.large ? filesIn(run.large) : stormFolder(run.size, run.dir);
-  warm(logs);
+  warmPageCache(logs);
   const { incidents } = runJson(run, 'incidents', folder);
   checkCount(incidents, outages);
   const at = new Date(incidents[incidents.length >> 1].from).toISOString();
-  const commands = [lens(run.cli, 'incidents', folder), lens(run.cli, 'correlate', folder, '--at', at)];
-  return compare(run, '`wc -l`', { baseline: `wc -l ${all(logs)}`, commands }, [
+  const commands = [
+    cliCommand(run.cli, 'incidents', folder),
+    cliCommand(run.cli, 'correlate', folder, '--at', at),
+  ];
+  return compare(run, '`wc -l`', { baseline: `wc -l ${shellWords(logs)}`, commands }, [
     ['`incidents`, five large logs', 7],
     ['`correlate --at` right after that', 3],
   ]);
@@ -54,8 +57,8 @@ function filesIn(folder) {
 /** Measures how soon the editor gets the newest incidents of the same logs, and all of them. */
 export async function newest({ size, dir, server: program, rounds }) {
   const logs = stormFolder(size, dir);
-  warm(logs.logs);
-  const runs = await inRounds(rounds, async () => {
+  warmPageCache(logs.logs);
+  const runs = await runRounds(rounds, async () => {
     const startedAt = performance.now();
     const server = await startServer(program, logs);
     let first;
@@ -76,20 +79,20 @@ export async function newest({ size, dir, server: program, rounds }) {
 /** `log-lens incidents` on storm logs of 40% the size, of which three quarters are in rotated `.gz` files. */
 export function rotated(run) {
   const { folder, logs, outages } = stormFolder(0.4 * run.size, run.dir, 3);
-  warm(logs);
+  warmPageCache(logs);
   checkCount(runJson(run, 'incidents', folder).incidents, outages);
   const grep = isInstalled('rg') ? 'rg -z -c' : 'zgrep -c';
-  const turns = {
-    baseline: `${grep} WARN ${all(logs)} | cat`,
-    commands: [lens(run.cli, 'incidents', folder)],
+  const commandSet = {
+    baseline: `${grep} WARN ${shellWords(logs)} | cat`,
+    commands: [cliCommand(run.cli, 'incidents', folder)],
   };
-  return compare(run, `\`${grep}\``, turns, [['`incidents`, storm logs in rotated `.gz`', 3]]);
+  return compare(run, `\`${grep}\``, commandSet, [['`incidents`, storm logs in rotated `.gz`', 3]]);
 }
 
 /** Checks that the time of `log-lens incidents` grows linearly with the number of dropouts. */
 export function dropouts(run) {
   const [fewer, more] = [1_000, 2_000].map((count) =>
-    lens(run.cli, 'incidents', flappingFolder(count, run.dir)),
+    cliCommand(run.cli, 'incidents', flappingFolder(count, run.dir)),
   );
   return compare(run, '1,000 dropouts', { baseline: fewer, commands: [more] }, [
     ['`incidents`, 2,000 dropouts', 2.3],
@@ -140,14 +143,15 @@ async function compare({ rounds }, name, { baseline, commands }, rows) {
   const runs = [];
   for (let round = 0; round < rounds; round++) {
     const cache = mkdtempSync(join(tmpdir(), 'log-lens-cache-'));
-    const theirs = await measure(`LOG_LENS_CACHE=${quoted(join(cache, 'baseline'))} ${baseline}`);
-    const own = [];
-    for (const command of commands) own.push(await measure(`LOG_LENS_CACHE=${quoted(cache)} ${command}`));
+    const baselineRun = await measure(`LOG_LENS_CACHE=${shellQuote(join(cache, 'baseline'))} ${baseline}`);
+    const ownRuns = [];
+    for (const command of commands)
+      ownRuns.push(await measure(`LOG_LENS_CACHE=${shellQuote(cache)} ${command}`));
     rmSync(cache, { recursive: true });
     runs.push(
-      own.map(({ wall, cpu, peak = NaN }) => ({
-        ratio: wall / theirs.wall,
-        cpuRatio: cpu / theirs.cpu,
+      ownRuns.map(({ wall, cpu, peak = NaN }) => ({
+        ratio: wall / baselineRun.wall,
+        cpuRatio: cpu / baselineRun.cpu,
         seconds: wall,
         peak,
       })),

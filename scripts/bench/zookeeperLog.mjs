@@ -1,4 +1,4 @@
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 /** Layouts of the shipped configurations: logback abbreviates packages, log4j 1 prints the class alone. */
 export const LAYOUTS = {
@@ -7,7 +7,7 @@ export const LAYOUTS = {
   log4j2: { separator: 'T', myid: (node) => ` [myid:${node}]`, packages: false },
 };
 
-const POOL = [
+const THREAD_POOL_FRAMES = [
   '\tat java.base/java.util.concurrent.ThreadPoolExecutor.runWorker(ThreadPoolExecutor.java:1136)',
   '\tat java.base/java.util.concurrent.ThreadPoolExecutor$Worker.run(ThreadPoolExecutor.java:635)',
   '\tat java.base/java.lang.Thread.run(Thread.java:840)',
@@ -18,7 +18,7 @@ const SERVER_DOWN = [
   '\tat org.apache.zookeeper.server.NIOServerCnxn.doIO(NIOServerCnxn.java:342)',
   '\tat org.apache.zookeeper.server.NIOServerCnxnFactory$IOWorkRequest.doWork(NIOServerCnxnFactory.java:508)',
   '\tat org.apache.zookeeper.server.WorkerService$ScheduledWorkRequest.run(WorkerService.java:153)',
-  ...POOL,
+  ...THREAD_POOL_FRAMES,
 ];
 export const READ_TIMED_OUT = [
   'java.net.SocketTimeoutException: Read timed out',
@@ -44,7 +44,7 @@ const SERVER = 'o.a.z.s.';
  * The messages of a busy ZooKeeper 3.8 ensemble, with their shares per thousand as counted in the logs of
  * five servers over eighty incidents: [share, level, package, thread, class@line, message, stack].
  */
-const SHAPES = [
+const MESSAGES = [
   [
     370,
     'INFO ',
@@ -131,7 +131,7 @@ const SHAPES = [
     (r) => [
       `org.apache.zookeeper.server.ServerCnxn$EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /${r.address()}, session = ${r.session()}`,
       '\tat org.apache.zookeeper.server.NIOServerCnxn.handleFailedRead(NIOServerCnxn.java:163)',
-      ...POOL,
+      ...THREAD_POOL_FRAMES,
     ],
   ],
   [
@@ -221,12 +221,12 @@ const SHAPES = [
   ],
 ];
 
-const TABLE = SHAPES.flatMap((shape) => Array.from({ length: shape[0] }, () => shape));
+const WEIGHTED_MESSAGES = MESSAGES.flatMap((entry) => Array.from({ length: entry[0] }, () => entry));
 
 /** Generates the random values in one server's messages. */
-class Source {
+class RandomValues {
   constructor(seed, node) {
-    Object.assign(this, seeded(seed), { node, sessions: [] });
+    Object.assign(this, seededRandom(seed), { node, sessions: [] });
   }
   server() {
     return this.oneOf([2, 3, 7, 8, 9]);
@@ -264,17 +264,17 @@ const DEFAULT_TRAITS = { disorder: 2000, steps: [[1 / 2, -2000]], lineEnd: '\n',
  * `traits` overrides this. Each of its `steps` is `[position as a fraction of the log, ms]`.
  */
 export function* zookeeperLog({ node, layout, size, hours, seed, start, traits = {} }) {
-  const source = new Source(seed, node);
+  const source = new RandomValues(seed, node);
   const { separator, myid, packages } = LAYOUTS[layout];
   const { disorder, steps, lineEnd, lastLineEnd } = { ...DEFAULT_TRAITS, ...traits };
-  const perByte = (hours * 3_600_000) / size;
-  const before = myid(node);
+  const msPerByte = (hours * 3_600_000) / size;
+  const myidText = myid(node);
   let written = 0;
-  let piece = '';
+  let chunk = '';
   let minute = -1;
   let date = '';
   while (written < size) {
-    const wall = start + Math.floor((written + piece.length) * perByte);
+    const wall = start + Math.floor((written + chunk.length) * msPerByte);
     const clockShift = steps.reduce((sum, [share, ms]) => (written > size * share ? sum + ms : sum), 0);
     const stepped = wall + clockShift;
     const ms = source.below(300) === 0 ? stepped - source.below(disorder) : stepped;
@@ -285,15 +285,16 @@ export function* zookeeperLog({ node, layout, size, hours, seed, start, traits =
     }
     const rest = ms - minute * 60_000;
     const seconds = String(Math.floor(rest / 1000)).padStart(2, '0');
-    const [, level, packagePrefix, thread, site, message, stack] = TABLE[source.below(TABLE.length)];
+    const [, level, packagePrefix, thread, site, message, stack] =
+      WEIGHTED_MESSAGES[source.below(WEIGHTED_MESSAGES.length)];
     const name = thread.replaceAll('#', node).replace('*', 1 + source.below(4));
-    piece += `${date}${seconds},${String(rest % 1000).padStart(3, '0')}${before} - ${level} [${name}:${packages ? packagePrefix : ''}${site}] - ${message(source)}${lineEnd}`;
-    if (stack) piece += `${stack(source).join(lineEnd)}${lineEnd}`;
-    if (piece.length > 1 << 20 || written + piece.length >= size) {
-      written += piece.length;
+    chunk += `${date}${seconds},${String(rest % 1000).padStart(3, '0')}${myidText} - ${level} [${name}:${packages ? packagePrefix : ''}${site}] - ${message(source)}${lineEnd}`;
+    if (stack) chunk += `${stack(source).join(lineEnd)}${lineEnd}`;
+    if (chunk.length > 1 << 20 || written + chunk.length >= size) {
+      written += chunk.length;
       const isLast = written >= size;
-      yield isLast && !lastLineEnd ? piece.slice(0, -lineEnd.length) : piece;
-      piece = '';
+      yield isLast && !lastLineEnd ? chunk.slice(0, -lineEnd.length) : chunk;
+      chunk = '';
     }
   }
 }

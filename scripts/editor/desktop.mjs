@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { SetupError, findOnPath } from './programs.mjs';
-import { cacheFolder, projectRoot, releases, serverRunsHere, startView } from './releases.mjs';
+import { cacheFolder, projectRoot, releases, isServerSupported, startView } from './releases.mjs';
 
 /**
  * Opens a window of desktop VS Code with the extension loaded from this project.
@@ -24,7 +24,7 @@ export async function openDesktop(folders) {
 }
 
 async function downloadDesktop() {
-  if (serverRunsHere()) {
+  if (isServerSupported()) {
     throw new SetupError(
       'Neither code nor codium is on PATH: install VS Code, or leave out --editor to use the embedded one.',
     );

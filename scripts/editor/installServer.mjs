@@ -3,7 +3,7 @@ import path from 'node:path';
 import { writeNativeStubs } from './nativeStubs.mjs';
 import { runNpm, unpackNpmPackage } from './npmDownload.mjs';
 import { SetupError, findOnPath, runProgram } from './programs.mjs';
-import { cacheFolder, releases, serverRunsHere } from './releases.mjs';
+import { cacheFolder, releases, isServerSupported } from './releases.mjs';
 
 // Chat agents and other platforms' binaries make up more than half of a recent server's size.
 const unneededExtensions = ['copilot', 'mermaid-markdown-features', 'mermaid-chat-features'];
@@ -36,7 +36,7 @@ const foldersPerPlatform = ['node-pty/prebuilds', '@vscode/ripgrep-universal/bin
  * @returns {Promise<InstalledServer>}
  */
 export async function ensureVsCodeServer(version, report = console.log) {
-  if (!serverRunsHere()) {
+  if (!isServerSupported()) {
     throw new SetupError(
       `The VS Code server is set up for Linux on x64 only (this is ${process.platform} on ${process.arch}): ` +
         'use desktop VS Code (--editor code).',

@@ -12,8 +12,8 @@ import { createRunFolder, removeRunFolder } from './runFolder.mjs';
 import { startServer } from './server.mjs';
 
 const relay = path.join(path.dirname(fileURLToPath(import.meta.url)), 'testOutputRelay.cjs');
-const timedOut = 124;
-const crashed = 70;
+const timeoutExitCode = 124;
+const crashExitCode = 70;
 
 const request = readCommandLine(process.argv.slice(2));
 const version = process.env.LOG_LENS_EDITOR_VERSION ?? '1.100';
@@ -47,9 +47,9 @@ async function launch() {
     forTests: true,
     env: { LOG_LENS_TEST_OUTPUT: outputFile, LOG_LENS_TEST_ENTRY: request.tests ?? '' },
   });
-  void server.exited.then(() => end(crashed, 'The VS Code server ended.'));
+  void server.exited.then(() => end(crashExitCode, 'The VS Code server ended.'));
   page = await openPage(runFolder);
-  page.on('crash', () => end(crashed, 'The workbench page crashed.'));
+  page.on('crash', () => end(crashExitCode, 'The workbench page crashed.'));
   if (isVerbose) page.on('console', (message) => console.error(`[workbench] ${message.text()}`));
   await page.exposeFunction('codeAutomationLog', () => {});
   await page.exposeFunction('codeAutomationExit', (code) => void end(code));
@@ -96,7 +96,10 @@ async function endOnTimeout() {
   const screenshot = path.join(artefacts, 'vscode-timeout.png');
   fs.mkdirSync(artefacts, { recursive: true });
   await page.screenshot({ path: screenshot, timeout: 10_000 }).catch(() => {});
-  await end(timedOut, `The tests did not end within ${limitMs / 1000} s; the screen then: ${screenshot}`);
+  await end(
+    timeoutExitCode,
+    `The tests did not end within ${limitMs / 1000} s; the screen then: ${screenshot}`,
+  );
 }
 
 async function end(code, message) {

@@ -6,14 +6,14 @@ import { SetupError, runProgram } from './programs.mjs';
  * Runs npm, and turns its failure into one line that says what to do.
  * @param {string[]} args
  * @param {string} cwd
- * @param {string} wanted what is being fetched, for the error message
+ * @param {string} description what is being fetched, for the error message
  */
-export async function runNpm(args, cwd, wanted) {
+export async function runNpm(args, cwd, description) {
   try {
     return await runProgram('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], { cwd });
   } catch (error) {
     throw new SetupError(
-      `Could not get ${wanted} from npm (${error.message}). ` +
+      `Could not get ${description} from npm (${error.message}). ` +
         'Check the network and the registry that npm is configured with, then run this again.',
     );
   }
@@ -32,16 +32,16 @@ export async function unpackNpmPackage({ spec, into, part, leaveOut = [] }) {
   try {
     await runNpm(['pack', spec, '--silent'], downloadFolder, spec);
     const [tarball] = fs.readdirSync(downloadFolder);
-    const inside = path.posix.join('package', part);
+    const pathInTarball = path.posix.join('package', part);
     await runProgram('tar', [
       'xzf',
       path.join(downloadFolder, tarball),
       '-C',
       into,
       '--no-same-owner',
-      `--strip-components=${inside.split('/').filter(Boolean).length}`,
+      `--strip-components=${pathInTarball.split('/').filter(Boolean).length}`,
       ...leaveOut.map((pattern) => `--exclude=${pattern}`),
-      inside,
+      pathInTarball,
     ]);
   } finally {
     fs.rmSync(downloadFolder, { recursive: true, force: true });

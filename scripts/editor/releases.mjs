@@ -29,6 +29,6 @@ export const releases = {
 };
 
 /** Whether the VS Code server runs on this platform without a compiler. Otherwise desktop VS Code is used. */
-export function serverRunsHere() {
+export function isServerSupported() {
   return process.platform === 'linux' && process.arch === 'x64';
 }

@@ -23,7 +23,7 @@ const stopLimitMs = 3_000;
  * @typedef {object} WorkbenchTarget
  * @property {string} [folder]
  * @property {string} [workspace] a .code-workspace file
- * @property {[string, string][]} [payload] what the desktop takes as command line options
+ * @property {[string, string][]} [payload] the equivalent of the desktop's command line options
  */
 
 /**
@@ -90,26 +90,26 @@ export async function startServer(options) {
       ...env,
     },
   });
-  const endGroup = (signal) => {
+  const signalGroup = (signal) => {
     try {
       process.kill(-child.pid, signal);
     } catch {
       // Every process of the group has ended already.
     }
   };
-  const killOnExit = () => endGroup('SIGKILL');
+  const killOnExit = () => signalGroup('SIGKILL');
   // Must run before the run folder is removed, which also happens at exit.
   process.prependOnceListener('exit', killOnExit);
 
-  let printed = '';
+  let serverOutput = '';
   const exited = new Promise((resolve) => child.once('exit', (code) => resolve(code ?? 1)));
   const boundPort = await listeningPort(
     child,
     exited,
-    () => printed,
-    (text) => (printed += text),
+    () => serverOutput,
+    (text) => (serverOutput += text),
   ).catch((error) => {
-    endGroup('SIGKILL');
+    signalGroup('SIGKILL');
     throw error;
   });
   const authority = `127.0.0.1:${boundPort}`;
@@ -119,23 +119,23 @@ export async function startServer(options) {
     urlFor: (target) => workbenchUrl(authority, token, target),
     uriFor: (file) => `vscode-remote://${authority}${encodeURI(path.resolve(file))}`,
     exited,
-    output: () => printed,
+    output: () => serverOutput,
     stop: async () => {
-      endGroup('SIGTERM');
-      const killTimer = setTimeout(() => endGroup('SIGKILL'), stopLimitMs);
+      signalGroup('SIGTERM');
+      const killTimer = setTimeout(() => signalGroup('SIGKILL'), stopLimitMs);
       await exited;
       clearTimeout(killTimer);
-      endGroup('SIGKILL');
+      signalGroup('SIGKILL');
       process.removeListener('exit', killOnExit);
     },
   };
 }
 
-async function listeningPort(child, exited, printedSoFar, append) {
+async function listeningPort(child, exited, outputSoFar, append) {
   const listening = new Promise((resolve) => {
     const read = (chunk) => {
       append(String(chunk));
-      const port = /Extension host agent listening on (\d+)/.exec(printedSoFar())?.[1];
+      const port = /Extension host agent listening on (\d+)/.exec(outputSoFar())?.[1];
       if (port) resolve(Number(port));
     };
     child.stdout.on('data', read);
@@ -146,9 +146,9 @@ async function listeningPort(child, exited, printedSoFar, append) {
   const port = await Promise.race([listening, exited.then(() => undefined), timeout]);
   clearTimeout(timer);
   if (port) return port;
-  const busy = /EADDRINUSE.*:(\d+)/.exec(printedSoFar());
+  const busy = /EADDRINUSE.*:(\d+)/.exec(outputSoFar());
   if (busy) throw new SetupError(`Port ${busy[1]} is in use: choose another one, or leave out --port.`);
-  throw new Error(`The VS Code server did not start:\n${printedSoFar()}`);
+  throw new Error(`The VS Code server did not start:\n${outputSoFar()}`);
 }
 
 /** @param {WorkbenchTarget} target */
@@ -184,16 +184,16 @@ function linkBuiltInExtensions(server, runFolder, others) {
  */
 function writeSettings(dataFolder, settings = {}) {
   const file = path.join(dataFolder, 'data/User/settings.json');
-  const kept = keptSettings(file);
-  if (!kept) return;
+  const existing = readSettings(file);
+  if (!existing) return;
   fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(file, JSON.stringify({ ...editorSettings, ...kept, ...settings }, undefined, 2));
+  fs.writeFileSync(file, JSON.stringify({ ...editorSettings, ...existing, ...settings }, undefined, 2));
 }
 
 /**
  * Reads the existing settings. Returns undefined if they cannot be written back, for example with comments.
  */
-function keptSettings(file) {
+function readSettings(file) {
   if (!fs.existsSync(file)) return {};
   try {
     return JSON.parse(fs.readFileSync(file, 'utf8'));

@@ -1,4 +1,4 @@
-// What must be true after the advice was followed. Each check returns its failures as sentences.
+// The checks that run after the advice was followed. Each returns its failures as sentences.
 import { Session } from './client.mjs';
 import { poll } from './wait.mjs';
 
@@ -30,16 +30,17 @@ export async function checkMarkers({ servers }, workload) {
   await workload.mark(servers[0], 1).catch(({ message }) => failures.push(`A last write failed: ${message}`));
   const { markers } = workload;
   for (const { name, address } of servers) {
-    const found = await Session.with(address, (session) => session.children('/')).catch(() => undefined);
-    const count = markers.filter((marker) => found?.includes(marker)).length;
-    if (!found) failures.push(`The markers of ${name} cannot be read`);
+    const children = await Session.with(address, (session) => session.children('/')).catch(() => undefined);
+    const count = markers.filter((marker) => children?.includes(marker)).length;
+    if (!children) failures.push(`The markers of ${name} cannot be read`);
     else if (count < markers.length) failures.push(`${name} has ${count} of ${markers.length} markers`);
   }
   return failures;
 }
 
 /**
- * The times without a write, each with the step during which it began. One that began before the first step is the fault's.
+ * Returns the gaps between writes, each with the step in which it began. Gaps that began before the first
+ * step are caused by the fault, and are left out.
  * @param {number[]} writes when writes were acknowledged, in order
  * @param {{ from: number, risk?: string }[]} steps when each step began
  * @param {number} end when the writer stopped
@@ -60,9 +61,9 @@ export function checkOutages(gaps) {
     .map(({ step, ms }) => `Step ${step} stopped writes for ${(ms / 1000).toFixed(1)} s without saying so`);
 }
 
-/** How the logs show the cause afterwards. @param {import('./diagnose.mjs').Answer} answer @param {string} id @returns {string} */
+/** Says whether the logs still show the cause after the repair. @param {import('./diagnose.mjs').Answer} answer @param {string} id @returns {string} */
 export function describeAfterwards({ incidents, problems }, id) {
-  const named = [...incidents, ...problems].filter(({ cause }) => cause.id === id);
-  if (named.length === 0) return 'not named';
-  return named.some(({ open }) => open) ? 'named, not over' : 'named';
+  const matches = [...incidents, ...problems].filter(({ cause }) => cause.id === id);
+  if (matches.length === 0) return 'not named';
+  return matches.some(({ open }) => open) ? 'named, not over' : 'named';
 }

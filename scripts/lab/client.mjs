@@ -15,10 +15,13 @@ function int(value) {
 }
 
 /** @param {string | Uint8Array} value @returns {Buffer} */
-const sized = (value) => Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
+const lengthPrefixed = (value) => Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 
-/** The answer to a four-letter command, or nothing. @param {string} address @param {string} word @returns {Promise<string>} */
-export function fourLetters(address, word) {
+/**
+ * Returns the reply to a four-letter command, or '' if there is none. @param {string} address @param {string}
+ * word @returns {Promise<string>}
+ */
+export function sendFourLetterCommand(address, word) {
   return new Promise((resolve) => {
     let answer = '';
     const socket = connect(PORT, address).setTimeout(3000, () => socket.destroy());
@@ -45,14 +48,14 @@ export class Session {
       lastZxid,
       int(3 * TIMEOUT_MS),
       sessionId,
-      sized(password),
+      lengthPrefixed(password),
       Buffer.alloc(1),
     ]);
     return session;
   }
 
   /**
-   * Runs `use` in a session, and closes that.
+   * Runs `use` in a session, and closes the session.
    * @template T @param {string} address @param {(session: Session) => Promise<T>} use @returns {Promise<T>}
    */
   static async with(address, use) {
@@ -77,19 +80,19 @@ export class Session {
 
   /** @param {string} path @param {string | Uint8Array} data */
   async create(path, data = '') {
-    const acl = [int(1), int(ALL_PERMISSIONS), sized('world'), sized('anyone')];
-    await this.#request('create', [sized(path), sized(data), ...acl, int(0)]);
+    const acl = [int(1), int(ALL_PERMISSIONS), lengthPrefixed('world'), lengthPrefixed('anyone')];
+    await this.#request('create', [lengthPrefixed(path), lengthPrefixed(data), ...acl, int(0)]);
   }
 
   /** @param {string} path @param {string} data */
   async setData(path, data) {
-    await this.#request('setData', [sized(path), sized(data), int(-1)]);
+    await this.#request('setData', [lengthPrefixed(path), lengthPrefixed(data), int(-1)]);
   }
 
   /** The children, once the server has caught up with its leader. @param {string} path @returns {Promise<string[]>} */
   async children(path) {
-    await this.#request('sync', [sized(path)]);
-    const answer = await this.#request('getChildren', [sized(path), Buffer.alloc(1)]);
+    await this.#request('sync', [lengthPrefixed(path)]);
+    const answer = await this.#request('getChildren', [lengthPrefixed(path), Buffer.alloc(1)]);
     let end = 4;
     return Array.from({ length: answer.readInt32BE(0) }, () => {
       const start = end + 4;
@@ -117,7 +120,7 @@ export class Session {
     return new Promise((resolve, reject) => {
       if (this.#socket.destroyed) return reject(new Error('The connection is closed'));
       this.#waiting.push({ resolve, reject });
-      this.#socket.write(sized(Buffer.concat(fields)));
+      this.#socket.write(lengthPrefixed(Buffer.concat(fields)));
     });
   }
 

@@ -1,4 +1,4 @@
-// Asks the built terminal command what is wrong.
+// Runs the built terminal command on the logs of the ensemble.
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -14,18 +14,18 @@ import { promisify } from 'node:util';
 const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /**
- * Collects the logs into `folder`, and writes the answer beside it.
+ * Collects the logs into `folder`, and writes the output of log-lens next to it.
  * @param {import('./ensemble.mjs').Ensemble} ensemble @param {string} folder @returns {Promise<Answer>}
  */
 export async function diagnose(ensemble, folder) {
   ensemble.collect(folder);
-  const json = await askLogLens(folder, '--json');
+  const json = await runIncidents(folder, '--json');
   writeFileSync(`${folder}.json`, json);
   return JSON.parse(json);
 }
 
 /** The output of `log-lens incidents`. @param {string} folder @param {string[]} flags @returns {Promise<string>} */
-export async function askLogLens(folder, ...flags) {
+export async function runIncidents(folder, ...flags) {
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,
     [CLI, 'incidents', ...flags, folder],
@@ -38,7 +38,7 @@ export async function askLogLens(folder, ...flags) {
   return stdout;
 }
 
-/** The cause that a reader acts on: the most important one. @param {Answer} answer @returns {Cause | undefined} */
+/** Returns the most important cause, which a user would act on. @param {Answer} answer @returns {Cause | undefined} */
 export function mainCause({ summary, incidents, problems }) {
   return (summary?.[0] ?? incidents.findLast(({ open }) => open) ?? problems.at(-1) ?? incidents.at(-1))
     ?.cause;

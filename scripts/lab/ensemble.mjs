@@ -51,8 +51,8 @@ export class Ensemble {
   }
 
   /** @param {string} name @returns {Server} */
-  named(name) {
-    const server = this.servers.find((each) => each.name === name);
+  serverNamed(name) {
+    const server = this.servers.find((candidate) => candidate.name === name);
     if (!server) throw new Error(`There is no server "${name}"`);
     return server;
   }

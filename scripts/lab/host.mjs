@@ -9,11 +9,11 @@ const BRIDGE = 'lab';
 const COMMAND_TIMEOUT_MS = 60_000;
 export const CLIENT_ADDRESS = '10.77.0.100';
 
-/** A file of the folder `host`. @param {string} name @returns {string} */
+/** Returns the path of a file in the `host` folder. @param {string} name @returns {string} */
 export const hostFile = (name) => fileURLToPath(new URL(`host/${name}`, import.meta.url));
 
-/** @param {string} words */
-const ip = (words) => execFileSync('ip', words.split(' '), { env: { PATH } });
+/** @param {string} args */
+const ip = (args) => execFileSync('ip', args.split(' '), { env: { PATH } });
 
 /** Creates the network of the hosts. It has no route to the machine or beyond. */
 export function createNetwork() {
@@ -53,7 +53,7 @@ export class Host {
     ip(`link add name ${this.#link} type veth peer name eth0 netns ${this.#process.pid}`);
     ip(`link set ${this.#link} master ${BRIDGE} up`);
     ip(`neighbour flush dev ${BRIDGE}`);
-    await this.must(`ip address add ${this.address}/24 dev eth0 && ip link set eth0 up`);
+    await this.runOrThrow(`ip address add ${this.address}/24 dev eth0 && ip link set eth0 up`);
   }
 
   /** Ends all processes of the host. */
@@ -66,8 +66,8 @@ export class Host {
 
   /** Limits the traffic to the host. @param {string} rate such as `1mbit` */
   throttle(rate) {
-    const words = `qdisc add dev ${this.#link} root tbf rate ${rate} burst 16kb latency 200ms`;
-    execFileSync('tc', words.split(' '), { env: { PATH } });
+    const args = `qdisc add dev ${this.#link} root tbf rate ${rate} burst 16kb latency 200ms`;
+    execFileSync('tc', args.split(' '), { env: { PATH } });
   }
 
   /** Drops larger packets to and from the host, without telling the sender. @param {number} bytes */
@@ -96,20 +96,25 @@ export class Host {
     return { ok: code === 0, output: code === null ? 'It did not end.' : output.trim() };
   }
 
-  /** The same, but throws if the command fails. @param {string} command @returns {Promise<string>} */
-  async must(command) {
+  /**
+   * Like `run`, but returns the output, and throws if the command fails. @param {string} command @returns
+   * {Promise<string>}
+   */
+  async runOrThrow(command) {
     const { ok, output } = await this.run(command);
     if (!ok)
       throw new Error(`\`${command}\` failed on ${this.name}: ${output.split('\n').slice(-3).join(' ')}`);
     return output;
   }
 
-  /** Where the lab finds a file of the host. @param {string} path @returns {string} */
+  /**
+   * Returns the path at which the lab can reach a file of the host. @param {string} path @returns {string}
+   */
   path(path) {
     return `/proc/${this.#process.pid}/root${path}`;
   }
 
-  /** The text of a file, or nothing if it is absent. @param {string} path @returns {string} */
+  /** Returns the text of a file, or '' if it does not exist. @param {string} path @returns {string} */
   read(path) {
     return existsSync(this.path(path)) ? readFileSync(this.path(path), 'utf8') : '';
   }

@@ -22,7 +22,7 @@ Faults:
 ${faults.map(({ name, title }) => `  ${name.padEnd(23)} ${title}`).join('\n')}`;
 
 /** @param {string} message @returns {never} */
-function refuse(message) {
+function exitWithUsageError(message) {
   console.error(message);
   process.exit(2);
 }
@@ -41,7 +41,7 @@ function readArguments() {
       },
     });
   } catch (error) {
-    return refuse(`${error.message}\n\n${USAGE}`);
+    return exitWithUsageError(`${error.message}\n\n${USAGE}`);
   }
 }
 
@@ -52,11 +52,11 @@ if (values.help) {
 }
 if (values.chaos) {
   if (positionals.length === 0 || positionals.some((seed) => !/^\w+$/.test(seed)))
-    refuse(`--chaos takes seeds of letters and digits.\n\n${USAGE}`);
+    exitWithUsageError(`--chaos takes seeds of letters and digits.\n\n${USAGE}`);
   values.keep ??= join('node_modules', '.cache', 'chaos');
 } else {
   const unknown = positionals.find((name) => !faults.some((fault) => fault.name === name));
-  if (unknown) refuse(`There is no fault "${unknown}".\n\n${USAGE}`);
+  if (unknown) exitWithUsageError(`There is no fault "${unknown}".\n\n${USAGE}`);
 }
 
 const installation = {
@@ -64,7 +64,7 @@ const installation = {
   scripts: resolve(values.scripts ?? DEBIAN_SCRIPTS),
 };
 const missing = findMissing(installation);
-if (missing.length > 0) refuse(missing.join('\n'));
+if (missing.length > 0) exitWithUsageError(missing.join('\n'));
 
 const folder = mkdtempSync(join(tmpdir(), 'log-lens-lab-'));
 /** @type {import('./runFaults.mjs').Plan} */

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { checkMarkers, checkOutages, checkServing, describeAfterwards, findGaps } from './checks.mjs';
 import { diagnose, mainCause } from './diagnose.mjs';
 import { Ensemble } from './ensemble.mjs';
-import { follow } from './follow.mjs';
+import { followAdvice } from './followAdvice.mjs';
 import { poll, sleep } from './wait.mjs';
 import { Workload } from './workload.mjs';
 
 /**
- * @typedef {object} Lab What faults and steps act on.
+ * @typedef {object} Lab The ensemble and its client, which faults and steps act on.
  * @property {Ensemble} ensemble
  * @property {Workload} workload
  * @typedef {{ fault: string, cause?: string, longestGapMs?: number, afterwards?: string, failures: string[] }} Result
@@ -68,15 +68,15 @@ async function findCause(fault, ensemble, folder) {
 async function followAndCheck(cause, fault, lab, result) {
   const { ensemble, workload } = lab;
   const { failures } = result;
-  const { begun, failure } = await follow(cause, lab, fault.readings ?? []);
+  const { startedSteps, failure } = await followAdvice(cause, lab, fault.handlers ?? []);
   if (failure) failures.push(failure);
   else failures.push(...(await checkServing(ensemble)));
   if (failures.length === 0) {
     failures.push(...(await checkMarkers(ensemble, workload)));
-    const remaining = await fault.remains?.(lab);
-    if (remaining) failures.push(remaining);
+    const problem = await fault.checkRepaired?.(lab);
+    if (problem) failures.push(problem);
   }
-  const gaps = findGaps(workload.writes, begun, Date.now());
+  const gaps = findGaps(workload.writes, startedSteps, Date.now());
   failures.push(...checkOutages(gaps));
   if (gaps.length > 0) result.longestGapMs = Math.max(...gaps.map(({ ms }) => ms));
 }

@@ -38,7 +38,7 @@ const plan = enterLab();
 
 const results = [];
 for (const name of plan.names) {
-  const fault = faults.find((each) => each.name === name);
+  const fault = faults.find((candidate) => candidate.name === name);
   console.log(`\n${name}: ${fault.title}`);
   const start = Date.now();
   const result = await runFault(fault, plan);

@@ -1,7 +1,7 @@
 // A host with ZooKeeper installed in /srv/zookeeper.
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { fourLetters } from './client.mjs';
+import { sendFourLetterCommand } from './client.mjs';
 import { Host, hostFile } from './host.mjs';
 import { waitUntil } from './wait.mjs';
 
@@ -64,7 +64,7 @@ export class Server extends Host {
   }
 
   async stop() {
-    await this.must('zkServer.sh stop');
+    await this.runOrThrow('zkServer.sh stop');
     await waitUntil(`${this.name} has ended`, async () => !(await this.isRunning()));
   }
 
@@ -75,7 +75,7 @@ export class Server extends Host {
 
   /** `leader`, `follower`, `observer` or `standalone`, if it serves. @returns {Promise<string | undefined>} */
   async mode() {
-    return /^Mode: (\w+)/m.exec(await fourLetters(this.address, 'srvr'))?.[1];
+    return /^Mode: (\w+)/m.exec(await sendFourLetterCommand(this.address, 'srvr'))?.[1];
   }
 
   /** @returns {string} */

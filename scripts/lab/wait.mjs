@@ -3,19 +3,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export { sleep };
 
 /**
- * Asks until the answer is truthy, and returns the last answer.
- * @template T @param {() => T | Promise<T>} ask @param {number} seconds @returns {Promise<T>}
+ * Calls `check` until its result is truthy or time runs out. Returns the last result.
+ * @template T @param {() => T | Promise<T>} check @param {number} seconds @returns {Promise<T>}
  */
-export async function poll(ask, seconds) {
+export async function poll(check, seconds) {
   const deadline = Date.now() + seconds * 1000;
   for (;;) {
-    const answer = await ask();
-    if (answer || Date.now() > deadline) return answer;
+    const result = await check();
+    if (result || Date.now() > deadline) return result;
     await sleep(250);
   }
 }
 
-/** The same, but throws when time runs out. @param {string} what @param {() => unknown} ask */
-export async function waitUntil(what, ask, seconds = 60) {
-  if (!(await poll(ask, seconds))) throw new Error(`Waited ${seconds} s in vain until ${what}`);
+/** Like `poll`, but throws when time runs out. @param {string} description @param {() => unknown} check */
+export async function waitUntil(description, check, seconds = 60) {
+  if (!(await poll(check, seconds))) throw new Error(`Waited ${seconds} s in vain until ${description}`);
 }

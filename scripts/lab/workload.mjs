@@ -10,13 +10,14 @@ export class Workload {
   markers = [];
   /** When writes were acknowledged. @type {number[]} */
   writes = [];
-  /** The same, by the name of the server. @type {Map<string, number[]>} */
+  /** When writes were acknowledged, by server name. @type {Map<string, number[]>} */
   writesThrough = new Map();
   /** @type {Promise<void>[]} */
   #writers = [];
   #isStopped = false;
 
-  /** @param {import('./server.mjs').Server} server @param {number} count @param {Buffer} [data] */
+  /** Creates marker znodes. @param {import('./server.mjs').Server} server @param {number} count @param {Buffer} [data] */
+
   async mark(server, count, data) {
     const names = Array.from({ length: count }, (_, index) => `marker-${this.markers.length + index}`);
     await Session.with(server.address, (session) =>

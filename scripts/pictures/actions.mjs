@@ -6,18 +6,18 @@ import { openWorkbench } from '../../test/journeys/workbench.mjs';
 
 const LEADER_LOG = 'zk-5/zookeeper.log';
 const SESSION = '0x400021d7c6d0000';
-/** Lines of the leader's log. */
-const EXPIRED = 284;
-const TIMED_OUT = 286;
+/** Line numbers in the leader's log. */
+const EXPIRY_LINE = 284;
+const TIMEOUT_LINE = 286;
 /** The line of the notes with the session id. */
-const QUOTED = 12;
+const NOTES_SESSION_LINE = 12;
 
 /**
  * Takes the pictures of the main actions on the sample incident, in a window of 1366 × 768.
- * @param {string} to folder of the pictures
+ * @param {string} targetFolder folder of the pictures
  * @param {{ theme?: string, extension?: string }} options
  */
-export async function photographActions(to, { theme, extension }) {
+export async function captureActions(targetFolder, { theme, extension }) {
   const scratch = await mkdtemp(path.join(tmpdir(), 'log-lens-pictures-'));
   const folder = path.join(scratch, 'incident');
   await cp('samples/recorded/incident', folder, { recursive: true });
@@ -27,7 +27,7 @@ export async function photographActions(to, { theme, extension }) {
   const { page } = workbench;
   const save = async (name) => {
     await page.waitForTimeout(1_500);
-    await page.screenshot({ path: path.join(to, `${name}.png`), animations: 'disabled' });
+    await page.screenshot({ path: path.join(targetFolder, `${name}.png`), animations: 'disabled' });
   };
   try {
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -39,7 +39,7 @@ export async function photographActions(to, { theme, extension }) {
     await save('incidents');
 
     await workbench.runCommand('View: Close All Editors');
-    await workbench.openFile(LEADER_LOG, TIMED_OUT);
+    await workbench.openFile(LEADER_LOG, TIMEOUT_LINE);
     await workbench.press('Control+Alt+k');
     await workbench.pickItems();
     // Moves the mouse off the quick pick, whose tooltip would cover the first rows.
@@ -54,11 +54,11 @@ export async function photographActions(to, { theme, extension }) {
     await workbench.clickTreeRow('Incidents', 'Server 5 (leader) timed out');
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await eventually(() => workbench.isReadable(SESSION, 0), Boolean, 'the whole session id');
-    await workbench.hoverText(EXPIRED, SESSION, /Full GC/);
+    await workbench.hoverText(EXPIRY_LINE, SESSION, /Full GC/);
     await save('hover');
 
-    await workbench.openFile('notes.md', QUOTED);
-    await workbench.hoverText(QUOTED, SESSION, /Full GC/);
+    await workbench.openFile('notes.md', NOTES_SESSION_LINE);
+    await workbench.hoverText(NOTES_SESSION_LINE, SESSION, /Full GC/);
     await save('notes');
   } finally {
     await workbench.close();
@@ -75,7 +75,7 @@ async function writeNotes(folder) {
     '',
     '```',
     "[root@zk-5 ~]# grep -m1 -A1 'ERROR' zookeeper.log",
-    ...lines.slice(TIMED_OUT - 1, TIMED_OUT + 1),
+    ...lines.slice(TIMEOUT_LINE - 1, TIMEOUT_LINE + 1),
     '```',
     '',
     '```',

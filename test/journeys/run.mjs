@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { ensureChromium } from '../../scripts/editor/chromium.mjs';
 import { ensureVsCodeServer } from '../../scripts/editor/installServer.mjs';
-import { serverRunsHere } from '../../scripts/editor/releases.mjs';
+import { isServerSupported } from '../../scripts/editor/releases.mjs';
 import { reportAlone, withSetupFailures } from '../support/stageResult.mjs';
 import { Windows } from './windows.mjs';
 
@@ -29,7 +29,7 @@ async function runAll({ latest = false, files, only = '' }) {
   const names = (files ?? fs.readdirSync(journeysFolder))
     .map((file) => path.basename(file))
     .filter((name) => name.endsWith('.journey.mjs') && name.includes(only));
-  if (!serverRunsHere()) {
+  if (!isServerSupported()) {
     console.log('Journeys need the VS Code server, which is set up for Linux on x64 only: none ran.');
     return { passed: 0, failed: 0, skipped: names.length };
   }

@@ -14,13 +14,13 @@ export const name = 'npm start -- FOLDER shows the incidents and the timeline of
 export default async () => {
   const runFolder = createRunFolder();
   const ownLogs = path.join(runFolder, 'own');
-  for (const server of ['zk-8-node-141', 'zk-9-node-143'])
-    fs.cpSync(path.join(samplesFolder, 'incident', server), path.join(ownLogs, server), { recursive: true });
-  const editor = await npmStart([ownLogs]);
+  for (const name of ['zk-8-node-141', 'zk-9-node-143'])
+    fs.cpSync(path.join(samplesFolder, 'incident', name), path.join(ownLogs, name), { recursive: true });
+  const server = await npmStart([ownLogs]);
   let page;
   try {
     page = await openPage(runFolder);
-    await page.goto(editor.address);
+    await page.goto(server.address);
     await page.locator('[role="tree"][aria-label="Incidents"]').waitFor({ timeout: windowLimitMs });
     const { tree, webview } = workbenchParts(page, quickInput(page));
     await eventually(
@@ -34,7 +34,7 @@ export default async () => {
     await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-own-logs.png') });
   } finally {
     await page?.context().browser().close();
-    await editor.stop();
+    await server.stop();
     removeRunFolder(runFolder);
   }
 };

@@ -6,7 +6,7 @@ import { runTests } from '@vscode/test-electron';
 import * as esbuild from 'esbuild';
 import { ensureChromium } from '../../scripts/editor/chromium.mjs';
 import { ensureVsCodeServer } from '../../scripts/editor/installServer.mjs';
-import { projectRoot, releases, serverRunsHere } from '../../scripts/editor/releases.mjs';
+import { projectRoot, releases, isServerSupported } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { reportAlone, withSetupFailures } from '../support/stageResult.mjs';
 import { copySamples } from '../support/workspaceCopy.mjs';
@@ -67,7 +67,7 @@ async function runSuite({ latest = false, files, grep, extension = projectRoot, 
 }
 
 async function prepareEditor(version) {
-  if (!serverRunsHere()) {
+  if (!isServerSupported()) {
     console.log('No VS Code server for this platform: downloading desktop VS Code for the tests.');
     return { version: releases[version].vscode };
   }

@@ -16,8 +16,8 @@ exports.activate = (context) => {
 
 async function arrange({ workspaceState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
-  const shown = [sample, sample.tcpmon].find((candidate) => candidate.folder === folder?.uri.fsPath);
-  if (shown && others.length === 0) return showSample(shown);
+  const currentSample = [sample, sample.tcpmon].find((candidate) => candidate.folder === folder?.uri.fsPath);
+  if (currentSample && others.length === 0) return showSample(currentSample);
   // A window reload keeps what was open.
   const thisStart = process.env.LOG_LENS_START;
   if (thisStart !== undefined && workspaceState.get('lastStart') === thisStart) return;
@@ -26,31 +26,31 @@ async function arrange({ workspaceState }) {
 }
 
 async function showSample({ folder, log, line, column }) {
-  if (folder === sample.folder) offer('$(arrow-right) Next: a sample with tcpmon', sample.tcpmon);
-  else offer('$(arrow-left) Back: the sample with packets', sample);
+  if (folder === sample.folder) offerSample('$(arrow-right) Next: a sample with tcpmon', sample.tcpmon);
+  else offerSample('$(arrow-left) Back: the sample with packets', sample);
   await closeTabs(log);
-  const at = new vscode.Position(line - 1, column - 1);
+  const position = new vscode.Position(line - 1, column - 1);
   const editor = await vscode.window.showTextDocument(vscode.Uri.file(log), {
     viewColumn: vscode.ViewColumn.One,
     preview: false,
-    selection: new vscode.Range(at, at),
+    selection: new vscode.Range(position, position),
   });
   await run('workbench.action.closePanel');
   await run('logLens.incidentsView.focus');
   await vscode.extensions.getExtension(LOG_LENS)?.activate();
   // A jump folds thread and class names, which brings messages and session ids into view. The record begins one line above.
-  await run('logLens.openEvidence', { uri: editor.document.uri.toString(), line: at.line - 1 });
-  editor.selection = new vscode.Selection(at, at);
-  showKey(editor, at);
+  await run('logLens.openEvidence', { uri: editor.document.uri.toString(), line: position.line - 1 });
+  editor.selection = new vscode.Selection(position, position);
+  showKeyHint(editor, position);
   await run('workbench.action.focusFirstEditorGroup');
-  editor.revealRange(new vscode.Range(at, at), vscode.TextEditorRevealType.InCenter);
+  editor.revealRange(new vscode.Range(position, position), vscode.TextEditorRevealType.InCenter);
 }
 
 /**
  * Offers the other sample in the status bar. It replaces the folder, because two clusters in one workspace
  * would be correlated with each other.
  */
-function offer(text, { folder }) {
+function offerSample(text, { folder }) {
   const item = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, -1);
   item.text = text;
   item.tooltip = 'Open the other sample incident';
@@ -73,7 +73,7 @@ async function closeTabs(file = '') {
 }
 
 /** Shows a hint about the key binding at the end of the line, until another editor is opened. */
-function showKey(editor, at) {
+function showKeyHint(editor, position) {
   const hint = vscode.window.createTextEditorDecorationType({
     after: {
       contentText: '\u00a0Press Ctrl+Alt+K to see the other logs at this time\u00a0',
@@ -82,7 +82,7 @@ function showKey(editor, at) {
       backgroundColor: new vscode.ThemeColor('button.background'),
     },
   });
-  editor.setDecorations(hint, [editor.document.lineAt(at).range]);
+  editor.setDecorations(hint, [editor.document.lineAt(position).range]);
   const listener = vscode.window.onDidChangeVisibleTextEditors(() => {
     hint.dispose();
     listener.dispose();

@@ -1,11 +1,11 @@
-// Turns a seed into faults and their timing. A seed always gives the same draw, but real servers vary between runs.
+// Turns a seed into faults and their timing. A seed always gives the same faults, but real servers vary between runs.
 import { createHash } from 'node:crypto';
 import { fileFaults, linkFaults, processFaults } from './faults.mjs';
 
 /**
- * @typedef {object} Drawn
+ * @typedef {object} DrawnFault
  * @property {import('./faults.mjs').ChaosFault} fault
- * @property {boolean} hitsLeader if there is one, and no other fault has it
+ * @property {boolean} hitsLeader whether it hits the leader, if there is one that no other fault affects
  * @property {number} choice from 0 to 1: which of the other servers it hits otherwise
  * @property {boolean} overlaps whether it begins before the previous fault is over
  * @property {number} delaySeconds after the previous fault began if it overlaps, or else after that was over
@@ -13,8 +13,8 @@ import { fileFaults, linkFaults, processFaults } from './faults.mjs';
  * @property {boolean} isRepaired
  */
 
-/** @param {string} seed @returns {Drawn[]} */
-export function draw(seed) {
+/** @param {string} seed @returns {DrawnFault[]} */
+export function drawFaults(seed) {
   let count = 0;
   const random = () => createHash('sha256').update(`${seed}/${count++}`).digest().readUInt32BE() / 2 ** 32;
   const between = (min, max) => min + Math.floor(random() * (max - min + 1));

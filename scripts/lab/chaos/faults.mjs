@@ -4,17 +4,17 @@ import { poll, sleep } from '../wait.mjs';
 
 /**
  * @typedef {import('../server.mjs').Server} Server
- * @typedef {object} Scene
- * @property {Server} server the one that the fault hits
+ * @typedef {object} FaultContext
+ * @property {Server} server the server that the fault hits
  * @property {Server} peer its leader if it has one, or else another server
  * @property {Server[]} others
  * @property {import('../workload.mjs').Workload} workload
  *
  * @typedef {object} ChaosFault
  * @property {string} name
- * @property {(scene: Scene) => string} describe
- * @property {(scene: Scene) => Promise<unknown>} begin
- * @property {(scene: Scene) => Promise<unknown>} [repair] absent if the fault is over at once
+ * @property {(scene: FaultContext) => string} describe
+ * @property {(scene: FaultContext) => Promise<unknown>} begin
+ * @property {(scene: FaultContext) => Promise<unknown>} [repair] absent if the fault is over at once
  */
 
 const FILES = `${DATA}/version-2`;
@@ -24,22 +24,22 @@ const SMALL_MTU = 1000;
 const RESETS = 3;
 
 /** @param {Server} server @param {string} name */
-const signal = (server, name) => server.must(`kill -${name} $(cat ${DATA}/zookeeper_server.pid)`);
+const signal = (server, name) => server.runOrThrow(`kill -${name} $(cat ${DATA}/zookeeper_server.pid)`);
 
 /** Runs a command on both ends of each link. @param {Server} server @param {Server[]} peers @param {(to: Server) => string} command */
 const onLinks = (server, peers, command) =>
   Promise.all(peers.flatMap((peer) => [server.run(command(peer)), peer.run(command(server))]));
 
-/** Packets to a MAC address that no host has are lost without an error. @param {(scene: Scene) => Server[]} peersOf */
+/** Cuts links silently, by sending their packets to an unused MAC address. @param {(scene: FaultContext) => Server[]} peersOf */
 const cut = (peersOf) => ({
-  begin: (scene) =>
+  begin: (context) =>
     onLinks(
-      scene.server,
-      peersOf(scene),
+      context.server,
+      peersOf(context),
       ({ address }) => `ip neighbour replace ${address} lladdr ${UNUSED_MAC} dev eth0 nud permanent`,
     ),
-  repair: (scene) =>
-    onLinks(scene.server, peersOf(scene), ({ address }) => `ip neighbour delete ${address} dev eth0`),
+  repair: (context) =>
+    onLinks(context.server, peersOf(context), ({ address }) => `ip neighbour delete ${address} dev eth0`),
 });
 
 /** @type {ChaosFault[]} */
@@ -83,7 +83,7 @@ export const linkFaults = [
     async begin({ server, peer }) {
       for (let count = 0; count < RESETS; count++) {
         if (count > 0) await sleep(3000);
-        await server.must(`ss --kill --tcp dst ${peer.address}`);
+        await server.runOrThrow(`ss --kill --tcp dst ${peer.address}`);
       }
     },
   },
@@ -93,7 +93,9 @@ export const linkFaults = [
       `Packets above ${SMALL_MTU} bytes to and from ${server.name} are lost, and a client writes 4 kB`,
     async begin({ server, peer, others, workload }) {
       // A bridge forwards offloaded segments whatever their size.
-      await Promise.all([server, ...others].map((each) => each.must('ip link set eth0 gso_max_segs 1')));
+      await Promise.all(
+        [server, ...others].map((host) => host.runOrThrow('ip link set eth0 gso_max_segs 1')),
+      );
       server.limitPacketSize(SMALL_MTU);
       // The write may hang or fail, which the gaps show.
       workload.mark(peer, 1, Buffer.alloc(4000)).catch(() => undefined);
@@ -104,24 +106,27 @@ export const linkFaults = [
 
 /**
  * Stops the server, changes its files and starts it. The repair stops it, restores the files and starts it.
- * @param {string} name @param {string} what @param {(scene: Scene) => string} command
+ * @param {string} name @param {string} description @param {(scene: FaultContext) => string} command
  * @returns {ChaosFault}
  */
-const restartWith = (name, what, command) => ({
+const restartWith = (name, description, command) => ({
   name,
-  describe: ({ server, peer }) => `${server.name} is restarted with ${what.replace('PEER', peer.name)}`,
-  async begin(scene) {
-    const { server } = scene;
+  describe: ({ server, peer }) =>
+    `${server.name} is restarted with ${description.replace('PEER', peer.name)}`,
+  async begin(context) {
+    const { server } = context;
     await server.stop();
-    await server.must(`mkdir ${BACKUP} && cp -a ${DATA} ${CONFIG} /etc/hosts ${BACKUP} && ${command(scene)}`);
-    const logged = server.log().length;
+    await server.runOrThrow(
+      `mkdir ${BACKUP} && cp -a ${DATA} ${CONFIG} /etc/hosts ${BACKUP} && ${command(context)}`,
+    );
+    const logLength = server.log().length;
     await server.start();
-    // On a busy machine, the repair could otherwise come before the server has met the fault.
-    await poll(() => /ERROR|LOOKING|standalone mode/.test(server.log().slice(logged)), 30);
+    // On a busy machine, the repair could otherwise come before the server has hit the fault.
+    await poll(() => /ERROR|LOOKING|standalone mode/.test(server.log().slice(logLength)), 30);
   },
   async repair({ server }) {
     if (await server.isRunning()) await server.stop();
-    await server.must(
+    await server.runOrThrow(
       `cd ${BACKUP} && rm -r ${DATA} && mv data ${DATA} && mv zoo.cfg ${CONFIG} && cat hosts >/etc/hosts && rm -r ${BACKUP}`,
     );
     await server.start();

@@ -1,11 +1,11 @@
-// One chaos run: a healthy ensemble, the faults of a seed, and the truth beside the answer of log-lens.
+// One chaos run: a healthy ensemble, the faults of a seed, and the ground truth next to the output of log-lens.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { askLogLens } from '../diagnose.mjs';
+import { runIncidents } from '../diagnose.mjs';
 import { Ensemble } from '../ensemble.mjs';
 import { poll, sleep } from '../wait.mjs';
 import { Workload } from '../workload.mjs';
-import { draw } from './draw.mjs';
+import { drawFaults } from './draw.mjs';
 import { describeTruth, gapsIn } from './truth.mjs';
 
 const MARKERS = 50;
@@ -24,14 +24,14 @@ export async function runSeed(seed, { installation, folder, keep }) {
   let truth;
   try {
     await ensemble.create(installation);
-    // A server starts much sooner without it.
+    // A server starts much faster without the AdminServer.
     for (const server of ensemble.servers) server.set('admin.enableServer', 'false');
     await ensemble.start();
     await workload.mark(ensemble.server(1), MARKERS);
     workload.start(ensemble.servers);
     for (const server of ensemble.servers) await awaitWrite(server, workload);
     const start = Date.now();
-    const actions = await provoke(draw(seed), { ensemble, workload });
+    const actions = await injectFaults(drawFaults(seed), { ensemble, workload });
     await sleep(SETTLE_MS);
     const modes = await ensemble.modes();
     const end = Date.now();
@@ -52,13 +52,13 @@ export async function runSeed(seed, { installation, folder, keep }) {
   const text = describeTruth(truth);
   writeFileSync(join(target, 'truth.json'), `${JSON.stringify(truth, undefined, 2)}\n`);
   writeFileSync(join(target, 'truth.txt'), `${text}\n`);
-  const answer = await askLogLens(logs);
+  const answer = await runIncidents(logs);
   writeFileSync(join(target, 'answer.txt'), answer);
   return `Truth\n\n${text}\n\nAnswer\n\n${answer}`;
 }
 
 /**
- * Gives a server time to take a write. Another fault may keep it from that.
+ * Waits until a write through the server succeeds. Gives up after a while, since another fault may prevent it.
  * @param {import('../server.mjs').Server} server @param {Workload} workload
  */
 async function awaitWrite({ name }, { writesThrough }) {
@@ -68,32 +68,32 @@ async function awaitWrite({ name }, { writesThrough }) {
 
 /**
  * Carries out the faults and their repairs. No server has two faults at a time.
- * @param {import('./draw.mjs').Drawn[]} drawn @param {import('../runFault.mjs').Lab} lab
+ * @param {import('./draw.mjs').DrawnFault[]} faults @param {import('../runFault.mjs').Lab} lab
  * @returns {Promise<import('./truth.mjs').Action[]>}
  */
-async function provoke(drawn, { ensemble, workload }) {
+async function injectFaults(faults, { ensemble, workload }) {
   const actions = [];
-  const free = new Set(ensemble.servers);
+  const available = new Set(ensemble.servers);
   const running = [];
-  for (const { fault, overlaps, delaySeconds, seconds, isRepaired, ...aim } of drawn) {
+  for (const { fault, overlaps, delaySeconds, seconds, isRepaired, ...targetChoice } of faults) {
     if (!overlaps) await Promise.all(running);
     await sleep(delaySeconds * 1000);
-    const { mode, ...servers } = await chooseServers(aim, [...free], ensemble);
-    const scene = { ...servers, workload };
-    const { server } = scene;
+    const { mode, ...servers } = await chooseServers(targetChoice, [...available], ensemble);
+    const context = { ...servers, workload };
+    const { server } = context;
     const record = (text) => actions.push({ at: Date.now(), fault: fault.name, server: server.name, text });
     const run = async () => {
-      free.delete(server);
-      record(`${fault.describe(scene)} (it was ${mode ?? 'out'})`);
-      await fault.begin(scene);
+      available.delete(server);
+      record(`${fault.describe(context)} (it was ${mode ?? 'out'})`);
+      await fault.begin(context);
       if (fault.repair) {
         await sleep(seconds * 1000);
         if (!isRepaired) return;
         record(`${fault.name} of ${server.name} is repaired`);
-        await fault.repair(scene);
+        await fault.repair(context);
       }
       await awaitWrite(server, workload);
-      free.add(server);
+      available.add(server);
     };
     const done = run();
     // A failure is thrown where the run is awaited.
@@ -105,15 +105,15 @@ async function provoke(drawn, { ensemble, workload }) {
 }
 
 /**
- * @param {Pick<import('./draw.mjs').Drawn, 'hitsLeader' | 'choice'>} aim
- * @param {import('../server.mjs').Server[]} free @param {Ensemble} ensemble
+ * @param {Pick<import('./draw.mjs').DrawnFault, 'hitsLeader' | 'choice'>} targetChoice
+ * @param {import('../server.mjs').Server[]} available @param {Ensemble} ensemble
  */
-async function chooseServers({ hitsLeader, choice }, free, ensemble) {
-  const modes = await Promise.all(free.map((server) => server.mode()));
-  const leader = free[modes.indexOf('leader')];
-  const rest = free.filter((server) => server !== leader);
+async function chooseServers({ hitsLeader, choice }, available, ensemble) {
+  const modes = await Promise.all(available.map((server) => server.mode()));
+  const leader = available[modes.indexOf('leader')];
+  const rest = available.filter((server) => server !== leader);
   const server = (hitsLeader && leader) || (rest[Math.floor(choice * rest.length)] ?? leader);
   const others = ensemble.servers.filter((other) => other !== server);
-  const peer = [leader, ...free, ...others].find((other) => others.includes(other));
-  return { server, peer, others, mode: modes[free.indexOf(server)] };
+  const peer = [leader, ...available, ...others].find((other) => others.includes(other));
+  return { server, peer, others, mode: modes[available.indexOf(server)] };
 }

@@ -1,4 +1,4 @@
-// What really happened in a chaos run, as data and as text.
+// The ground truth of a chaos run, as data and as text.
 
 /**
  * @typedef {{ from: number, to: number, isOpen: boolean }} Gap
@@ -22,15 +22,15 @@ export function gapsIn(times, start, end) {
     .filter(({ from, to }) => to - from >= MIN_GAP_MS);
 }
 
-/** In local time, as the servers log. @param {number} at */
-const clock = (at) => `${new Date(at).toTimeString().slice(0, 8)}.${Math.floor((at % 1000) / 100)}`;
+/** Formats a local time, as in the server logs. @param {number} at */
+const formatTime = (at) => `${new Date(at).toTimeString().slice(0, 8)}.${Math.floor((at % 1000) / 100)}`;
 
 /** @param {Gap[]} gaps */
 const listGaps = (gaps) =>
   gaps
     .map(
       ({ from, to, isOpen }) =>
-        `${clock(from)} for ${((to - from) / 1000).toFixed(1)} s${isOpen ? ', until the end' : ''}`,
+        `${formatTime(from)} for ${((to - from) / 1000).toFixed(1)} s${isOpen ? ', until the end' : ''}`,
     )
     .join('; ') || 'none';
 
@@ -38,9 +38,11 @@ const listGaps = (gaps) =>
 export function describeTruth({ actions, gaps, stalls, modes, end }) {
   const states = Object.entries(modes).map(([name, mode]) => `${name} ${mode}`);
   return [
-    ...actions.map(({ at, text }) => `${clock(at)}  ${text}`),
-    `${clock(end)}  The logs are collected: ${states.join(', ')}`,
-    ...Object.entries(gaps).map(([name, own]) => `Gaps in writes through ${name}: ${listGaps(own)}`),
+    ...actions.map(({ at, text }) => `${formatTime(at)}  ${text}`),
+    `${formatTime(end)}  The logs are collected: ${states.join(', ')}`,
+    ...Object.entries(gaps).map(
+      ([name, serverGaps]) => `Gaps in writes through ${name}: ${listGaps(serverGaps)}`,
+    ),
     ...(stalls.length > 0 ? [`This machine was too busy to run the lab: ${listGaps(stalls)}`] : []),
   ].join('\n');
 }

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
-import { nothingToDo } from '../readings.mjs';
+import { nothingToDo } from '../sentenceHandlers.mjs';
 import { sleep } from '../wait.mjs';
 import { createStores, STORE_SETTINGS } from './keyStore.mjs';
 import { restartWith } from './restartWith.mjs';
@@ -24,13 +24,13 @@ async function answersTls(server, port) {
 }
 
 /** @param {import('../runFault.mjs').Lab} lab */
-async function refusesTls({ ensemble }) {
+async function checkTlsWorks({ ensemble }) {
   const server = ensemble.server(1);
   const port = Number(server.get('secureClientPort'));
   return port && (await answersTls(server, port)) ? undefined : 'The client cannot connect with TLS';
 }
 
-/** @type {import('../follow.mjs').Reading} */
+/** @type {import('../followAdvice.mjs').SentenceHandler} */
 const setStores = {
   sentence:
     /^Beside secureClientPort, also set ssl\.keyStore\.location and ssl\.trustStore\.location, each with its password\.$/,
@@ -42,8 +42,8 @@ const setStores = {
   },
 };
 
-/** The check of advice for a fault without an outage. @param {string} line @returns {import('../follow.mjs').Reading} */
-const checkQuiet = (line) => ({
+/** Handles the final check of a fault without an outage: the line is no longer logged. @param {string} line @returns {import('../followAdvice.mjs').SentenceHandler} */
+const checkLineStops = (line) => ({
   sentence: /^It worked if new logs no longer have these lines\.$/,
   async act({ lab }) {
     const server = lab.ensemble.server(1);
@@ -69,16 +69,16 @@ export const clientFaults = [
         await sleep(300);
       }
     },
-    readings: [
-      // `remains` connects the client there. The servers have no TLS port yet.
+    handlers: [
+      // `checkRepaired` connects the client there. The servers have no TLS port yet.
       {
         sentence: /^Connect the client to secureClientPort|^Skip this if the servers have a TLS port/,
         act: nothingToDo,
       },
       setStores,
-      checkQuiet('Len error'),
+      checkLineStops('Len error'),
     ],
-    remains: refusesTls,
+    checkRepaired: checkTlsWorks,
   },
   {
     name: 'secure-port-on-nio',
@@ -88,8 +88,8 @@ export const clientFaults = [
       await createStores(lab.ensemble.server(1));
       await restartWith(lab, (server) => server.set('secureClientPort', SECURE_PORT), "SSL isn't supported");
     },
-    readings: [setStores, { sentence: /^If no client uses TLS, /, act: nothingToDo }],
-    remains: refusesTls,
+    handlers: [setStores, { sentence: /^If no client uses TLS, /, act: nothingToDo }],
+    checkRepaired: checkTlsWorks,
   },
   {
     name: 'connection-limit',
@@ -104,12 +104,12 @@ export const clientFaults = [
       }
       await ensemble.server(1).waitForLog('Too many connections', 10);
     },
-    readings: [
+    handlers: [
       {
         sentence: /, or raise (\S+) in \S*zoo\.cfg\.$/,
         act: ({ servers }, key) => servers.forEach((server) => server.set(key, 2 * LIMIT)),
       },
-      checkQuiet('Too many connections'),
+      checkLineStops('Too many connections'),
     ],
   },
 ];

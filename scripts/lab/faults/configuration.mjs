@@ -3,7 +3,7 @@ import { memberAddress } from '../ensemble.mjs';
 import { DATA } from '../server.mjs';
 import { waitUntil } from '../wait.mjs';
 import { Session } from '../client.mjs';
-import { nothingToDo, runOnEach } from '../readings.mjs';
+import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
 import { restartWith } from './restartWith.mjs';
 
 /** @param {import('../server.mjs').Server} server */
@@ -11,12 +11,12 @@ function removeMembers(server) {
   for (const id of [1, 2, 3]) server.unset(`server.${id}`);
 }
 
-/** @param {import('../follow.mjs').Task} task */
+/** @param {import('../followAdvice.mjs').Task} task */
 function writeOwnIds({ servers }) {
   for (const server of servers) server.write(`${DATA}/myid`, `${server.id}\n`);
 }
 
-/** The operator keeps the data of server 1. @type {import('../follow.mjs').Reading[]} */
+/** The operator keeps the data of server 1. @type {import('../followAdvice.mjs').SentenceHandler[]} */
 const joinStandaloneServers = [
   { sentence: /^If they should be one ensemble, choose the server whose data you keep\.$/, act: nothingToDo },
   { sentence: /^Stop them all\.$/, act: (task) => runOnEach(task, 'zkServer.sh stop') },
@@ -41,16 +41,17 @@ const joinStandaloneServers = [
     sentence:
       /^Start the server with the data first, and then only as many empty ones as a majority needs\.$/,
     async act({ lab: { ensemble } }) {
-      for (const id of [1, 2]) await ensemble.server(id).must('zkServer.sh start');
+      for (const id of [1, 2]) await ensemble.server(id).runOrThrow('zkServer.sh start');
     },
   },
   {
     sentence: /^Check the data before you start the rest\.$/,
     async act({ lab: { ensemble, workload } }) {
       await waitUntil('zk2 serves', () => ensemble.server(2).mode());
-      const found = await Session.with(ensemble.server(2).address, (session) => session.children('/'));
-      if (!workload.markers.every((marker) => found.includes(marker))) throw new Error('Markers are missing');
-      await ensemble.server(3).must('zkServer.sh start');
+      const children = await Session.with(ensemble.server(2).address, (session) => session.children('/'));
+      if (!workload.markers.every((marker) => children.includes(marker)))
+        throw new Error('Markers are missing');
+      await ensemble.server(3).runOrThrow('zkServer.sh start');
     },
   },
 ];
@@ -66,7 +67,7 @@ export const configurationFaults = [
       await waitUntil('zk1 serves', () => lab.ensemble.server(1).mode());
     },
     // The application needs none of those writes.
-    readings: [{ sentence: /^Read out what you need first\.$/, act: nothingToDo }],
+    handlers: [{ sentence: /^Read out what you need first\.$/, act: nothingToDo }],
   },
   {
     name: 'all-standalone',
@@ -74,7 +75,7 @@ export const configurationFaults = [
     cause: 'config-mismatch/standalone',
     prepare: ({ ensemble }) => ensemble.servers.forEach(removeMembers),
     provoke: ({ ensemble }) => ensemble.server(1).waitForLog('standalone mode'),
-    readings: joinStandaloneServers,
+    handlers: joinStandaloneServers,
   },
   {
     name: 'duplicate-myid',
@@ -84,7 +85,7 @@ export const configurationFaults = [
       for (const server of ensemble.servers) server.set('quorumListenOnAllIPs', 'true');
     },
     provoke: (lab) => restartWith(lab, (server) => server.write(`${DATA}/myid`, '2\n'), 'our own ID'),
-    readings: [
+    handlers: [
       {
         sentence: /^Write only the N of the host's own server\.N line into the file myid in dataDir on /,
         act: writeOwnIds,
@@ -97,7 +98,7 @@ export const configurationFaults = [
     cause: 'config-mismatch/myid-not-listed',
     provoke: (lab) =>
       restartWith(lab, (server) => server.write(`${DATA}/myid`, '7\n'), 'not in the peer list'),
-    readings: [
+    handlers: [
       {
         sentence: /^If 7 is the wrong id for this host, correct the myid file in dataDir\.$/,
         act: writeOwnIds,
@@ -120,7 +121,7 @@ export const configurationFaults = [
         (server) => server.set('server.4', server.get('server.4').replace('observer', 'observr')),
         'Unrecognised peertype',
       ),
-    readings: [
+    handlers: [
       {
         sentence: /^Correct only the server line that the error names\.$/,
         act({ servers, words }) {
@@ -130,7 +131,7 @@ export const configurationFaults = [
         },
       },
     ],
-    remains: async ({ ensemble }) =>
+    checkRepaired: async ({ ensemble }) =>
       ensemble.server(1).get('server.4').endsWith(':observer')
         ? undefined
         : 'zk1 takes the observer for a voter',

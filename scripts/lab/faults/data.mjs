@@ -1,6 +1,6 @@
 // Damaged and missing files in version-2.
 import { DATA, SPARE_DISK } from '../server.mjs';
-import { nothingToDo, runOnEach } from '../readings.mjs';
+import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
 import { waitUntil } from '../wait.mjs';
 import { restartWith } from './restartWith.mjs';
 
@@ -8,14 +8,14 @@ const FILES = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
 const NOT_LOADED = 'Unable to load database on disk';
 
-/** A fault that runs a shell command in version-2 of the stopped server 1. @param {string} command */
+/** Returns a `provoke` function that runs a shell command in version-2 of the stopped server 1. @param {string} command */
 const damage =
   (command, symptom = NOT_LOADED) =>
   (/** @type {import('../runFault.mjs').Lab} */ lab) =>
-    restartWith(lab, (server) => server.must(`cd ${FILES} && ${command}`), symptom);
+    restartWith(lab, (server) => server.runOrThrow(`cd ${FILES} && ${command}`), symptom);
 
 /**
- * The same on all servers at once.
+ * Like `damage`, but on all servers at once.
  * @param {string} command
  */
 const damageAll =
@@ -23,7 +23,7 @@ const damageAll =
   async (/** @type {import('../runFault.mjs').Lab} */ { ensemble }) => {
     const onAll = (action) => Promise.all(ensemble.servers.map(action));
     await onAll((server) => server.stop());
-    await onAll((server) => server.must(`cd ${FILES} && ${command}`));
+    await onAll((server) => server.runOrThrow(`cd ${FILES} && ${command}`));
     await onAll((server) => server.start());
     await onAll((server) => server.waitForLog(NOT_LOADED));
   };
@@ -42,7 +42,7 @@ export const dataFaults = [
     cause: 'data-damaged/transaction-log',
     servers: 1,
     provoke: damage(`cp -a . ${BACKUP} && LC_ALL=C sed -i s/marker-20/damaged!!/ log.*`, 'CRC check failed'),
-    readings: [
+    handlers: [
       {
         sentence: /^Replace version-2 with your newest backup\.$/,
         act: (task) => runOnEach(task, `rm -r ${FILES} && cp -a ${BACKUP} ${FILES}`),
@@ -67,7 +67,7 @@ export const dataFaults = [
     title: 'No server has a snapshot, as after an upgrade from 3.4',
     cause: 'data-damaged/no-snapshot',
     provoke: damageAll('rm snapshot.*'),
-    readings: [
+    handlers: [
       {
         sentence: /^Do so only right after an upgrade from 3\.4|^Otherwise it hides lost data/,
         act: nothingToDo,
@@ -99,7 +99,7 @@ export const dataFaults = [
     cause: 'epoch/files-disagree',
     provoke: damageAll('printf 0 >currentEpoch'),
     // acceptedEpoch is intact.
-    readings: [{ sentence: /^If the next start then fails on the accepted epoch, /, act: nothingToDo }],
+    handlers: [{ sentence: /^If the next start then fails on the accepted epoch, /, act: nothingToDo }],
   },
   {
     name: 'accepted-epoch-all',
@@ -114,7 +114,7 @@ export const dataFaults = [
     provoke: (lab) =>
       restartWith(lab, (server) => server.write(`${FILES}/acceptedEpoch`, '7'), 'less than accepted epoch'),
     // The other servers were not emptied.
-    readings: [
+    handlers: [
       { sentence: /^If the other servers were emptied|^Find that out first, and if so, /, act: nothingToDo },
     ],
   },
@@ -122,7 +122,8 @@ export const dataFaults = [
     name: 'wiped',
     title: 'dataDir of server 1 is empty, and myid is gone too',
     cause: 'data-damaged/wiped',
-    provoke: (lab) => restartWith(lab, (server) => server.must(`rm -r ${DATA}/*`), 'myid file is missing'),
+    provoke: (lab) =>
+      restartWith(lab, (server) => server.runOrThrow(`rm -r ${DATA}/*`), 'myid file is missing'),
   },
   {
     name: 'logs-left-behind',
@@ -131,14 +132,14 @@ export const dataFaults = [
     servers: 1,
     provoke: (lab) =>
       restartWith(lab, (server) => server.set('dataLogDir', SPARE_DISK), 'Snapshot directory has log files'),
-    readings: [
+    handlers: [
       // The change was intended.
       { sentence: /^If dataDir or dataLogDir of .+ was changed by mistake/, act: nothingToDo },
       {
         sentence: /^Move log\.\* to version-2 in dataLogDir\.$/,
         act: (task) => runOnEach(task, `mv ${FILES}/log.* ${SPARE_DISK}/version-2`),
       },
-      // They are there already.
+      // The snapshots are already in dataDir.
       { sentence: /^Move snapshot\.\* and the epoch files to version-2 in dataDir\.$/, act: nothingToDo },
     ],
   },

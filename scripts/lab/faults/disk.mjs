@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { Session } from '../client.mjs';
 import { hostFile } from '../host.mjs';
-import { nothingToDo } from '../readings.mjs';
+import { nothingToDo } from '../sentenceHandlers.mjs';
 import { DATA, JAVA_ENV } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 
@@ -22,14 +22,14 @@ const slowFsync = {
     ensemble.server(1).write('/srv/slow-disk', '');
     await ensemble.server(1).waitForLog(SLOW_FSYNC, 5);
   },
-  // It does stay slow. The rest of the advice says how.
-  readings: [
+  // The disk does stay slow. The following steps move the logs.
+  handlers: [
     {
       sentence: /^If the disk stays slow, give the transaction logs a disk of their own\.$/,
       act: nothingToDo,
     },
   ],
-  async remains({ ensemble }) {
+  async checkRepaired({ ensemble }) {
     const count = () => ensemble.server(1).log().split(SLOW_FSYNC).length;
     const before = count();
     await sleep(3000);
@@ -44,7 +44,7 @@ const fullDisk = {
   cause: 'disk/full',
   async prepare({ ensemble }) {
     for (const server of ensemble.servers) server.set('snapCount', 400);
-    await ensemble.server(1).must(`mount -t tmpfs -o size=6m lab ${DATA} && echo 1 >${DATA}/myid`);
+    await ensemble.server(1).runOrThrow(`mount -t tmpfs -o size=6m lab ${DATA} && echo 1 >${DATA}/myid`);
   },
   async provoke({ ensemble, workload }) {
     const [server, other = server] = ensemble.servers;
@@ -52,12 +52,12 @@ const fullDisk = {
     await waitUntil('the disk is full', async () => {
       const write = (session) =>
         Promise.all(Array.from({ length: 200 }, () => session.setData('/marker-0', '')));
-      // If server 1 leads, its end breaks this session too.
+      // If server 1 leads, its exit breaks this session too.
       await Session.with(other.address, write).catch(() => undefined);
       return server.log().includes('No space left on device');
     });
   },
-  readings: [
+  handlers: [
     { sentence: /^Leave version-2 and myid alone\.$/, act: nothingToDo },
     {
       sentence: /^If the start fails with EOFException, .+, and start again\.$/,
@@ -68,8 +68,8 @@ const fullDisk = {
           async () => (await server.mode()) || !(await server.isRunning()),
         );
         if ((await server.isRunning()) || !server.log().includes('EOFException')) return;
-        await server.must(command);
-        await server.must('zkServer.sh start');
+        await server.runOrThrow(command);
+        await server.runOrThrow('zkServer.sh start');
       },
     },
   ],
@@ -96,8 +96,8 @@ export const diskFaults = [
     servers: 1,
     async provoke(lab) {
       await fullDisk.provoke(lab);
-      // Otherwise it is chance whether the server begins a new log before it exits.
-      await lab.ensemble.server(1).must(`touch ${DATA}/version-2/log.ffff`);
+      // Whether the server begins a new log before it exits is random, so create one.
+      await lab.ensemble.server(1).runOrThrow(`touch ${DATA}/version-2/log.ffff`);
     },
   },
 ];

@@ -13,8 +13,8 @@ import { networkFaults } from './network.mjs';
  * @property {number} [servers] 3 unless given; 1 is a standalone server
  * @property {(lab: Lab) => unknown} [prepare] before the first start
  * @property {(lab: Lab) => Promise<void>} provoke returns when the logs show the fault
- * @property {import('../follow.mjs').Reading[]} [readings] for sentences that need what only this fault's operator knows
- * @property {(lab: Lab) => Promise<string | undefined>} [remains] what is still wrong although all servers serve
+ * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] for sentences that need knowledge of this fault
+ * @property {(lab: Lab) => Promise<string | undefined>} [checkRepaired] returns what is still wrong although all servers serve
  */
 
 /** @type {Fault[]} */

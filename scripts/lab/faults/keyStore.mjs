@@ -13,6 +13,6 @@ export const STORE_SETTINGS = {
 /** Gives a server a key store, and a trust store with its own certificate. @param {import('../server.mjs').Server} server */
 export async function createStores(server) {
   const keytool = `keytool -J-XX:TieredStopAtLevel=1 -storepass ${PASSWORD} -keystore`;
-  await server.must(`${keytool} ${KEYS} -genkeypair -keyalg EC -dname CN=${server.domainName}`);
-  await server.must(`${keytool} ${KEYS} -exportcert | ${keytool} ${TRUSTED} -importcert -noprompt`);
+  await server.runOrThrow(`${keytool} ${KEYS} -genkeypair -keyalg EC -dname CN=${server.domainName}`);
+  await server.runOrThrow(`${keytool} ${KEYS} -exportcert | ${keytool} ${TRUSTED} -importcert -noprompt`);
 }

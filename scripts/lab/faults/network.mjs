@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { memberAddress } from '../ensemble.mjs';
 import { waitUntil } from '../wait.mjs';
 import { createStores, STORE_SETTINGS } from './keyStore.mjs';
-import { nothingToDo } from '../readings.mjs';
+import { nothingToDo } from '../sentenceHandlers.mjs';
 import { restartWith } from './restartWith.mjs';
 
 const DYNAMIC_FILE = '/srv/zookeeper/conf/zoo.cfg.dynamic';
@@ -19,7 +19,7 @@ export const networkFaults = [
       for (const server of ensemble.servers) {
         server.set('initLimit', 2);
         // The leader starts its timeout once the whole snapshot is in the send buffer.
-        await server.must('echo 4096 3000000 3000000 >/proc/sys/net/ipv4/tcp_wmem');
+        await server.runOrThrow('echo 4096 3000000 3000000 >/proc/sys/net/ipv4/tcp_wmem');
         // Simulates so many writes that each attempt needs a new snapshot.
         server.set('forceSnapshotSync', 'true');
       }
@@ -35,7 +35,7 @@ export const networkFaults = [
       );
     },
     // Nothing can be done about the link.
-    readings: [{ sentence: /^Also check the size of the snapshot, /, act: nothingToDo }],
+    handlers: [{ sentence: /^Also check the size of the snapshot, /, act: nothingToDo }],
   },
   {
     name: 'tls-one-side',
@@ -50,18 +50,18 @@ export const networkFaults = [
       await restartWith(lab, useTls, 'Cannot open channel');
       await lab.ensemble.server(1).waitForLog('SSLHandshakeException', 6);
     },
-    readings: [{ sentence: /^To move all servers to TLS later, /, act: nothingToDo }],
+    handlers: [{ sentence: /^To move all servers to TLS later, /, act: nothingToDo }],
   },
   {
     name: 'peer-address',
     title: 'zoo.cfg of server 1 has a wrong address for the leader',
     cause: 'config-mismatch/peer-address',
     async provoke(lab) {
-      const misdirect = async (server) => {
+      const setWrongAddress = async (server) => {
         const leader = (await lab.ensemble.modes()).indexOf('leader') + 1;
         server.set(`server.${leader}`, `${UNUSED_ADDRESS}:2888:3888`);
       };
-      await restartWith(lab, misdirect, UNUSED_ADDRESS);
+      await restartWith(lab, setWrongAddress, UNUSED_ADDRESS);
     },
   },
   {
@@ -80,13 +80,13 @@ export const networkFaults = [
       }
     },
     async provoke(lab) {
-      const misdirect = async (server) => {
+      const setWrongAddress = async (server) => {
         const leader = lab.ensemble.server((await lab.ensemble.modes()).indexOf('leader') + 1);
         server.edit(server.get('dynamicConfigFile'), (text) =>
           text.replace(leader.domainName, UNUSED_ADDRESS),
         );
       };
-      await restartWith(lab, misdirect, UNUSED_ADDRESS);
+      await restartWith(lab, setWrongAddress, UNUSED_ADDRESS);
     },
   },
   {
@@ -96,20 +96,22 @@ export const networkFaults = [
     async provoke(lab) {
       const occupy = async (server) => {
         const program = 'require("net").createServer((socket) => socket.destroy()).listen(3888)';
-        await server.must(`cp ${process.execPath} /tmp/other; /tmp/other -e '${program}' &>/dev/null &`);
-        await waitUntil('the port is taken', () => server.must('ss -Hltn sport = 3888'));
+        await server.runOrThrow(
+          `cp ${process.execPath} /tmp/other; /tmp/other -e '${program}' &>/dev/null &`,
+        );
+        await waitUntil('the port is taken', () => server.runOrThrow('ss -Hltn sport = 3888'));
       };
       await restartWith(lab, occupy, 'Address already in use');
       await waitUntil('zk1 gives up', async () => !(await lab.ensemble.server(1).isRunning()));
     },
-    readings: [
+    handlers: [
       { sentence: /^(?:Find the process that uses port|If it is this ZooKeeper, )/, act: nothingToDo },
       {
         sentence: /^Otherwise move that program to another port, or stop it\.$/,
         async act({ servers: [server], takeCommand }) {
-          const pid = /pid=(\d+)/.exec(await server.must(takeCommand()))?.[1];
+          const pid = /pid=(\d+)/.exec(await server.runOrThrow(takeCommand()))?.[1];
           if (!pid) throw new Error('The command shows no process');
-          await server.must(`kill ${pid}`);
+          await server.runOrThrow(`kill ${pid}`);
         },
       },
     ],
@@ -119,12 +121,12 @@ export const networkFaults = [
     title: 'Server 1 cannot resolve its own name',
     cause: 'dns/own-name-unresolved',
     async provoke(lab) {
-      const forget = (server) =>
+      const removeOwnName = (server) =>
         server.edit('/etc/hosts', (text) => text.replace(` ${server.domainName}`, ''));
-      await restartWith(lab, forget, 'Unresolved address');
+      await restartWith(lab, removeOwnName, 'Unresolved address');
       await waitUntil('zk1 gives up', async () => !(await lab.ensemble.server(1).isRunning()));
     },
-    readings: [
+    handlers: [
       {
         sentence: /^Make (\S+) resolve on all servers /,
         act({ lab: { ensemble } }, name) {

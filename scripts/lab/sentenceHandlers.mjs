@@ -1,4 +1,4 @@
-// How the lab reads sentences of the advice. A reading does what its sentence says, and no more.
+// The handlers that carry out sentences of the advice. A handler does what its sentence says, and no more.
 import { CONFIG, SPARE_DISK } from './server.mjs';
 import { poll, waitUntil } from './wait.mjs';
 
@@ -9,27 +9,27 @@ const CHECK_SECONDS = 45;
 /** For a sentence that does not apply to the lab's hosts, or that leaves nothing to do. */
 export const nothingToDo = () => undefined;
 
-/** Runs the printed command, or else `ownCommand`. @param {import('./follow.mjs').Task} task @param {string} [ownCommand] */
+/** Runs the printed command, or else `ownCommand`. @param {import('./followAdvice.mjs').Task} task @param {string} [ownCommand] */
 export async function runOnEach({ servers, takeCommand }, ownCommand) {
   const command = takeCommand(ownCommand);
   if (!command || servers.length === 0) throw new Error('It does not say what to run where');
-  for (const server of servers) await server.must(command);
+  for (const server of servers) await server.runOrThrow(command);
 }
 
-/** Waits between the servers only if the step says so. @param {import('./follow.mjs').Task} task */
+/** Restarts the servers, and waits between them only if the step says so. @param {import('./followAdvice.mjs').Task} task */
 async function restart({ servers, words, takeCommand }) {
   const command = takeCommand('zkServer.sh restart');
   for (const server of servers) {
     const wasServing = await server.mode();
     if (wasServing && words.includes('if still out')) continue;
-    await server.must(command);
+    await server.runOrThrow(command);
     if (wasServing && /Wait for each running one to rejoin|one at a time/.test(words))
       await waitUntil(`${server.name} rejoins`, () => server.mode(), CHECK_SECONDS);
   }
 }
 
-/** @type {import('./follow.mjs').Reading[]} */
-const processes = [
+/** @type {import('./followAdvice.mjs').SentenceHandler[]} */
+const processHandlers = [
   {
     sentence: /^Stop .+, and prevent automatic restarts\.$/,
     act: (task) => runOnEach(task, 'zkServer.sh stop'),
@@ -66,8 +66,8 @@ const processes = [
   },
 ];
 
-/** @type {import('./follow.mjs').Reading[]} */
-const settings = [
+/** @type {import('./followAdvice.mjs').SentenceHandler[]} */
+const settingHandlers = [
   {
     sentence: /^(?:Set|Only then set) ([\w.]+)=(\S+) in (\S+?)(?: on .+|: without .+)\.$/,
     act({ servers }, key, value, file) {
@@ -88,13 +88,13 @@ const settings = [
       const fileOf = (server) => server.get('dynamicConfigFile') ?? CONFIG;
       const other = lab.ensemble.servers.find((server) => !servers.includes(server));
       const lines = new RegExp(`^server\\.${id === 'N' ? '\\d+' : id}=.*\\n?`, 'gm');
-      const right = other
+      const correctLines = other
         .read(fileOf(other))
         .match(lines)
         .map((line) => `${line.trim()}\n`);
       for (const server of servers) {
         const file = words.includes('dynamicConfigFile') ? fileOf(server) : CONFIG;
-        server.edit(file, (text) => right.join('') + text.replace(lines, ''));
+        server.edit(file, (text) => correctLines.join('') + text.replace(lines, ''));
       }
     },
   },
@@ -105,8 +105,8 @@ const settings = [
   },
 ];
 
-/** @type {import('./follow.mjs').Reading[]} */
-const data = [
+/** @type {import('./followAdvice.mjs').SentenceHandler[]} */
+const dataHandlers = [
   {
     sentence: /^Go on only if the other servers have a quorum now/,
     async act({ lab }) {
@@ -122,4 +122,4 @@ const data = [
   { sentence: /^Check that .+ is mounted|^If it was not, only /, act: nothingToDo },
 ];
 
-export const readings = [...processes, ...settings, ...data];
+export const sentenceHandlers = [...processHandlers, ...settingHandlers, ...dataHandlers];

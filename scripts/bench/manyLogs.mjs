@@ -2,29 +2,29 @@ import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { inRounds } from './commands.mjs';
+import { runRounds } from './commands.mjs';
 import { durationFigure, median } from './figures.mjs';
 import { startServer } from './fiveLogs.mjs';
 import { manyLogsFolder } from './folders.mjs';
 
-const BETWEEN_HOVERS_MS = 20;
-const LONGEST_WAIT_MS = 200;
+const HOVER_INTERVAL_MS = 20;
+const MAX_WAIT_MS = 200;
 
 /** Measures how long hovers wait during the first correlation of a thousand logs, including its incident. */
 export async function many({ dir, server: program, rounds }) {
   const logs = manyLogsFolder(1_000, dir);
-  const runs = await inRounds(rounds, () => correlateAmong(program, logs));
+  const runs = await runRounds(rounds, () => hoverDuringCorrelation(program, logs));
   const medianOf = (name) => median(runs.map((run) => run[name]));
   return [
     durationFigure(
       'Editor: slowest hover during a correlation of 1,000 logs',
       Math.max(medianOf('onClass'), medianOf('onTime')),
-      LONGEST_WAIT_MS,
+      MAX_WAIT_MS,
     ),
   ];
 }
 
-async function correlateAmong(program, { folder, logs }) {
+async function hoverDuringCorrelation(program, { folder, logs }) {
   const server = await startServer(program, { folder });
   const [uri, text] = [pathToFileURL(logs[0]).href, readFileSync(logs[0], 'utf8')];
   server.notify('textDocument/didOpen', {
@@ -44,10 +44,10 @@ async function correlateAmong(program, { folder, logs }) {
   const longestWait = async (hover) => {
     let longest = 0;
     while (!isDone) {
-      const asked = performance.now();
+      const startedAt = performance.now();
       await hover();
-      longest = Math.max(longest, performance.now() - asked);
-      await setTimeout(BETWEEN_HOVERS_MS);
+      longest = Math.max(longest, performance.now() - startedAt);
+      await setTimeout(HOVER_INTERVAL_MS);
     }
     return longest;
   };

@@ -2,12 +2,12 @@ import { closeSync, existsSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { inRounds } from './commands.mjs';
+import { runRounds } from './commands.mjs';
 import { durationFigure, median } from './figures.mjs';
-import { warm } from './folders.mjs';
+import { warmPageCache } from './folders.mjs';
 import { LanguageServer } from './languageServer.mjs';
 import { rawData } from './rawData.mjs';
-import { seeded } from './random.mjs';
+import { seededRandom } from './random.mjs';
 
 const SOCKETS = 300;
 const SECONDS = 333;
@@ -19,15 +19,15 @@ export async function raw({ dir, server: program, rounds }) {
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `raw-2-${SOCKETS}-${SECONDS}`, 'zk-9');
   const path = join(folder, 'tcpmon-dataf-1');
   if (!existsSync(path)) write(folder, path);
-  warm([path]);
-  const times = await inRounds(rounds, async (round) => {
+  warmPageCache([path]);
+  const times = await runRounds(rounds, async (round) => {
     const server = new LanguageServer(program);
     await server.initialize(folder);
-    const second = Math.floor(seeded(500 + round).next() * SECONDS);
+    const second = Math.floor(seededRandom(500 + round).next() * SECONDS);
     const time = new Date(START + second * 1000).toISOString();
-    const question = { time, windowMs: WINDOW_MS, scope: 'workspace' };
+    const request = { time, windowMs: WINDOW_MS, scope: 'workspace' };
     const startedAt = performance.now();
-    const answer = await server.execute('logLens.correlate', question);
+    const answer = await server.execute('logLens.correlate', request);
     const took = performance.now() - startedAt;
     await server.stop();
     if (answer?.logs[0]?.landing !== 'exact')
@@ -40,7 +40,7 @@ export async function raw({ dir, server: program, rounds }) {
 function write(folder, path) {
   mkdirSync(folder, { recursive: true });
   const handle = openSync(path, 'w');
-  for (const piece of rawData({ sockets: SOCKETS, seconds: SECONDS, seed: 400, start: START }))
-    writeSync(handle, piece);
+  for (const chunk of rawData({ sockets: SOCKETS, seconds: SECONDS, seed: 400, start: START }))
+    writeSync(handle, chunk);
   closeSync(handle);
 }

@@ -1,8 +1,8 @@
 /**
- * A line of a tcpmon export, parsed by its form alone: measurement and tags,
- * one field (three for a timer) and the timestamp. It is parsed from the right, because tags are not escaped.
+ * A line of a tcpmon export, parsed independently of the product: measurement and tags, one field (three for a
+ * timer) and the timestamp. It is parsed from the right, because tags are not escaped.
  * @typedef {{ measurement: string, host: string, local: string, peer: string, name: string, process: string,
- *   fields: [string, string][], digits: string, stamp: number }} Reading
+ *   fields: [string, string][], digits: string, stamp: number }} ExportLine
  */
 
 /** A progress bar that shares the screen with an export leaves its text before a sample. */
@@ -14,8 +14,8 @@ const TAGS = {
   net: /^Hostname=(?<host>.*)$/,
 };
 
-/** @param {string} line @returns {Reading | undefined} */
-export function plainReading(line) {
+/** @param {string} line @returns {ExportLine | undefined} */
+export function parseExportLine(line) {
   const [, measurement = '', tags = '', fields = '', digits = ''] =
     LINE.exec(line.replace(NOISE, '').replace(/\r$/, '')) ?? [];
   const groups = TAGS[measurement]?.exec(tags)?.groups;
@@ -33,17 +33,16 @@ export function plainReading(line) {
 
 /**
  * Returns the key of a value's series and time. It leaves out the host, which raw data does not name.
- * @param {Reading} reading
+ * @param {ExportLine} line
  */
-export const subject = ({ measurement, local, peer, name, process, stamp }) =>
+export const seriesKey = ({ measurement, local, peer, name, process, stamp }) =>
   [measurement, local, peer, name, process, stamp].join(' ');
 
-/** Returns the same key as {@link subject} for a record. */
-export const subjectOfRecord = ({ stamp, fields }) =>
+/** Returns the same key as {@link seriesKey} for a record. */
+export const seriesKeyOfRecord = ({ stamp, fields }) =>
   ['measurement', 'LocalAddr', 'PeerAddr', 'Name', 'Process'].map((name) => fields[name] ?? '').join(' ') +
   ` ${stamp}`;
 
 /** Whether two values are equal, as text or as numbers with redundant zeros. */
-export const isSame = (value, written) =>
-  value !== undefined &&
-  (String(value) === written || (typeof value === 'number' && value === Number(written)));
+export const isSameValue = (value, text) =>
+  value !== undefined && (String(value) === text || (typeof value === 'number' && value === Number(text)));

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { called } from './files.mjs';
+import { filesNamed } from './files.mjs';
 
 /**
- * A fault provoked on servers, or on clients if `cause` says so. `to` is set if it lasted. `interrupts` is
+ * A fault injected into servers, or on clients if `cause` says so. `to` is set if it had a duration. `interrupts` is
  * whether it stopped service. If that is undefined, reporting an incident is optional.
- * @typedef {{ from: number, to?: number, servers: number[], cause: string, interrupts?: boolean, isGradual?: boolean }} Provocation
+ * @typedef {{ from: number, to?: number, servers: number[], cause: string, interrupts?: boolean, isGradual?: boolean }} InjectedFault
  */
 
 /** The cause that each kind of event should be reported as. */
@@ -19,23 +19,23 @@ const CAUSES = [
 ];
 
 /**
- * Reads the ground truth files. Returns each one's folder, its provocations, and its servers' timeout in ms.
+ * Reads the ground truth files. Returns each one's folder, its faults, and its servers' timeout in ms.
  * @param {string[]} files
  */
-export function provocationsUnder(files) {
-  return [...called(files, 'truth.jsonl'), ...called(files, 'ground-truth.jsonl')].map((truth) => {
+export function readInjectedFaults(files) {
+  return [...filesNamed(files, 'truth.jsonl'), ...filesNamed(files, 'ground-truth.jsonl')].map((truth) => {
     const folder = path.dirname(truth);
     const timeout = timeoutIn(files.filter((file) => file.startsWith(folder + path.sep)));
-    return { folder, timeout, provoked: provokedIn(truth, timeout) };
+    return { folder, timeout, faults: faultsIn(truth, timeout) };
   });
 }
 
 /**
- * Returns the provocations in time order.
+ * Returns the faults in time order.
  * @param {string} file
  * @param {number} timeout
  */
-function provokedIn(file, timeout) {
+function faultsIn(file, timeout) {
   const events = readFileSync(file, 'utf8')
     .split('\n')
     .filter((line) => line.trim())
@@ -43,34 +43,34 @@ function provokedIn(file, timeout) {
   return events
     .flatMap((event, at) => {
       const cause = CAUSES.find(([kind]) => kind.test(event.kind))?.[1];
-      return cause ? [provocation(event, cause, events.slice(at), timeout)] : [];
+      return cause ? [faultFrom(event, cause, events.slice(at), timeout)] : [];
     })
     .sort((a, b) => a.from - b.from);
 }
 
-/** @returns {Provocation} */
-function provocation(event, cause, later, timeout) {
-  const lasted = event.ms ?? event.duration_ms;
+/** @returns {InjectedFault} */
+function faultFrom(event, cause, laterEvents, timeout) {
+  const durationMs = event.ms ?? event.duration_ms;
   const isGradual = event.kind === 'packet_loss';
-  const freed = cause === 'disk' ? later.find(({ kind }) => kind === 'disk_free')?.t : undefined;
-  const to = event.t_end ?? freed ?? (lasted === undefined ? undefined : event.t + lasted);
+  const diskFreedAt = cause === 'disk' ? laterEvents.find(({ kind }) => kind === 'disk_free')?.t : undefined;
+  const to = event.t_end ?? diskFreedAt ?? (durationMs === undefined ? undefined : event.t + durationMs);
   return {
     from: event.t,
     to,
     servers: cause === 'clients' ? [] : [event.between ?? event.node].flat(),
     cause,
     isGradual,
-    interrupts: event.interrupts ?? (isGradual ? undefined : interruptsSurely(cause, to - event.t, timeout)),
+    interrupts: event.interrupts ?? (isGradual ? undefined : mustInterrupt(cause, to - event.t, timeout)),
   };
 }
 
 /**
- * Returns true if a provocation must interrupt service, and undefined if the ground truth leaves that open,
+ * Returns true if a fault must interrupt service, and undefined if the ground truth leaves that open,
  * as for client faults and short freezes.
  */
-function interruptsSurely(cause, lasted, timeout) {
+function mustInterrupt(cause, durationMs, timeout) {
   if (cause === 'clients') return undefined;
-  return cause !== 'stood-still' || lasted > timeout || undefined;
+  return cause !== 'stood-still' || durationMs > timeout || undefined;
 }
 
 /**
@@ -78,7 +78,7 @@ function interruptsSurely(cause, lasted, timeout) {
  * @param {string[]} files
  */
 function timeoutIn(files) {
-  for (const file of called(files, 'zoo.cfg')) {
+  for (const file of filesNamed(files, 'zoo.cfg')) {
     const text = readFileSync(file, 'utf8');
     const [tick, sync] = ['tickTime', 'syncLimit'].map((name) =>
       Number(new RegExp(`^${name}=(\\d+)`, 'm').exec(text)?.[1]),

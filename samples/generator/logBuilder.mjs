@@ -2,7 +2,7 @@
  * Collects the lines of one server's ZooKeeper log, and renders them in the cluster's layout: log4j 2, with
  * the pattern `%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n`.
  */
-import { zookeeperStamp } from './clock.mjs';
+import { zookeeperTimestamp } from './clock.mjs';
 import { randomStream } from './random.mjs';
 import { FROM, TO } from './story.mjs';
 
@@ -11,13 +11,13 @@ import { FROM, TO } from './story.mjs';
  * @property {number} instant
  * @property {string} level
  * @property {string} thread
- * @property {string} place class and line, `Follower@96`
+ * @property {string} site class and line, `Follower@96`
  * @property {string} message
  * @property {string[]} trace continuation lines
  * @property {string} [key] name of the entry in the truth file
  */
 
-export class LogBook {
+export class LogBuilder {
   #entries = [];
   #node;
   #random;
@@ -27,9 +27,9 @@ export class LogBook {
     this.#random = randomStream(`logbook ${node.id}`);
   }
 
-  /** Adds one line. `more` may have a stack trace and the key of the event. */
-  add(instant, level, thread, place, message, more = {}) {
-    const entry = { instant, level, thread, place, message, trace: more.trace ?? [], key: more.key };
+  /** Adds one line. `extra` may have a stack trace and the key of the event. */
+  add(instant, level, thread, site, message, extra = {}) {
+    const entry = { instant, level, thread, site, message, trace: extra.trace ?? [], key: extra.key };
     this.#entries.push({ ...entry, order: this.#entries.length });
   }
 
@@ -54,7 +54,7 @@ export class LogBook {
    * Moves the lines that fall into a GC pause to its end, because a paused thread logs nothing. Then trims to
    * the hour, sorts, and swaps a few neighbouring lines of different threads, as races in real appenders do.
    */
-  #settle(pauses) {
+  #sortEntries(pauses) {
     for (const entry of this.#entries) {
       const pause = pauses.find(
         ({ start, end }) => entry.instant >= Math.floor(start) && entry.instant < end,
@@ -82,15 +82,15 @@ export class LogBook {
    * @param {{start: number, end: number}[]} pauses
    */
   render(pauses) {
-    this.#settle(pauses);
+    this.#sortEntries(pauses);
     const lines = [];
     const marks = [];
-    for (const { instant, level, thread, place, message, trace, key } of this.#entries) {
-      const stamp = zookeeperStamp(instant, this.#node.zone);
+    for (const { instant, level, thread, site, message, trace, key } of this.#entries) {
+      const stamp = zookeeperTimestamp(instant, this.#node.zone);
       if (key) {
         marks.push({ key, instant: Math.floor(instant), line: lines.length + 1 });
       }
-      lines.push(`${stamp} [myid:] - ${level.padEnd(5)} [${thread}:${place}] - ${message}`, ...trace);
+      lines.push(`${stamp} [myid:] - ${level.padEnd(5)} [${thread}:${site}] - ${message}`, ...trace);
     }
     return { text: `${lines.join('\n')}\n`, marks };
   }

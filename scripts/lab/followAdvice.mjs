@@ -1,0 +1,90 @@
+// Carries out advice literally, like an operator who does what it says and nothing else.
+// Every sentence that asks for something must be covered by the step's command, or by a handler in
+// sentenceHandlers.mjs.
+import { MAX_GAP_MS } from './checks.mjs';
+import { PLACEHOLDERS, sentenceHandlers, runOnEach } from './sentenceHandlers.mjs';
+import { poll } from './wait.mjs';
+
+/**
+ * @typedef {import('./server.mjs').Server} Server
+ * @typedef {object} Task One step, while it is carried out.
+ * @property {import('./runFault.mjs').Lab} lab
+ * @property {string} words the text of the step
+ * @property {number} since when the first step began
+ * @property {Server[]} servers where to do it, in order
+ * @property {(ownCommand?: string) => string | undefined} takeCommand the printed command, which the caller then has
+ *   to run, or else `ownCommand`
+ * @property {(action: () => unknown) => void} afterwards defers an action until the last step is done
+ *
+ * @typedef {object} SentenceHandler How to carry out one kind of sentence.
+ * @property {RegExp} sentence
+ * @property {(task: Task, ...groups: string[]) => unknown} act throws if it cannot be done
+ */
+
+/** A sentence that begins like this only explains something, unless it also matches REQUIREMENT. */
+const STATEMENT = /^(?:A|An|The|This|That|It|Its|Their|No|Writes|Clients|Later|Without|zk\w+\.sh|\w+ shows) /;
+const REQUIREMENT = /^It worked if|\b(?:must|needs?|should|has to|have to)\b/;
+
+/** @param {string} words the text of the step @returns {string[]} */
+const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=\S)/);
+
+/**
+ * @param {import('./diagnose.mjs').Cause} cause @param {import('./runFault.mjs').Lab} lab
+ * @param {SentenceHandler[]} faultHandlers for sentences that need knowledge of this fault
+ * @returns {Promise<{ begun: { from: number, risk?: string }[], failure?: string }>}
+ */
+export async function followAdvice(cause, lab, faultHandlers) {
+  const startedSteps = [];
+  const deferred = [];
+  if (!cause.steps?.length) return { startedSteps, failure: 'The cause has no steps' };
+  for (const [index, step] of cause.steps.entries()) {
+    console.log(`  ${index + 1}. ${step.words}${step.risk ? ` [${step.risk}]` : ''}`);
+    if (step.command) console.log(`     $ ${step.command}`);
+    const from = Date.now();
+    await awaitNextWrite(lab.workload);
+    startedSteps.push({ from, risk: step.risk });
+    try {
+      const servers = (step.servers ?? cause.servers).map(({ node }) => lab.ensemble.serverNamed(node));
+      const afterwards = (action) => deferred.push(action);
+      await carryOut(step, { lab, servers, afterwards, since: startedSteps[0].from }, [
+        ...faultHandlers,
+        ...sentenceHandlers,
+      ]);
+      if (index === cause.steps.length - 1) for (const action of deferred) await action();
+    } catch (error) {
+      return { startedSteps, failure: `Step ${index + 1}: ${error.message}` };
+    }
+  }
+  return { startedSteps };
+}
+
+/**
+ * Waits for the next write unless writes have stopped, so that a gap is blamed on the right step. @param
+ * {import('./workload.mjs').Workload} workload
+ */
+async function awaitNextWrite({ writes }) {
+  const count = writes.length;
+  await poll(() => writes.length > count || Date.now() - (writes.at(-1) ?? 0) > MAX_GAP_MS, Infinity);
+}
+
+/**
+ * @param {import('./diagnose.mjs').Step} step @param {Omit<Task, 'words' | 'takeCommand'>} context
+ * @param {SentenceHandler[]} handlers
+ */
+async function carryOut({ words, command }, context, handlers) {
+  let pendingCommand = command?.replace(/\b[A-Z_]{4,}\b/g, (name) => PLACEHOLDERS[name] ?? name);
+  const takeCommand = (ownCommand) => {
+    const taken = pendingCommand ?? ownCommand;
+    pendingCommand = undefined;
+    return taken;
+  };
+  const task = { ...context, words, takeCommand };
+  for (const sentence of sentencesOf(words)) {
+    const handler = handlers.find((candidate) => candidate.sentence.test(sentence));
+    if (handler) await handler.act(task, ...handler.sentence.exec(sentence).slice(1));
+    else if (STATEMENT.test(sentence) && !REQUIREMENT.test(sentence)) continue;
+    else if (pendingCommand) await runOnEach(task);
+    else throw new Error(`The lab cannot carry out "${sentence}"`);
+  }
+  if (pendingCommand) await runOnEach(task);
+}
