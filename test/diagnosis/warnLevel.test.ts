@@ -245,3 +245,23 @@ describe('slow fsyncs at level WARN', () => {
     return checkDiagnosis('disk/slow-fsync', { ...atWarn({ 1: fsyncs }), 'zk-1/gc.log': gcLog }, probably);
   });
 });
+
+describe('connections to the quorum port from another host, at level WARN', () => {
+  const GARBAGE = 'java.io.IOException: Unreasonable length = 1195725856';
+  const from = (host: number): Files =>
+    atWarn({ 3: ['10:01:00', '10:02:20', '10:07:00'].map((time) => drops(time, host, GARBAGE)) });
+
+  it('are a port scan if no server has that address', async () => {
+    const { incidents, notes } = await diagnose(from(9));
+    assert.deepEqual(incidents, []);
+    assert.match(notes.join('\n'), /10\.0\.0\.9 connected to the leader and disconnected 3 times/);
+  });
+
+  it("are dropouts if it is a server's address", async () =>
+    assert.notDeepEqual((await diagnose(from(1))).incidents, []));
+
+  it('are dropouts if the log of a server is missing, since that one may be behind NAT', async () => {
+    const { 'zk-1/zookeeper.log': _missing, ...files } = from(9);
+    assert.notDeepEqual((await diagnose(files)).incidents, []);
+  });
+});

@@ -14,7 +14,7 @@ import {
 import type { ServerOutage } from '../outages/outages.ts';
 import { type Dropout, findDropouts, linesOf, seenAt } from './dropouts.ts';
 import { isLoopback, readLinkLines } from './linkLines.ts';
-import { findPortProbes } from './portProbes.ts';
+import { findPortProbes, isRegular } from './portProbes.ts';
 import { isWarnLog } from './warnLogs.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
@@ -34,7 +34,7 @@ export async function findExcerptOutages(
   const lines = await readLinkLines([...excerpts, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs);
-  const probes = findPortProbes(all);
+  const probes = findPortProbes(all, cluster);
   const probeDropouts = new Set([...probes.values()].flat());
   const dropouts = all
     .filter((dropout) => !probeDropouts.has(dropout))
@@ -48,12 +48,18 @@ export async function findExcerptOutages(
       outageOf(dropout, simultaneous, learnerOf(dropout, cluster), 'following', learners.length > 1),
     );
   });
-  const notes = [...probes].map(([host, { length }]) =>
-    t(
-      '{0} connected to the leader and disconnected {1} times at regular intervals. This is probably a health check, so these disconnects are not counted as dropouts.',
-      host,
-      length,
-    ),
+  const notes = [...probes].map(([host, hostProbes]) =>
+    isRegular(hostProbes)
+      ? t(
+          '{0} connected to the leader and disconnected {1} times at regular intervals. This is probably a health check, so these disconnects are not counted as dropouts.',
+          host,
+          hostProbes.length,
+        )
+      : t(
+          '{0} connected to the leader and disconnected {1} times. No server has that address, so this is probably a port scan, and is not counted as dropouts.',
+          host,
+          hostProbes.length,
+        ),
   );
   return { outages, notes };
 }

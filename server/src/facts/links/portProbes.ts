@@ -1,5 +1,6 @@
 import { listsBy } from '../../log/listsBy.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
+import type { Cluster } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { type Dropout, seenAt } from './dropouts.ts';
 import { hostIn, isLoopback } from './linkLines.ts';
@@ -13,9 +14,13 @@ const JITTER = 0.2;
 
 /**
  * Finds health checks and port scans of the quorum port, for which a leader logs the same GOODBYE as for a follower. They come at a fixed
- * interval from a host that is not known as a server, and never time out. Returns them by host.
+ * interval from a host that is not known as a server, and never time out. If every server has a log and a known address, it is enough
+ * that they repeat from another host. Returns them by host.
  */
-export function findPortProbes(dropouts: readonly Dropout[]): Map<string, readonly Dropout[]> {
+export function findPortProbes(
+  dropouts: readonly Dropout[],
+  { ensemble, servers, size }: Cluster,
+): Map<string, readonly Dropout[]> {
   const unidentified = dropouts.filter(
     ({ myid, leaderLines, learnerLines }) =>
       myid === undefined &&
@@ -23,14 +28,24 @@ export function findPortProbes(dropouts: readonly Dropout[]): Map<string, readon
       leaderLines.every(({ kind }) => kind === 'closed' || kind === 'goodbye'),
   );
   const byHost = listsBy(unidentified, (dropout) => seenAt(dropout)?.host ?? '');
+  // A follower behind NAT has an unknown address too, but its own log would show the lost connection.
+  const knowsAllServers =
+    knowsAllHosts(ensemble) && servers.filter(({ logs }) => logs.length > 0).length >= size;
+  const isScan = (host: string, { length }: readonly Dropout[]): boolean =>
+    knowsAllServers && length >= MIN_REPEATS && !isLoopback(host) && !ensemble.addresses.serverAt(host);
   return new Map(
     [...byHost].filter(
-      ([host, hostDropouts]) => host !== '' && hostDropouts.length >= MIN_PROBES && isRegular(hostDropouts),
+      ([host, hostDropouts]) => host !== '' && (isRegular(hostDropouts) || isScan(host, hostDropouts)),
     ),
   );
 }
 
-function isRegular(dropouts: readonly Dropout[]): boolean {
+const knowsAllHosts = ({ members }: Ensemble): boolean =>
+  members.length > 1 && members.every(({ node }) => node.addresses.some((host) => /^[\d.]+$|:/.test(host)));
+
+/** Whether enough connections came at a fixed interval. */
+export function isRegular(dropouts: readonly Dropout[]): boolean {
+  if (dropouts.length < MIN_PROBES) return false;
   const gaps = dropouts.slice(1).map(({ at }, index) => at - (dropouts[index]?.at ?? at));
   const median = gaps.toSorted((a, b) => a - b)[gaps.length >> 1] ?? 0;
   return gaps.filter((gap) => Math.abs(gap - median) <= JITTER * median).length >= 0.8 * gaps.length;
@@ -44,11 +59,10 @@ export function withoutPortProbes(
   troubles: readonly TroubleMessage[],
   ensemble: Ensemble,
 ): readonly TroubleMessage[] {
-  const { members, addresses } = ensemble;
-  const knowsAllHosts =
-    members.length > 1 && members.every(({ node }) => node.addresses.some((host) => /^[\d.]+$|:/.test(host)));
+  const { addresses } = ensemble;
+  const hasAllHosts = knowsAllHosts(ensemble);
   const unknownHostOf = ({ learnerId, address }: TroubleMessage): string | undefined => {
-    if (learnerId !== undefined || address === undefined || !knowsAllHosts) return undefined;
+    if (learnerId !== undefined || address === undefined || !hasAllHosts) return undefined;
     const host = hostIn(address);
     return host === undefined || isLoopback(host) || addresses.serverAt(address) ? undefined : host;
   };
