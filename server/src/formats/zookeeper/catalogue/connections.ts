@@ -58,7 +58,7 @@ export const connections = [
     ],
     versions: '3.1 and later',
     meaning:
-      'The server closed a client connection because of this error. "ZooKeeperServer not running" means that the server was out of the quorum or still starting.',
+      'The server closed a client connection because of this error. "ZooKeeperServer not running" means that the server was out of the quorum, still starting, or the leader with leaderServes=no.',
     lookAt: "This server's role at that time.",
     harmless: true,
     distinctive: true,
