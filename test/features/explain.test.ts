@@ -164,6 +164,46 @@ describe('pasted lines of a server', () => {
     assert.match(await explained(texts.join('').replaceAll('\n', ' ')), /10:01:00[^]*10:03:00/);
   });
 
+  describe('on one line', () => {
+    const joined = [1, 2, 3, 4]
+      .map(
+        (n) =>
+          `[2026-03-02 10:${n}0:00,000] WARN ******* GOODBYE /10.0.0.2:4100${n} ******** (org.apache.zookeeper.server.quorum.LearnerHandler)`,
+      )
+      .join(' ');
+
+    it('keep the last record if a shell prompt follows it', async () => {
+      for (const prompt of ['zk@host-1:/var/log>', '[zk@host-1 log]$', 'zk@host-1:~ #'])
+        assert.match(
+          await explained(`${prompt} grep GOODBYE server.log ${joined} ${prompt}\n`),
+          /dropped out 4 times/,
+        );
+    });
+
+    it('are split below a sentence too', async () =>
+      assert.match(await explained(`The leader logs this:\n${joined}\n`), /dropped out 4 times/));
+
+    it("are not split after a collector's prefix", async () => {
+      const tooMany = line(
+        'WARN ',
+        'NIOServerCnxnFactory',
+        'Too many connections from /10.0.0.9 - max is 60',
+      );
+      const { out } = await lens(['incidents', '-'], { input: `zk-1 | ${tooMany}` });
+      assert.match(out, /stdin:1 /);
+    });
+  });
+
+  it('get a "not read" warning only if it adds a reason', async () => {
+    const unknown = await lens(['incidents', '-'], { input: 'Dear diary\n' });
+    assert.match(unknown.out, /^No line of a ZooKeeper server or client/);
+    assert.equal(unknown.err, '');
+    const { err } = await lens(['incidents', '-'], {
+      input: '<?xml version="1.0"?>\n<verbosegc version="1">\n',
+    });
+    assert.match(err, /not read: OpenJ9/);
+  });
+
   it('suspect the port of the AdminServer only if its reason was cut off', async () => {
     const failure =
       line('ERROR', 'ZooKeeperServerMain', 'Unable to start AdminServer, exiting abnormally') +

@@ -35,6 +35,7 @@ export function describeForeign(
   readonly reason: string;
   readonly looksLikeLog?: boolean;
   readonly hasUnreadDates?: true;
+  readonly isUnrecognised?: true;
   readonly attachment?: Attachment;
 } {
   const { name, lines } = head;
@@ -48,10 +49,12 @@ export function describeForeign(
       attachment: { ...file, ...type, name, folder: path === undefined ? undefined : serverFolderOf(path) },
     };
   const { reason, isLog } = refusalOf(head, refusals);
+  const isUnrecognised = !isPartialMatch && causeOf(head) === undefined;
   // Another program's log is usable as long as it has dates.
-  const looksLikeLog = isDated && !isPartialMatch && causeOf(head) === undefined ? false : isLog;
+  const looksLikeLog = isDated && isUnrecognised ? false : isLog;
   return {
     reason,
+    ...(isUnrecognised && { isUnrecognised }),
     ...(looksLikeLog !== undefined && { looksLikeLog }),
     ...(looksLikeLog && hasUnreadDates(head) && { hasUnreadDates: true }),
   };

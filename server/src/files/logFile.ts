@@ -135,6 +135,8 @@ export interface Unusable {
   readonly looksLikeLog?: boolean;
   /** Set if it has dates in a form that was not understood. */
   readonly hasUnreadDates?: true;
+  /** Set if the reason says only that no format matched. */
+  readonly isUnrecognised?: true;
   /**
    * The same file as another program's log, if its lines have dates. It may show what happened around the
    * servers.

@@ -27,7 +27,9 @@ export async function incidents(args: Arguments, print: (text: string) => void):
     ({ uri }) => !snapshot.foreign.some((file) => file.uri === uri && file.attachment),
   );
   // The answer about pasted lines says by itself that nothing was recognised.
-  const isOnlyText = args.paths.every((path) => path === INPUT) && unread.length === 0;
+  const isRedundant = ({ uri }: { readonly uri: string }): boolean =>
+    args.format !== 'json' && snapshot.foreign.some((file) => file.uri === uri && file.isUnrecognised);
+  const isOnlyText = args.paths.every((path) => path === INPUT) && unread.every(isRedundant);
   const isUnreadable = !(isOnlyText && opened.logs.length === 0) && warnOfUnread({ ...opened, unread });
   const span = await spanOf(args, snapshot);
   const isBrief = args.format !== 'json' && !args.all;

@@ -35,13 +35,20 @@ const EMPHASIS = /^(\*\*|`(?!``)|")([^]+)\1\s{0,20}$/;
 /** A fence that lacks its line break, so that the first line would count as the name of a language. */
 const JOINED_FENCE = /^```(?=.{0,40}\d\d:\d\d:\d\d)/;
 const BEFORE_RECORD = / (?=\[?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}\]? (?:\[myid:|- |INFO|WARN|ERROR))/g;
+/** The shell prompt that followed the last record: `zk@host:~/logs$`, `[zk@host logs]#`. */
+const BEFORE_LAST_PROMPT = / (?=(?:\[[\w.-]{1,64}@[^\]]{1,200}\]|[\w.-]{1,64}@\S{1,200}?) ?[$#%>]\s{0,20}$)/;
+
+/** Splits a line that holds several records. A single timestamp inside a line may follow a collector's prefix. */
+const withLineBreaks = (line: string): string =>
+  [...line.matchAll(BEFORE_RECORD)].length > 1
+    ? line.replace(BEFORE_LAST_PROMPT, '\n').replace(BEFORE_RECORD, '\n')
+    : line;
 
 /** Undoes what copying from a web page does to a short text. */
 function tidied(text: string): string {
   if (text.length > MAX_TIDIED_LENGTH) return text;
   const bare = JOINED_FENCE.test(text) ? text.replaceAll('```', '') : (EMPHASIS.exec(text)?.[2] ?? text);
-  const hasLostLineBreaks = !bare.trim().includes('\n') && [...bare.matchAll(BEFORE_RECORD)].length > 1;
-  return hasLostLineBreaks ? bare.replace(BEFORE_RECORD, '\n') : bare;
+  return bare.split('\n').map(withLineBreaks).join('\n');
 }
 
 /** A snapshot of one text and nothing else. */
