@@ -26,9 +26,9 @@ export class FileNames {
   };
 
   /** Whether an entered path, absolute or relative to the base, refers to a URI. Does not access the disk. */
-  isNamed(uri: string, written: string): boolean {
+  isNamed(uri: string, enteredPath: string): boolean {
     const name = this.nameOf(uri);
-    return name === written || isSamePath(this.base, name, written);
+    return name === enteredPath || isSamePath(this.base, name, enteredPath);
   }
 }
 
@@ -40,9 +40,9 @@ export const isSamePath = (base: string, a: string, b: string, path = nodePath):
 function commonAncestor(a: string, b: string): string {
   let folder = a;
   while (folder !== b && !b.startsWith(folder.endsWith(sep) ? folder : folder + sep)) {
-    const above = dirname(folder);
-    if (above === folder) break;
-    folder = above;
+    const parent = dirname(folder);
+    if (parent === folder) break;
+    folder = parent;
   }
   return folder;
 }

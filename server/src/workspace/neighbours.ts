@@ -4,13 +4,16 @@ import { dateLogs } from './dating/dating.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
- * Gives each `named` log the time zone and server found from the whole snapshot, so that it can be analysed
+ * Gives each selected log the time zone and server found from the whole snapshot, so that it can be analysed
  * alone. A GC log without dates also keeps the dates derived from its server's log.
  */
-export async function withNeighbourFacts(named: readonly LogFile[], all: Snapshot): Promise<LogFile[]> {
+export async function withNeighbourFacts(
+  selectedLogs: readonly LogFile[],
+  all: Snapshot,
+): Promise<LogFile[]> {
   const ensemble = await all.ensemble();
   const clocks = await clocksOf(all.logs, all.settings, ensemble.servers);
-  const dated = await dateLogs(all.logs, all.settings);
+  const datedLogs = await dateLogs(all.logs, all.settings);
   const withFacts = (log: LogFile): LogFile => {
     const node = ensemble.memberOf(log.uri)?.node;
     const myid = node?.facts.find(
@@ -18,12 +21,12 @@ export async function withNeighbourFacts(named: readonly LogFile[], all: Snapsho
         trait === 'myid' && serverId === undefined && Number(value) === node.myid,
     );
     return {
-      ...(dated.find(({ uri }) => uri === log.uri) ?? log),
+      ...(datedLogs.find(({ uri }) => uri === log.uri) ?? log),
       fromNeighbours: { zone: clocks.get(log.uri)?.zone, myid },
       ...(log.parts && { parts: log.parts.map(withFacts) }),
     };
   };
-  return named.map(withFacts);
+  return selectedLogs.map(withFacts);
 }
 
 /**

@@ -29,9 +29,9 @@ const MAX_BYTES = 4 << 20;
  */
 export async function notedChanges({ notes, foreign }: Snapshot, zone: string): Promise<DatedChange[]> {
   const changes: DatedChange[] = [];
-  const add = (uri: string, found: readonly NotedChange[]): void => {
-    for (const { wall, zone: written, ...change } of found) {
-      const minutes = minutesOf(written, offsetMinutes(zone, wall));
+  const add = (uri: string, noted: readonly NotedChange[]): void => {
+    for (const { wall, zone: statedZone, ...change } of noted) {
+      const minutes = minutesOf(statedZone, offsetMinutes(zone, wall));
       changes.push({ ...change, uri, at: instant(wall - minutes * 60_000) });
     }
   };

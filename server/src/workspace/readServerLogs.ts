@@ -9,21 +9,21 @@ import type { Snapshot } from './snapshot.ts';
 const CONCURRENCY = 3;
 
 /**
- * Runs all passes over the server logs, longest first, so that no thread is idle at the end. `onShare`
+ * Runs all passes over the server logs, longest first, so that no thread is idle at the end. `onProgress`
  * receives the progress, from 0 to 1. Never rejects.
  */
 export async function readServerLogs(
   { logs, context }: Snapshot,
-  onShare?: (share: number) => void,
+  onProgress?: (share: number) => void,
 ): Promise<void> {
   const serverLogs = withoutPacked(logs, context.limits?.maxUnpacked).filter(
     ({ dialect }) => dialect.catalogue,
   );
-  const large = serverLogs.filter(({ search }) => search).map(readsOf);
+  const largeLogReads = serverLogs.filter(({ search }) => search).map(readsOf);
   const tasks = [
     // All reads of a small or extracted log follow each other, while it is still open.
     ...serverLogs.filter(({ search }) => !search).map(readsOf),
-    ...[0, 1, 2].flatMap((step) => large.map((serverLogs) => serverLogs.slice(step, step + 1))),
+    ...[0, 1, 2].flatMap((step) => largeLogReads.map((reads) => reads.slice(step, step + 1))),
   ];
   const total = tasks.flat().reduce((sum, { size }) => sum + size, 0);
   let done = 0;
@@ -32,7 +32,7 @@ export async function readServerLogs(
     const progress = (bytes: number): void => {
       const gained = Math.max(0, Math.min(bytes, size) - bytesOfLog);
       [bytesOfLog, done] = [bytesOfLog + gained, done + gained];
-      onShare?.(done / total);
+      onProgress?.(done / total);
     };
     // The error is reported later, by the code that needs this result.
     await read({ progress }).catch(() => undefined);

@@ -33,8 +33,8 @@ export async function resolveLine(
   const order = orders.get(file) ?? (await file.read((source) => lineOrderOf(source, control)));
   orders.set(file, order);
   // Editors show an empty line after the last one.
-  const moved = order.indexOf(line === order.length ? line - 1 : line);
-  return resolveLine(snapshot, reversed, Math.max(0, moved), control);
+  const reversedLine = order.indexOf(line === order.length ? line - 1 : line);
+  return resolveLine(snapshot, reversed, Math.max(0, reversedLine), control);
 }
 
 /** Caches the order of each log's lines, because finding it reads the whole log. */

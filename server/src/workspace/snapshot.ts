@@ -132,15 +132,15 @@ export class Snapshot {
     context: SnapshotContext,
   ) {
     const parts = logs.flatMap((log) => log.parts ?? []);
-    const whole = context.partOf;
-    this.#files = whole?.files ?? new Map([...logs, ...parts, ...unusable].map((file) => [file.uri, file]));
-    const found = withoutReplaced(logs).flatMap((log) => log.parts ?? [log]);
-    const hasServerLog = found.some(
+    const parent = context.partOf;
+    this.#files = parent?.files ?? new Map([...logs, ...parts, ...unusable].map((file) => [file.uri, file]));
+    const usedLogs = withoutReplaced(logs).flatMap((log) => log.parts ?? [log]);
+    const hasServerLog = usedLogs.some(
       ({ quoted, recognition }) => !quoted && recognition.format.id === 'zookeeper',
     );
-    const all = hasServerLog ? found.filter(({ quoted }) => !quoted) : found;
+    const all = hasServerLog ? usedLogs.filter(({ quoted }) => !quoted) : usedLogs;
     this.#notesFiles = logs.filter(({ quoted, parts: logParts }) => quoted && logParts);
-    this.unusedExcerpts = whole?.unusedExcerpts ?? found.filter(({ quoted }) => hasServerLog && quoted);
+    this.unusedExcerpts = parent?.unusedExcerpts ?? usedLogs.filter(({ quoted }) => hasServerLog && quoted);
     this.logs = all.filter((log) => !isFromOtherProgram(log));
     this.unreadable = unusable.filter(({ problem, uri }) => problem === 'unreadable' && isOnDisk(uri));
     this.notes = [...new Set([...notes, ...this.#notesFiles.map(({ uri }) => uri)])];
@@ -225,8 +225,8 @@ export class Snapshot {
    * from them.
    */
   async datedExcerpt(excerpt: LogFile, dated: readonly DatedLog[]): Promise<DatedLog | undefined> {
-    const known = dated.find(({ log }) => log.uri === excerpt.uri && log.fingerprint === excerpt.fingerprint);
-    return known ?? (await dateOtherLogs([excerpt], this.logs, this.settings, this.#servers.serverOfLog))[0];
+    const match = dated.find(({ log }) => log.uri === excerpt.uri && log.fingerprint === excerpt.fingerprint);
+    return match ?? (await dateOtherLogs([excerpt], this.logs, this.settings, this.#servers.serverOfLog))[0];
   }
 
   /**
@@ -341,9 +341,9 @@ export class Snapshot {
    */
   around(uri: string | undefined): Snapshot {
     if (uri === undefined || this.#ensembles.length === 1) return this;
-    const read = this.find(uri)?.readAs ?? uri;
+    const analysedUri = this.find(uri)?.readAs ?? uri;
     const has = ({ logs, others }: Snapshot): boolean =>
-      [...logs, ...others].some((log) => log.uri === read || fileOf(log.uri) === read);
+      [...logs, ...others].some((log) => log.uri === analysedUri || fileOf(log.uri) === analysedUri);
     return only(this.#ensembles.filter(has)) ?? this;
   }
 
@@ -380,5 +380,5 @@ export class Snapshot {
   }
 }
 
-/** A tab may show a document that is not on this machine's disk. That is not an error. */
+/** Whether a URI is on this machine's disk. A tab may show other documents, and that is not an error. */
 const isOnDisk = (uri: string): boolean => uri.startsWith('file:') || parseBundleUri(uri) !== undefined;

@@ -6,7 +6,10 @@ import type { StandIn } from '../log/format.ts';
 import { textSource } from '../reading/source/byteSource.ts';
 import { Snapshot } from './snapshot.ts';
 
-/** A log with lines that have no date, ready to be diagnosed by itself. */
+/**
+ * The stand-in for a log without dates: a copy with made-up timestamps, so that it can be diagnosed by
+ * itself.
+ */
 export interface StandInLog {
   readonly standIn: StandIn;
   /** Holds only the stand-in, under the URI of its log. */

@@ -12,7 +12,7 @@ import { LatestSnapshot } from './latestSnapshot.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
 import { type FilesSeen, type KnownServers, Snapshot, type SnapshotContext } from './snapshot.ts';
 
-const NOTHING: Omit<Discovery, 'isTruncated'> = {
+const NOTHING_FOUND: Omit<Discovery, 'isTruncated'> = {
   uris: [],
   archives: [],
   notes: [],
@@ -89,24 +89,34 @@ export class Workspace {
     this.#checkFileLimit();
     // For one of several logs in a file, use the whole file.
     const uri = typeof target === 'string' ? target : fileOf(target.uri);
-    const known =
+    const targetLog =
       typeof target !== 'string' && target.uri === uri && !isFromOtherProgram(target) ? target : undefined;
-    const { uris: walked, isTruncated, archives, notes, deniedFolders, links } = await this.#walkFolders();
-    this.#checkFileLimit(walked.length);
+    const {
+      uris: walkedUris,
+      isTruncated,
+      archives,
+      notes,
+      deniedFolders,
+      links,
+    } = await this.#walkFolders();
+    this.#checkFileLimit(walkedUris.length);
     const file = parseBundleUri(uri)?.file ?? uri;
     const siblings = this.#isInFolders(file)
-      ? NOTHING
+      ? NOTHING_FOUND
       : await discoverNearby(canonicalKey(file), this.#listings);
     signal?.throwIfAborted();
-    const named = [...this.openBundles, ...(file === uri ? [] : [file])];
-    const found = [...archives, ...siblings.archives];
-    const bundles = named.length + found.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
-    const inside = bundles && (await logsInside(bundles, { named, others: found }, { signal }));
-    const uris = distinct(walked, siblings.uris, inside?.uris ?? [], this.openUris, [uri]);
+    const openedArchives = [...this.openBundles, ...(file === uri ? [] : [file])];
+    const foundArchives = [...archives, ...siblings.archives];
+    const bundles =
+      openedArchives.length + foundArchives.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
+    const inside =
+      bundles && (await logsInside(bundles, { named: openedArchives, others: foundArchives }, { signal }));
+    const uris = distinct(walkedUris, siblings.uris, inside?.uris ?? [], this.openUris, [uri]);
     this.#checkFileLimit(uris.length);
     // Load these first: they provide the requested log's time zone to answers that cannot wait for all files.
-    if (known && this.#hasManyFiles) await this.catalogue.findAll(siblingsOf(known, uris), { bundles });
-    const { logs, unusable } = await this.catalogue.findAll(uris, { known, bundles });
+    if (targetLog && this.#hasManyFiles)
+      await this.catalogue.findAll(siblingsOf(targetLog, uris), { bundles });
+    const { logs, unusable } = await this.catalogue.findAll(uris, { known: targetLog, bundles });
     const snapshot = this.#snapshotOf({
       logs,
       unusable: [
@@ -135,8 +145,8 @@ export class Workspace {
 
   /** Describes what was skipped in archives. */
   #describeSkipped({ notOpened, notes }: LogsInside): string {
-    const words = notes.map((note) => `${this.shownPath(note.uri)}: ${note.words}`);
-    return [notOpenedText(notOpened.length), ...words].filter(Boolean).join('; ');
+    const descriptions = notes.map((note) => `${this.shownPath(note.uri)}: ${note.words}`);
+    return [notOpenedText(notOpened.length), ...descriptions].filter(Boolean).join('; ');
   }
 
   /**
@@ -170,7 +180,7 @@ export class Workspace {
   }
 
   #beginScan(uri: string, target: string | LogFile): PendingScan {
-    const dated = async (snapshot: Snapshot): Promise<Snapshot> => {
+    const withClocks = async (snapshot: Snapshot): Promise<Snapshot> => {
       // Finding the clocks of thousands of logs takes as long as the scan.
       if (this.#hasManyFiles) await snapshot.datedWithin(0);
       return snapshot;
@@ -179,7 +189,7 @@ export class Workspace {
       startedAt: performance.now(),
       target,
       settings: this.settings,
-      snapshot: this.snapshot(target).then(dated),
+      snapshot: this.snapshot(target).then(withClocks),
     };
     this.#scans.set(uri, scan);
     void scan.snapshot.catch(() => undefined).then(() => this.#endScan(uri, scan));
@@ -197,12 +207,12 @@ export class Workspace {
 
   /** Returns the logs known so far. If there are many, only the requested log and some from its folder. */
   #knownSiblings(target: string | LogFile): LogFile[] {
-    const known = this.catalogue.known();
-    if (!this.#hasManyFiles) return known;
+    const knownLogs = this.catalogue.known();
+    if (!this.#hasManyFiles) return knownLogs;
     if (typeof target === 'string') return [];
-    const uris = known.map(({ uri }) => uri);
+    const uris = knownLogs.map(({ uri }) => uri);
     const siblings = new Set(siblingsOf(target, uris));
-    return [target, ...known.filter(({ uri }) => siblings.has(uri))];
+    return [target, ...knownLogs.filter(({ uri }) => siblings.has(uri))];
   }
 
   /** Returns the display name of a URI: its path within its workspace folder. */
@@ -215,8 +225,8 @@ export class Workspace {
   }
 
   /** Returns the cached snapshot of the same files, with its derived data, or else a new one. */
-  #snapshotOf(seen: FilesSeen): Snapshot {
-    const created = new Snapshot(seen, this.#context());
+  #snapshotOf(files: FilesSeen): Snapshot {
+    const created = new Snapshot(files, this.#context());
     const snapshot = this.#snapshots.find((cached) => cached.isSame(created)) ?? created;
     this.#snapshots = [snapshot, ...this.#snapshots.filter((cached) => cached !== snapshot)].slice(
       0,
@@ -263,14 +273,14 @@ export class Workspace {
 
   async #discoverAll(): Promise<Discovery> {
     const paths = this.folders.flatMap((uri) => localPath(uri) ?? []);
-    const found = await Promise.all(paths.map((path) => discover(path, undefined, this.#listings)));
+    const discoveries = await Promise.all(paths.map((path) => discover(path, undefined, this.#listings)));
     return {
-      uris: found.flatMap(({ uris }) => uris),
-      isTruncated: found.some(({ isTruncated }) => isTruncated),
-      archives: found.flatMap(({ archives }) => archives),
-      notes: found.flatMap(({ notes }) => notes),
-      deniedFolders: found.flatMap(({ deniedFolders }) => deniedFolders),
-      links: found.flatMap(({ links }) => links),
+      uris: discoveries.flatMap(({ uris }) => uris),
+      isTruncated: discoveries.some(({ isTruncated }) => isTruncated),
+      archives: discoveries.flatMap(({ archives }) => archives),
+      notes: discoveries.flatMap(({ notes }) => notes),
+      deniedFolders: discoveries.flatMap(({ deniedFolders }) => deniedFolders),
+      links: discoveries.flatMap(({ links }) => links),
     };
   }
 }

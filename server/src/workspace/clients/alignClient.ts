@@ -7,7 +7,7 @@ import type { DatedTable } from '../sessions/creatorRoles.ts';
 import type { ClientSession } from './clientSessions.ts';
 import { creationOf } from './creations.ts';
 
-/** How a client's clock relates to the servers'. */
+/** The time zone and offset of a client's clock, measured against the servers' clocks. */
 export interface Alignment {
   /** The time zone that the client actually logs in, if it was unknown. */
   readonly zone?: ZoneSource;
@@ -26,7 +26,7 @@ const MAX_DISAGREEMENT_MS = 1_000;
  * ms.
  */
 const MAX_UNCONFIRMED_MS = 60_000;
-const QUARTER_MS = 15 * 60_000;
+const QUARTER_HOUR_MS = 15 * 60_000;
 const MAX_ZONE_MINUTES = 14 * 60;
 const MAX_SESSIONS = 50;
 
@@ -41,7 +41,7 @@ export function alignClient(
   allowed: { readonly changeZone: boolean; readonly correct: boolean },
 ): Alignment | undefined {
   const { name, sessions, clock } = client;
-  const shared = sessions
+  const sharedSessions = sessions
     .filter(({ id, creation }) => id && creation)
     .slice(-MAX_SESSIONS)
     .flatMap(({ id = 0n, creation }) => {
@@ -51,28 +51,28 @@ export function alignClient(
       const to = established.at + established.resolutionMs - created.at;
       return [{ ...created, from: attempt.at - created.at, to, isCoarse: established.resolutionMs > 1 }];
     });
-  const [best] = shared.sort((a, b) => a.to - b.to);
+  const [best] = sharedSessions.sort((a, b) => a.to - b.to);
   if (!best) return undefined;
   const { to } = best;
-  const from = Math.max(...shared.map((session) => session.from));
+  const from = Math.max(...sharedSessions.map((session) => session.from));
   if (from - to > MAX_DISAGREEMENT_MS) return undefined;
   const measuredMs = best.isCoarse
     ? (from + to) / 2
     : Math.max(to - USUAL_DELAY_MS, Math.min(to, (from + to) / 2));
   const minutes = offsetMinutes(clock.zone.name, best.at);
-  const zoneMs = Math.round(measuredMs / QUARTER_MS) * QUARTER_MS;
+  const zoneMs = Math.round(measuredMs / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
   // A client whose time zone is known is not moved into one that is only assumed.
   const isServersZoneWrong =
     best.clock.zone.assumed &&
     !clock.zone.assumed &&
     offsetMinutes(best.clock.zone.name, best.at) !== minutes;
-  const isZone =
+  const changesZone =
     allowed.changeZone && !isServersZoneWrong && Math.abs(minutes + zoneMs / 60_000) <= MAX_ZONE_MINUTES;
-  const shiftMs = isZone ? zoneMs : 0;
-  const isRight =
+  const shiftMs = changesZone ? zoneMs : 0;
+  const isClockRight =
     Math.min(from, to) - MIN_OFFSET_MS <= shiftMs && shiftMs <= Math.max(from, to) + MIN_OFFSET_MS;
-  const aheadMs = isRight ? 0 : Math.round(measuredMs - shiftMs);
-  if (Math.abs(measuredMs - zoneMs) > MAX_UNCONFIRMED_MS && shared.length + best.witnesses < 3)
+  const aheadMs = isClockRight ? 0 : Math.round(measuredMs - shiftMs);
+  if (Math.abs(measuredMs - zoneMs) > MAX_UNCONFIRMED_MS && sharedSessions.length + best.witnesses < 3)
     return undefined;
   const session = formatSessionId(best.id);
   const zone = {
@@ -80,13 +80,13 @@ export function alignClient(
     reason: t('from the creation of session {0}, which the servers logged too', session),
     assumed: best.clock.zone.assumed,
   };
-  const words = aheadText(aheadMs, t('the servers'));
+  const offsetText = aheadText(aheadMs, t('the servers'));
   const note = allowed.correct
-    ? t('The clock of {0} is {1} (corrected).', name, words)
-    : t('The clock of {0} is {1} (not corrected).', name, words);
+    ? t('The clock of {0} is {1} (corrected).', name, offsetText)
+    : t('The clock of {0} is {1} (not corrected).', name, offsetText);
   const notes = [t('{0} Measured by the creation of session {1}.', note, session)];
   return {
-    ...(isZone && (shiftMs !== 0 || clock.zone.assumed) && { zone }),
+    ...(changesZone && (shiftMs !== 0 || clock.zone.assumed) && { zone }),
     ...(aheadMs !== 0 && {
       error: { aheadMs, steps: [], isCorrected: allowed.correct, isFromClient: true as const, notes },
     }),

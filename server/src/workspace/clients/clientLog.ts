@@ -14,16 +14,16 @@ export interface ClientLog extends DatedLog {
   readonly address: string | undefined;
   /** True if a session that the servers also logged aligned its clock with theirs. */
   readonly isAligned: boolean;
-  /** From its first to its last record. */
+  /** The time from its first to its last record. */
   readonly span: Interval;
   /** Set if the log has too many client lines. Some lines before this instant were dropped. */
   readonly droppedUntil?: Instant;
-  /** On the application's clock. */
+  /** Its GC logs, with the application's clock. */
   readonly gcLogs: readonly DatedLog[];
-  /** In the order of the log, with the pauses that the application reports. */
+  /** The events of all sessions in log order, including the pauses that the application reports. */
   readonly events: readonly ClientEvent[];
   readonly sessions: readonly ClientSession[];
-  /** In the order of the log. */
+  /** The lines that belong to no session, in log order. */
   readonly notices: readonly ClientNotice[];
 }
 

@@ -41,13 +41,18 @@ interface TrackedSession {
   events: ClientEvent[];
   /** `new` until it is established for the first time. */
   state: 'new' | 'connected' | 'disconnected' | 'ended';
-  ends: Pick<ClientLine, 'server' | 'client'>;
+  endpoints: Pick<ClientLine, 'server' | 'client'>;
 }
 
 const ATTEMPTS = new Set<ClientEventKind>(['connecting', 'socket-established']);
 const ENDS = new Set<ClientEventKind>(['expired', 'closed', 'expiry-injected']);
 /** Events that refer to the client's latest session, even if a new one has been requested. */
-const REMARKS = new Set<ClientEventKind>(['state-change', 'leadership-lost', 'paused', 'expiry-injected']);
+const SIDE_EVENTS = new Set<ClientEventKind>([
+  'state-change',
+  'leadership-lost',
+  'paused',
+  'expiry-injected',
+]);
 /** Two lines about one event are at most this far apart, in ms. */
 const SAME_EVENT_MS = 1_000;
 /** A disconnected client logs a failure at least this often, in addition to its timeout. In ms. */
@@ -55,12 +60,12 @@ const MAX_RETRY_MS = 5_000;
 
 /** Assigns the lines of one application to its sessions. */
 export function trackSessions(lines: readonly EventLine[]): ClientSession[] {
-  const tracker = new Tracker(lines.some(({ kind }) => kind === 'established' || ATTEMPTS.has(kind)));
-  for (const line of lines) tracker.take(line);
+  const tracker = new SessionTracker(lines.some(({ kind }) => kind === 'established' || ATTEMPTS.has(kind)));
+  for (const line of lines) tracker.addLine(line);
   return tracker.finish();
 }
 
-class Tracker {
+class SessionTracker {
   readonly #all: TrackedSession[] = [];
   readonly #byId = new Map<bigint, TrackedSession>();
   /** Sessions that are requested but not yet established. A process may have several clients. */
@@ -75,7 +80,7 @@ class Tracker {
     this.#logsSuccess = logsSuccess;
   }
 
-  take(line: EventLine): void {
+  addLine(line: EventLine): void {
     const { kind, library } = line;
     if (ATTEMPTS.has(kind)) {
       // These libraries do not log the creation of a client. An attempt while connected means a restart.
@@ -94,25 +99,27 @@ class Tracker {
       line.ms
     )
       session.events.pop();
-    const last = session.events.findLast((event) => !REMARKS.has(event.kind));
+    const last = session.events.findLast((event) => !SIDE_EVENTS.has(event.kind));
     // The application may log the expiry after its library already has a new session.
     if (kind === 'expired' && !library && !line.session && last && session.state === 'connected') return;
-    if (kind !== 'requested' && !REMARKS.has(kind)) this.#assignAttempts(session, line.server);
+    if (kind !== 'requested' && !SIDE_EVENTS.has(kind)) this.#assignAttempts(session, line.server);
     if (!isRepeated(line, session)) this.#add(session, line);
   }
 
   finish(): ClientSession[] {
-    if (this.#attempts.length > 0) this.#assignAttempts(this.#waiting.at(-1) ?? this.#live() ?? this.#open());
-    return this.#all.map(({ state: _state, ends: _ends, events, ...session }) => ({
+    if (this.#attempts.length > 0)
+      this.#assignAttempts(this.#waiting.at(-1) ?? this.#activeSession() ?? this.#open());
+    return this.#all.map(({ state: _state, endpoints: _endpoints, events, ...session }) => ({
       ...session,
       events: events.map((event) => (session.id ? { ...event, session: session.id } : event)),
     }));
   }
 
-  #live = (): TrackedSession | undefined => (this.#current?.state === 'ended' ? undefined : this.#current);
+  #activeSession = (): TrackedSession | undefined =>
+    this.#current?.state === 'ended' ? undefined : this.#current;
 
   #open(state: TrackedSession['state'] = 'new'): TrackedSession {
-    const session: TrackedSession = { events: [], state, ends: {} };
+    const session: TrackedSession = { events: [], state, endpoints: {} };
     this.#all.push(session);
     if (state === 'new') this.#waiting.push(session);
     else this.#current = session;
@@ -131,20 +138,26 @@ class Tracker {
     }
     if (kind === 'requested') return this.#open();
     if (isSessionless)
-      return waiting ?? (this.#live()?.id === undefined ? this.#live() : undefined) ?? this.#open();
-    if (REMARKS.has(kind) || kind === 'expired') return this.#current ?? waiting ?? this.#resume(kind);
+      return (
+        waiting ??
+        (this.#activeSession()?.id === undefined ? this.#activeSession() : undefined) ??
+        this.#open()
+      );
+    if (SIDE_EVENTS.has(kind) || kind === 'expired') return this.#current ?? waiting ?? this.#resume(kind);
     if (kind === 'auth-failed' || kind === 'deadline-exceeded')
-      return this.#live() ?? waiting ?? this.#current ?? this.#open();
+      return this.#activeSession() ?? waiting ?? this.#current ?? this.#open();
     if (kind === 'closed' && !waiting && this.#current && library !== 'Java') return this.#current;
     return (
-      waiting ?? this.#live() ?? (this.#current || kind === 'established' ? this.#open() : this.#resume(kind))
+      waiting ??
+      this.#activeSession() ??
+      (this.#current || kind === 'established' ? this.#open() : this.#resume(kind))
     );
   }
 
   /** Returns a session that was established before the log begins, or whose establishment was not logged. */
   #resume(kind: ClientEventKind): TrackedSession {
-    const live = this.#live();
-    if (live && !live.id) return live;
+    const active = this.#activeSession();
+    if (active && !active.id) return active;
     return this.#open(
       this.#attempts.length > 0 || kind === 'connection-refused' ? 'disconnected' : 'connected',
     );
@@ -152,43 +165,46 @@ class Tracker {
 
   #assignAttempts(session: TrackedSession, server?: string): void {
     const toServer = this.#attempts.filter((attempt) => !server || attempt.server === server);
-    const own = toServer.length > 0 && this.#isShared() ? toServer : this.#attempts;
+    const sessionAttempts = toServer.length > 0 && this.#hasSeveralClients() ? toServer : this.#attempts;
     this.#attempts =
-      own === this.#attempts ? [] : this.#attempts.filter((line) => !own.includes(line)).slice(-8);
-    for (const attempt of own) this.#add(session, attempt);
+      sessionAttempts === this.#attempts
+        ? []
+        : this.#attempts.filter((line) => !sessionAttempts.includes(line)).slice(-8);
+    for (const attempt of sessionAttempts) this.#add(session, attempt);
   }
 
   /** Whether several clients may be connecting at the same time. */
-  #isShared = (): boolean => this.#waiting.length + this.#byId.size > 1;
+  #hasSeveralClients = (): boolean => this.#waiting.length + this.#byId.size > 1;
 
   #add(session: TrackedSession, line: EventLine): void {
     const { library, timeoutMs, server, client, at, ms = 0 } = line;
     const last = session.events.at(-1);
     const hasRecovered = !this.#logsSuccess && at - (last?.at ?? at) > ms + MAX_RETRY_MS;
-    if (hasRecovered && session.state === 'disconnected') [session.state, session.ends] = ['connected', {}];
+    if (hasRecovered && session.state === 'disconnected')
+      [session.state, session.endpoints] = ['connected', {}];
     const wasConnected = session.state === 'connected' && !ATTEMPTS.has(line.kind);
     const kind = line.kind === 'read-timeout' && !wasConnected ? 'connect-timeout' : line.kind;
-    const isOtherConnection = ATTEMPTS.has(kind) || (server && server !== session.ends.server);
-    session.ends = {
-      ...(!isOtherConnection && session.ends),
+    const isOtherConnection = ATTEMPTS.has(kind) || (server && server !== session.endpoints.server);
+    session.endpoints = {
+      ...(!isOtherConnection && session.endpoints),
       ...(server && { server }),
       ...(client && { client }),
     };
-    const event = { ...line, ...(!REMARKS.has(kind) && session.ends), kind, wasConnected };
+    const event = { ...line, ...(!SIDE_EVENTS.has(kind) && session.endpoints), kind, wasConnected };
     session.events.push(event);
     if (timeoutMs !== undefined) session[kind === 'requested' ? 'requestedMs' : 'negotiatedMs'] = timeoutMs;
     if (kind === 'established') {
       if (session.state === 'new')
         session.creation = { attempt: last && ATTEMPTS.has(last.kind) ? last : event, established: event };
-      this.#move(session, 'connected');
+      this.#setState(session, 'connected');
       this.#current = session;
     } else if (ENDS.has(kind) || (kind === 'auth-failed' && library === 'kazoo'))
-      this.#move(session, 'ended');
-    else if (session.state === 'connected' && !REMARKS.has(kind) && kind !== 'deadline-exceeded')
+      this.#setState(session, 'ended');
+    else if (session.state === 'connected' && !SIDE_EVENTS.has(kind) && kind !== 'deadline-exceeded')
       session.state = 'disconnected';
   }
 
-  #move(session: TrackedSession, state: TrackedSession['state']): void {
+  #setState(session: TrackedSession, state: TrackedSession['state']): void {
     if (session.state === 'new') this.#waiting.splice(this.#waiting.lastIndexOf(session), 1);
     session.state = state;
   }
@@ -197,7 +213,7 @@ class Tracker {
 /** Whether a line only repeats the last event of its session, as a message and its exception do. */
 function isRepeated({ kind, at, ms }: EventLine, { events }: TrackedSession): boolean {
   if (kind === 'expired') return events.slice(-5).some((event) => event.kind === kind);
-  const last = events.findLast((event) => !REMARKS.has(event.kind));
+  const last = events.findLast((event) => !SIDE_EVENTS.has(event.kind));
   const isTimeout = kind === 'read-timeout' && last?.kind.endsWith('-timeout') === true;
   return isTimeout && last.ms === ms && at - last.at <= SAME_EVENT_MS;
 }

@@ -39,7 +39,7 @@ export async function serverTables(ensemble: Ensemble, whole = false): Promise<D
  * never corrected.
  */
 export function creationOf(id: bigint, tables: readonly DatedTable[]): Creation | undefined {
-  const found = tables.flatMap(({ table, clock }) => {
+  const sightings = tables.flatMap(({ table, clock }) => {
     // Up to 3.5 a server logs `established` at every reconnect too, after `renewing` or `moved`.
     const [{ kind, stamp } = { kind: undefined, stamp: undefined }] = table.of(id)?.steps ?? [];
     const isCreation = kind === 'created' || kind === 'established' || kind === 'creation-committed';
@@ -47,8 +47,8 @@ export function creationOf(id: bigint, tables: readonly DatedTable[]): Creation 
       ? [{ at: clock.toInstant(stamp), clock, isTransaction: kind === 'creation-committed' }]
       : [];
   });
-  const [first] = found.sort((a, b) => Number(a.isTransaction) - Number(b.isTransaction) || a.at - b.at);
-  return first && { id, at: first.at, clock: first.clock, witnesses: found.length };
+  const [first] = sightings.sort((a, b) => Number(a.isTransaction) - Number(b.isTransaction) || a.at - b.at);
+  return first && { id, at: first.at, clock: first.clock, witnesses: sightings.length };
 }
 
 /**

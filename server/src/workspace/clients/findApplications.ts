@@ -38,18 +38,18 @@ export async function findApplications(
   whole = false,
 ): Promise<ApplicationFiles[]> {
   const { logs, others, foreign } = files;
-  const found = await readClientLogs([...others, ...logs], whole);
+  const clientLogs = await readClientLogs([...others, ...logs], whole);
   // Lines quoted in notes would count twice if their original log is present.
-  const originals = found.filter(({ log }) => !log.quoted);
-  const parts = originals.length > 0 ? originals : found;
+  const originals = clientLogs.filter(({ log }) => !log.quoted);
+  const parts = originals.length > 0 ? originals : clientLogs;
   if (parts.length === 0) return [];
-  const taken = new Set(parts.map(({ log }) => log));
+  const clientLogSet = new Set(parts.map(({ log }) => log));
   const logsByFolder = listsBy(
-    logs.filter((log) => !taken.has(log)),
+    logs.filter((log) => !clientLogSet.has(log)),
     folderOf,
   );
   const serverFiles = foreign.filter(({ uri }) => SERVER_FILE.test(uri));
-  const configured = new Set(serverFiles.map(({ uri }) => serverFolderOf(uri)));
+  const serverFolders = new Set(serverFiles.map(({ uri }) => serverFolderOf(uri)));
   return [...listsBy(parts, ({ log }) => folderOf(log))].flatMap(([folder, inFolder]) => {
     const siblings = logsByFolder.get(folder) ?? [];
     const gcLogs = siblings.filter(({ dialect }) => dialect.hasPauses);
@@ -57,7 +57,7 @@ export async function findApplications(
       siblings.some(({ dialect }) => dialect.sessions) ||
       (gcLogs.length > 0 && ZOOKEEPER_NAME.test(basename(folder))) ||
       gcLogs.some((log) => ZOOKEEPER_NAME.test(stemOf(log))) ||
-      inFolder.some(({ log }) => configured.has(serverFolderOf(log.uri)));
+      inFolder.some(({ log }) => serverFolders.has(serverFolderOf(log.uri)));
     const programs = [...listsBy(inFolder, ({ log }) => stemOf(log))];
     const isNamedAfter = (gcLog: LogFile, stem: string): boolean =>
       !ZOOKEEPER_NAME.test(stemOf(gcLog)) &&
@@ -67,14 +67,14 @@ export async function findApplications(
       const isJvm = programLogs.some(({ lines }) =>
         lines.some(({ library = 'Java' }) => /Java|Curator/.test(library)),
       );
-      const named = gcLogs.filter((gcLog) => isNamedAfter(gcLog, stem));
-      const unnamed = isOnServerHost ? [] : gcLogs.filter((gcLog) => !hasOwner(gcLog));
+      const namedGcLogs = gcLogs.filter((gcLog) => isNamedAfter(gcLog, stem));
+      const unownedGcLogs = isOnServerHost ? [] : gcLogs.filter((gcLog) => !hasOwner(gcLog));
       const owner = programLogs[0]?.log.path === undefined ? '' : folderOwnerOf(join(folder, stem));
       return {
         name:
           owner && programs.length === 1 && !isOnServerHost ? owner : join(owner, stem).replace('\\', '/'),
         parts: programLogs,
-        gcLogs: isJvm ? (named.length > 0 ? named : unnamed) : [],
+        gcLogs: isJvm ? (namedGcLogs.length > 0 ? namedGcLogs : unownedGcLogs) : [],
         isOnServerHost,
       };
     });
@@ -102,12 +102,12 @@ async function readClientLogs(logs: readonly LogFile[], whole: boolean): Promise
     .filter(({ dialect }) => dialect.clients)
     .sort((a, b) => a.size - b.size)
     .filter((log) => whole || isAffordable(log));
-  const read = await mapConcurrently(candidates, CONCURRENCY, async (log) => ({
+  const results = await mapConcurrently(candidates, CONCURRENCY, async (log) => ({
     log,
     // An unreadable log is reported by the answers that need it.
     ...(await readOnce(log, 'clientLines').catch(() => ({ lines: [] }))),
   }));
-  return read.filter(({ lines }) => lines.length > 0);
+  return results.filter(({ lines }) => lines.length > 0);
 }
 
 const folderOf = ({ path, uri }: LogFile): string => (path === undefined ? uri : serverFolderOf(path));

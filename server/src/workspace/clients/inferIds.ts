@@ -18,30 +18,30 @@ export function inferIds(
   tables: readonly DatedTable[],
   addresses: AddressBook,
 ): Map<ClientSession, bigint> {
-  const taken = new Set(sessions.map(({ id }) => id));
-  const unknown = sessions
+  const usedIds = new Set(sessions.map(({ id }) => id));
+  const withoutId = sessions
     .flatMap((session) => (session.creation && !session.id ? { session, ...session.creation } : []))
     .sort((a, b) => a.established.at - b.established.at)
     .slice(-MAX_SESSIONS);
   const ids = new Map<ClientSession, bigint>();
   for (const toleranceMs of TOLERANCES_MS) {
-    const spanOf = ({ attempt, established }: (typeof unknown)[number]): Interval => ({
+    const spanOf = ({ attempt, established }: (typeof withoutId)[number]): Interval => ({
       from: shift(attempt.at, -toleranceMs),
       to: shift(established.at, established.resolutionMs + toleranceMs),
     });
-    const open = unknown.filter(({ session }) => !ids.has(session));
-    const created = creationsWithin(open.map(spanOf), tables);
-    for (const candidate of open) {
+    const unmatched = withoutId.filter(({ session }) => !ids.has(session));
+    const creations = creationsWithin(unmatched.map(spanOf), tables);
+    for (const candidate of unmatched) {
       const { from, to } = spanOf(candidate);
       const myid = addresses.serverAt(candidate.established.server ?? '')?.myid;
       const belongsToServer = (id: bigint): boolean =>
         myid === undefined || Number(id >> 56n) === (myid & 0xff);
-      const fit = only(
-        created.filter(({ id, at }) => from <= at && at <= to && !taken.has(id) && belongsToServer(id)),
+      const match = only(
+        creations.filter(({ id, at }) => from <= at && at <= to && !usedIds.has(id) && belongsToServer(id)),
       );
-      if (!fit) continue;
-      ids.set(candidate.session, fit.id);
-      taken.add(fit.id);
+      if (!match) continue;
+      ids.set(candidate.session, match.id);
+      usedIds.add(match.id);
     }
   }
   return ids;

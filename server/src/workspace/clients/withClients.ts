@@ -33,14 +33,14 @@ export async function withClients(
 ): Promise<[Ensemble, ClockErrors]> {
   if (applications.length === 0) return [ensemble, serverErrors];
   const { servers } = ensemble;
-  const dated = [
+  const allLogs = [
     ...(await datedLogs(logs, settings, { servers })).map((entry) => ({
       ...entry,
       clock: ensemble.clocks.get(entry.log.uri) ?? entry.clock,
     })),
     ...withHostErrors(await dateOtherLogs(others, logs, settings, servers), ensemble),
   ];
-  const byUri = new Map(dated.map((entry) => [entry.log.uri, entry]));
+  const byUri = new Map(allLogs.map((entry) => [entry.log.uri, entry]));
   const tables = await serverTables(ensemble, whole);
   const clients: ClientLog[] = [];
   for (const application of applications)
@@ -65,8 +65,8 @@ async function readClient(
 ): Promise<ClientLog[]> {
   const unaligned = files
     .flatMap((file) => {
-      const dated = byUri.get(file.log.uri);
-      return dated ? [{ ...file, ...dated }] : [];
+      const datedLog = byUri.get(file.log.uri);
+      return datedLog ? [{ ...file, ...datedLog }] : [];
     })
     .sort((a, b) => (a.lastStamp ?? 0) - (b.lastStamp ?? 0));
   const linesIn = (all: typeof unaligned): ClientNotice[] =>
@@ -83,12 +83,14 @@ async function readClient(
   const newest = unaligned.at(-1);
   if (!newest) return [];
   const { log, node } = newest;
-  const place = log.path ?? log.uri;
-  const measured = sessionsIn(unaligned);
-  const alignment = alignClient({ name, sessions: measured, clock: newest.clock }, tables, {
+  const pathOrUri = log.path ?? log.uri;
+  const unalignedSessions = sessionsIn(unaligned);
+  const alignment = alignClient({ name, sessions: unalignedSessions, clock: newest.clock }, tables, {
     changeZone:
-      isFromOtherProgram(log) && log.dialect.timeBase === 'local' && !settingFor(settings.zones, place, node),
-    correct: settings.correctsClocks && !settingFor(settings.offsets, place, node),
+      isFromOtherProgram(log) &&
+      log.dialect.timeBase === 'local' &&
+      !settingFor(settings.zones, pathOrUri, node),
+    correct: settings.correctsClocks && !settingFor(settings.offsets, pathOrUri, node),
   });
   const { zone, error } = alignment ?? {};
   const parts = unaligned.map((part) => ({
@@ -97,10 +99,10 @@ async function readClient(
   }));
   const [oldest = newest] = parts;
   const { clock, lastStamp } = parts.at(-1) ?? newest;
-  const sessions = zone || error ? sessionsIn(parts) : measured;
+  const sessions = zone || error ? sessionsIn(parts) : unalignedSessions;
   const events = eventsOf(sessions, parts);
   const firstStamp = await firstStampOf(oldest.log).catch(() => undefined);
-  const cut = parts.findLast(({ droppedUntil }) => droppedUntil !== undefined);
+  const truncatedPart = parts.findLast(({ droppedUntil }) => droppedUntil !== undefined);
   const libraries = events.flatMap(({ library }) => library ?? []);
   return [
     {
@@ -116,7 +118,9 @@ async function readClient(
         from: firstStamp === undefined ? instant(events[0]?.at ?? 0) : oldest.clock.toInstant(firstStamp),
         to: lastStamp === undefined ? instant(events.at(-1)?.at ?? 0) : clock.toInstant(lastStamp),
       },
-      ...(cut?.droppedUntil !== undefined && { droppedUntil: cut.clock.toInstant(cut.droppedUntil) }),
+      ...(truncatedPart?.droppedUntil !== undefined && {
+        droppedUntil: truncatedPart.clock.toInstant(truncatedPart.droppedUntil),
+      }),
       gcLogs: gcLogs
         .flatMap(({ uri }) => byUri.get(uri) ?? [])
         .map((gcLog) => (isOnServerHost ? gcLog : { ...gcLog, clock: withError(gcLog.clock, error) })),

@@ -30,29 +30,29 @@ export async function findClockErrors(ensemble: Ensemble, settings: Settings): P
   const names = nodeNames(members.flatMap(({ node }) => node.logs));
   const hasUserOffset = ({ node }: Member): boolean =>
     node.logs.some(({ path, uri }) => settingFor(settings.offsets, path ?? uri, names.get(path ?? '')));
-  const stepped = new Map(
-    members.map((member) => [member, withSteps(steps.get(member) ?? [], hasUserOffset(member))]),
+  const stepErrors = new Map(
+    members.map((member) => [member, errorFromSteps(steps.get(member) ?? [], hasUserOffset(member))]),
   );
-  const clocks = withErrors(ensemble.clocks, byLog(stepped));
-  const measured = await measureSkews({ ...ensemble, clocks }, String, { isSample: true });
-  const { offsets, reference } = provenOffsets(measured, clocks);
+  const clocks = withErrors(ensemble.clocks, byLog(stepErrors));
+  const skews = await measureSkews({ ...ensemble, clocks }, String, { isSample: true });
+  const { offsets, reference } = provenOffsets(skews, clocks);
   // With two servers, a user's offset for one implies that the other is right.
-  const isSettled = members.length === 2 && members.some(hasUserOffset);
+  const isSettledByUser = members.length === 2 && members.some(hasUserOffset);
   const errors = new Map<string, ClockError>();
-  for (const [member, { correctedStep, ...found }] of stepped) {
+  for (const [member, { correctedStep, ...stepError }] of stepErrors) {
     const offsetMs = offsets.get(member) ?? 0;
-    if (offsetMs === 0 && found.steps.length === 0) continue;
+    if (offsetMs === 0 && stepError.steps.length === 0) continue;
     const clock = serverClock(member, clocks);
     const isZone = clock?.zone.assumed === true && isZoneDifference(offsetMs, ZONE_TOLERANCE_MS);
     const error = {
-      ...found,
-      aheadMs: found.aheadMs + offsetMs,
-      isCorrected: settings.correctsClocks && !hasUserOffset(member) && !isSettled,
+      ...stepError,
+      aheadMs: stepError.aheadMs + offsetMs,
+      isCorrected: settings.correctsClocks && !hasUserOffset(member) && !isSettledByUser,
       ...(settings.correctsClocks && correctedStep && { correctedStep }),
     };
     const notes = [
       ...(offsetMs === 0 ? [] : [offsetNote(member, offsetMs, reference, error.isCorrected, isZone)]),
-      ...found.steps.map((step) => stepNote(member, step, step === error.correctedStep, clock)),
+      ...stepError.steps.map((step) => stepNote(member, step, step === error.correctedStep, clock)),
     ];
     // A wrongly assumed time zone does not affect logs whose time zone is known.
     for (const { uri } of member.node.logs.filter(hasOwnTimes))
@@ -99,8 +99,11 @@ async function stepsOf(members: readonly Member[], ensemble: Ensemble): Promise<
   return steps;
 }
 
-/** Only a single forward step can be corrected. After a backward step, a timestamp is ambiguous. */
-function withSteps(steps: readonly MeasuredStep[], hasUserOffset: boolean): ClockError {
+/**
+ * Builds the clock error for a server's steps. Only a single forward step can be corrected. After a backward
+ * step, a timestamp is ambiguous.
+ */
+function errorFromSteps(steps: readonly MeasuredStep[], hasUserOffset: boolean): ClockError {
   const [step] = steps;
   const error = { aheadMs: 0, steps, isCorrected: true, notes: [] };
   return steps.length === 1 && step?.isLocated && !hasUserOffset
@@ -118,25 +121,28 @@ function provenOffsets(
   const offsets = new Map<Member, number>();
   if (!reference) return { offsets };
   for (const [index, member] of members.entries()) {
+    // An era is a period without a clock step. A server with several has no single offset.
     const [era, ...later] = skews.eras.flatMap(({ node }, position) => (node === index ? [position] : []));
     const { steps = [], correctedStep } = serverClock(member, clocks)?.error ?? {};
     if (era === undefined || later.length > 0 || (steps.length > 0 && !correctedStep)) continue;
     const { from, to } = skews.ahead(era, reference.era);
     if (Number.isFinite(from + to) && isOff({ from, to })) offsets.set(member, Math.round((from + to) / 2));
   }
-  // A clock whose time zone is known is not moved into a zone that is only assumed.
+  // If the reference's time zone is only assumed, a server with a known time zone becomes the reference.
   const referenceMember = members[skews.eras[reference.era]?.node ?? -1];
-  const isKnown = (member: Member): boolean => serverClock(member, clocks)?.zone.assumed === false;
-  const [known, byMs = 0] =
-    [...offsets].find(([member, ms]) => isKnown(member) && isZoneDifference(ms, ZONE_TOLERANCE_MS)) ?? [];
-  if (!referenceMember || !known || isKnown(referenceMember)) return { offsets, reference: referenceMember };
-  const shifted = members.flatMap((member) => {
+  const hasKnownZone = (member: Member): boolean => serverClock(member, clocks)?.zone.assumed === false;
+  const [knownZoneMember, byMs = 0] =
+    [...offsets].find(([member, ms]) => hasKnownZone(member) && isZoneDifference(ms, ZONE_TOLERANCE_MS)) ??
+    [];
+  if (!referenceMember || !knownZoneMember || hasKnownZone(referenceMember))
+    return { offsets, reference: referenceMember };
+  const shiftedOffsets = members.flatMap((member) => {
     const ms = (offsets.get(member) ?? 0) - byMs;
-    return !isKnown(member) && (offsets.has(member) || member === referenceMember || isCompared(member))
+    return !hasKnownZone(member) && (offsets.has(member) || member === referenceMember || isCompared(member))
       ? [[member, ms] as const]
       : [];
   });
-  return { offsets: new Map(shifted), reference: known };
+  return { offsets: new Map(shiftedOffsets), reference: knownZoneMember };
 
   function isCompared(member: Member): boolean {
     return skews.eras.some(({ node, counts }) => members[node] === member && counts.size > 0);
@@ -153,10 +159,10 @@ function offsetNote(
   isCorrected: boolean,
   isZone: boolean,
 ): string {
-  const words = aheadText(aheadMs, reference && nameOf(reference));
+  const offsetText = aheadText(aheadMs, reference && nameOf(reference));
   const note = isCorrected
-    ? t('The clock of {0} is {1} (corrected).', nameOf(member), words)
-    : t('The clock of {0} is {1} (not corrected).', nameOf(member), words);
+    ? t('The clock of {0} is {1} (corrected).', nameOf(member), offsetText)
+    : t('The clock of {0} is {1} (not corrected).', nameOf(member), offsetText);
   return isZone ? t('{0} Its assumed time zone is probably wrong.', note) : note;
 }
 

@@ -13,37 +13,40 @@ import { isOff, skewText } from './skew/skewTexts.ts';
 import { knownStepsBack } from './stepsBack.ts';
 import { zoneByMessages } from './zoneEvidence.ts';
 
-/** What was measured about the clock of a log, with the time zone and offset in use at the time. */
+/** The measured error of a log's clock, with the time zone and offset in use at the time. */
 interface ClockNote {
   readonly zone: string;
   readonly offsetMs: number;
   /** Whether the note is about its time zone. */
   readonly isZone: boolean;
-  /** Periods on the log's own clock, each with its description. That is '' if the clock is right. */
-  readonly eras: readonly { readonly from: number; readonly to: number; readonly words: string }[];
+  /**
+   * The periods between clock steps, on the log's own clock. `text` describes the error, and is '' if there
+   * is none.
+   */
+  readonly eras: readonly { readonly from: number; readonly to: number; readonly text: string }[];
 }
 
 const notesByLog = new WeakMap<LogFile, ClockNote>();
 
-/** Remembers for later correlations which of these clocks are wrong, with the offsets in use. */
+/** Records which clocks are wrong with the current offsets, so that later correlations can warn of them. */
 export function noteClocks(measured: NodeSkews, clocks: ReadonlyMap<string, Clock>): void {
   const { members, skews, reference } = measured;
   for (const [index, member] of members.entries()) {
     const { node } = member;
     const zone = zoneByMessages(member, clocks, measured);
-    const than = nameOfReference(measured);
-    const eras = skews.eras.flatMap(({ node: of, from, to }, era) => {
-      if (of !== index || !reference) return [];
-      if (zone && zone.byMs !== 0) return [{ from, to, words: zone.reason }];
+    const referenceName = nameOfReference(measured);
+    const eras = skews.eras.flatMap(({ node: eraNode, from, to }, era) => {
+      if (eraNode !== index || !reference) return [];
+      if (zone && zone.byMs !== 0) return [{ from, to, text: zone.reason }];
       const skew = skews.ahead(era, reference.era);
       const [min, max] = [finite(skew.from), finite(skew.to)];
       const span = {
         ...(min === undefined ? {} : { from: min }),
         ...(max === undefined ? {} : { to: max }),
       };
-      return [{ from, to, words: isOff(span) ? skewText(span, than) : '' }];
+      return [{ from, to, text: isOff(span) ? skewText(span, referenceName) : '' }];
     });
-    const isWrong = eras.some(({ words }) => words !== '');
+    const isWrong = eras.some(({ text }) => text !== '');
     const isZone = zone !== undefined && zone.byMs !== 0;
     for (const log of node.logs) {
       const clock = clocks.get(log.uri);
@@ -69,18 +72,18 @@ function validNote(log: LogFile, clock: Clock): ClockNote | undefined {
 const finite = (ms: number): number | undefined => (Number.isFinite(ms) ? ms : undefined);
 
 /** Returns the note that a log's clock is wrong. Undefined if it is right or was not measured. */
-function noteOn({ log, clock }: DatedLog, pivot: number): string | undefined {
+function skewNoteOf({ log, clock }: DatedLog, pivot: number): string | undefined {
   const note = validNote(log, clock);
   if (!note) return undefined;
   const { eras } = note;
   const era = eras.length === 1 ? eras[0] : eras.find(({ from, to }) => from <= pivot && pivot <= to);
-  if (!era || era.words === '') return undefined;
-  if (note.isZone) return t('time zone assumed to be {0}, but {1}', clock.zone.name, era.words);
+  if (!era || era.text === '') return undefined;
+  if (note.isZone) return t('time zone assumed to be {0}, but {1}', clock.zone.name, era.text);
   return clock.offsetMs === 0
-    ? t('clock {0} (not corrected)', era.words)
+    ? t('clock {0} (not corrected)', era.text)
     : t(
         'clock still {0} after applying the configured offset of {1} (the remainder is not corrected)',
-        era.words,
+        era.text,
         formatDelta(clock.offsetMs),
       );
 }
@@ -89,7 +92,7 @@ function noteOn({ log, clock }: DatedLog, pivot: number): string | undefined {
  * Returns the note that a log's timestamps go back within a window. Undefined if they do not, or were not
  * checked.
  */
-function stepNear({ log, clock }: DatedLog, window: Correlation['window']): string | undefined {
+function stepNoteOf({ log, clock }: DatedLog, window: Correlation['window']): string | undefined {
   const step = knownStepsBack(log)?.find(
     ({ from, to }) => clock.toInstant(to) <= window.to && clock.toInstant(from) >= window.from,
   );
@@ -102,9 +105,10 @@ function stepNear({ log, clock }: DatedLog, window: Correlation['window']): stri
 function ambiguousHourNote({ log, clock }: DatedLog, pivot: number): string | undefined {
   if (!log.folds || log.folds.isResolved) return undefined;
   const wallTime = clock.toStamp(instant(pivot));
-  const isTwice = FOLDS_MS.some(
-    (fold) =>
-      clock.toStamp(instant(pivot + fold)) === wallTime || clock.toStamp(instant(pivot - fold)) === wallTime,
+  const isTwice = DST_SHIFTS_MS.some(
+    (shiftMs) =>
+      clock.toStamp(instant(pivot + shiftMs)) === wallTime ||
+      clock.toStamp(instant(pivot - shiftMs)) === wallTime,
   );
   return isTwice
     ? t('this hour occurs twice (end of daylight saving time), and the log does not show which one is meant')
@@ -112,7 +116,7 @@ function ambiguousHourNote({ log, clock }: DatedLog, pivot: number): string | un
 }
 
 /** How far clocks may be set back when daylight saving time ends. */
-const FOLDS_MS = [30, 60, 120].map((minutes) => minutes * 60_000);
+const DST_SHIFTS_MS = [30, 60, 120].map((minutes) => minutes * 60_000);
 
 /** How far a clock is still ahead, in ms; undefined if no offset was measured. */
 function remainingMs(clock: Clock | undefined): number | undefined {
@@ -123,28 +127,28 @@ function remainingMs(clock: Clock | undefined): number | undefined {
 /**
  * Reports each wrong clock once, and moves logs that are known to be misaligned with the pivot to the end.
  */
-function withClockErrors(answer: Correlation, dated: readonly DatedLog[]): Correlation {
-  const shown = new Set(
+function withClockErrors(answer: Correlation, datedLogs: readonly DatedLog[]): Correlation {
+  const shownUris = new Set(
     [answer.pivot, ...answer.logs.filter(({ hits }) => hits.length > 0)].map(({ uri }) => uri),
   );
-  const wrong = new Map(
-    dated.flatMap(({ log, clock }) =>
-      clock.error && (!clock.error.isFromClient || shown.has(log.uri)) ? [[log.uri, clock] as const] : [],
+  const wrongClocks = new Map(
+    datedLogs.flatMap(({ log, clock }) =>
+      clock.error && (!clock.error.isFromClient || shownUris.has(log.uri)) ? [[log.uri, clock] as const] : [],
     ),
   );
-  if (wrong.size === 0) return answer;
+  if (wrongClocks.size === 0) return answer;
   const withOffset = <Hit extends { uri?: string }>(hit: Hit): Hit => {
-    const clockAheadMs = remainingMs(wrong.get(hit.uri ?? ''));
+    const clockAheadMs = remainingMs(wrongClocks.get(hit.uri ?? ''));
     return clockAheadMs === undefined ? hit : { ...hit, clockAheadMs };
   };
   const { overlappingPauses = [], pivot, window, ...rest } = answer;
-  const aheadMs = (uri = ''): number => remainingMs(wrong.get(uri)) ?? 0;
+  const aheadMs = (uri = ''): number => remainingMs(wrongClocks.get(uri)) ?? 0;
   const isAligned = ({ uri }: { uri: string }): boolean => aheadMs(uri) === aheadMs(pivot.uri);
   const pauses = overlappingPauses.filter(isAligned);
   return {
     ...rest,
     pivot: withOffset(pivot),
-    window: { ...window, notes: [...clockErrorNotes(wrong.values()), ...(window.notes ?? [])] },
+    window: { ...window, notes: [...clockErrorNotes(wrongClocks.values()), ...(window.notes ?? [])] },
     logs: [...answer.logs.filter(isAligned), ...answer.logs.filter((log) => !isAligned(log))].map(withOffset),
     ...(pauses.length > 0 && { overlappingPauses: pauses }),
   };
@@ -154,13 +158,13 @@ function withClockErrors(answer: Correlation, dated: readonly DatedLog[]): Corre
 export function withClockNotes(correlation: Correlation, logs: readonly DatedLog[]): Correlation {
   const answer = withClockErrors(correlation, logs);
   const notes = new Map<string, string>();
-  for (const dated of logs) {
-    const on = noteOn(dated, answer.pivot.instant);
-    const step = stepNear(dated, answer.window);
-    const twice = ambiguousHourNote(dated, answer.pivot.instant);
-    if (on === undefined && step === undefined && twice === undefined) continue;
-    const note = [on, step, twice].filter((part) => part !== undefined).join(t('; '));
-    notes.set(dated.log.uri, note);
+  for (const datedLog of logs) {
+    const skewNote = skewNoteOf(datedLog, answer.pivot.instant);
+    const stepNote = stepNoteOf(datedLog, answer.window);
+    const ambiguityNote = ambiguousHourNote(datedLog, answer.pivot.instant);
+    if (skewNote === undefined && stepNote === undefined && ambiguityNote === undefined) continue;
+    const note = [skewNote, stepNote, ambiguityNote].filter((part) => part !== undefined).join(t('; '));
+    notes.set(datedLog.log.uri, note);
   }
   if (notes.size === 0) return answer;
   const { pivot } = answer;

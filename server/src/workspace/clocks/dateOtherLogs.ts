@@ -22,22 +22,23 @@ export async function dateOtherLogs(
   const all = [...logs, ...others];
   const clocks = await clocksOf(all, settings, servers);
   const names = nodeNames(all);
-  const anchor = await anchorAmong(all, clocks);
-  const usual = usualZone(logs, clocks);
-  const dated = others.map(async (log): Promise<DatedLog[]> => {
+  const reference = await findReferenceTime(all, clocks);
+  const fallbackZone = usualZone(logs, clocks);
+  const datedLogs = others.map(async (log): Promise<DatedLog[]> => {
     const logClock = clocks.get(log.uri);
     if (!logClock) return [];
-    const clock = logClock.zone.assumed && usual ? localClock(usual, logClock.offsetMs) : logClock;
+    const clock =
+      logClock.zone.assumed && fallbackZone ? localClock(fallbackZone, logClock.offsetMs) : logClock;
     const node = names.get(log.path ?? '');
     return [
       {
         log,
-        clock: log.dialect.placeholderYear === undefined ? clock : await inYearOf(anchor, log, clock),
+        clock: log.dialect.placeholderYear === undefined ? clock : await inYearOf(reference, log, clock),
         node,
       },
     ];
   });
-  return (await Promise.all(dated)).flat();
+  return (await Promise.all(datedLogs)).flat();
 }
 
 /** Returns the time zone of most logs, as the fallback for a log that has none. */
@@ -63,7 +64,7 @@ interface ReferenceTime {
 }
 
 /** Returns the start of the first log that has full dates, or the current time if none has. */
-async function anchorAmong(
+async function findReferenceTime(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
 ): Promise<ReferenceTime> {
@@ -77,16 +78,18 @@ async function anchorAmong(
   return { instant: Date.now() as Instant, isFromLog: false };
 }
 
-async function inYearOf(anchor: ReferenceTime, log: LogFile, clock: Clock): Promise<Clock> {
+async function inYearOf(reference: ReferenceTime, log: LogFile, clock: Clock): Promise<Clock> {
   const first = await firstStampOf(log).catch(() => undefined);
-  return first === undefined ? clock : inNearestYear(clock, log.dialect.placeholderYear ?? 0, first, anchor);
+  return first === undefined
+    ? clock
+    : inNearestYear(clock, log.dialect.placeholderYear ?? 0, first, reference);
 }
 
 const DAY_MS = 86_400_000;
 
 /**
- * Adjusts the clock of a log without years to the year closest to the anchor, but never to the future.
- * `first` is the log's first timestamp, parsed as being in the year `placeholderYear`.
+ * Adjusts the clock of a log without years to the year closest to the reference time, but never to the
+ * future. `first` is the log's first timestamp, parsed as being in the year `placeholderYear`.
  */
 export function inNearestYear(
   clock: Clock,

@@ -40,8 +40,8 @@ export async function datedLogs(
   settings: Settings,
   options: ClockOptions = {},
 ): Promise<DatedLog[]> {
-  const dated = options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal);
-  const { logs: all, clocks } = await clockedLogs(dated, settings, options);
+  const withDates = options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal);
+  const { logs: all, clocks } = await clockedLogs(withDates, settings, options);
   const names = nodeNames(all);
   return all.flatMap((log) => {
     const clock = clocks.get(log.uri);
@@ -49,13 +49,17 @@ export async function datedLogs(
   });
 }
 
-/** Finds a log among dated logs. A log that is read through another (`readAs`) gets that log's clock. */
+/**
+ * Finds a log among dated logs. If another log is analysed in its place (`readAs`), it gets that log's clock.
+ */
 export function datedAs(log: LogFile, all: readonly DatedLog[]): DatedLog | undefined {
-  const found = all.find(
-    (dated) =>
-      dated.log.uri === log.uri || dated.log.uri === log.readAs || fileOf(dated.log.uri) === log.readAs,
+  const match = all.find(
+    (candidate) =>
+      candidate.log.uri === log.uri ||
+      candidate.log.uri === log.readAs ||
+      fileOf(candidate.log.uri) === log.readAs,
   );
-  return found && found.log.uri !== log.uri ? { ...found, log } : found;
+  return match && match.log.uri !== log.uri ? { ...match, log } : match;
 }
 
 /** Indexes the clocks of dated logs by URI. */

@@ -9,19 +9,19 @@ import { isZoneDifference, ZONE_TOLERANCE_MS } from './skew/findSteps.ts';
  * error of the server whose folder they are in.
  */
 export function withHostErrors(
-  others: readonly DatedLog[],
+  otherLogs: readonly DatedLog[],
   ensemble: Ensemble | undefined,
 ): readonly DatedLog[] {
-  if (!ensemble) return others;
+  if (!ensemble) return otherLogs;
   const clients = clientLogsByUri(ensemble.clients);
-  return others.map((other) => {
-    const client = clients.get(other.log.uri);
-    if (client) return { ...other, clock: client.clock };
-    const [server, ...namesakes] = ensemble.members.filter(({ node }) => node.name === other.node);
+  return otherLogs.map((otherLog) => {
+    const client = clients.get(otherLog.log.uri);
+    if (client) return { ...otherLog, clock: client.clock };
+    const [server, ...sameNamed] = ensemble.members.filter(({ node }) => node.name === otherLog.node);
     const log = server?.node.logs.find(({ dialect }) => dialect.messages);
-    const error = log && namesakes.length === 0 ? ensemble.clocks.get(log.uri)?.error : undefined;
+    const error = log && sameNamed.length === 0 ? ensemble.clocks.get(log.uri)?.error : undefined;
     return error && !isZoneDifference(error.aheadMs, ZONE_TOLERANCE_MS)
-      ? { ...other, clock: correctedClock(other.clock, error) }
-      : other;
+      ? { ...otherLog, clock: correctedClock(otherLog.clock, error) }
+      : otherLog;
   });
 }

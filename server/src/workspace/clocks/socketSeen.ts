@@ -8,8 +8,8 @@ import type { TaskControl } from '../../reading/yielder.ts';
 /** How many bytes are read after a socket's last record, to check that the log continues. */
 const LOOKAHEAD_BYTES = 256 << 10;
 /** How many of a socket's last occurrences are kept, since concurrent writers may print out of order. */
-const LAST_PLACES = 200;
-const LONGEST_LINE = 8 << 10;
+const KEPT_OCCURRENCES = 200;
+const MAX_LINE_BYTES = 8 << 10;
 
 /**
  * Finds the last timestamp at which a log names each address, such as `10.255.0.141:41168`. An address is
@@ -22,49 +22,55 @@ export async function lastSeen(
   continuesWithinMs: number,
   control?: TaskControl,
 ): Promise<Map<string, Stamp>> {
-  const seen = new Map<string, Stamp>();
-  if (addresses.length === 0) return seen;
+  const lastStamps = new Map<string, Stamp>();
+  if (addresses.length === 0) return lastStamps;
   const needles = addresses.map((address) => encoder.encode(address));
   await log.read(async (source) => {
-    const places = addresses.map((): number[] => []);
+    const offsets = addresses.map((): number[] => []);
     await findText(
       yieldingSource(source),
       needles,
-      (found) => {
-        for (const { needles: named, offset } of found) {
-          for (const needle of new Set(named)) {
-            const needleOffsets = places[needle];
+      (hits) => {
+        for (const { needles: matched, offset } of hits) {
+          for (const needle of new Set(matched)) {
+            const needleOffsets = offsets[needle];
             needleOffsets?.push(offset);
-            if (needleOffsets && needleOffsets.length > 2 * LAST_PLACES) needleOffsets.splice(0, LAST_PLACES);
+            if (needleOffsets && needleOffsets.length > 2 * KEPT_OCCURRENCES)
+              needleOffsets.splice(0, KEPT_OCCURRENCES);
           }
         }
       },
       control,
     );
     for (const [index, address] of addresses.entries()) {
-      const last = await lastOf(source, log.dialect, address, (places[index] ?? []).slice(-LAST_PLACES));
+      const last = await findLastOccurrence(
+        source,
+        log.dialect,
+        address,
+        (offsets[index] ?? []).slice(-KEPT_OCCURRENCES),
+      );
       if (last && (await logContinues(source, log.dialect, last, continuesWithinMs)))
-        seen.set(address, last.at);
+        lastStamps.set(address, last.at);
     }
   });
-  return seen;
+  return lastStamps;
 }
 
-interface LastPlace {
+interface Occurrence {
   readonly at: Stamp;
   readonly offset: number;
 }
 
-async function lastOf(
+async function findLastOccurrence(
   source: ByteSource,
   dialect: Dialect,
   address: string,
-  places: readonly number[],
-): Promise<LastPlace | undefined> {
-  let last: LastPlace | undefined;
+  offsets: readonly number[],
+): Promise<Occurrence | undefined> {
+  let last: Occurrence | undefined;
   const anchored = new RegExp(`(?<![\\d.])${address.replaceAll('.', '\\.')}(?!\\d)`);
-  for (const offset of places) {
-    const bytes = new Uint8Array(Math.min(LONGEST_LINE, source.size - offset));
+  for (const offset of offsets) {
+    const bytes = new Uint8Array(Math.min(MAX_LINE_BYTES, source.size - offset));
     const all = bytes.subarray(0, await source.read(bytes, offset));
     const lineEnd = all.indexOf(LF);
     const line = all.subarray(0, lineEnd < 0 ? all.length : lineEnd);
@@ -79,7 +85,7 @@ async function lastOf(
 async function logContinues(
   source: ByteSource,
   dialect: Dialect,
-  { at, offset }: LastPlace,
+  { at, offset }: Occurrence,
   withinMs: number,
 ): Promise<boolean> {
   const bytes = new Uint8Array(Math.min(LOOKAHEAD_BYTES, source.size - offset));
@@ -88,8 +94,8 @@ async function logContinues(
   for (let start = 0; ;) {
     const lineEnd = all.indexOf(LF, start);
     if (lineEnd < 0) return false;
-    const found = heads.stampAt(all, start, lineEnd);
-    if (found > at && found <= at + withinMs) return true;
+    const nextStamp = heads.stampAt(all, start, lineEnd);
+    if (nextStamp > at && nextStamp <= at + withinMs) return true;
     start = lineEnd + 1;
   }
 }

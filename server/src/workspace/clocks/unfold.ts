@@ -10,22 +10,25 @@ import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { type FoldTransition, unfoldedDialect } from './unfoldedDialect.ts';
 
-/** A log up to this size is indexed on demand. A larger one is unfolded only after its index is built. */
+/**
+ * A log up to this size is indexed on demand. The repeated hour of a larger one is resolved only after its
+ * index is built.
+ */
 const SMALL_BYTES = 8 << 20;
 
-interface Unfolded {
+interface CacheEntry {
   readonly zone: string;
   readonly log: Promise<LogFile | undefined>;
 }
 
-const known = new WeakMap<LogFile, Unfolded>();
+const cache = new WeakMap<LogFile, CacheEntry>();
 
 /**
  * Resolves ambiguous local times in logs that span the hour that repeats when daylight saving time ends.
  *
- * If the record order separates the two occurrences, the log is replaced by one whose stamps are true time.
- * Otherwise the first occurrence is assumed. {@link LogFile.folds} reports either case. A large log that is
- * not yet indexed is left unchanged unless `whole` is set.
+ * Such an hour is called a fold. If the record order separates the two occurrences, the log is replaced by
+ * one whose stamps are true time. Otherwise the first occurrence is assumed. {@link LogFile.folds} reports
+ * either case. A large log that is not yet indexed is left unchanged unless `whole` is set.
  *
  * If the result is not `logs` itself, the caller must recompute `clocks`. Rejects with the signal's reason.
  */
@@ -34,14 +37,14 @@ export async function unfold(
   clocks: ReadonlyMap<string, Clock>,
   control: TaskControl & { readonly whole?: boolean } = {},
 ): Promise<readonly LogFile[]> {
-  const changed = new Map<LogFile, LogFile>();
+  const replacements = new Map<LogFile, LogFile>();
   for (const log of logs) {
     const zone = clocks.get(log.uri)?.zone.name;
     if (log.dialect.timeBase !== 'local' || log.folds || zone === undefined || !mayFold(zone)) continue;
-    const found = await unfoldedLog(log, zone, control);
-    if (found) changed.set(log, found);
+    const unfolded = await unfoldedLog(log, zone, control);
+    if (unfolded) replacements.set(log, unfolded);
   }
-  return changed.size === 0 ? logs : logs.map((log) => changed.get(log) ?? log);
+  return replacements.size === 0 ? logs : logs.map((log) => replacements.get(log) ?? log);
 }
 
 async function unfoldedLog(
@@ -49,18 +52,18 @@ async function unfoldedLog(
   zone: string,
   { whole = false, ...control }: TaskControl & { readonly whole?: boolean },
 ): Promise<LogFile | undefined> {
-  const before = known.get(log);
-  if (before?.zone === zone) return before.log;
+  const cachedEntry = cache.get(log);
+  if (cachedEntry?.zone === zone) return cachedEntry.log;
   const isDeferred = !whole && log.size > SMALL_BYTES;
   const { timeIndexIfBuilt } = log;
   const timeIndex = isDeferred && timeIndexIfBuilt ? timeIndexIfBuilt() : await tryTimeIndex(log, control);
   if (!timeIndex?.range) return undefined;
   const folds = foldsBetween(zone, timeIndex.range.min, timeIndex.range.max);
-  const finding =
+  const result =
     folds.length === 0 ? Promise.resolve(undefined) : unfoldAt(log, zone, timeIndex, folds, control);
-  known.set(log, { zone, log: finding });
-  finding.catch(() => known.delete(log));
-  return finding;
+  cache.set(log, { zone, log: result });
+  result.catch(() => cache.delete(log));
+  return result;
 }
 
 const tryTimeIndex = (log: LogFile, control: TaskControl): Promise<TimeIndex | undefined> =>
@@ -103,13 +106,15 @@ async function unfoldAt(
     localClock({ name: zone, reason, assumed: false }),
     transitions,
   );
-  const built = runOnce((at) => log.read((source) => buildTimeIndex(source, dialect.headerFinder(), at)));
+  const buildIndex = runOnce((at) =>
+    log.read((source) => buildTimeIndex(source, dialect.headerFinder(), at)),
+  );
   return {
     ...log,
     dialect,
     folds: { words: reason, isResolved: true },
-    timeIndex: built,
-    timeIndexIfBuilt: built.done,
+    timeIndex: buildIndex,
+    timeIndexIfBuilt: buildIndex.done,
   };
 }
 
@@ -136,10 +141,10 @@ async function findTransition(
     await eachLine(
       source,
       (bytes, start, end, offset) => {
-        const found = heads.stampAt(bytes, start, end);
-        if (Number.isFinite(found)) {
-          search.see(found, line, offset);
-          if (found >= from && found < to) records++;
+        const lineStamp = heads.stampAt(bytes, start, end);
+        if (Number.isFinite(lineStamp)) {
+          search.see(lineStamp, line, offset);
+          if (lineStamp >= from && lineStamp < to) records++;
         }
         line++;
       },

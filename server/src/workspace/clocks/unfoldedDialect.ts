@@ -44,26 +44,26 @@ export function unfoldedDialect(
     read: ({ firstLine, lines, offsets }, memory, purpose) =>
       dialect.read({ firstLine, lines, offsets }, memory, purpose).map((record): LogRecord => {
         const { eventPeriod, line } = record;
-        const dated = { ...record, stamp: toTrueTime(record.stamp, line) };
+        const converted = { ...record, stamp: toTrueTime(record.stamp, line) };
         return eventPeriod
           ? {
-              ...dated,
+              ...converted,
               eventPeriod: {
                 start: toTrueTime(eventPeriod.start, line),
                 end: toTrueTime(eventPeriod.end, line),
               },
             }
-          : dated;
+          : converted;
       }),
     tokens: (lines, index, firstLine = 0) =>
       dialect.tokens(lines, index, firstLine).map((token): Token => {
         if (token.kind === 'timestamp') return { ...token, stamp: toTrueTime(token.stamp, firstLine) };
         if (token.kind !== 'fact') return token;
-        const { eventPeriod, at, ...more } = token.explanation;
+        const { eventPeriod, at, ...rest } = token.explanation;
         return {
           ...token,
           explanation: {
-            ...more,
+            ...rest,
             ...(eventPeriod && {
               eventPeriod: {
                 start: toTrueTime(eventPeriod.start, firstLine),
@@ -89,7 +89,7 @@ class UnfoldedHeads implements HeaderFinder {
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-    const found = this.#heads.stampAt(bytes, start, end);
-    return this.#toTrueTime(found, this.#line++);
+    const localStamp = this.#heads.stampAt(bytes, start, end);
+    return this.#toTrueTime(localStamp, this.#line++);
   }
 }

@@ -7,7 +7,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import { lastEvents, sharedEvents } from './sharedEvents.ts';
 
-const QUARTER_MS = 15 * 60_000;
+const QUARTER_HOUR_MS = 15 * 60_000;
 /** How much later a server may log a transaction than its leader proposed it, if only one event matches. */
 const MAX_DELAY_MS = 5_000;
 /** How far clocks may differ if several events match. */
@@ -35,14 +35,14 @@ export async function withZonesByTransactions(
     const zone = await zoneOf(log, transactionsOf.get(nodeOf(log)) ?? [], control);
     if (zone) zones.set(nodeOf(log), zone);
   }
-  const found = new Map(clocks);
+  const updatedClocks = new Map(clocks);
   // A server's other logs are written by the same process.
   for (const log of logs.filter(isAssumed)) {
     const zone = zones.get(nodeOf(log));
     const offsetMs = clocks.get(log.uri)?.offsetMs;
-    if (zone) found.set(log.uri, { ...localClock(zone, offsetMs), brief: t('from transaction log') });
+    if (zone) updatedClocks.set(log.uri, { ...localClock(zone, offsetMs), brief: t('from transaction log') });
   }
-  return found;
+  return updatedClocks;
 }
 
 async function zoneOf(
@@ -55,16 +55,20 @@ async function zoneOf(
     for (const [event, { stamp }] of await sharedEvents(transactionLog, control))
       if (!proposedAt.has(event)) proposedAt.set(event, stamp);
   if (proposedAt.size === 0) return undefined;
-  const first = [...(await sharedEvents(log, control))].map(([event, { stamp }]) => [event, stamp] as const);
-  const logged = first.some(([event]) => proposedAt.has(event)) ? first : [...(await lastEvents(log))];
-  const differences = logged.flatMap(([event, stamp]) => {
-    const proposed = proposedAt.get(event);
-    return proposed === undefined ? [] : [stamp - proposed];
+  const firstEvents = [...(await sharedEvents(log, control))].map(
+    ([event, { stamp }]) => [event, stamp] as const,
+  );
+  const loggedEvents = firstEvents.some(([event]) => proposedAt.has(event))
+    ? firstEvents
+    : [...(await lastEvents(log))];
+  const differences = loggedEvents.flatMap(([event, stamp]) => {
+    const proposedStamp = proposedAt.get(event);
+    return proposedStamp === undefined ? [] : [stamp - proposedStamp];
   });
   const groups = new Map<number, number[]>();
   for (const ms of differences) {
-    const quarters = Math.round(ms / QUARTER_MS);
-    addTo(groups, quarters, ms - quarters * QUARTER_MS);
+    const quarters = Math.round(ms / QUARTER_HOUR_MS);
+    addTo(groups, quarters, ms - quarters * QUARTER_HOUR_MS);
   }
   // A server that rejoins logs old transactions late, so the majority of events decides.
   const [best] = [...groups].sort(([, a], [, b]) => b.length - a.length);

@@ -10,7 +10,7 @@ import { messageText } from './skew/skewTexts.ts';
 import { lastSeen } from './socketSeen.ts';
 
 /** The smallest difference between time zones, in minutes. */
-const QUARTER = 15;
+const QUARTER_HOUR_MINUTES = 15;
 /** The largest clock error that still identifies a time zone, in ms. */
 const MAX_ERROR_MS = 5 * 60_000;
 
@@ -27,6 +27,7 @@ export function zoneByMessages(
   const index = members.indexOf(member);
   const clock = serverClock(member, clocks);
   if (index < 0 || !reference || !clock?.zone.assumed) return undefined;
+  // An era is a period in which a server's clock was not changed.
   const eras = skews.eras.flatMap(({ node }, era) => (node === index ? [era] : []));
   const erasWithKnownZone = skews.eras.flatMap(({ node }, era) => {
     const other = members[node];
@@ -37,16 +38,16 @@ export function zoneByMessages(
     for (const other of erasWithKnownZone) {
       const { from, to } = skews.ahead(era, other);
       if (!Number.isFinite(from) || !Number.isFinite(to)) continue;
-      const quarters = Math.round((from + to) / 2 / (QUARTER * 60_000));
-      const rest = [from, to].map((end) => Math.abs(end - quarters * QUARTER * 60_000));
-      if (Math.max(...rest) > MAX_ERROR_MS) return undefined;
+      const quarters = Math.round((from + to) / 2 / (QUARTER_HOUR_MINUTES * 60_000));
+      const errorsMs = [from, to].map((end) => Math.abs(end - quarters * QUARTER_HOUR_MINUTES * 60_000));
+      if (Math.max(...errorsMs) > MAX_ERROR_MS) return undefined;
       offsets.add(quarters);
     }
   const [quarters] = offsets;
   const at = skews.eras[eras[0] ?? -1]?.from;
   if (offsets.size !== 1 || quarters === undefined || at === undefined || !Number.isFinite(at))
     return undefined;
-  const minutes = offsetMinutes(clock.zone.name, instant(at)) + quarters * QUARTER;
+  const minutes = offsetMinutes(clock.zone.name, instant(at)) + quarters * QUARTER_HOUR_MINUTES;
   const name = formatOffset(minutes);
   const counts = Object.fromEntries(skews.eras[eras[0] ?? -1]?.counts ?? []);
   const messages = messageText(counts);
@@ -56,7 +57,7 @@ export function zoneByMessages(
       quarters === 0
         ? t('a comparison with other servers ({0}) confirms {1}', messages, name)
         : t('a comparison with other servers ({0}) indicates {1}', messages, name),
-    byMs: quarters * QUARTER * 60_000,
+    byMs: quarters * QUARTER_HOUR_MINUTES * 60_000,
   };
 }
 
@@ -65,9 +66,9 @@ function serverClock({ node }: Member, clocks: Ensemble['clocks']): ReturnType<E
   return log && clocks.get(log.uri);
 }
 
-const QUARTER_MS = 15 * 60_000;
+const QUARTER_HOUR_MS = 15 * 60_000;
 /** A connection disappears from the export within this time of its end in the log. */
-const GONE_MS = 60_000;
+const DISAPPEAR_MS = 60_000;
 /** The longest gap in an export that still counts as continuous. */
 const MAX_GAP_MS = 5_000;
 /** How many of the last connections are searched. */
@@ -85,31 +86,31 @@ export async function zoneBySockets(
   clocks: Ensemble['clocks'],
   control?: TaskControl,
 ): Promise<NodeClock['zoneTold']> {
-  const server = node.logs.find(({ dialect }) => dialect.messages);
-  const clock = server && clocks.get(server.uri);
-  if (!server || !clock?.zone.assumed) return undefined;
-  const trueTime = node.logs.filter(
+  const serverLog = node.logs.find(({ dialect }) => dialect.messages);
+  const clock = serverLog && clocks.get(serverLog.uri);
+  if (!serverLog || !clock?.zone.assumed) return undefined;
+  const tcpmonLogs = node.logs.filter(
     ({ dialect, size }) =>
       dialect.timeBase === 'utc' &&
       dialect.writtenOffset === undefined &&
       size <= MAX_BYTES &&
       !dialect.messages,
   );
-  if (trueTime.length === 0) return undefined;
-  const { ends } = await readOnce(server, 'serverMessages', control);
-  const last = new Map<string, Stamp>();
-  for (const { address, stamp } of ends) last.set(address, stamp);
-  const addresses = [...last.keys()].slice(-MAX_SOCKETS);
+  if (tcpmonLogs.length === 0) return undefined;
+  const { ends } = await readOnce(serverLog, 'serverMessages', control);
+  const endStamps = new Map<string, Stamp>();
+  for (const { address, stamp } of ends) endStamps.set(address, stamp);
+  const addresses = [...endStamps.keys()].slice(-MAX_SOCKETS);
   const offsets = new Map<number, number>();
-  for (const log of trueTime) {
-    const seen = await lastSeen(log, addresses, MAX_GAP_MS, control).catch(() => {
+  for (const log of tcpmonLogs) {
+    const lastSeenAt = await lastSeen(log, addresses, MAX_GAP_MS, control).catch(() => {
       control?.signal?.throwIfAborted();
       return new Map<string, Stamp>();
     });
-    for (const [address, gone] of seen) {
-      const differenceMs = (last.get(address) ?? NaN) - gone;
-      const quarters = Math.round(differenceMs / QUARTER_MS);
-      if (Math.abs(differenceMs - quarters * QUARTER_MS) <= GONE_MS)
+    for (const [address, goneAt] of lastSeenAt) {
+      const differenceMs = (endStamps.get(address) ?? NaN) - goneAt;
+      const quarters = Math.round(differenceMs / QUARTER_HOUR_MS);
+      if (Math.abs(differenceMs - quarters * QUARTER_HOUR_MS) <= DISAPPEAR_MS)
         offsets.set(quarters, (offsets.get(quarters) ?? 0) + 1);
     }
   }
@@ -117,17 +118,17 @@ export async function zoneBySockets(
   if (offsets.size !== 1 || !only) return undefined;
   const [quarters, count] = only;
   const name = formatOffset(quarters * 15);
-  const [end = 0 as Stamp] = last.values();
-  const byMs = quarters * QUARTER_MS - (end - clock.toInstant(end) - clock.offsetMs);
+  const [end = 0 as Stamp] = endStamps.values();
+  const byMs = quarters * QUARTER_HOUR_MS - (end - clock.toInstant(end) - clock.offsetMs);
   return { name, reason: socketsText(count, name, byMs === 0), byMs };
 }
 
-function socketsText(count: number, zone: string, isAgreed: boolean): string {
+function socketsText(count: number, zone: string, isConfirmed: boolean): string {
   if (count === 1)
-    return isAgreed
+    return isConfirmed
       ? t("a disconnect seen in both this log and the server's tcpmon export confirms {0}", zone)
       : t("a disconnect seen in both this log and the server's tcpmon export indicates {0}", zone);
-  return isAgreed
+  return isConfirmed
     ? t("{0} disconnects seen in both this log and the server's tcpmon export confirm {1}", count, zone)
     : t("{0} disconnects seen in both this log and the server's tcpmon export indicate {1}", count, zone);
 }

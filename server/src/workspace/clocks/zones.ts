@@ -39,7 +39,7 @@ async function findClocks(
   const names = nodeNames(logs);
   await yielder.yieldIfDue();
   // Another program may use a different time zone.
-  const evidence = new ZoneClues(
+  const evidence = new ZoneEvidence(
     logs.filter(({ recognition }) => !recognition.format.isGeneric),
     nodes,
   );
@@ -51,11 +51,11 @@ async function findClocks(
   return clocks;
 }
 
-function clockOf(log: LogFile, evidence: ZoneClues, node: string | undefined, settings: Settings): Clock {
+function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined, settings: Settings): Clock {
   const offsetMs = settingFor(settings.offsets, log.path ?? log.uri, node)?.value ?? 0;
-  const { brief, ...found } = zoneOf(log, evidence, node, settings);
-  const reason = [found.reason, ...(log.folds ? [log.folds.words] : [])].join(t('; '));
-  const zone = { ...found, reason };
+  const { brief, ...source } = zoneOf(log, evidence, node, settings);
+  const reason = [source.reason, ...(log.folds ? [log.folds.words] : [])].join(t('; '));
+  const zone = { ...source, reason };
   const isLocal = log.dialect.timeBase === 'local' && !log.folds?.isResolved;
   const clock = isLocal ? localClock(zone, offsetMs) : utcClock(zone, offsetMs);
   const undated = log.dating && 'refusal' in log.dating ? log.dating.refusal : undefined;
@@ -65,7 +65,12 @@ function clockOf(log: LogFile, evidence: ZoneClues, node: string | undefined, se
 /** A time zone with a brief version of its reason, if there is one. */
 type FoundZone = ZoneSource & Pick<Clock, 'brief'>;
 
-function zoneOf(log: LogFile, evidence: ZoneClues, node: string | undefined, settings: Settings): FoundZone {
+function zoneOf(
+  log: LogFile,
+  evidence: ZoneEvidence,
+  node: string | undefined,
+  settings: Settings,
+): FoundZone {
   const { timeBase, writtenOffset } = log.dialect;
   if (log.dating && 'zone' in log.dating) return log.dating.zone;
   if (timeBase === 'utc' && writtenOffset) {
@@ -76,10 +81,10 @@ function zoneOf(log: LogFile, evidence: ZoneClues, node: string | undefined, set
       brief: t('from timestamps'),
     };
   }
-  const set = settingFor(settings.zones, log.path ?? log.uri, node);
-  if (set) {
-    const reason = t('set by you for "{0}"', set.pattern);
-    return { name: set.value, reason, assumed: false, brief: t('set by you') };
+  const setting = settingFor(settings.zones, log.path ?? log.uri, node);
+  if (setting) {
+    const reason = t('set by you for "{0}"', setting.pattern);
+    return { name: setting.value, reason, assumed: false, brief: t('set by you') };
   }
   if (timeBase === 'utc') {
     const reason = t('because the timestamps are Unix time');
@@ -88,7 +93,7 @@ function zoneOf(log: LogFile, evidence: ZoneClues, node: string | undefined, set
   return (
     (log.quoted ? undefined : evidence.inFile(log)) ??
     log.fromNeighbours?.zone ??
-    evidence.ofNode(log) ??
+    evidence.fromSameServer(log) ??
     evidence.nearby(log) ??
     evidence.commonOffset ??
     evidence.inNotes(log) ??
@@ -97,19 +102,19 @@ function zoneOf(log: LogFile, evidence: ZoneClues, node: string | undefined, set
 }
 
 /** The time zone evidence in the logs under one folder. */
-interface Folder {
+interface FolderSummary {
   /** The folders that contain its local-time logs. */
-  readonly homes: ReadonlySet<string>;
+  readonly localFolders: ReadonlySet<string>;
   /** The names of its local-time logs, without rotation suffixes. */
   readonly stems: ReadonlySet<string>;
   /** Words that appear in the names of all its local-time logs, and so identify no server. */
-  readonly common: ReadonlySet<string>;
+  readonly commonWords: ReadonlySet<string>;
   /** Its logs that have a UTC offset, and the same logs indexed by the words in their names. */
-  readonly dated: readonly LogFile[];
-  readonly datedBy: ReadonlyMap<string, readonly LogFile[]>;
+  readonly withOffset: readonly LogFile[];
+  readonly withOffsetByWord: ReadonlyMap<string, readonly LogFile[]>;
   /**
-   * Caches the results of {@link sameNode} by the words that identify a server, so that its logs share one
-   * list.
+   * Caches the results of {@link logsOfSameServer} by the words that identify a server, so that its logs
+   * share one list.
    */
   readonly logsByNode: Map<string, readonly LogFile[]>;
 }
@@ -117,17 +122,17 @@ interface Folder {
 /**
  * Infers the time zones of logs without a UTC offset from those that have one. Each folder is examined once.
  */
-class ZoneClues {
+class ZoneEvidence {
   /** All logs below each folder, grouped by their own folder. */
-  readonly #below = new Map<string, (readonly LogFile[])[]>();
-  readonly #folders = new Map<string, Folder>();
+  readonly #logsBelow = new Map<string, (readonly LogFile[])[]>();
+  readonly #folders = new Map<string, FolderSummary>();
   /** The logs of each file that holds several. */
   readonly #inFile: ReadonlyMap<string, readonly LogFile[]>;
   /** The offset that all logs with an offset agree on. */
   readonly commonOffset: ZoneSource | undefined;
   /** This machine's time zone, the last resort. */
   readonly systemZone = assumedSystemZone();
-  readonly #datedOfNode = new Map<string, LogFile[]>();
+  readonly #offsetLogsByNode = new Map<string, LogFile[]>();
   readonly #nodes: ServerOfLog;
 
   constructor(logs: readonly LogFile[], nodes: ServerOfLog) {
@@ -136,20 +141,20 @@ class ZoneClues {
       ({ uri }) => fileOf(uri),
     );
     this.#nodes = nodes;
-    for (const [home, folderLogs] of listsBy(logs, ({ path }) => path && dirname(path)))
-      for (const folder of foldersFrom(home)) addTo(this.#below, folder, folderLogs);
+    for (const [logFolder, folderLogs] of listsBy(logs, ({ path }) => path && dirname(path)))
+      for (const folder of foldersFrom(logFolder)) addTo(this.#logsBelow, folder, folderLogs);
     for (const log of logs) {
       const node = nodes.get(log.uri);
       if (node === undefined || !hasOffset(log)) continue;
-      addTo(this.#datedOfNode, node, log);
+      addTo(this.#offsetLogsByNode, node, log);
     }
-    this.commonOffset = agreedByOthers(logs.filter(hasOffset));
+    this.commonOffset = zoneAssumedFromOthers(logs.filter(hasOffset));
   }
 
   /** Returns the time zone of another log in the same file, since one process wrote both. */
   inFile({ uri }: LogFile): FoundZone | undefined {
     const all = uri.includes('#') ? this.#inFile.get(fileOf(uri)) : undefined;
-    return all && agreed(all.filter((other) => other.uri !== uri && hasOffset(other)));
+    return all && zoneFromNearby(all.filter((other) => other.uri !== uri && hasOffset(other)));
   }
 
   /** The time zone that the other excerpts of the same notes suggest. */
@@ -158,8 +163,8 @@ class ZoneClues {
   }
 
   /** Returns the time zone of the same server's other logs, if the roster knows the server. */
-  ofNode(log: LogFile): FoundZone | undefined {
-    const nodeLogs = this.#datedOfNode.get(this.#nodes.get(log.uri) ?? '') ?? [];
+  fromSameServer(log: LogFile): FoundZone | undefined {
+    const nodeLogs = this.#offsetLogsByNode.get(this.#nodes.get(log.uri) ?? '') ?? [];
     const { name, source } = offsetIn(nodeLogs);
     if (name === undefined) return undefined;
     const nearby = this.nearby(log);
@@ -176,20 +181,20 @@ class ZoneClues {
    */
   nearby(log: LogFile): FoundZone | undefined {
     if (log.path === undefined) return undefined;
-    const home = dirname(log.path);
-    for (let folder = home; ; folder = dirname(folder)) {
-      const within = this.#folder(folder);
-      const hasOtherHomes = [...within.homes].some((other) => other !== home);
-      if (hasOtherHomes && folder !== home) return undefined;
-      if (within.dated.length > 0) return agreed(sameNode(log, within));
+    const logFolder = dirname(log.path);
+    for (let folder = logFolder; ; folder = dirname(folder)) {
+      const summary = this.#folder(folder);
+      const hasOtherFolders = [...summary.localFolders].some((other) => other !== logFolder);
+      if (hasOtherFolders && folder !== logFolder) return undefined;
+      if (summary.withOffset.length > 0) return zoneFromNearby(logsOfSameServer(log, summary));
       if (!isGeneric(folder) || dirname(folder) === folder) return undefined;
     }
   }
 
-  #folder(path: string): Folder {
-    const known = this.#folders.get(path);
-    if (known) return known;
-    const folder = examineFolder((this.#below.get(path) ?? []).flat());
+  #folder(path: string): FolderSummary {
+    const cachedResult = this.#folders.get(path);
+    if (cachedResult) return cachedResult;
+    const folder = examineFolder((this.#logsBelow.get(path) ?? []).flat());
     this.#folders.set(path, folder);
     return folder;
   }
@@ -204,20 +209,22 @@ function foldersFrom(folder: string | undefined): string[] {
 
 const hasOffset = (log: LogFile): boolean => log.dialect.writtenOffset !== undefined;
 
-function examineFolder(logs: readonly LogFile[]): Folder {
-  const locals = logs.filter((log) => log.dialect.timeBase === 'local');
-  const named = locals.map((log) => new Set(words(log)));
-  const dated = logs.filter(hasOffset);
-  const datedBy = new Map<string, LogFile[]>();
-  for (const log of dated) {
-    for (const word of new Set(words(log))) addTo(datedBy, word, log);
+function examineFolder(logs: readonly LogFile[]): FolderSummary {
+  const localLogs = logs.filter((log) => log.dialect.timeBase === 'local');
+  const wordSets = localLogs.map((log) => new Set(wordsInName(log)));
+  const offsetLogs = logs.filter(hasOffset);
+  const withOffsetByWord = new Map<string, LogFile[]>();
+  for (const log of offsetLogs) {
+    for (const word of new Set(wordsInName(log))) addTo(withOffsetByWord, word, log);
   }
   return {
-    homes: new Set(locals.map((log) => dirname(log.path ?? ''))),
-    stems: new Set(locals.map((log) => rotationStem(basename(log.path ?? '')))),
-    common: new Set([...(named[0] ?? [])].filter((word) => named.every((names) => names.has(word)))),
-    dated,
-    datedBy,
+    localFolders: new Set(localLogs.map((log) => dirname(log.path ?? ''))),
+    stems: new Set(localLogs.map((log) => rotationStem(basename(log.path ?? '')))),
+    commonWords: new Set(
+      [...(wordSets[0] ?? [])].filter((word) => wordSets.every((names) => names.has(word))),
+    ),
+    withOffset: offsetLogs,
+    withOffsetByWord,
     logsByNode: new Map(),
   };
 }
@@ -225,24 +232,27 @@ function examineFolder(logs: readonly LogFile[]): Folder {
 /**
  * In a folder with several servers' logs, finds the logs whose names share this log's distinguishing words.
  */
-function sameNode(log: LogFile, { stems, common, dated, datedBy, logsByNode }: Folder): readonly LogFile[] {
-  if (stems.size <= 1) return dated;
-  const distinctiveWords = words(log).filter((word) => !common.has(word));
-  const known = logsByNode.get(distinctiveWords.join(' '));
-  if (known) return known;
-  const related = distinctiveWords.flatMap((word) => datedBy.get(word) ?? []);
-  const found = related.length > 0 ? related : dated;
-  logsByNode.set(distinctiveWords.join(' '), found);
-  return found;
+function logsOfSameServer(
+  log: LogFile,
+  { stems, commonWords, withOffset, withOffsetByWord, logsByNode }: FolderSummary,
+): readonly LogFile[] {
+  if (stems.size <= 1) return withOffset;
+  const distinctiveWords = wordsInName(log).filter((word) => !commonWords.has(word));
+  const cachedResult = logsByNode.get(distinctiveWords.join(' '));
+  if (cachedResult) return cachedResult;
+  const related = distinctiveWords.flatMap((word) => withOffsetByWord.get(word) ?? []);
+  const result = related.length > 0 ? related : withOffset;
+  logsByNode.set(distinctiveWords.join(' '), result);
+  return result;
 }
 
-const words = (log: LogFile): string[] =>
+const wordsInName = (log: LogFile): string[] =>
   rotationStem(basename(log.path ?? '')).split(/[._\s]|-(?=\D)|(?<=\D)-/);
 
 /** Prefers logs that the server process itself writes, because other programs may use another time zone. */
-function preferServerProcess(dated: readonly LogFile[]): readonly LogFile[] {
-  const serverProcessLogs = dated.filter(({ dialect }) => dialect.isFromServerProcess);
-  return serverProcessLogs.length > 0 ? serverProcessLogs : dated;
+function preferServerProcess(offsetLogs: readonly LogFile[]): readonly LogFile[] {
+  const serverProcessLogs = offsetLogs.filter(({ dialect }) => dialect.isFromServerProcess);
+  return serverProcessLogs.length > 0 ? serverProcessLogs : offsetLogs;
 }
 
 const titleOf = (log: LogFile | undefined): string => (log ? t(log.recognition.format.title) : t('log'));
@@ -254,13 +264,13 @@ interface Offset {
 }
 
 /** Finds the offset that logs agree on. Logs of the server's own process come first. Cached, since many logs depend on the same ones. */
-const offsetIn = cached((dated: readonly LogFile[]): Offset => {
-  const best = preferServerProcess(dated);
+const offsetIn = cached((offsetLogs: readonly LogFile[]): Offset => {
+  const best = preferServerProcess(offsetLogs);
   return { name: commonOffset(best), source: best[0] };
 });
 
-function agreed(dated: readonly LogFile[]): FoundZone | undefined {
-  const { name, source } = offsetIn(dated);
+function zoneFromNearby(offsetLogs: readonly LogFile[]): FoundZone | undefined {
+  const { name, source } = offsetIn(offsetLogs);
   if (name === undefined) return undefined;
   const title = titleOf(source);
   return {
@@ -271,22 +281,22 @@ function agreed(dated: readonly LogFile[]): FoundZone | undefined {
   };
 }
 
-function agreedByOthers(dated: readonly LogFile[]): ZoneSource | undefined {
-  const name = commonOffset(dated);
+function zoneAssumedFromOthers(offsetLogs: readonly LogFile[]): ZoneSource | undefined {
+  const name = commonOffset(offsetLogs);
   if (name === undefined) return undefined;
   const reason =
-    dated.length === 1
+    offsetLogs.length === 1
       ? t('assumed, because this log has no time zone and the only log with a UTC offset uses {0}', name)
       : t(
           'assumed, because this log has no time zone and all {0} logs with a UTC offset use {1}',
-          dated.length,
+          offsetLogs.length,
           name,
         );
   return { name, reason, assumed: true };
 }
 
-function commonOffset(dated: readonly LogFile[]): string | undefined {
-  const offsets = new Set(dated.map((log) => log.dialect.writtenOffset));
+function commonOffset(offsetLogs: readonly LogFile[]): string | undefined {
+  const offsets = new Set(offsetLogs.map((log) => log.dialect.writtenOffset));
   const [offset] = offsets;
   return offsets.size === 1 ? offset : undefined;
 }

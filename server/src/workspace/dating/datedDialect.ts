@@ -47,12 +47,12 @@ class DatedHeads implements HeaderFinder {
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-    const found = this.#heads.stampAt(bytes, start, end);
+    const uptime = this.#heads.stampAt(bytes, start, end);
     while ((this.#starts[this.#next]?.fromLine ?? Infinity) <= this.#line) this.#next++;
     this.#line++;
-    if (!Number.isFinite(found)) return found;
-    const dated = found + (this.#starts[this.#next - 1]?.startedAt ?? NaN);
-    return Number.isNaN(dated) ? UNDATED : stampOf(dated);
+    if (!Number.isFinite(uptime)) return uptime;
+    const trueTime = uptime + (this.#starts[this.#next - 1]?.startedAt ?? NaN);
+    return Number.isNaN(trueTime) ? UNDATED : stampOf(trueTime);
   }
 }
 

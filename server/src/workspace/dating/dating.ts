@@ -39,9 +39,9 @@ export async function dateLogs(
   const undated = logs.filter((log) => log.dialect.timeBase === 'uptime');
   if (undated.length === 0) return [...logs];
   // A log that is too large to decompress for dating becomes usable once something else has decompressed it.
-  const state = [[...logs], settings, logs.map(({ compressed: sizeRefusal }) => sizeRefusal?.isUnpacked())];
-  const known = recentResults.find((entry) => areSame(entry.state, state));
-  if (known) return [...known.dated];
+  const state = [[...logs], settings, logs.map(({ compressed }) => compressed?.isUnpacked())];
+  const cachedResult = recentResults.find((entry) => areSame(entry.state, state));
+  if (cachedResult) return [...cachedResult.dated];
   const dated = await dateAll(logs, undated, settings, signal);
   if (logs.some(couldNotBeRead)) return dated;
   recentResults.unshift({ state, dated });
@@ -49,7 +49,7 @@ export async function dateLogs(
   return [...dated];
 }
 
-/** The most recent results, with all the inputs that they depend on. */
+/** Caches the most recent results, with all the inputs that they depend on. */
 const recentResults: { readonly state: readonly unknown[]; readonly dated: readonly LogFile[] }[] = [];
 const MAX_KEPT = 4;
 
@@ -61,7 +61,7 @@ async function dateAll(
 ): Promise<LogFile[]> {
   const clocks = await clocksOf(logs, settings);
   const names = nodeNames(logs);
-  const dated = new Map<string, LogFile>();
+  const datedByUri = new Map<string, LogFile>();
   const nodeOf = ({ path }: LogFile): string | undefined => names.get(path ?? '');
   const serverLogs = listsBy(
     logs.filter((log) => log.dialect.stepAt && isDated(log)),
@@ -73,28 +73,28 @@ async function dateAll(
     const node = nodeOf(first);
     // A folder with several servers' logs has no server name, so its logs cannot be used to date each other.
     const servers = node === undefined ? [] : (serverLogs.get(node) ?? []);
-    for (const log of await dateGroup(group, servers, clocks)) dated.set(log.uri, log);
+    for (const log of await dateGroup(group, servers, clocks)) datedByUri.set(log.uri, log);
     signal?.throwIfAborted();
   }
-  return logs.map((log) => dated.get(log.uri) ?? log);
+  return logs.map((log) => datedByUri.get(log.uri) ?? log);
 }
 
 const isDated = ({ dialect }: LogFile): boolean => dialect.timeBase === 'local' || dialect.timeBase === 'utc';
 
 /** Returns a log's server name, or else its folder. Undefined for text that is not on disk. */
-function homeOf({ path }: LogFile, names: ReadonlyMap<string, string>): string | undefined {
+function groupKeyOf({ path }: LogFile, names: ReadonlyMap<string, string>): string | undefined {
   return path === undefined ? undefined : (names.get(path) ?? dirname(path));
 }
 
 function groupsOf(logs: readonly LogFile[], names: ReadonlyMap<string, string>): LogFile[][] {
-  return [...listsBy(logs, (log) => homeOf(log, names) ?? log.uri).values()];
+  return [...listsBy(logs, (log) => groupKeyOf(log, names) ?? log.uri).values()];
 }
 
 /** When a run started and how that is known, or why it is unknown. */
 type DatedStart =
   | {
       readonly startedAt: number;
-      readonly reading: ZoneSource;
+      readonly zoneSource: ZoneSource;
       /** The source of the start time, such as `from other timestamped lines in the same file`. */
       readonly how: string;
     }
@@ -105,47 +105,47 @@ async function dateGroup(
   servers: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
 ): Promise<LogFile[]> {
-  const placed: PlacedRun[] = [];
+  const logRuns: PlacedRun[] = [];
   for (const log of group) {
     const zone = clocks.get(log.uri)?.zone.name ?? 'UTC';
-    for (const run of await runsOrNone(log)) placed.push({ log, run, zone });
+    for (const run of await runsOrNone(log)) logRuns.push({ log, run, zone });
   }
   const starts = new Map<Run, DatedStart>();
-  for (const placedRun of placed) {
-    const start = startWritten(placedRun, placed, clocks);
-    if (start) starts.set(placedRun.run, start);
+  for (const logRun of logRuns) {
+    const start = startFromOwnLog(logRun, logRuns, clocks);
+    if (start) starts.set(logRun.run, start);
   }
-  const joined = joinRuns(placed.filter(({ run }) => !starts.has(run)));
-  const found = await startsByServer(joined, servers, clocks);
-  for (const [index, start] of found.entries()) {
-    for (const piece of joined[index]?.pieces ?? []) starts.set(piece, start);
+  const joinedRuns = joinRuns(logRuns.filter(({ run }) => !starts.has(run)));
+  const serverStarts = await startsByServer(joinedRuns, servers, clocks);
+  for (const [index, start] of serverStarts.entries()) {
+    for (const piece of joinedRuns[index]?.pieces ?? []) starts.set(piece, start);
   }
   return group.map((log) =>
     withStarts(
       log,
-      placed.filter((placedRun) => placedRun.log === log).map(({ run }) => [run, starts.get(run)] as const),
+      logRuns.filter((logRun) => logRun.log === log).map(({ run }) => [run, starts.get(run)] as const),
     ),
   );
 }
 
-function startWritten(
-  placed: PlacedRun,
+function startFromOwnLog(
+  logRun: PlacedRun,
   all: readonly PlacedRun[],
   clocks: ReadonlyMap<string, Clock>,
 ): DatedStart | undefined {
   const stem = (path = ''): string => rotationStem(path);
-  const others = all.filter(({ log }) => log !== placed.log && stem(log.path) === stem(placed.log.path));
-  const found = startFromOwnFiles(placed, others);
-  const zone = clocks.get(placed.log.uri)?.zone;
-  if (!found || !zone || found.latest - found.earliest > 2 * MAX_PLUS_MINUS_MS) return undefined;
+  const others = all.filter(({ log }) => log !== logRun.log && stem(log.path) === stem(logRun.log.path));
+  const bounds = startFromOwnFiles(logRun, others);
+  const zone = clocks.get(logRun.log.uri)?.zone;
+  if (!bounds || !zone || bounds.latest - bounds.earliest > 2 * MAX_PLUS_MINUS_MS) return undefined;
   const how = {
     dates: t('from lines that have both a date and an uptime'),
     collector: t('from the timestamps that a log collector added'),
     neighbours: t('from other timestamped lines in the same file'),
     headings: t('from the log rotation messages (time zone {0} {1})', zone.name, zone.reason),
-  }[found.by];
-  const assumed = found.by === 'headings';
-  return startWithin(found, zone.name, how, assumed);
+  }[bounds.by];
+  const assumed = bounds.by === 'headings';
+  return startWithin(bounds, zone.name, how, assumed);
 }
 
 const datedText = (how: string, plusMinusMs: number): string =>
@@ -161,7 +161,7 @@ function startWithin(
   return {
     startedAt: Math.round((earliest + latest) / 2),
     how,
-    reading: {
+    zoneSource: {
       name: zone,
       reason: datedText(how, plusMinusMs),
       assumed,
@@ -170,35 +170,35 @@ function startWithin(
   };
 }
 
-function refusalOf(fits: number, which: string): string {
-  if (fits === 0) return t('no server start in {0} matches this JVM run', which);
-  return fits === 1
-    ? t('could not confirm that the server start in {0} belongs to this JVM run', which)
-    : t('{0} server starts in {1} match this JVM run equally well', fits, which);
+function refusalOf(fitCount: number, logsText: string): string {
+  if (fitCount === 0) return t('no server start in {0} matches this JVM run', logsText);
+  return fitCount === 1
+    ? t('could not confirm that the server start in {0} belongs to this JVM run', logsText)
+    : t('{0} server starts in {1} match this JVM run equally well', fitCount, logsText);
 }
 
 /**
  * Returns a test of whether one run precedes another. Within a file, runs are in order. In a rotation set,
  * the file with the bare name or `.current` is the newest.
  */
-function orderOf(joined: readonly JoinedRun[]): (run: Run, other: Run) => boolean {
-  const newest = new Map(joined.map((joinedRun) => [joinedRun.run, joinedRun.newest]));
+function orderOf(joinedRuns: readonly JoinedRun[]): (run: Run, other: Run) => boolean {
+  const newest = new Map(joinedRuns.map((joinedRun) => [joinedRun.run, joinedRun.newest]));
   const isNewest = (path: string): boolean => path === rotationStem(path) || path.endsWith('.current');
   return (run, other) => {
-    const [newestOfRun, others] = [newest.get(run), newest.get(other)];
-    const [path, otherPath] = [newestOfRun?.log.path, others?.log.path];
-    if (!newestOfRun || !others || path === undefined || otherPath === undefined) return false;
-    if (path === otherPath) return newestOfRun.run.fromLine < others.run.fromLine;
+    const [newestOfRun, newestOfOther] = [newest.get(run), newest.get(other)];
+    const [path, otherPath] = [newestOfRun?.log.path, newestOfOther?.log.path];
+    if (!newestOfRun || !newestOfOther || path === undefined || otherPath === undefined) return false;
+    if (path === otherPath) return newestOfRun.run.fromLine < newestOfOther.run.fromLine;
     return rotationStem(path) === rotationStem(otherPath) && isNewest(otherPath) && !isNewest(path);
   };
 }
 
 async function startsByServer(
-  joined: readonly JoinedRun[],
+  joinedRuns: readonly JoinedRun[],
   servers: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
 ): Promise<DatedStart[]> {
-  const runs = joined.map(({ run }) => run);
+  const runs = joinedRuns.map(({ run }) => run);
   if (runs.length === 0) return [];
   if (servers.length === 0)
     return runs.map(() => ({ refusal: t('no nearby server log shows when this JVM started') }));
@@ -219,56 +219,58 @@ async function startsByServer(
   const zone = clocks.get(server?.uri ?? '')?.zone;
   const title = server ? t(server.recognition.format.title) : t('log');
   const names = servers.map(({ path }) => basename(path ?? '')).join(t(', '));
-  const which =
+  const logsText =
     servers.length > 1 ? t('the nearby {0}s ({1})', title, names) : t('the nearby {0} ({1})', title, names);
   if (!zone || !serverStarts.some(({ startedAt }) => !Number.isNaN(startedAt))) {
-    return runs.map(() => ({ refusal: t('{0} shows no server start', which) }));
+    return runs.map(() => ({ refusal: t('{0} shows no server start', logsText) }));
   }
-  const matches = await matchRuns(runs, serverStarts, orderOf(joined));
+  const matches = await matchRuns(runs, serverStarts, orderOf(joinedRuns));
   return matches.map((match: Match): DatedStart => {
-    if ('fits' in match) return { refusal: refusalOf(match.fits, which) };
+    if ('fits' in match) return { refusal: refusalOf(match.fits, logsText) };
     const { earliest, latest } = match.bounds;
     const widened = { earliest: earliest - ROUNDING_MS, latest: latest + ROUNDING_MS };
     const how = zone.assumed
-      ? t('from the server start in {0}, time zone {1} {2}', which, zone.name, zone.reason)
-      : t('from the server start in {0}', which);
+      ? t('from the server start in {0}, time zone {1} {2}', logsText, zone.name, zone.reason)
+      : t('from the server start in {0}', logsText);
     return startWithin(widened, zone.name, how, true);
   });
 }
 
-const datedBefore = new WeakMap<LogFile, { key: string; log: LogFile }>();
+const datedCache = new WeakMap<LogFile, { key: string; log: LogFile }>();
 
 /**
  * Applies the start times of its runs to a log. Equal starts return the same object, so its time index is built
  * once.
  */
 function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | undefined])[]): LogFile {
-  const known: ZoneSource[] = [];
-  const ways: string[] = [];
+  const zoneSources: ZoneSource[] = [];
+  const sources: string[] = [];
   const starts: RunStart[] = [];
   let refusal = t('no line has an uptime');
   for (const [{ fromLine }, start] of runs) {
-    if (start && 'reading' in start) {
-      known.push(start.reading);
-      ways.push(start.how);
+    if (start && 'zoneSource' in start) {
+      zoneSources.push(start.zoneSource);
+      sources.push(start.how);
     } else if (start) refusal = start.refusal;
-    starts.push({ fromLine, startedAt: start && 'reading' in start ? start.startedAt : NaN });
+    starts.push({ fromLine, startedAt: start && 'zoneSource' in start ? start.startedAt : NaN });
   }
-  const [first] = known;
+  const [first] = zoneSources;
   if (!first) return { ...log, dating: { refusal } };
-  const key = JSON.stringify([starts, known]);
-  const before = datedBefore.get(log);
-  if (before?.key === key) return before.log;
-  const plusMinusMs = Math.max(...known.map((source) => source.plusMinusMs ?? 0));
-  const all = datedText(ways[0] ?? '', plusMinusMs);
+  const key = JSON.stringify([starts, zoneSources]);
+  const cachedEntry = datedCache.get(log);
+  if (cachedEntry?.key === key) return cachedEntry.log;
+  const plusMinusMs = Math.max(...zoneSources.map((source) => source.plusMinusMs ?? 0));
+  const all = datedText(sources[0] ?? '', plusMinusMs);
   const reason =
-    known.length < runs.length ? t('{0} of {1} JVM runs {2}', known.length, runs.length, all) : all;
+    zoneSources.length < runs.length
+      ? t('{0} of {1} JVM runs {2}', zoneSources.length, runs.length, all)
+      : all;
   const dialect = datedDialect(log.dialect, starts);
   let timeIndex: ReturnType<LogFile['timeIndex']> | undefined;
-  const dated: LogFile = {
+  const datedLog: LogFile = {
     ...log,
     dialect,
-    dating: { zone: { ...first, reason, plusMinusMs, assumed: known.some(({ assumed }) => assumed) } },
+    dating: { zone: { ...first, reason, plusMinusMs, assumed: zoneSources.some(({ assumed }) => assumed) } },
     timeIndex: (control) => {
       timeIndex ??= log
         .read((bytes) => buildTimeIndex(bytes, dialect.headerFinder(), {}))
@@ -280,6 +282,6 @@ function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | un
       return timeIndex;
     },
   };
-  datedBefore.set(log, { key, log: dated });
-  return dated;
+  datedCache.set(log, { key, log: datedLog });
+  return datedLog;
 }

@@ -19,25 +19,26 @@ const MIN_GAP_MS = 10_000;
  * Joins the pieces of runs in rotation sets. A file that begins mid-run continues the file that ends just
  * before it. If several files qualify, or one would be continued twice, the pieces stay separate.
  */
-export function joinRuns(placed: readonly PlacedRun[]): JoinedRun[] {
-  const before = new Map<PlacedRun, PlacedRun>();
-  const continued = new Map<PlacedRun, number>();
-  for (const piece of placed) {
-    const [only, ...others] = placed
+export function joinRuns(logRuns: readonly PlacedRun[]): JoinedRun[] {
+  const predecessors = new Map<PlacedRun, PlacedRun>();
+  const successorCounts = new Map<PlacedRun, number>();
+  for (const piece of logRuns) {
+    const [only, ...others] = logRuns
       .filter((other) => continues(piece, other))
       .sort((a, b) => b.run.last - a.run.last);
     // Earlier pieces of the same run end before that one begins.
     if (!only || others.some(({ run }) => run.last > only.run.first + OVERLAP_MS)) continue;
-    before.set(piece, only);
-    continued.set(only, (continued.get(only) ?? 0) + 1);
+    predecessors.set(piece, only);
+    successorCounts.set(only, (successorCounts.get(only) ?? 0) + 1);
   }
-  for (const [piece, earlier] of before) if ((continued.get(earlier) ?? 0) > 1) before.delete(piece);
-  const earlierPieces = new Set(before.values());
-  return placed
+  for (const [piece, earlier] of predecessors)
+    if ((successorCounts.get(earlier) ?? 0) > 1) predecessors.delete(piece);
+  const earlierPieces = new Set(predecessors.values());
+  return logRuns
     .filter((piece) => !earlierPieces.has(piece))
     .map((newest) => {
       const chain: PlacedRun[] = [];
-      for (let at: PlacedRun | undefined = newest; at; at = before.get(at)) chain.unshift(at);
+      for (let at: PlacedRun | undefined = newest; at; at = predecessors.get(at)) chain.unshift(at);
       const pieces = chain.map(({ run }) => run);
       return { run: mergePieces(pieces), newest, pieces };
     });

@@ -1,7 +1,7 @@
 import { startFits, type StartBounds } from './startFits.ts';
 import type { Run } from './runs.ts';
 
-/** A run of a server as its ZooKeeper logs show it, in true time. */
+/** One run of a server process as its ZooKeeper logs show it, in true time. */
 export interface ServerRun {
   /** When it wrote its first line. NaN if the logs do not go back that far. */
   readonly startedAt: number;
@@ -21,14 +21,15 @@ export type Match = { readonly server: number; readonly bounds: StartBounds } | 
  * The range of time from a JVM's first GC line to ZooKeeper's first line. Measured: 0.8 to 2.5 s on an
  * overloaded host with two processors, and 0.9 s on an idle one.
  */
-const LONGEST_START_MS = 4_000;
-const SHORTEST_START_MS = 100;
+const MAX_STARTUP_MS = 4_000;
+const MIN_STARTUP_MS = 100;
 /** Threads may keep logging for this long after the JVM has printed its final heap summary. */
 const LATE_MS = 1_000;
 /**
  * A run's only fitting start must be confirmed, because the run may belong to none in these logs. Any one of
  * these confirms it:
- * - Enough hits. Of 210 real runs tested against wrong starts, the best that still fitted had 10.1 hits.
+ * - Enough `hits` (see startFits.ts). Of 210 real runs tested against wrong starts, the best that still
+ *   fitted had 10.1.
  * - The run ends when the server's log does, to within 1% of its length.
  * - Every run has a start, every start has a run, and all lengths agree roughly.
  */
@@ -60,7 +61,7 @@ export async function matchRuns(
   for (const run of runs) {
     const runBounds: (StartBounds | undefined)[] = [];
     for (const [index, server] of servers.entries()) {
-      runBounds.push(fit(run, server, servers[index + 1]?.startedAt ?? Infinity));
+      runBounds.push(fitRun(run, server, servers[index + 1]?.startedAt ?? Infinity));
       if (performance.now() - since < YIELD_AFTER_MS) continue;
       await new Promise((resolve) => setImmediate(resolve));
       since = performance.now();
@@ -68,20 +69,20 @@ export async function matchRuns(
     fits.push(runBounds);
   }
   const possible = possibleStarts(runs, fits, isBefore);
-  const found = runs.map((run, index): MatchedStart | undefined => {
+  const matches = runs.map((run, index): MatchedStart | undefined => {
     const [server] = possible[index] ?? [];
     const bounds = server === undefined ? undefined : fits[index]?.[server];
     const last = server === undefined ? undefined : servers[server]?.last;
     if (possible[index]?.size !== 1 || server === undefined || !bounds || last === undefined)
       return undefined;
-    const rest = Math.abs(last - ((bounds.earliest + bounds.latest) / 2 + run.last));
-    return { server, bounds, mismatch: rest / run.last };
+    const endGapMs = Math.abs(last - ((bounds.earliest + bounds.latest) / 2 + run.last));
+    return { server, bounds, mismatch: endGapMs / run.last };
   });
   const allAgree =
     runs.length > 1 &&
-    new Set(found.map((match) => match?.server)).size === servers.length &&
-    found.every((match) => match !== undefined && match.mismatch <= ROUGH_MISMATCH);
-  return found.map((match, index): Match => {
+    new Set(matches.map((match) => match?.server)).size === servers.length &&
+    matches.every((match) => match !== undefined && match.mismatch <= ROUGH_MISMATCH);
+  return matches.map((match, index): Match => {
     if (!match) return { fits: possible[index]?.size ?? 0 };
     const { server, bounds, mismatch } = match;
     return bounds.hits >= ENOUGH_HITS || mismatch <= CLOSE_MISMATCH || allAgree
@@ -116,12 +117,12 @@ function possibleStarts(
   const order = [...runs.keys()]
     .filter((index) => candidates[index]?.length)
     .sort((a, b) => (candidates[a]?.length ?? 0) - (candidates[b]?.length ?? 0));
-  const found = runs.map(() => new Set<number>());
-  const taken = new Map<number, number>();
+  const possibleByRun = runs.map(() => new Set<number>());
+  const assignment = new Map<number, number>();
   let steps = 0;
   const clashes = (index: number, server: number): boolean => {
     const run = runs[index];
-    for (const [otherIndex, otherServer] of taken) {
+    for (const [otherIndex, otherServer] of assignment) {
       const other = runs[otherIndex];
       if (!run || !other) continue;
       if (server === otherServer && overlap(run, other)) return true;
@@ -132,29 +133,29 @@ function possibleStarts(
   };
   const assign = (depth: number): void => {
     if (depth === order.length) {
-      for (const [index, server] of taken) found[index]?.add(server);
+      for (const [index, server] of assignment) possibleByRun[index]?.add(server);
       return;
     }
     const index = order[depth] ?? 0;
     for (const server of candidates[index] ?? []) {
       if (++steps > MAX_STEPS || clashes(index, server)) continue;
-      taken.set(index, server);
+      assignment.set(index, server);
       assign(depth + 1);
-      taken.delete(index);
+      assignment.delete(index);
     }
   };
   assign(0);
-  return steps > MAX_STEPS ? candidates.map((servers) => new Set(servers)) : found;
+  return steps > MAX_STEPS ? candidates.map((servers) => new Set(servers)) : possibleByRun;
 }
 
-function fit(
+function fitRun(
   run: Run,
   { startedAt, last, firstLineTimes }: ServerRun,
   next: number,
 ): StartBounds | undefined {
   if (Number.isNaN(startedAt)) return undefined;
-  const earliest = Math.max(startedAt - LONGEST_START_MS, run.ended ? last - run.last - LATE_MS : -Infinity);
-  const latest = Math.min(startedAt - SHORTEST_START_MS, next - run.last);
+  const earliest = Math.max(startedAt - MAX_STARTUP_MS, run.ended ? last - run.last - LATE_MS : -Infinity);
+  const latest = Math.min(startedAt - MIN_STARTUP_MS, next - run.last);
   if (earliest > latest) return undefined;
   const bounds = startFits(run.pauses, firstLineTimes, { earliest, latest });
   return bounds.earliest > bounds.latest ? undefined : bounds;

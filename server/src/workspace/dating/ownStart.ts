@@ -32,35 +32,35 @@ const ROTATION_MS = 2_000;
  * Derives a run's start from its own file and the `others` in its rotation set. Undefined if they do not show
  * it.
  */
-export function startFromOwnFiles(placed: PlacedRun, others: readonly PlacedRun[]): StartBounds | undefined {
-  const { run } = placed;
+export function startFromOwnFiles(logRun: PlacedRun, others: readonly PlacedRun[]): StartBounds | undefined {
+  const { run } = logRun;
   const impliedStarts = (anchors: readonly PlacedAnchor[]): number[] =>
     anchors.flatMap((anchor) =>
-      anchor.stamp === undefined ? [] : [instantOf(anchor, placed) - anchor.stamp],
+      anchor.stamp === undefined ? [] : [instantOf(anchor, logRun) - anchor.stamp],
     );
-  const late = impliedStarts(run.anchors.filter(({ isLate }) => isLate));
-  if (late.length > 0) {
+  const collectorStarts = impliedStarts(run.anchors.filter(({ isLate }) => isLate));
+  if (collectorStarts.length > 0) {
     // The line that was collected with the least delay is the most exact.
-    const start = late.reduce((a, b) => Math.min(a, b));
+    const start = collectorStarts.reduce((a, b) => Math.min(a, b));
     return { earliest: start - 1, latest: start + 1, by: 'collector' };
   }
-  const exact = impliedStarts(run.anchors);
-  if (exact.length > 0) {
-    const earliest = exact.reduce((a, b) => Math.min(a, b)) - 1;
-    const latest = exact.reduce((a, b) => Math.max(a, b)) + 1;
+  const exactStarts = impliedStarts(run.anchors);
+  if (exactStarts.length > 0) {
+    const earliest = exactStarts.reduce((a, b) => Math.min(a, b)) - 1;
+    const latest = exactStarts.reduce((a, b) => Math.max(a, b)) + 1;
     return latest - earliest > MAX_SPREAD_MS ? undefined : { earliest, latest, by: 'dates' };
   }
   let earliest = -Infinity;
   let latest = Infinity;
   for (const anchor of run.anchors) {
-    const wall = instantOf(anchor, placed);
-    earliest = Math.max(earliest, wall - anchor.until);
-    latest = Math.min(latest, wall + anchor.resolution - anchor.after);
+    const anchorTime = instantOf(anchor, logRun);
+    earliest = Math.max(earliest, anchorTime - anchor.until);
+    latest = Math.min(latest, anchorTime + anchor.resolution - anchor.after);
     if (anchor.position !== 'before') continue;
     for (const other of others) {
       const closing = other.run.anchors.find(
         (candidate) =>
-          candidate.position === 'after' && Math.abs(instantOf(candidate, other) - wall) <= ROTATION_MS,
+          candidate.position === 'after' && Math.abs(instantOf(candidate, other) - anchorTime) <= ROTATION_MS,
       );
       // The file that was closed when this one was opened is an earlier part of the same run.
       if (closing && other.run.last <= run.first)

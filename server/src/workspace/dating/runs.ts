@@ -27,7 +27,7 @@ export interface Run {
   readonly anchors: readonly PlacedAnchor[];
 }
 
-/** An anchor with the stamps of the lines around it. Its time is between the two. */
+/** An anchor (a date that appears in a log of uptimes) with the stamps of the lines before and after it. */
 export interface PlacedAnchor extends Anchor {
   /** Stamp of the previous line, or 0 (the process start) if there is none. */
   readonly after: number;
@@ -38,11 +38,11 @@ export interface PlacedAnchor extends Anchor {
 /** Within one run, stamps go back by less than this, when threads print out of order. */
 const OUT_OF_ORDER_MS = 1_000;
 /** An uptime below this marks the start of a run. Logs do not rotate in a JVM's first minute. */
-const YOUNG_MS = 60_000;
+const MAX_START_UPTIME_MS = 60_000;
 /** Limits on what is kept per run: enough to identify its start, whatever the size of the log. */
 const MAX_STAMPS = 20_000;
 const MAX_ANCHORS = 1_000;
-const MAX_STAMPS_OF_ALL = 400_000;
+const MAX_TOTAL_STAMPS = 400_000;
 /** Bytes that are parsed for pauses: the total for all runs, and the minimum for each. */
 const MAX_PAUSE_BYTES = 8 << 20;
 const MIN_PAUSE_BYTES = 64 << 10;
@@ -52,7 +52,7 @@ const MAX_PAUSES = 2_000;
 const MIN_PAUSE_MS = 5;
 
 type MutableRun = {
-  -readonly [Key in keyof Run]: Run[Key] extends readonly (infer One)[] ? One[] : Run[Key];
+  -readonly [Key in keyof Run]: Run[Key] extends readonly (infer Item)[] ? Item[] : Run[Key];
 };
 
 /**
@@ -64,7 +64,7 @@ const runsIn = cachedAsync((log: LogFile): Promise<readonly Run[]> =>
 );
 
 /** Logs whose runs could not be read on the last attempt. */
-const unread = new WeakSet<LogFile>();
+const unreadableLogs = new WeakSet<LogFile>();
 
 /**
  * Like {@link runsIn}, but returns no runs for an unreadable log. Requests about that log report the error.
@@ -72,21 +72,21 @@ const unread = new WeakSet<LogFile>();
 export async function runsOrNone(log: LogFile): Promise<readonly Run[]> {
   try {
     const runs = await runsIn(log);
-    unread.delete(log);
+    unreadableLogs.delete(log);
     return runs;
   } catch {
-    unread.add(log);
+    unreadableLogs.add(log);
     return [];
   }
 }
 
 /** Whether {@link runsOrNone} returned no runs for a log because it was unreadable. */
-export const couldNotBeRead = (log: LogFile): boolean => unread.has(log);
+export const couldNotBeRead = (log: LogFile): boolean => unreadableLogs.has(log);
 
 async function readRuns(log: LogFile, source: ByteSource): Promise<readonly Run[]> {
-  const uptime = log.dialect.timeBase === 'uptime';
+  const hasOnlyUptimes = log.dialect.timeBase === 'uptime';
   const { runs, offsets } = await scanRuns(log, source);
-  if (!uptime) return runs;
+  if (!hasOnlyUptimes) return runs;
   const timeIndex = await log.timeIndex();
   const share = MAX_PAUSE_BYTES / Math.max(1, runs.length);
   for (const [index, run] of runs.entries()) {
@@ -94,7 +94,7 @@ async function readRuns(log: LogFile, source: ByteSource): Promise<readonly Run[
     const to = Math.min(offsets[index + 1] ?? source.size, from + Math.max(MIN_PAUSE_BYTES, share));
     for (let block = 0; block < timeIndex.count; block++) {
       if ((timeIndex.offsets[block + 1] ?? 0) <= from || (timeIndex.offsets[block] ?? 0) >= to) continue;
-      for await (const records of decoded(log, source, timeIndex, block))
+      for await (const records of recordBatches(log, source, timeIndex, block))
         collectPauses(records, run, from, to);
     }
     // The longest pauses are the best evidence.
@@ -104,7 +104,7 @@ async function readRuns(log: LogFile, source: ByteSource): Promise<readonly Run[
 }
 
 /** Yields the records of one block in batches of a few milliseconds of work. */
-async function* decoded(
+async function* recordBatches(
   { dialect }: LogFile,
   source: ByteSource,
   timeIndex: TimeIndex,
@@ -138,7 +138,7 @@ async function scanRuns(
   source: ByteSource,
 ): Promise<{ runs: MutableRun[]; offsets: number[] }> {
   const { dialect } = log;
-  const uptime = dialect.timeBase === 'uptime';
+  const hasOnlyUptimes = dialect.timeBase === 'uptime';
   const finder = dialect.headerFinder();
   const runs: MutableRun[] = [];
   const offsets: number[] = [];
@@ -147,9 +147,9 @@ async function scanRuns(
   offsets.push(0);
   let line = -1;
   let step = 0;
-  let kept = 0;
+  let keptStamps = 0;
   let pending: Anchor[] = [];
-  const next = (offset: number): void => {
+  const beginRun = (offset: number): void => {
     run = emptyRun(line);
     runs.push(run);
     offsets.push(offset);
@@ -160,40 +160,41 @@ async function scanRuns(
     const anchor = dialect.anchorAt?.(bytes, start, end);
     if (anchor && run.anchors.length + pending.length < MAX_ANCHORS) {
       if (anchor.position === 'after')
-        run.anchors.push({ ...anchor, after: orStart(run.last), until: Infinity });
+        run.anchors.push({ ...anchor, after: stampOrZero(run.last), until: Infinity });
       else pending.push(anchor);
     }
     if (!Number.isFinite(stamp)) return;
-    const reached = dialect.stepAt?.(bytes, start, end) ?? 0;
-    const restarted = uptime
+    const lineStep = dialect.stepAt?.(bytes, start, end) ?? 0;
+    const restarted = hasOnlyUptimes
       ? run.ended
         ? stamp < run.last
         : stamp < run.last - OUT_OF_ORDER_MS
-      : reached > 0 && reached !== ENDING && (reached <= step || !run.hasStart);
-    if (restarted && (run.first === run.first || !uptime)) {
-      if (run.first === run.first) next(offset);
+      : lineStep > 0 && lineStep !== ENDING && (lineStep <= step || !run.hasStart);
+    if (restarted && (!Number.isNaN(run.first) || !hasOnlyUptimes)) {
+      if (!Number.isNaN(run.first)) beginRun(offset);
       step = 0;
     }
-    if (reached > 0 && reached !== ENDING) {
-      step = reached;
+    if (lineStep > 0 && lineStep !== ENDING) {
+      step = lineStep;
       run.hasStart = true;
     }
-    for (const waiting of pending) run.anchors.push({ ...waiting, after: orStart(run.last), until: stamp });
+    for (const waiting of pending)
+      run.anchors.push({ ...waiting, after: stampOrZero(run.last), until: stamp });
     pending = [];
-    addStamp(run, stamp, uptime);
-    if (!uptime && kept < MAX_STAMPS_OF_ALL && run.stamps.length < MAX_STAMPS) {
+    addStamp(run, stamp, hasOnlyUptimes);
+    if (!hasOnlyUptimes && keptStamps < MAX_TOTAL_STAMPS && run.stamps.length < MAX_STAMPS) {
       run.stamps.push(stamp);
-      kept++;
+      keptStamps++;
     }
-    if (reached === ENDING) run.ended = true;
+    if (lineStep === ENDING) run.ended = true;
   });
-  return { runs: runs.filter((candidate) => candidate.first === candidate.first), offsets };
+  return { runs: runs.filter((candidate) => !Number.isNaN(candidate.first)), offsets };
 }
 
-function addStamp(run: MutableRun, stamp: number, uptime: boolean): void {
-  if (run.first !== run.first) {
+function addStamp(run: MutableRun, stamp: number, hasOnlyUptimes: boolean): void {
+  if (Number.isNaN(run.first)) {
     run.first = stamp;
-    if (uptime) run.hasStart = stamp < YOUNG_MS;
+    if (hasOnlyUptimes) run.hasStart = stamp < MAX_START_UPTIME_MS;
   }
   run.silence = Math.max(run.silence, stamp - run.last || 0);
   if (!(stamp < run.last)) run.last = stamp;
@@ -211,4 +212,4 @@ const emptyRun = (fromLine: number): MutableRun => ({
   anchors: [],
 });
 
-const orStart = (stamp: number): number => (!Number.isNaN(stamp) ? Math.max(0, stamp) : 0);
+const stampOrZero = (stamp: number): number => (!Number.isNaN(stamp) ? Math.max(0, stamp) : 0);

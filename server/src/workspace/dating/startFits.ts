@@ -14,23 +14,23 @@ export interface StartBounds {
 /** Three timestamps are each rounded to a millisecond, and the ends of a pause are printed slightly late. */
 export const ROUNDING_MS = 4;
 /** The widest range that is searched. Candidate start times are one millisecond apart. */
-const WIDEST_MS = 60_000;
+const MAX_RANGE_MS = 60_000;
 
 /**
  * Narrows down when a process started, by comparing its pauses with the times of its log lines.
  *
- * `pauses` are the uptime ranges in which no thread ran. `written` are the ascending instants at which its
+ * `pauses` are the uptime ranges in which no thread ran. `lineTimes` are the ascending instants at which its
  * threads wrote a line. No line can be written during a pause, so each line rules out the start times that
  * would put it in one. A few dozen pauses leave a range of some milliseconds, or nothing if the inputs are
  * from different runs.
  */
 export function startFits(
   pauses: readonly (readonly [start: number, end: number])[],
-  written: ArrayLike<number>,
+  lineTimes: ArrayLike<number>,
   within: Pick<StartBounds, 'earliest' | 'latest'>,
 ): StartBounds {
   const { earliest, latest } = within;
-  const width = Math.min(WIDEST_MS, Math.floor(latest - earliest));
+  const width = Math.min(MAX_RANGE_MS, Math.floor(latest - earliest));
   if (!(width > 0)) return { ...within, hits: 0 };
   const edges = new Int32Array(width + 2);
   let sum = 0;
@@ -38,23 +38,23 @@ export function startFits(
     const [from, to] = [start + ROUNDING_MS, end - ROUNDING_MS];
     if (to <= from) continue;
     // The end of the candidates that this pause has ruled out, so that a burst of lines counts once.
-    let seen = 0;
-    for (let at = countBelow(written, earliest + from); at < written.length; at++) {
-      const line = written[at] as number;
-      if (line >= earliest + width + to) break;
-      const low = Math.max(seen, Math.ceil(line - to - earliest));
-      const high = Math.min(width + 1, Math.floor(line - from - earliest) + 1);
+    let ruledOutUntil = 0;
+    for (let index = countBelow(lineTimes, earliest + from); index < lineTimes.length; index++) {
+      const lineTime = lineTimes[index] as number;
+      if (lineTime >= earliest + width + to) break;
+      const low = Math.max(ruledOutUntil, Math.ceil(lineTime - to - earliest));
+      const high = Math.min(width + 1, Math.floor(lineTime - from - earliest) + 1);
       if (low >= high) continue;
       edges[low] = (edges[low] as number) + 1;
       edges[high] = (edges[high] as number) - 1;
       sum += high - low;
-      seen = high;
+      ruledOutUntil = high;
     }
   }
-  let [first, last, covers] = [-1, -1, 0];
+  let [first, last, coverCount] = [-1, -1, 0];
   for (let moment = 0; moment <= width; moment++) {
-    covers += edges[moment] as number;
-    if (covers > 0) continue;
+    coverCount += edges[moment] as number;
+    if (coverCount > 0) continue;
     if (first < 0) first = moment;
     last = moment;
   }

@@ -52,11 +52,11 @@ export class Candidate {
   }
 
   #addAddress({ serverId, trait, value }: LocatedFact, writer: number): void {
-    const known = this.addresses.get(serverId ?? writer) ?? new Set();
-    this.addresses.set(serverId ?? writer, known);
+    const serverAddresses = this.addresses.get(serverId ?? writer) ?? new Set();
+    this.addresses.set(serverId ?? writer, serverAddresses);
     if (trait !== 'election' || !value.includes(':') || hostOf(value) === undefined) return;
     const address = value.toLowerCase().replace(/^localhost:/, '127.0.0.1:');
-    known.add(address);
+    serverAddresses.add(address);
     this.allAddresses.add(address);
   }
 }

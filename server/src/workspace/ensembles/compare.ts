@@ -8,7 +8,7 @@ import {
 } from '../../grouping/activity.ts';
 import type { Candidate, ServerLog } from './candidate.ts';
 
-/** What the logs show about two candidates. */
+/** The evidence on whether two groups of server logs (candidates) belong to one ensemble. */
 export interface CandidateComparison {
   /** They are proven to be two ensembles. */
   readonly isDistinct: boolean;
@@ -35,7 +35,7 @@ export function compare(large: Candidate, small: Candidate): CandidateComparison
   const isLinked = [...small.allAddresses].some((address) => large.allAddresses.has(address));
   const hasLists = large.hasServerList && small.hasServerList;
   // A pod keeps its host name when its address changes.
-  const moved = [...small.addresses].filter(
+  const movedServers = [...small.addresses].filter(
     ([myid, addresses]) =>
       addressesDiffer([...addresses], [...(large.addresses.get(myid) ?? [])]) &&
       (hasLists || !hasPair(myid, shareHostName)),
@@ -46,7 +46,7 @@ export function compare(large: Candidate, small: Candidate): CandidateComparison
     if (large.isStandalone) return !isMemberOf(small, large);
     if (small.isStandalone) return !isMemberOf(large, small);
     if (duplicateIds > 1) return true;
-    if (!isLinked && moved >= (sharedIds.length > 0 ? 2 : MIN_ENSEMBLE_SIZE)) return true;
+    if (!isLinked && movedServers >= (sharedIds.length > 0 ? 2 : MIN_ENSEMBLE_SIZE)) return true;
     if (!isLinked && haveDisjointIds(large, small)) return true;
     return (
       sharedIds.length > 1 &&
@@ -54,7 +54,12 @@ export function compare(large: Candidate, small: Candidate): CandidateComparison
       !sharedIds.some((myid) => hasPair(myid, (a, b) => isCopy(a.activity, b.activity)))
     );
   };
-  return { isDistinct: isDistinct(), isLinked, hasDuplicateId: duplicateIds > 0, hasOtherAddress: moved > 0 };
+  return {
+    isDistinct: isDistinct(),
+    isLinked,
+    hasDuplicateId: duplicateIds > 0,
+    hasOtherAddress: movedServers > 0,
+  };
 }
 
 const lastLogs = ({ byMyid }: Candidate, myid: number): ServerLog[] =>

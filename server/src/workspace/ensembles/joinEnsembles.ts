@@ -19,7 +19,10 @@ export const withDistinctNodes = (
   ensemble: Ensemble | undefined,
 ): readonly DatedLog[] =>
   ensemble?.parts
-    ? logs.map((dated) => ({ ...dated, node: ensemble.memberOf(dated.log.uri)?.node.name ?? dated.node }))
+    ? logs.map((datedLog) => ({
+        ...datedLog,
+        node: ensemble.memberOf(datedLog.log.uri)?.node.name ?? datedLog.node,
+      }))
     : logs;
 
 /**

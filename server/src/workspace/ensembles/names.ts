@@ -18,13 +18,13 @@ export function nameEnsembles(ensembles: readonly (readonly string[])[]): string
   const paths = ensembles.map((locations) => locations.map(foldersIn));
   const [first = []] = paths.flat();
   const depth = first.findIndex((name, index) => paths.flat().some((path) => path[index] !== name));
-  const below = paths.map((ensemblePaths) => ensemblePaths.map((path) => path.slice(depth)));
-  const commonFolders = below.map(inAll);
-  const commonWords = below.map((ensemblePaths) =>
-    inAll(ensemblePaths.map((path) => wordsIn(path.join('/')))),
+  const relativePaths = paths.map((ensemblePaths) => ensemblePaths.map((path) => path.slice(depth)));
+  const commonFolders = relativePaths.map(commonValues);
+  const commonWords = relativePaths.map((ensemblePaths) =>
+    commonValues(ensemblePaths.map((path) => wordsIn(path.join('/')))),
   );
-  const taken = new Set<string>();
-  return below.map((ensemblePaths, index) => {
+  const usedNames = new Set<string>();
+  return relativePaths.map((ensemblePaths, index) => {
     const distinguishing = (common: readonly string[][]): string[] =>
       (common[index] ?? []).filter((name) => !common.every((other) => other.includes(name)));
     const folders = distinguishing(commonFolders);
@@ -34,12 +34,12 @@ export function nameEnsembles(ensembles: readonly (readonly string[])[]): string
       folders.slice(0, isEnough ? 1 : undefined).join('/') ||
       distinguishing(commonWords).join('-') ||
       servers.slice(0, MAX_NAMED_SERVERS).join(', ') + (servers.length > MAX_NAMED_SERVERS ? ', …' : '');
-    const unique = taken.has(name) ? `${name} (${index + 1})` : name;
-    taken.add(unique);
+    const unique = usedNames.has(name) ? `${name} (${index + 1})` : name;
+    usedNames.add(unique);
     return unique;
   });
 }
 
 /** The values that every list has. */
-const inAll = (lists: readonly (readonly string[])[]): string[] =>
+const commonValues = (lists: readonly (readonly string[])[]): string[] =>
   [...new Set(lists[0])].filter((value) => lists.every((list) => list.includes(value)));

@@ -45,8 +45,12 @@ export async function splitFiles(
   return ensembles
     .map((ensemble, index) => ({
       name: names[index] ?? '',
-      logs: logs.filter((_, at) => logOwners[at] === ensemble || logOwners[at] === 'all'),
-      unusable: unusable.filter((_, at) => fileOwners[at] === ensemble || fileOwners[at] === 'all'),
+      logs: logs.filter(
+        (_, fileIndex) => logOwners[fileIndex] === ensemble || logOwners[fileIndex] === 'all',
+      ),
+      unusable: unusable.filter(
+        (_, fileIndex) => fileOwners[fileIndex] === ensemble || fileOwners[fileIndex] === 'all',
+      ),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
@@ -69,8 +73,10 @@ function ownersAmong(
   return (file) => {
     const location = locationOf(file);
     const nearest = foldersAbove(location).find((folder) => byFolder.has(folder)) ?? '';
-    const named = wordsIn(location).flatMap((word) => only([...(byWord.get(word) ?? [])]) ?? []);
-    return byUri.get(file.uri) ?? only([...(byFolder.get(nearest) ?? [])]) ?? only([...new Set(named)]);
+    const ownersByWord = wordsIn(location).flatMap((word) => only([...(byWord.get(word) ?? [])]) ?? []);
+    return (
+      byUri.get(file.uri) ?? only([...(byFolder.get(nearest) ?? [])]) ?? only([...new Set(ownersByWord)])
+    );
   };
 }
 

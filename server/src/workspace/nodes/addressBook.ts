@@ -18,7 +18,8 @@ export class AddressBook {
   constructor({ nodes, factsByLog }: Pick<Roster, 'nodes' | 'factsByLog'>) {
     for (const { myid, addresses, facts } of nodes) {
       if (myid === undefined) continue;
-      for (const { trait, value } of facts) if (LISTENS.has(trait)) add(this.#endpoints, keyOf(value), myid);
+      for (const { trait, value } of facts)
+        if (LISTENING_TRAITS.has(trait)) add(this.#endpoints, keyOf(value), myid);
       for (const host of addresses) add(this.#hosts, keyOf(host), myid);
     }
     for (const { peerAddresses } of factsByLog.values())
@@ -30,10 +31,10 @@ export class AddressBook {
    * Finds the server for a host or endpoint as logs print it: `/10.255.0.141:41168`. Undefined if it is
    * unknown or several servers used it.
    */
-  serverAt(printed: string): ServerAt | undefined {
-    const key = keyOf(printed);
-    const ends = this.#endpoints.get(key);
-    if (ends) return only(ends, true);
+  serverAt(address: string): ServerAt | undefined {
+    const key = keyOf(address);
+    const endpointOwners = this.#endpoints.get(key);
+    if (endpointOwners) return only(endpointOwners, true);
     const host = parseEndpoint(key)?.host ?? key.replace(/:\d{1,5}$/, '');
     // A loopback address identifies no host.
     return LOOPBACK.test(host) ? undefined : only(this.#hosts.get(host), key === host);
@@ -45,7 +46,9 @@ export class AddressBook {
     return [...new Set(servers.flatMap(({ myid, isItself }) => (isItself && myid !== ownId ? myid : [])))];
   }
 
-  /** Adds `named` to an item whose text contains server addresses. */
+  /**
+   * If an item's text contains server addresses, adds the field `named`: the text with server names inserted.
+   */
   withNames<T extends { readonly text: string; readonly named?: string }>(item: T): T {
     const named = this.named(item.text);
     return named === item.text ? item : { ...item, named };
@@ -72,13 +75,13 @@ export class AddressBook {
 export const serverAtText = ({ myid, isItself }: ServerAt): string =>
   isItself ? t('server {0}', myid) : t('host of server {0}', myid);
 
-const LISTENS: ReadonlySet<string> = new Set(['client', 'quorum', 'election']);
+const LISTENING_TRAITS: ReadonlySet<string> = new Set(['client', 'quorum', 'election']);
 
 const LOOPBACK = /^(?:127\.0\.0\.1|(?:0:){7}1|localhost)$/;
 
 function add(all: Map<string, Set<number>>, key: string, myid: number): void {
-  const before = all.get(key);
-  if (before) before.add(myid);
+  const ids = all.get(key);
+  if (ids) ids.add(myid);
   else all.set(key, new Set([myid]));
 }
 
@@ -88,8 +91,8 @@ function only(ids: ReadonlySet<number> | undefined, isItself: boolean): ServerAt
 }
 
 /** Normalises an address: `zk-8/10.255.0.141:2888` gives `10.255.0.141:2888`. */
-function keyOf(printed: string): string {
-  const bare = printed.slice(printed.lastIndexOf('/') + 1).trim();
+function keyOf(address: string): string {
+  const bare = address.slice(address.lastIndexOf('/') + 1).trim();
   const endpoint = parseEndpoint(bare);
   return endpoint ? `${endpoint.host}:${endpoint.port}` : (parseHost(bare) ?? bare.toLowerCase());
 }

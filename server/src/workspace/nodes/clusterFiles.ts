@@ -39,8 +39,8 @@ const NAMES = /^myid|\.cfg|zoo|dynamic|srvr|stat|mntr|conf|4lw|\.(?:txt|out|ini|
 
 const readClusterFile = cached(
   async ({ uri }: Unusable, bundles: Bundles): Promise<ClusterFile | undefined> => {
-    const read = await textOf(uri, bundles).catch(() => undefined);
-    return read && clusterFile(uri, read.path, plainText(read.text));
+    const content = await textOf(uri, bundles).catch(() => undefined);
+    return content && clusterFile(uri, content.path, plainText(content.text));
   },
 );
 
@@ -91,9 +91,9 @@ const nameOf = (uri: string): string => {
 };
 
 async function textOf(uri: string, bundles: Bundles): Promise<{ path: string; text: string } | undefined> {
-  const place = parseBundleUri(uri);
-  if (place) {
-    const volume = await bundles.contentOf(place);
+  const bundle = parseBundleUri(uri);
+  if (bundle) {
+    const volume = await bundles.contentOf(bundle);
     const bytes = await volume.head(MAX_BYTES + 1);
     return bytes.length > MAX_BYTES ? undefined : { path: volume.path, text: decodeText(bytes) };
   }
@@ -105,26 +105,26 @@ async function textOf(uri: string, bundles: Bundles): Promise<{ path: string; te
 /** Parses the facts in a file's text. Undefined if the file is of no known kind. */
 export function clusterFile(uri: string, path: string, text: string): ClusterFile | undefined {
   const at = (line: number): LocatedFact['at'] => ({ uri, line, byteOffset: 0 });
-  const place = (fact: ServerFact, line: number): LocatedFact => ({ ...fact, at: at(line), count: 1 });
+  const locate = (fact: ServerFact, line: number): LocatedFact => ({ ...fact, at: at(line), count: 1 });
   const base = { uri, path, listed: [] };
   if (/^myid$/i.test(basename(path))) {
     // ZooKeeper takes the first line only, and does not trim it (QuorumPeerConfig.setupMyId).
     const id = /^(\d{1,19})\s*?(?:\r?\n|$)/.exec(text)?.[1];
     return id === undefined
       ? undefined
-      : { ...base, kind: 'myid', facts: [place({ trait: 'myid', value: id }, 0)] };
+      : { ...base, kind: 'myid', facts: [locate({ trait: 'myid', value: id }, 0)] };
   }
-  const answer = parseServerAnswer(text);
-  if (answer) {
+  const output = parseServerAnswer(text);
+  if (output) {
     const facts: LocatedFact[] = [];
-    if (answer.version)
-      facts.push(place({ trait: 'ZooKeeper', value: answer.version.value }, answer.version.line));
-    if (answer.mode) facts.push(place({ trait: 'mode', value: answer.mode.value }, answer.mode.line));
-    return { ...base, kind: answer.word, facts };
+    if (output.version)
+      facts.push(locate({ trait: 'ZooKeeper', value: output.version.value }, output.version.line));
+    if (output.mode) facts.push(locate({ trait: 'mode', value: output.mode.value }, output.mode.line));
+    return { ...base, kind: output.word, facts };
   }
   const cfg = parseZooCfg(text);
   if (isZooCfg(basename(path), cfg))
-    return { ...base, kind: 'zoo.cfg', facts: factsInCfg(cfg, place), config: { ...cfg, text } };
+    return { ...base, kind: 'zoo.cfg', facts: factsInCfg(cfg, locate), config: { ...cfg, text } };
   const listed = parseZkList(text);
   return listed.length > 0 ? { ...base, kind: 'list', facts: [], listed } : undefined;
 }
@@ -142,26 +142,27 @@ function isZooCfg(name: string, { servers, values }: ZooCfg): boolean {
 
 function factsInCfg(
   { servers, values }: ZooCfg,
-  place: (fact: ServerFact, line: number) => LocatedFact,
+  locate: (fact: ServerFact, line: number) => LocatedFact,
 ): LocatedFact[] {
   const facts: LocatedFact[] = [];
   const id = values.get('serverId');
-  if (id && /^\d{1,19}$/.test(id.value)) facts.push(place({ trait: 'myid', value: id.value }, id.line));
+  if (id && /^\d{1,19}$/.test(id.value)) facts.push(locate({ trait: 'myid', value: id.value }, id.line));
   for (const trait of TIMINGS) {
-    const set = values.get(trait);
-    if (set && /^\d{1,9}$/.test(set.value)) facts.push(place({ trait, value: set.value }, set.line));
+    const setting = values.get(trait);
+    if (setting && /^\d{1,9}$/.test(setting.value))
+      facts.push(locate({ trait, value: setting.value }, setting.line));
   }
   const [address, port] = [values.get('clientPortAddress'), values.get('clientPort')];
   if (address && port && !isWildcard(address.value))
-    facts.push(place({ trait: 'client', value: endpoint(address.value, port.value) }, address.line));
+    facts.push(locate({ trait: 'client', value: endpoint(address.value, port.value) }, address.line));
   for (const { id: serverId, host, quorumPort, electionPort, isObserver, client, line } of servers) {
-    if (isObserver) facts.push(place({ serverId, trait: 'mode', value: 'observer' }, line));
-    facts.push(place({ serverId, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
+    if (isObserver) facts.push(locate({ serverId, trait: 'mode', value: 'observer' }, line));
+    facts.push(locate({ serverId, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
     if (electionPort !== undefined)
-      facts.push(place({ serverId, trait: 'election', value: endpoint(host, electionPort) }, line));
+      facts.push(locate({ serverId, trait: 'election', value: endpoint(host, electionPort) }, line));
     if (client)
       facts.push(
-        place({ serverId, trait: 'client', value: endpoint(client.host ?? host, client.port) }, line),
+        locate({ serverId, trait: 'client', value: endpoint(client.host ?? host, client.port) }, line),
       );
   }
   return facts;

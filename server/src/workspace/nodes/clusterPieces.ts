@@ -14,23 +14,25 @@ export interface Piece {
   readonly epoch?: number | undefined;
   /** How many servers vote. */
   readonly voters: number;
-  /** How many voters were serving, and how many are in an unknown state. */
-  readonly served?: number;
-  readonly untold?: number;
+  /** How many voters were serving. */
+  readonly servingCount?: number;
+  /** How many voters are in an unknown state. */
+  readonly unknownCount?: number;
   /** Set on the last piece of a leadership. */
   ended?: LeadershipEnd | undefined;
   /** Set if a reconfiguration ends it. */
   isReconfigured?: true;
+  /** The voters that cannot take part in an election. */
   readonly out: readonly Member[];
   readonly at: FileLocation | undefined;
 }
 
 /** Shorter pieces are noise, because servers notice a loss one after another. */
-const SHORTEST_MS = 1_000;
+const MIN_PERIOD_MS = 1_000;
 /** When servers are stopped together, they lose their leader at most this long before the last one exits. */
 const STOPPING_MS = 5_000;
 
-/** Joins pieces into stretches, and drops those that only result from logs beginning and ending. */
+/** Joins pieces into periods, and drops those that only result from logs beginning and ending. */
 export function joinPieces(pieces: readonly Piece[]): ClusterPeriod[] {
   const groups: PieceGroup[] = [];
   for (const piece of pieces) {
@@ -38,19 +40,19 @@ export function joinPieces(pieces: readonly Piece[]): ClusterPeriod[] {
     if (last?.continuesWith(piece)) last.add(piece);
     else groups.push(new PieceGroup(piece));
   }
-  const joined: PieceGroup[] = [];
+  const merged: PieceGroup[] = [];
   for (const group of groups) {
-    const last = joined.at(-1);
+    const last = merged.at(-1);
     // Before the first leader, the servers were only starting.
-    const isStart = joined.length === 1 && last !== undefined && isLeaderless(last) && isLeaderless(group);
+    const isStart = merged.length === 1 && last !== undefined && isLeaderless(last) && isLeaderless(group);
     if (last && (isStart || isSameLeaderlessPeriod(last, group))) last.merge(group);
-    else joined.push(group);
+    else merged.push(group);
   }
-  while (joined[0]?.state === 'unknown') joined.shift();
-  const stop = joined.findLastIndex(({ state }) => state === 'led' || state === 'no-quorum') + 1;
-  if (stop > 0 && lengthOf(joined.slice(stop)) <= STOPPING_MS) joined.length = stop;
-  while (joined.at(-1)?.state === 'unknown') joined.pop();
-  return joined.map((group) => group.stretch());
+  while (merged[0]?.state === 'unknown') merged.shift();
+  const stop = merged.findLastIndex(({ state }) => state === 'led' || state === 'no-quorum') + 1;
+  if (stop > 0 && lengthOf(merged.slice(stop)) <= STOPPING_MS) merged.length = stop;
+  while (merged.at(-1)?.state === 'unknown') merged.pop();
+  return merged.map((group) => group.toPeriod());
 }
 
 const lengthOf = (groups: readonly PieceGroup[]): number => groups.reduce((sum, { ms }) => sum + ms, 0);
@@ -61,9 +63,9 @@ const isLeaderless = ({ state }: PieceGroup): boolean => state === 'no-leader' |
 const isSameLeaderlessPeriod = (group: PieceGroup, next: PieceGroup): boolean =>
   isLeaderless(group) &&
   isLeaderless(next) &&
-  (group.state === next.state || Math.min(group.ms, next.ms) < SHORTEST_MS);
+  (group.state === next.state || Math.min(group.ms, next.ms) < MIN_PERIOD_MS);
 
-/** Accumulates pieces into one stretch. */
+/** Accumulates pieces into one period. */
 class PieceGroup {
   readonly #first: Piece;
   readonly #out = new Set<Member>();
@@ -73,7 +75,7 @@ class PieceGroup {
   /** How many voters were or may have been serving, and how long that count has lasted. */
   #possible = { count: 0, ms: 0 };
   #fewestPossible = Infinity;
-  #mostServing = 0;
+  #maxServing = 0;
   #fewestUnknown = Infinity;
 
   constructor(piece: Piece) {
@@ -82,7 +84,7 @@ class PieceGroup {
     this.add(piece);
   }
 
-  /** A leader whose ensemble changes its size begins a new stretch. */
+  /** A leader whose ensemble changes its size begins a new period. */
   continuesWith({ key, voters }: Piece): boolean {
     const last = this.#last;
     return key === last.key && !(last.isReconfigured && voters !== last.voters);
@@ -97,15 +99,15 @@ class PieceGroup {
   }
 
   add(piece: Piece): void {
-    const { served = 0, untold = 0, from, to, at, out } = piece;
+    const { servingCount = 0, unknownCount = 0, from, to, at, out } = piece;
     this.#last = piece;
     this.#at ??= at;
     for (const member of out) this.#out.add(member);
-    const count = served + untold;
+    const count = servingCount + unknownCount;
     this.#possible = { count, ms: to - from + (count === this.#possible.count ? this.#possible.ms : 0) };
-    if (this.#possible.ms >= SHORTEST_MS) this.#fewestPossible = Math.min(this.#fewestPossible, count);
-    this.#mostServing = Math.max(this.#mostServing, served);
-    this.#fewestUnknown = Math.min(this.#fewestUnknown, untold);
+    if (this.#possible.ms >= MIN_PERIOD_MS) this.#fewestPossible = Math.min(this.#fewestPossible, count);
+    this.#maxServing = Math.max(this.#maxServing, servingCount);
+    this.#fewestUnknown = Math.min(this.#fewestUnknown, unknownCount);
   }
 
   /** Merges the next group into this one, keeping the state of the longer. */
@@ -121,11 +123,11 @@ class PieceGroup {
    * serving.
    */
   get #served(): NonNullable<ClusterPeriod['served']> {
-    const fewest = Math.min(this.#fewestPossible - this.#fewestUnknown, this.#mostServing);
-    return { fewest, most: this.#mostServing, untold: this.#fewestUnknown };
+    const fewest = Math.min(this.#fewestPossible - this.#fewestUnknown, this.#maxServing);
+    return { fewest, most: this.#maxServing, untold: this.#fewestUnknown };
   }
 
-  stretch(): ClusterPeriod {
+  toPeriod(): ClusterPeriod {
     const { from, leader, epoch } = this.#first;
     const { to, ended, voters, isReconfigured } = this.#last;
     const isLed = this.#state === 'led';

@@ -66,10 +66,10 @@ function piecesOf(
     peers.map((peer) => [peer, new VoterHistory(peer.member, absences?.get(peer.myid))]),
   );
   const all = [...histories.values()];
-  const voting = all.filter(
+  const votingHistories = all.filter(
     ({ voter }) => !voter.periods.some(({ role }) => role === 'observing') || hasVoted(voter),
   );
-  const bounds = [...new Set([...voting.flatMap((history) => history.bounds()), ...changes])].sort(
+  const bounds = [...new Set([...votingHistories.flatMap((history) => history.bounds()), ...changes])].sort(
     (a, b) => a - b,
   );
   const leaderEpochs = new Set(
@@ -85,7 +85,7 @@ function piecesOf(
     const isProven = ledSpans.some((span) => span.from <= from && from < span.to);
     const isQuorum: IsQuorum = (subset) =>
       isProven || quorums.isQuorum(({ member }) => subset.some(({ voter }) => voter === member), from);
-    const now: Piece = {
+    const piece: Piece = {
       from,
       to,
       voters: voters.length,
@@ -93,8 +93,8 @@ function piecesOf(
     };
     const last = pieces.at(-1);
     if (last?.state === 'led' && changes.includes(from)) last.isReconfigured = true;
-    if (last?.state === 'led' && last.key !== now.key) last.ended = endOf(last, all);
-    pieces.push(now);
+    if (last?.state === 'led' && last.key !== piece.key) last.ended = endOf(last, all);
+    pieces.push(piece);
   }
   return pieces;
 }
@@ -144,19 +144,20 @@ function stateOf(
   isQuorum: IsQuorum,
   isSizeKnown: boolean,
 ): PieceState {
-  const leaders = histories.filter(({ now, serves }) => now?.role === 'leading' && serves);
+  const leaders = histories.filter(({ current, isServing }) => current?.role === 'leading' && isServing);
   leaders.sort(
-    (a, b) => (b.now?.epoch ?? 0) - (a.now?.epoch ?? 0) || (b.now?.from ?? 0) - (a.now?.from ?? 0),
+    (a, b) =>
+      (b.current?.epoch ?? 0) - (a.current?.epoch ?? 0) || (b.current?.from ?? 0) - (a.current?.from ?? 0),
   );
   for (const leader of leaders) {
     // If the leader's epoch began before its log, servers in another leader's epoch are not its followers.
-    const followsOther = ({ now }: VoterHistory): boolean =>
-      leader.now?.epoch === undefined && now?.epoch !== undefined && leaderEpochs.has(now.epoch);
+    const followsOther = ({ current }: VoterHistory): boolean =>
+      leader.current?.epoch === undefined && current?.epoch !== undefined && leaderEpochs.has(current.epoch);
     const state =
-      leader.now &&
+      leader.current &&
       ledState(
         histories.filter((history) => !followsOther(history)),
-        leader.now,
+        leader.current,
         isQuorum,
         leader,
       );
@@ -164,18 +165,18 @@ function stateOf(
   }
   // A leader without a log is inferred from its followers.
   const followers = histories.filter(
-    ({ now, serves, isUnknown }) =>
-      serves && !isUnknown && now?.role === 'following' && !leaderEpochs.has(now.epoch),
+    ({ current, isServing, isUnknown }) =>
+      isServing && !isUnknown && current?.role === 'following' && !leaderEpochs.has(current.epoch),
   );
-  const follower = followers.find(({ now }) => now?.epoch !== undefined) ?? followers[0];
+  const follower = followers.find(({ current }) => current?.epoch !== undefined) ?? followers[0];
   const isLeaderUnknown =
     leaders.length === 0 && (!isSizeKnown || histories.some(({ isUnknown }) => isUnknown));
   const state =
-    follower?.now &&
+    follower?.current &&
     isLeaderUnknown &&
-    ledState(histories, follower.now, isSizeKnown ? isQuorum : () => true);
+    ledState(histories, follower.current, isSizeKnown ? isQuorum : () => true);
   if (state) return state;
-  const mayFollow = histories.filter(({ isUnknown, serves }) => isUnknown || serves);
+  const mayFollow = histories.filter(({ isUnknown, isServing }) => isUnknown || isServing);
   if (histories.some(({ mayStillLead }) => mayStillLead) && isQuorum(mayFollow)) return UNKNOWN;
   const leaderless = leaderlessState(histories, isQuorum);
   return isSizeKnown || leaderless.state !== 'no-quorum' ? leaderless : UNKNOWN;
@@ -193,22 +194,22 @@ function ledState(
   isQuorum: IsQuorum,
   leader?: VoterHistory,
 ): PieceState | undefined {
-  const following = histories.filter(
-    (history) => history === leader || isFollowing(history.now, leadership, leader?.now),
+  const followers = histories.filter(
+    (history) => history === leader || isFollowing(history.current, leadership, leader?.current),
   );
-  const unknown = histories.filter((history) => history.isUnknown && !following.includes(history));
-  if (!isQuorum([...following, ...unknown])) return undefined;
+  const unknownVoters = histories.filter((history) => history.isUnknown && !followers.includes(history));
+  if (!isQuorum([...followers, ...unknownVoters])) return undefined;
   // Logs that have ended do not outweigh those that continue.
-  const isElecting = histories.some(({ isUnknown, now }) => !isUnknown && now?.role === 'looking');
-  if (isElecting && following.every(({ isUnknown }) => isUnknown)) return undefined;
+  const isElecting = histories.some(({ isUnknown, current }) => !isUnknown && current?.role === 'looking');
+  if (isElecting && followers.every(({ isUnknown }) => isUnknown)) return undefined;
   const { epoch, at } = leadership;
   return {
     state: 'led',
-    key: `${leader?.voter.node.myid ?? '?'} ${epoch ?? '?'} ${leader?.now?.from ?? ''}`,
+    key: `${leader?.voter.node.myid ?? '?'} ${epoch ?? '?'} ${leader?.current?.from ?? ''}`,
     leader: leader?.voter,
     epoch,
-    served: following.filter(({ serves }) => serves).length,
-    untold: unknown.length,
+    servingCount: followers.filter(({ isServing }) => isServing).length,
+    unknownCount: unknownVoters.length,
     out: [],
     at,
   };
@@ -230,16 +231,20 @@ function isFollowing(
 }
 
 function leaderlessState(histories: readonly VoterHistory[], isQuorum: IsQuorum): PieceState {
-  const vanished = Math.max(...histories.flatMap(({ vanishedAsLeader }) => vanishedAsLeader ?? []));
-  const isAble = ({ canElect, now }: VoterHistory): boolean =>
-    canElect || (now?.role === 'following' && now.from <= vanished);
-  const able = histories.filter((history) => !history.isUnknown && isAble(history));
-  const unknown = histories.filter(({ isUnknown }) => isUnknown);
-  const state = isQuorum(unknown) ? 'unknown' : isQuorum([...able, ...unknown]) ? 'no-leader' : 'no-quorum';
+  const leaderVanishedAt = Math.max(...histories.flatMap(({ vanishedAsLeader }) => vanishedAsLeader ?? []));
+  const isAble = ({ canElect, current }: VoterHistory): boolean =>
+    canElect || (current?.role === 'following' && current.from <= leaderVanishedAt);
+  const electors = histories.filter((history) => !history.isUnknown && isAble(history));
+  const unknownVoters = histories.filter(({ isUnknown }) => isUnknown);
+  const state = isQuorum(unknownVoters)
+    ? 'unknown'
+    : isQuorum([...electors, ...unknownVoters])
+      ? 'no-leader'
+      : 'no-quorum';
   const out = histories.filter((history) => !history.isUnknown && !isAble(history));
   // The evidence is the latest election that began, because a process that died logs nothing until its next
   // start.
-  const looking = histories.flatMap(({ now }) => (now?.role === 'looking' ? now : []));
+  const looking = histories.flatMap(({ current }) => (current?.role === 'looking' ? current : []));
   const at = looking.sort((a, b) => b.from - a.from)[0]?.at;
   return { state, key: state, out: out.map(({ voter }) => voter), at };
 }
@@ -249,5 +254,5 @@ function endOf({ leader }: Piece, histories: readonly VoterHistory[]): Leadershi
   if (!history) return undefined;
   if (history.isUnresponsive) return 'left';
   if (history.isEnding) return 'down';
-  return history.now?.role === 'leading' && !history.canElect ? 'left' : 'gave-up';
+  return history.current?.role === 'leading' && !history.canElect ? 'left' : 'gave-up';
 }

@@ -21,20 +21,20 @@ export interface ConfigFile extends ZooCfg {
 export const configFilesOf = cached((roster: Roster): ConfigFile[] => {
   const names = roster.nodes.flatMap((node) => [node.name, ...node.aliases].map((name) => ({ name, node })));
   const byName = listsBy(names, ({ name }) => name);
-  const found = roster.files.flatMap(({ uri, path, config }) => {
+  const configFiles = roster.files.flatMap(({ uri, path, config }) => {
     if (!config) return [];
     const name = basename(path);
     const owner =
       only(byName.get(folderOwnerOf(path)))?.node ??
-      only(names.filter((named) => isWordIn(name, named.name)))?.node;
+      only(names.filter((candidate) => isWordIn(name, candidate.name)))?.node;
     const hex = /\.dynamic\.([\da-f]{1,16})$/i.exec(name)?.[1];
     return { ...config, uri, name, owner, version: hex === undefined ? undefined : BigInt(`0x${hex}`) };
   });
-  return found.sort((a, b) => Number((a.version ?? -1n) - (b.version ?? -1n)));
+  return configFiles.sort((a, b) => Number((a.version ?? -1n) - (b.version ?? -1n)));
 });
 
 /** Whether a file name contains a whole name: `zk-1` is in `zk-1-zoo.cfg`, but not in `zk-10-zoo.cfg`. */
 const isWordIn = (file: string, name: string): boolean =>
-  name.length > 1 && spaced(file).includes(spaced(name));
+  name.length > 1 && spaceWords(file).includes(spaceWords(name));
 
-const spaced = (text: string): string => ` ${text.toLowerCase().replaceAll(/[^a-z\d]+/g, ' ')} `;
+const spaceWords = (text: string): string => ` ${text.toLowerCase().replaceAll(/[^a-z\d]+/g, ' ')} `;

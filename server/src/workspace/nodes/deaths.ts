@@ -8,12 +8,12 @@ import type { RolePeriod } from './roles.ts';
  * evidence, the period is unchanged.
  */
 export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonly Instant[]): RolePeriod[] {
-  return downSince(periods, (period) => {
-    const died = lostByOthers.find((at) => at > period.from && at <= period.to);
-    return died === undefined
+  return moveDownStarts(periods, (period) => {
+    const diedAt = lostByOthers.find((at) => at > period.from && at <= period.to);
+    return diedAt === undefined
       ? undefined
       : {
-          from: died,
+          from: diedAt,
           silentSince: period.from,
           note: t('killed, stopped or crashed (the other servers lost their connections to it at this time)'),
         };
@@ -25,13 +25,15 @@ export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonl
  * then, the last server had not lost the others.
  */
 export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): RolePeriod[][] {
-  const silent = histories.flatMap((periods) =>
+  const silentPeriods = histories.flatMap((periods) =>
     periods.filter(({ startsAtLastRecord }) => startsAtLastRecord),
   );
   return histories.map((periods) =>
-    downSince(periods, ({ from, to, note }) => {
+    moveDownStarts(periods, ({ from, to, note }) => {
       const last = Math.max(
-        ...silent.filter((period) => period.from <= to && period.to >= from).map((period) => period.from),
+        ...silentPeriods
+          .filter((period) => period.from <= to && period.to >= from)
+          .map((period) => period.from),
       );
       return last > from
         ? { from: instant(last), startsAtLastRecord: true, ...(note !== undefined && { note }) }
@@ -41,20 +43,20 @@ export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): 
 }
 
 /** Moves the start of each silent `down` period to the result of `begins`, unless that is undefined. */
-function downSince(
+function moveDownStarts(
   periods: readonly RolePeriod[],
-  begins: (
+  findStart: (
     period: RolePeriod,
   ) => Pick<RolePeriod, 'from' | 'note' | 'startsAtLastRecord' | 'silentSince'> | undefined,
 ): RolePeriod[] {
   const all = periods.map((period) => ({ ...period }));
   for (const [index, period] of all.entries()) {
-    const before = all[index - 1];
-    const startedAt = period.startsAtLastRecord && before ? begins(period) : undefined;
-    if (!startedAt || !before) continue;
-    before.to = startedAt.from;
+    const previous = all[index - 1];
+    const start = period.startsAtLastRecord && previous ? findStart(period) : undefined;
+    if (!start || !previous) continue;
+    previous.to = start.from;
     delete period.startsAtLastRecord;
-    Object.assign(period, startedAt);
+    Object.assign(period, start);
   }
   return all;
 }

@@ -22,12 +22,16 @@ export interface Member {
 
 /** The servers of an ensemble, as found in all logs together. */
 export interface Ensemble {
-  /** What distinguishes it from other ensembles among the logs, usually a folder; `ensemble` if there is no other. */
+  /**
+   * A name that distinguishes it from other ensembles in the logs, usually a folder. `ensemble` if there is
+   * no other.
+   */
   readonly name: string;
-  /** Present if this is only a list of the servers of these ensembles. */
+  /** Set if this only combines the servers of several ensembles: those ensembles. */
   readonly parts?: readonly Ensemble[];
   /** In order of their ids; those without one last. */
   readonly members: readonly Member[];
+  /** The servers with their logs and facts, before clocks and roles are known. */
   readonly roster: Roster;
   /** The applications that are its clients; absent if there are none. Their logs belong to no member. */
   readonly clients?: readonly ClientLog[];
@@ -71,7 +75,7 @@ export interface EnsembleSources extends RosterSources {
 
 /** Identifies the servers in the logs, and their roles over time. Rejects with the signal's reason. */
 export async function ensembleOf(
-  { logs: all, name = 'ensemble', roster: known, ...rest }: EnsembleSources,
+  { logs: all, name = 'ensemble', roster: givenRoster, ...rest }: EnsembleSources,
   settings: Settings,
   {
     maxUnpacked = Infinity,
@@ -80,7 +84,7 @@ export async function ensembleOf(
   }: TaskControl & EnsembleLimits & Pick<ClockOptions, 'errors'> = {},
 ): Promise<Ensemble> {
   const sources = { ...rest, logs: withoutPacked(all, maxUnpacked) };
-  const first = known ?? (await rosterOf(sources, control));
+  const first = givenRoster ?? (await rosterOf(sources, control));
   const { logs, clocks } = await clockedLogs(sources.logs, settings, {
     ...control,
     errors,
@@ -88,23 +92,24 @@ export async function ensembleOf(
   });
   const roster = logs === sources.logs ? first : await rosterOf({ ...sources, logs }, control);
   const yielder = new Yielder(control);
-  const found: { readonly node: RosterNode; readonly periods: RolePeriod[]; readonly notes: string[] }[] = [];
+  const servers: { readonly node: RosterNode; readonly periods: RolePeriod[]; readonly notes: string[] }[] =
+    [];
   for (const node of roster.nodes) {
     const { roleHistories, notes } = roleHistoriesOf(node, roster.factsByLog, clocks, sources.nameOf);
-    found.push({ node, periods: rolePeriods(roleHistories), notes });
+    servers.push({ node, periods: rolePeriods(roleHistories), notes });
     await yielder.yieldIfDue();
   }
-  const lost = connectionsLost(roster, clocks);
+  const lossesByPeer = connectionsLost(roster, clocks);
   const histories = stoppedTogether(
-    found.map(({ node, periods }) => {
-      const byOthers = lost.get(node.myid ?? NaN) ?? [];
-      return withDeaths(withoutSecondStarts(periods, byOthers), byOthers);
+    servers.map(({ node, periods }) => {
+      const lostByOthers = lossesByPeer.get(node.myid ?? NaN) ?? [];
+      return withDeaths(withoutSecondStarts(periods, lostByOthers), lostByOthers);
     }),
   );
   const withEpoch = histories.flat().filter(({ epoch }) => epoch !== undefined);
   const leading = withEpoch.filter(({ role }) => role === 'leading');
   const members: Member[] = [];
-  for (const [index, { node }] of found.entries()) {
+  for (const [index, { node }] of servers.entries()) {
     members.push({ node, periods: withEpochs(histories[index] ?? [], withEpoch, leading) });
     await yielder.yieldIfDue();
   }
@@ -118,7 +123,7 @@ export async function ensembleOf(
     clocks,
     servers: serversOf(roster),
     addresses,
-    notes: [...clockErrorNotes(clocks.values()), ...roster.notes, ...found.flatMap(({ notes }) => notes)],
+    notes: [...clockErrorNotes(clocks.values()), ...roster.notes, ...servers.flatMap(({ notes }) => notes)],
     pending: logs.filter(({ uri }) => roster.factsByLog.get(uri)?.unread),
     memberOf: (uri) => byUri.get(uri),
     memberWithId: (myid) => members.find(({ node }) => node.myid === myid),
@@ -154,19 +159,19 @@ function connectionsLost(
   { factsByLog }: Roster,
   clocks: ReadonlyMap<string, Clock>,
 ): ReadonlyMap<number, readonly Instant[]> {
-  const lost = new Map<number, Instant[]>();
+  const lossesByPeer = new Map<number, Instant[]>();
   for (const [uri, log] of factsByLog) {
     const clock = clocks.get(uri);
     if (!clock) continue;
     for (const [index, of] of log.lost.of.entries()) {
       const at = clock.toInstant(stamp(log.lost.stamps[index] ?? NaN));
-      const before = lost.get(of);
-      if (before) before.push(at);
-      else lost.set(of, [at]);
+      const instants = lossesByPeer.get(of);
+      if (instants) instants.push(at);
+      else lossesByPeer.set(of, [at]);
     }
   }
-  for (const instants of lost.values()) instants.sort((a, b) => a - b);
-  return lost;
+  for (const instants of lossesByPeer.values()) instants.sort((a, b) => a - b);
+  return lossesByPeer;
 }
 
 /** The clock difference that is tolerated when a learner is matched with its leader, in ms. */
@@ -207,9 +212,9 @@ function epochOfLeader(learner: RolePeriod, leading: readonly RolePeriod[]): num
 }
 
 function epochOfFollowers({ from, to }: RolePeriod, withEpoch: readonly RolePeriod[]): number | undefined {
-  const joined = withEpoch.filter(
+  const followers = withEpoch.filter(
     ({ role, from: at }) => role === 'following' && from <= at && at <= to - CLOCK_TOLERANCE_MS,
   );
-  const [epoch, ...others] = new Set(joined.map((period) => period.epoch));
+  const [epoch, ...others] = new Set(followers.map((period) => period.epoch));
   return others.length === 0 ? epoch : undefined;
 }

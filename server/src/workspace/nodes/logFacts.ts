@@ -10,7 +10,7 @@ export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stam
   readonly at: FileLocation;
 }
 
-/** What one log states about servers. */
+/** The facts about servers in one log. */
 export interface LogFacts extends Pick<
   ServerFacts,
   'first' | 'last' | 'unread' | 'hasOnlyWarnings' | 'hasMissingLines' | 'hasOnlyRoleLines' | 'isInterleaved'
@@ -53,27 +53,27 @@ export const isReadWhole = (log: LogFile): boolean => alreadyRead(log, 'scanLog'
 export async function factsInWholeLog(log: LogFile, control?: TaskControl): Promise<LogFacts> {
   const ends = await readEnds(log, control);
   if (!ends.unread) return ends;
-  const scanned = await readOnce(log, 'scanLog', control);
-  const { changes, lost, peerAddresses, hasMissingLines } = scanned.roles;
+  const scan = await readOnce(log, 'scanLog', control);
+  const { changes, lost, peerAddresses, hasMissingLines } = scan.roles;
   // The scan skips records that merely show a role, because there are many. Keep those found at the ends.
-  const shown = ends.roleChanges.filter(({ change }) => change.kind === 'shows');
+  const roleHints = ends.roleChanges.filter(({ change }) => change.kind === 'shows');
   const all = [
     ...changes.flatMap((change) =>
-      shown.some(({ at }) => at.byteOffset === change.offset) ? [] : placedChange(log, change),
+      roleHints.some(({ at }) => at.byteOffset === change.offset) ? [] : placedChange(log, change),
     ),
-    ...shown,
+    ...roleHints,
   ];
   return {
     ...ends,
     facts: joinFacts(
-      scanned.bannerFacts.map((fact) => placedFact(log, fact)),
-      [...ends.facts, ...scanned.facts.map((fact) => placedFact(log, fact))],
+      scan.bannerFacts.map((fact) => placedFact(log, fact)),
+      [...ends.facts, ...scan.facts.map((fact) => placedFact(log, fact))],
     ),
     roleChanges: all.sort((a, b) => a.at.byteOffset - b.at.byteOffset),
     lost,
     peerAddresses,
     hasMissingLines: ends.hasMissingLines || hasMissingLines,
-    hasOnlyWarnings: ends.hasOnlyWarnings && !scanned.roles.hasInfoLines,
+    hasOnlyWarnings: ends.hasOnlyWarnings && !scan.roles.hasInfoLines,
     unread: undefined,
   };
 }
@@ -134,8 +134,8 @@ function joinFacts(first: readonly LocatedFact[], second: readonly LocatedFact[]
   const all = new Map<string, LocatedFact>();
   for (const fact of [...first, ...second]) {
     const key = factKey(fact);
-    const before = all.get(key);
-    if (before) all.set(key, { ...before, count: before.count + fact.count });
+    const existing = all.get(key);
+    if (existing) all.set(key, { ...existing, count: existing.count + fact.count });
     else if (all.size < MAX_FACTS) all.set(key, fact);
   }
   return [...all.values()];

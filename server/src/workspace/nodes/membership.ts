@@ -31,8 +31,8 @@ export const membershipOf = cached(readMembership);
 
 function readMembership(ensemble: Ensemble): Membership {
   const files = configFilesOf(ensemble.roster);
-  const lists = files.filter(({ servers, version }) => servers.length > 0 && version === undefined);
-  const versions = dynamicVersions(files, lists);
+  const staticLists = files.filter(({ servers, version }) => servers.length > 0 && version === undefined);
+  const versions = dynamicVersions(files, staticLists);
   const reconfigurations: Reconfiguration[] = [];
   // Old files may have been deleted, so files and log lines are paired from the newest backwards.
   for (const { at, place, epoch } of loggedReconfigurations(ensemble).reverse()) {
@@ -42,11 +42,11 @@ function readMembership(ensemble: Ensemble): Membership {
     reconfigurations.push({ at, place, before: versions.at(-1)?.config, after: after?.config });
   }
   const leader = lastLeader(ensemble);
-  const list = lists.find(({ owner }) => owner === leader?.node) ?? lists[0];
+  const staticList = staticLists.find(({ owner }) => owner === leader?.node) ?? staticLists[0];
   return {
     initial: versions.at(-1)?.config,
     reconfigurations: reconfigurations.reverse(),
-    groups: list ? quorumConfigOf(list).groups : [],
+    groups: staticList ? quorumConfigOf(staticList).groups : [],
     isListed: files.some(({ servers }) => servers.length > 0),
     hasOracle: files.some(({ values }) => values.has('oraclePath')),
   };
@@ -58,9 +58,9 @@ function readMembership(ensemble: Ensemble): Membership {
  */
 function dynamicVersions(
   files: readonly ConfigFile[],
-  lists: readonly ConfigFile[],
+  staticLists: readonly ConfigFile[],
 ): { config: QuorumConfig; epoch: number; isChange: boolean }[] {
-  const isInUse = (file: ConfigFile): boolean => !lists.some(({ owner }) => owner === file.owner);
+  const isInUse = (file: ConfigFile): boolean => !staticLists.some(({ owner }) => owner === file.owner);
   return [...new Map(files.filter(isInUse).map((file) => [file.version, file]))].flatMap(([zxid, file]) =>
     zxid === undefined || file.servers.length === 0
       ? []
@@ -121,11 +121,11 @@ export function isOnlyInWrongList({ node }: Member, ensemble: Ensemble): boolean
   const sources = new Set([...inLogs, ...inFiles.map(({ owner }) => owner)]);
   if (sources.has(undefined) || sources.has(leader.node)) return false;
   // In an election a server logs each voter that it cannot reach.
-  const isLeadersListKnown =
+  const isLeaderListKnown =
     files.some(({ owner, servers }) => owner === leader.node && servers.length > 0) ||
     (inLogs.length > 0 && leader.periods.some(({ role }) => role === 'starting'));
   const withLogs = ensemble.members.filter((member) => member.node.logs.length > 0);
-  return isLeadersListKnown && sources.size <= withLogs.length / 2;
+  return isLeaderListKnown && sources.size <= withLogs.length / 2;
 }
 
 /** Finds the reconfigurations that removed a server, each with the time at which it was added again. */

@@ -15,7 +15,7 @@ export const nodeNames: (logs: readonly LocatedLog[]) => ReadonlyMap<string, str
   cachedByArguments(findNames);
 
 function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
-  const shared = sharedFolders(logs);
+  const sharedFolderSet = sharedFolders(logs);
   const hosts = hostsByFolder(logs);
   const names = new Map<string, string>();
   const suffixes = serverSuffixes(logs);
@@ -26,7 +26,7 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
       names.set(path, suffix);
       continue;
     }
-    const isShared = shared.has(dirname(path));
+    const isShared = sharedFolderSet.has(dirname(path));
     if (decoded?.namedHost !== undefined && (isShared || (hosts.get(dirname(path))?.size ?? 0) > 1)) {
       names.set(path, decoded.namedHost);
       continue;
@@ -60,12 +60,12 @@ function serverSuffixes(logs: readonly LocatedLog[]): Map<string, ReadonlySet<st
     kinds.set(dirname(path), inFolder);
     inFolder.set(suffix, (inFolder.get(suffix) ?? new Set()).add(rotationStem(basename(path))));
   }
-  const found = new Map<string, ReadonlySet<string>>();
+  const byFolder = new Map<string, ReadonlySet<string>>();
   for (const [folder, suffixes] of kinds) {
-    const ofNodes = [...suffixes].filter(([, stems]) => stems.size > 1).map(([suffix]) => suffix);
-    if (ofNodes.length > 1) found.set(folder, new Set(ofNodes));
+    const serverNames = [...suffixes].filter(([, stems]) => stems.size > 1).map(([suffix]) => suffix);
+    if (serverNames.length > 1) byFolder.set(folder, new Set(serverNames));
   }
-  return found;
+  return byFolder;
 }
 
 /** Collects the hosts in file names, by folder. */
@@ -82,16 +82,19 @@ function hostsByFolder(logs: readonly LocatedLog[]): Map<string, ReadonlySet<str
  * Finds folders whose local-time logs are named after different servers, such as `node2.log` and `node3.log`.
  */
 function sharedFolders(logs: readonly LocatedLog[]): Set<string> {
-  const marks = new Map<string, Set<string>>();
+  const partsByFolder = new Map<string, Set<string>>();
   for (const { path, dialect } of logs) {
     if (path === undefined || dialect.timeBase !== 'local') continue;
-    const mark = rotationStem(basename(path)).replace(
+    const serverPart = rotationStem(basename(path)).replace(
       /zookeeper|server|audit|trace|root|\.(?:log|out|txt)$|[._-]/gi,
       '',
     );
-    if (mark) marks.set(dirname(path), (marks.get(dirname(path)) ?? new Set()).add(mark));
+    if (serverPart)
+      partsByFolder.set(dirname(path), (partsByFolder.get(dirname(path)) ?? new Set()).add(serverPart));
   }
-  return new Set([...marks].filter(([, found]) => found.size > 1).map(([folder]) => folder));
+  return new Set(
+    [...partsByFolder].filter(([, serverParts]) => serverParts.size > 1).map(([folder]) => folder),
+  );
 }
 
 /**

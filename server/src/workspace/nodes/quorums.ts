@@ -36,7 +36,7 @@ export class Quorums<Server extends QuorumMember> {
     const largest = (name: string, usual: number): number =>
       ensemble.members
         .flatMap(({ node }) => node.facts.filter(({ trait }) => trait === name))
-        .reduce((most, { value }) => Math.max(most, Number(value) || 0), 0) || usual;
+        .reduce((max, { value }) => Math.max(max, Number(value) || 0), 0) || usual;
     this.#stepDownMs = largest('tickTime', 2_000) * (largest('syncLimit', 5) + SLACK_TICKS);
   }
 
@@ -121,22 +121,24 @@ export class Quorums<Server extends QuorumMember> {
    * Returns when a leader really stopped leading. A frozen leader keeps its role in its own log while its
    * followers leave.
    */
-  #confirmedUntil(leader: Server, tenure: RolePeriod, next: RolePeriod | undefined): number {
+  #confirmedUntil(leader: Server, leadership: RolePeriod, next: RolePeriod | undefined): number {
     const others = [...this.#roles.keys()].filter((server) => server !== leader);
     const overlapping = others.flatMap(({ periods }) =>
-      periods.filter(({ from, to }) => from < tenure.to && to > tenure.from),
+      periods.filter(({ from, to }) => from < leadership.to && to > leadership.from),
     );
-    if (overlapping.some((period) => period.role === 'leading' && (period.servingFrom ?? 0) > tenure.from))
+    if (
+      overlapping.some((period) => period.role === 'leading' && (period.servingFrom ?? 0) > leadership.from)
+    )
       return -Infinity;
-    const end = next?.silentSince ?? tenure.to;
+    const end = next?.silentSince ?? leadership.to;
     const isElecting = overlapping.some(({ role, to }) => role === 'looking' && to >= end);
     if (next?.role !== 'looking' && !isElecting) return end;
-    const followed = overlapping.filter(
+    const followerPeriods = overlapping.filter(
       (period) => period.role === 'following' && servingSince(period) !== undefined,
     );
     return Math.min(
       end,
-      followed.reduce((last, { to }) => Math.max(last, to), -Infinity),
+      followerPeriods.reduce((last, { to }) => Math.max(last, to), -Infinity),
     );
   }
 

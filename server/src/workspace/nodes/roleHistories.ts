@@ -30,20 +30,21 @@ export function roleHistoriesOf(
   const roleHistories: LogRoleHistory[] = [];
   /** For each selected log, the number of overlapping logs that were skipped. */
   const skippedCounts = new Map<LogFile, number>();
-  let reached = -Infinity;
+  let coveredUntil = -Infinity;
   let last: LogFile | undefined;
   const complete = all.filter((entry) => !entry.isFiltered);
   for (const { roleHistory, log, ...entry } of all) {
     // An excerpt never displaces a complete log.
     const isCovered = ({ roleHistory: { from, to } }: (typeof all)[number]): boolean =>
       from < roleHistory.to - OVERLAP_MS && to > roleHistory.from + OVERLAP_MS;
-    if (entry.isFiltered && (roleHistory.from < reached - OVERLAP_MS || complete.some(isCovered))) continue;
-    if (last && roleHistory.from < reached - OVERLAP_MS) {
+    if (entry.isFiltered && (roleHistory.from < coveredUntil - OVERLAP_MS || complete.some(isCovered)))
+      continue;
+    if (last && roleHistory.from < coveredUntil - OVERLAP_MS) {
       skippedCounts.set(last, (skippedCounts.get(last) ?? 0) + 1);
       continue;
     }
     roleHistories.push(roleHistory);
-    if (roleHistory.to > reached) [reached, last] = [roleHistory.to, log];
+    if (roleHistory.to > coveredUntil) [coveredUntil, last] = [roleHistory.to, log];
   }
   const notes = [...skippedCounts].map(([log, count]) =>
     t(
@@ -70,7 +71,7 @@ function roleHistoryOf(
   const isWarnLog = isAtLevelWarn(facts) && !log.quoted && writersOf(facts.facts).length < 2;
   const roleChanges = isFiltered(facts) && !isWarnLog ? [] : facts.roleChanges;
   if (first === undefined || last === undefined) return undefined;
-  const dated = roleChanges.flatMap(({ change, stamp, at, after }) =>
+  const datedChanges = roleChanges.flatMap(({ change, stamp, at, after }) =>
     Number.isFinite(stamp)
       ? [
           {
@@ -91,7 +92,7 @@ function roleHistoryOf(
   const roleHistory = {
     from: clock.toInstant(first),
     to: clock.toInstant(last),
-    roleChanges: dated,
+    roleChanges: datedChanges,
     isAtLevelWarn: isAtLevelWarn(facts),
     ...(skipped ? { unread: skipped } : {}),
   };
@@ -101,14 +102,14 @@ function roleHistoryOf(
 /** Explains why a log's lines are not one server's history in order. Undefined if they are. */
 function disorderOf({ facts, roleChanges, isInterleaved }: LogFacts, name: string): string | undefined {
   const steps = roleChanges.slice(1).map(({ stamp }, index) => stamp - (roleChanges[index]?.stamp ?? NaN));
-  const back = steps.filter((ms) => ms < 0);
-  if (back.length > 1 && back.length > 2 * steps.filter((ms) => ms > 0).length)
+  const backwardSteps = steps.filter((ms) => ms < 0);
+  if (backwardSteps.length > 1 && backwardSteps.length > 2 * steps.filter((ms) => ms > 0).length)
     return t(
       '{0} is in reverse order (newest line first), so it is not used for roles or incidents. Reverse it with `tac`.',
       name,
     );
   const ids = writersOf(facts).map(({ value }) => value);
-  if (ids.length < 2 || !(isInterleaved || back.some((ms) => ms < -OVERLAP_MS))) return undefined;
+  if (ids.length < 2 || !(isInterleaved || backwardSteps.some((ms) => ms < -OVERLAP_MS))) return undefined;
   return t(
     "{0} contains logs from servers {1}, so it is not used to detect roles or incidents. Put each server's log in its own file.",
     name,

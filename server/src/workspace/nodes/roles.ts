@@ -58,12 +58,12 @@ export interface LogRoleHistory {
 }
 
 /** Two logs with a longer gap between them are not treated as continuous, in ms. */
-const LONGEST_BREAK_MS = 3_600_000;
+const MAX_LOG_GAP_MS = 3_600_000;
 /** No leader waits longer for a learner to catch up, in ms. */
-const LONGEST_SYNC_MS = 300_000;
+const MAX_SYNC_MS = 300_000;
 
 /** A process that has just started rereads its configuration within this time, in ms. */
-const LONGEST_READING_MS = 10_000;
+const MAX_REREAD_MS = 10_000;
 
 /** A server usually gives up its role this soon after a critical thread died, in ms. */
 const FAILING_MS = 1_000;
@@ -86,8 +86,8 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
         tracker.skip(unread);
         unread = undefined;
       }
-      tracker.take(change);
-      if (roleHistory.isAtLevelWarn && change.change.kind === 'lost') tracker.loseTrack(change.at);
+      tracker.applyChange(change);
+      if (roleHistory.isAtLevelWarn && change.change.kind === 'lost') tracker.beginUnknown(change.at);
     }
     tracker.settleFailure(Infinity);
     if (unread) tracker.skip(unread);
@@ -106,9 +106,9 @@ class RoleTracker {
   /** The end of the previous log, if this one continues it. */
   #previousEnd: Instant | undefined;
   /** The current role of a learner whose version does not log when it begins to serve. */
-  #terse: MutablePeriod | undefined;
+  #roleWithoutServingLine: MutablePeriod | undefined;
   /** When that learner began to catch up. Set once it has lost the role. */
-  #synced: Instant | undefined;
+  #syncStartedAt: Instant | undefined;
   /** The last role in which the server logged that it is serving. */
   #loggedServing: MutablePeriod | undefined;
   /** The death of a critical thread, until the server gives up its role. */
@@ -123,7 +123,7 @@ class RoleTracker {
   /** Begins a log. The last role continues if the previous log ended recently. */
   open(at: Instant): void {
     const current = this.#current;
-    const continues = current !== undefined && at - current.to <= LONGEST_BREAK_MS;
+    const continues = current !== undefined && at - current.to <= MAX_LOG_GAP_MS;
     this.#previousEnd = continues ? current.to : undefined;
     if (continues) this.close(at);
     else this.#begin('unknown', at);
@@ -134,7 +134,7 @@ class RoleTracker {
     if (current && at > current.to) current.to = at;
   }
 
-  loseTrack(at: Instant): void {
+  beginUnknown(at: Instant): void {
     this.#begin('unknown', at);
   }
 
@@ -155,12 +155,12 @@ class RoleTracker {
     if (this.#current) this.#current.isFailure = true;
   }
 
-  take({ change, at, after, place }: DatedRoleChange): void {
+  applyChange({ change, at, after, place }: DatedRoleChange): void {
     this.settleFailure(at);
     const current = this.#current;
     switch (change.kind) {
       case 'start':
-        if (this.#rereadAt === undefined || at - this.#rereadAt > LONGEST_READING_MS)
+        if (this.#rereadAt === undefined || at - this.#rereadAt > MAX_REREAD_MS)
           this.#start(at, after, place);
         this.#rereadAt = undefined;
         break;
@@ -171,7 +171,7 @@ class RoleTracker {
         break;
       case 'mode':
         // A log that was cut may begin in the middle of a start.
-        if (current?.role === 'unknown' && at - current.from <= LONGEST_READING_MS)
+        if (current?.role === 'unknown' && at - current.from <= MAX_REREAD_MS)
           this.#begin('starting', at, place);
         else if (current?.role !== 'starting') this.#start(at, after, place);
         break;
@@ -195,21 +195,26 @@ class RoleTracker {
         break;
       case 'has-role':
         if (current?.role !== change.role) this.#begin(change.role, at, place);
-        if (change.isTerse) this.#terse = this.#current;
+        if (change.isTerse) this.#roleWithoutServingLine = this.#current;
         break;
       case 'syncs':
         // Observers log nothing here that shows their version.
-        if (current && (current === this.#terse || current.role === 'observing')) current.servingFrom ??= at;
+        if (current && (current === this.#roleWithoutServingLine || current.role === 'observing'))
+          current.servingFrom ??= at;
         break;
       case 'has-served':
-        if (this.#terse && this.#terse === this.periods.at(-2) && this.#synced !== undefined)
-          this.#terse.servingFrom ??= this.#synced;
+        if (
+          this.#roleWithoutServingLine &&
+          this.#roleWithoutServingLine === this.periods.at(-2) &&
+          this.#syncStartedAt !== undefined
+        )
+          this.#roleWithoutServingLine.servingFrom ??= this.#syncStartedAt;
         break;
       case 'lost':
         // It may never have caught up, unless a proposal arrived or the next lines show it.
-        if (current && current === this.#terse && current !== this.#loggedServing) {
-          this.#synced = current.servingFrom;
-          if (current.epoch === undefined && at - current.from < LONGEST_SYNC_MS) delete current.servingFrom;
+        if (current && current === this.#roleWithoutServingLine && current !== this.#loggedServing) {
+          this.#syncStartedAt = current.servingFrom;
+          if (current.epoch === undefined && at - current.from < MAX_SYNC_MS) delete current.servingFrom;
         }
         if (current?.role === 'unknown' && change.role) {
           current.role = change.role;
@@ -254,11 +259,17 @@ class RoleTracker {
 
   #start(at: Instant, after: Instant | undefined, place: FileLocation): void {
     const current = this.#current;
-    const silent = after ?? this.#previousEnd;
-    if (silent !== undefined && current && current.role !== 'down' && silent >= current.from && silent <= at)
+    const lastRecordAt = after ?? this.#previousEnd;
+    if (
+      lastRecordAt !== undefined &&
+      current &&
+      current.role !== 'down' &&
+      lastRecordAt >= current.from &&
+      lastRecordAt <= at
+    )
       this.#begin(
         'down',
-        silent,
+        lastRecordAt,
         place,
         t('killed, stopped or crashed (nothing logged until the next start)'),
         true,
@@ -304,18 +315,18 @@ const STOPPING_MS = 5_000;
  * Finds a server's role when its logs end. The brief election while all servers are being stopped is ignored.
  */
 export function lastRole(periods: readonly RolePeriod[]): FinalRole | undefined {
-  let at = periods.findLastIndex(({ role }) => role !== 'unknown');
-  const last = periods[at];
+  let index = periods.findLastIndex(({ role }) => role !== 'unknown');
+  const last = periods[index];
   // A log at level WARN does not show what followed a loss.
-  if (!last || (last.role === 'looking' && last.from === last.to && at < periods.length - 1))
+  if (!last || (last.role === 'looking' && last.from === last.to && index < periods.length - 1))
     return undefined;
-  const before = periods[at - 1];
-  if (last.role === 'down' && before) at--;
-  const looking = periods[at];
-  const served = periods[at - 1];
+  const before = periods[index - 1];
+  if (last.role === 'down' && before) index--;
+  const looking = periods[index];
+  const lastServing = periods[index - 1];
   const isStopping = looking?.role === 'looking' && looking.to - looking.from <= STOPPING_MS;
-  if (isStopping && served && HAS_EPOCH.has(served.role)) at--;
-  const period = periods[at] ?? last;
+  if (isStopping && lastServing && HAS_EPOCH.has(lastServing.role)) index--;
+  const period = periods[index] ?? last;
   return {
     period,
     isStopped: period !== last,

@@ -19,6 +19,7 @@ import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
 
 export type { RosterNode };
 
+/** The list of servers, with the logs, files and facts that belong to each. */
 export interface Roster {
   /** In order of their ids; those without one last. */
   readonly nodes: readonly RosterNode[];
@@ -70,16 +71,16 @@ export async function rosterOf(
   const factsByLog = new Map<string, LogFacts>();
   const notes: string[] = [];
   // Transaction logs say nothing about servers, and their files are far larger than their content.
-  const informative = logs.filter(
+  const relevantLogs = logs.filter(
     ({ dialect }) => !dialect.describesState && !dialect.sessions?.isTransactionLog,
   );
-  const total = informative.reduce((sum, { size }) => sum + size, 0);
+  const total = relevantLogs.reduce((sum, { size }) => sum + size, 0);
   const maxWholeBytes = whole
     ? Infinity
     : total > MAX_TOTAL_BYTES
       ? REDUCED_FULL_READ_BYTES
       : MAX_FULL_READ_BYTES;
-  await mapConcurrently(informative, CONCURRENCY, async (log) => {
+  await mapConcurrently(relevantLogs, CONCURRENCY, async (log) => {
     control.signal?.throwIfAborted();
     try {
       const isLarge = log.size > maxWholeBytes;
@@ -142,9 +143,9 @@ export async function rosterOf(
     if (isUnknown || isAnonymousExcerpt(group, index)) unidentified.push(group);
     else nodes.push(nodeOf(group, index));
   }
-  const present = new Set(nodes.map(({ myid }) => myid));
+  const presentIds = new Set(nodes.map(({ myid }) => myid));
   for (const id of configured)
-    if (!present.has(id)) nodes.push(nodeOf({ ...EMPTY, inferred: { id, why: 'configured' } }, index));
+    if (!presentIds.has(id)) nodes.push(nodeOf({ ...EMPTY, inferred: { id, why: 'configured' } }, index));
   const configuredTimings = unowned.flatMap((file) =>
     file.facts.filter(({ serverId }) => serverId === undefined),
   );

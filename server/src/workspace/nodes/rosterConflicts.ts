@@ -5,7 +5,7 @@ import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
 
 /** Two facts about a server that cannot both be true. */
 export interface Conflict {
-  /** One sentence, without places. */
+  /** One sentence, without file names or line numbers. */
   readonly words: string;
   /** Places of the two facts. */
   readonly at: readonly FileLocation[];
@@ -41,7 +41,7 @@ const firstPlaces = ({ own }: Group): FileLocation[] => own.slice(0, 1).map(({ a
 /** Finds logs or files that state a different id. */
 function otherIds({ own }: Group, myid: number | undefined): Conflict[] {
   const ids = own.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
-  const usual = ids.find(({ value }) => Number(value) === myid);
+  const matchingFact = ids.find(({ value }) => Number(value) === myid);
   return ids
     .filter(({ value }) => Number(value) !== myid)
     .map(({ value, count, at }) => ({
@@ -49,7 +49,7 @@ function otherIds({ own }: Group, myid: number | undefined): Conflict[] {
         count === 1
           ? t('myid {0} appears here once, but this is server {1}', value, myid ?? t('unknown'))
           : t('myid {0} appears here {1} times, but this is server {2}', value, count, myid ?? t('unknown')),
-      at: usual ? [at, usual.at] : [at],
+      at: matchingFact ? [at, matchingFact.at] : [at],
     }));
 }
 

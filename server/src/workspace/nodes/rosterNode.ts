@@ -26,7 +26,7 @@ export interface RosterNode {
 export class FactIndex {
   readonly #groups: ReadonlyMap<number | undefined, readonly Group[]>;
   readonly #facts: ReadonlyMap<number | undefined, readonly LocatedFact[]>;
-  readonly #seenAt: ReadonlyMap<string, readonly LocatedFact[]>;
+  readonly #sightingsByHost: ReadonlyMap<string, readonly LocatedFact[]>;
   readonly #logs: ReadonlyMap<string, LogFile>;
   readonly files: readonly ClusterFile[];
 
@@ -36,11 +36,11 @@ export class FactIndex {
     files: readonly ClusterFile[],
     logs: readonly LogFile[],
   ) {
-    const ofOthers = facts.filter(({ serverId }) => serverId !== undefined);
+    const peerFacts = facts.filter(({ serverId }) => serverId !== undefined);
     this.#groups = listsBy(groups, idOf);
-    this.#facts = listsBy(ofOthers, ({ serverId }) => serverId);
-    const seen = ofOthers.filter(({ trait }) => trait === 'seen');
-    this.#seenAt = listsBy(seen, ({ value }) => value);
+    this.#facts = listsBy(peerFacts, ({ serverId }) => serverId);
+    const sightings = peerFacts.filter(({ trait }) => trait === 'seen');
+    this.#sightingsByHost = listsBy(sightings, ({ value }) => value);
     this.#logs = new Map(logs.map((log) => [log.uri, log]));
     this.files = files;
   }
@@ -62,8 +62,8 @@ export class FactIndex {
   /**
    * Whether other servers were also seen at a learner's address, because they share an address or a machine.
    */
-  isSeenOfOthers(host: string, myid: number | undefined): boolean {
-    return this.#seenAt.get(host)?.some(({ serverId }) => serverId !== myid) ?? false;
+  isSharedHost(host: string, myid: number | undefined): boolean {
+    return this.#sightingsByHost.get(host)?.some(({ serverId }) => serverId !== myid) ?? false;
   }
 }
 
@@ -75,25 +75,25 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
   const peerFacts = myid === undefined ? [] : index.factsOf(myid);
   const addresses = new Set([...currentHost(group), ...ownHosts(group)]);
   for (const { trait, value } of peerFacts) {
-    const at = trait === 'seen' || trait === 'mode' ? undefined : hostOf(value);
-    if (at !== undefined) addresses.add(at);
+    const peerHost = trait === 'seen' || trait === 'mode' ? undefined : hostOf(value);
+    if (peerHost !== undefined) addresses.add(peerHost);
   }
   for (const { trait, value } of peerFacts)
-    if (trait === 'seen' && !index.isSeenOfOthers(value, myid)) addresses.add(value);
+    if (trait === 'seen' && !index.isSharedHost(value, myid)) addresses.add(value);
   // The logs of a leader may show neither its myid nor its address.
-  const namesakes = index.files
+  const matchingRows = index.files
     .flatMap((file) => file.listed)
     .filter((row) => addresses.size === 0 && group.names.some((name) => isNamedAfter(name, row)));
-  const namesake = only([...new Set(namesakes.map(({ clientHost }) => clientHost))]);
-  if (namesake !== undefined) addresses.add(namesake);
-  const listed = index.files.flatMap((file) =>
+  const listedHost = only([...new Set(matchingRows.map(({ clientHost }) => clientHost))]);
+  if (listedHost !== undefined) addresses.add(listedHost);
+  const listedFacts = index.files.flatMap((file) =>
     file.listed.flatMap((row): LocatedFact[] => {
       if (!addresses.has(row.clientHost)) return [];
       addresses.add(row.management);
-      const at: FileLocation = { uri: file.uri, line: row.line, byteOffset: 0 };
+      const location: FileLocation = { uri: file.uri, line: row.line, byteOffset: 0 };
       return [
-        { trait: 'seen', value: row.management, at, count: 1 },
-        { trait: 'mode', value: row.mode, at, count: 1 },
+        { trait: 'seen', value: row.management, at: location, count: 1 },
+        { trait: 'mode', value: row.mode, at: location, count: 1 },
       ];
     }),
   );
@@ -105,7 +105,7 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
     myid,
     addresses: [...addresses],
     logs: index.logsOf(group),
-    facts: [...group.own, ...peerFacts, ...listed],
+    facts: [...group.own, ...peerFacts, ...listedFacts],
     conflicts: conflictsOf(group, myid === undefined ? [] : index.groupsOf(myid), peerFacts, myid),
   };
 }

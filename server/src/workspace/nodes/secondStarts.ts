@@ -15,13 +15,13 @@ export function withoutSecondStarts(
 ): RolePeriod[] {
   const kept: RolePeriod[] = [];
   for (const [index, period] of periods.entries()) {
-    const since =
+    const silenceIndex =
       period.isPortTaken && kept.at(-1)?.role === 'starting'
         ? kept.findLastIndex((earlier) => !isFailedStart(earlier))
         : -1;
-    const [running, silence] = [kept[since - 1], kept[since]];
-    const isSecond = silence?.startsAtLastRecord;
-    if (!isSecond || !running || lostByOthers.some((at) => at > silence.from && at <= period.from)) {
+    const [running, silence] = [kept[silenceIndex - 1], kept[silenceIndex]];
+    const isSecondStart = silence?.startsAtLastRecord;
+    if (!isSecondStart || !running || lostByOthers.some((at) => at > silence.from && at <= period.from)) {
       kept.push(period);
       continue;
     }
@@ -29,7 +29,7 @@ export function withoutSecondStarts(
     const isRestarted = next?.role === 'starting';
     const end = isRestarted ? instant(Math.min(period.from + EXITING_MS, period.to)) : period.to;
     const note = t('a second process was started during this time and failed because the port was in use');
-    kept.splice(since - 1, Infinity, {
+    kept.splice(silenceIndex - 1, Infinity, {
       note,
       ...running,
       hasSecondStart: true,

@@ -32,7 +32,7 @@ export class VoterHistory {
   readonly #absence: Absence | undefined;
   #next = 0;
   #at = -Infinity;
-  #now: RolePeriod | undefined;
+  #current: RolePeriod | undefined;
   /** Whether the current instant is outside the log. */
   #isOutside = true;
 
@@ -41,15 +41,15 @@ export class VoterHistory {
     this.#absence = absence;
     this.#periods = withAbsence(voter.periods, absence);
     const [first] = voter.periods;
-    if (first?.beganBefore) this.#now = first;
+    if (first?.beganBefore) this.#current = first;
   }
 
   /**
    * The current role. After the log's end, it is the last role. Before its start, it is the role that began
    * before the log.
    */
-  get now(): RolePeriod | undefined {
-    return this.#now;
+  get current(): RolePeriod | undefined {
+    return this.#current;
   }
 
   /**
@@ -57,7 +57,9 @@ export class VoterHistory {
    * a server start, it was down.
    */
   get isUnknown(): boolean {
-    return this.#now ? this.#isOutside || this.#now.role === 'unknown' : this.#upcoming?.role !== 'starting';
+    return this.#current
+      ? this.#isOutside || this.#current.role === 'unknown'
+      : this.#upcoming?.role !== 'starting';
   }
 
   /** All instants at which something changes. */
@@ -71,23 +73,23 @@ export class VoterHistory {
   /** Advances to a later instant. */
   moveTo(at: Instant): void {
     const periods = this.#periods;
-    while ((periods[this.#next]?.from ?? Infinity) <= at) this.#now = periods[this.#next++];
+    while ((periods[this.#next]?.from ?? Infinity) <= at) this.#current = periods[this.#next++];
     this.#at = at;
-    this.#isOutside = this.#next === 0 || (this.#next === periods.length && at >= (this.#now?.to ?? 0));
+    this.#isOutside = this.#next === 0 || (this.#next === periods.length && at >= (this.#current?.to ?? 0));
   }
 
-  get serves(): boolean {
-    const begins = this.#now && servingSince(this.#now);
+  get isServing(): boolean {
+    const begins = this.#current && servingSince(this.#current);
     return begins !== undefined && (begins <= this.#at || this.#next === 0);
   }
 
   /** Whether it can vote for a new leader now, or will in a moment. */
   get canElect(): boolean {
-    if (!this.#now) return false;
-    const { role, to } = this.#now;
+    if (!this.#current) return false;
+    const { role, to } = this.#current;
     if (role === 'looking') return true;
     if (role !== 'following' && role !== 'leading') return false;
-    const began = servingSince(this.#now) ?? Infinity;
+    const began = servingSince(this.#current) ?? Infinity;
     // Learners may log that they are serving before their leader does.
     return (
       this.#at - began <= TOLERANCE_MS ||
@@ -100,16 +102,16 @@ export class VoterHistory {
    * their timeout.
    */
   get vanishedAsLeader(): Instant | undefined {
-    return this.#now?.startsAtLastRecord && this.#periods[this.#next - 2]?.role === 'leading'
-      ? this.#now.from
+    return this.#current?.startsAtLastRecord && this.#periods[this.#next - 2]?.role === 'leading'
+      ? this.#current.from
       : undefined;
   }
 
   /** Whether it led until a part of its log that is missing or was not read. */
   get mayStillLead(): boolean {
-    let known = this.#next - 1;
-    while (this.#periods[known]?.role === 'unknown') known--;
-    return this.#now?.role === 'unknown' && this.#periods[known]?.role === 'leading';
+    let knownIndex = this.#next - 1;
+    while (this.#periods[knownIndex]?.role === 'unknown') knownIndex--;
+    return this.#current?.role === 'unknown' && this.#periods[knownIndex]?.role === 'leading';
   }
 
   /** Whether it has stopped responding to the others for an unknown reason. */
@@ -119,8 +121,9 @@ export class VoterHistory {
 
   /** Whether its process ends now, or will in a moment. */
   get isEnding(): boolean {
-    const soon = this.#now && this.#now.to - this.#at <= TOLERANCE_MS ? this.#upcoming : undefined;
-    return this.#now?.role === 'down' || soon?.role === 'down';
+    const imminent =
+      this.#current && this.#current.to - this.#at <= TOLERANCE_MS ? this.#upcoming : undefined;
+    return this.#current?.role === 'down' || imminent?.role === 'down';
   }
 
   get #upcoming(): RolePeriod | undefined {

@@ -40,18 +40,18 @@ interface Rank {
   readonly value: string;
 }
 
-const padded = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
+const padNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
 
 function rankOf(name: string): Rank | undefined {
   // tcpdump puts the time of a period first, then the number of a file in it.
   const capture = /((?:[-_.]\d{4,14}){0,3})\.pcap(\d{0,5})$/.exec(name);
-  if (capture) return { kind: 'date', value: padded(`${capture[1]} ${capture[2] || '0'}`) };
+  if (capture) return { kind: 'date', value: padNumbers(`${capture[1]} ${capture[2] || '0'}`) };
   // A transaction log is named by the zxid of its first transaction.
   const zxid = /^log\.([0-9a-f]{9,16})$/.exec(name)?.[1];
   if (zxid !== undefined) return { kind: 'zxid', value: zxid.padStart(16, '0') };
   const date = /(?:\d{4}-\d\d-\d\d|20\d\d(?:0\d|1[0-2])[0-3]\d(?!\d))[-\d_.T]*/.exec(name)?.[0];
   // A date may be followed by a number that counts up within the day: logback's %i.
-  if (date !== undefined) return { kind: 'date', value: padded(date) };
+  if (date !== undefined) return { kind: 'date', value: padNumbers(date) };
   const number = /\.(\d{1,5})$/.exec(name)?.[1];
   if (number !== undefined) return { kind: 'number', value: String(1e6 - Number(number)).padStart(7, '0') };
   return /\.(?:log|out|txt)$/.test(name) ? { kind: 'current', value: '\uffff' } : undefined;

@@ -51,28 +51,28 @@ export async function rotatedLogs<T extends Clocked>(items: readonly T[]): Promi
 const CONCURRENCY = 4;
 
 const setsAmong = cachedByArguments((items: readonly Clocked[]): readonly (readonly Clocked[])[] => {
-  const dated = items.filter(
+  const timedItems = items.filter(
     ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
   );
-  return rotationSets(dated, ({ log }) => log).flatMap(splitByFormat);
+  return rotationSets(timedItems, ({ log }) => log).flatMap(splitByFormat);
 });
 
 const splitByFormat = <T extends Clocked>(set: readonly T[]): T[][] =>
   [...listsBy(set, ({ log }) => log.recognition.format.id).values()].filter((group) => group.length > 1);
 
 /** The cached result for each set, and which of its logs had been read at the time. */
-const ordered = new WeakMap<
+const orderCache = new WeakMap<
   readonly Clocked[],
   { readonly read: string; readonly log: RotatedLog | undefined }
 >();
 
 async function inOrder(set: readonly Clocked[]): Promise<RotatedLog | undefined> {
   const read = set.map(({ log }) => isRead(log)).join();
-  const known = ordered.get(set);
-  if (known?.read === read) return known.log;
+  const cachedEntry = orderCache.get(set);
+  if (cachedEntry?.read === read) return cachedEntry.log;
   const parts = await Promise.all(set.map(partOf));
   const log = rotatedLogOf(parts.filter((part) => typeof part === 'object'));
-  if (!parts.includes('unreadable')) ordered.set(set, { read, log });
+  if (!parts.includes('unreadable')) orderCache.set(set, { read, log });
   return log;
 }
 
@@ -87,14 +87,14 @@ function rotatedLogOf(all: readonly RotatedFile[]): RotatedLog | undefined {
   // be.
   const maxOverlapMs = /\.(?:log|out|txt)$/i.test(name) ? undefined : 0;
   if (parts.length < 2 || !/[a-z]/i.test(name) || !areConsecutive(parts, maxOverlapMs)) return undefined;
-  if (parts.some(({ to }) => to === undefined) && !areAsNamed(parts)) return undefined;
+  if (parts.some(({ to }) => to === undefined) && !namesConfirmOrder(parts)) return undefined;
   return { name, parts };
 }
 
 /** Whether the file names confirm the order. First records alone prove little while some ends are unknown. */
-function areAsNamed(parts: readonly RotatedFile[]): boolean {
-  const named = byRotation(parts, ({ dated }) => dated.log);
-  return named?.every((part, index) => part === parts[index]) ?? false;
+function namesConfirmOrder(parts: readonly RotatedFile[]): boolean {
+  const byName = byRotation(parts, ({ dated }) => dated.log);
+  return byName?.every((part, index) => part === parts[index]) ?? false;
 }
 
 /** Records that wait for a lock while others are written are out of order by less than this. */

@@ -5,7 +5,7 @@ import type { DatedMark, SessionTable } from '../../passes/sessionTable.ts';
 import type { Member } from '../nodes/ensemble.ts';
 import { type HostBoot, hostBoots, type RoleEntry, type TenureSeen } from './hostBoots.ts';
 
-/** The two records around the moment at which a server began a role. */
+/** The two records between which a server began a role: it did so after `after` and before `before`. */
 export interface RoleRecords {
   readonly uri: string;
   readonly after: DatedMark;
@@ -19,7 +19,7 @@ export interface CreatorRoles {
   readonly entries: number;
 }
 
-/** A table with its log and that log's clock. */
+/** The table of the sessions in a log, with that log and its clock. */
 export interface DatedTable {
   readonly log: LogFile;
   readonly clock: Clock;
@@ -30,10 +30,14 @@ export interface DatedTable {
  * Infers the boots of a server's host and its roles, from its own logs and the ids of its sessions in any
  * log.
  */
-export function creatorRoles(member: Member, byte: number, tables: readonly DatedTable[]): CreatorRoles {
+export function creatorRoles(
+  member: Member,
+  serverByte: number,
+  tables: readonly DatedTable[],
+): CreatorRoles {
   const memberLogs = new Set(member.node.logs);
   const entries = tables.filter(({ log }) => memberLogs.has(log)).flatMap(entriesIn);
-  const boots = hostBoots(entries, tenuresOf(byte, tables, memberLogs));
+  const boots = hostBoots(entries, tenuresOf(serverByte, tables, memberLogs));
   return { boots, entries: entries.length };
 }
 
@@ -41,8 +45,8 @@ export function creatorRoles(member: Member, byte: number, tables: readonly Date
 const BIND = 'binding to port';
 
 /**
- * Finds the starts of roles. A role that lacks the closing record that others of its kind have failed, and
- * created no sessions.
+ * Finds the starts of roles. If a start lacks the closing record that other starts of its kind have, that
+ * role failed and created no sessions.
  */
 function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] {
   const marks = table.marks.filter(({ stamp }) => Number.isFinite(stamp));
@@ -51,10 +55,10 @@ function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] 
     const next = marks[index + 1];
     return [{ after, before: next?.mark.side === 'before' ? next : undefined }];
   });
-  const closing = new Set(pairs.flatMap(({ after, before }) => (before ? [after.mark.words] : [])));
+  const closedKinds = new Set(pairs.flatMap(({ after, before }) => (before ? [after.mark.words] : [])));
   const isStandalone = pairs.every(({ after }) => after.mark.words === BIND);
   const mayBegin = ({ mark: { words } }: DatedMark): boolean =>
-    !closing.has(words) && (words !== BIND || isStandalone);
+    !closedKinds.has(words) && (words !== BIND || isStandalone);
   return pairs
     .filter(({ after, before }) => before !== undefined || mayBegin(after))
     .map(({ after, before }) => ({
@@ -66,8 +70,9 @@ function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] 
 
 type MutableTenure = { -readonly [Key in keyof TenureSeen]: TenureSeen[Key] };
 
+/** Groups the sessions of one server into tenures: those that share their timestamp bits, and so one role. */
 function tenuresOf(
-  byte: number,
+  serverByte: number,
   tables: readonly DatedTable[],
   memberLogs: ReadonlySet<LogFile>,
 ): TenureSeen[] {
@@ -75,22 +80,22 @@ function tenuresOf(
   for (const { log, clock, table } of tables) {
     const isOwn = memberLogs.has(log);
     const ids = table.ids.all;
-    const [from, to] = rangeOf(ids, byte);
+    const [from, to] = rangeOf(ids, serverByte);
     const halves = new Uint32Array(ids.buffer, ids.byteOffset, 2 * ids.length);
-    for (let place = from; place < to; place++) {
+    for (let position = from; position < to; position++) {
       // Little-endian, like every machine that Node runs on.
-      const [low = 0, high = 0] = [halves[2 * place], halves[2 * place + 1]];
+      const [low = 0, high = 0] = [halves[2 * position], halves[2 * position + 1]];
       const stampMs = (high & 0xff_ffff) * 0x1_0000 + (low >>> 16);
       let tenure = tenures.get(stampMs);
       if (!tenure) tenures.set(stampMs, (tenure = { stampMs, seen: undefined, isCreation: false }));
-      const stamp = table.firstStamp(place);
+      const stamp = table.firstStamp(position);
       if (!Number.isFinite(stamp)) continue;
       const at = clock.toInstant(stamp);
       if (!isOwn) {
         if (at < (tenure.seenElsewhere ?? Infinity)) tenure.seenElsewhere = at;
       } else if (at < (tenure.seen ?? Infinity)) {
         tenure.seen = at;
-        tenure.isCreation = table.createdStamp(place) === stamp;
+        tenure.isCreation = table.createdStamp(position) === stamp;
       }
     }
   }
@@ -98,10 +103,13 @@ function tenuresOf(
 }
 
 /** Returns the index range of the ids whose highest byte is `byte`. */
-function rangeOf(ids: BigUint64Array, byte: number): [from: number, to: number] {
+function rangeOf(ids: BigUint64Array, serverByte: number): [from: number, to: number] {
   const edge = (id: bigint): number => {
-    const place = placeOf(ids, id);
-    return place < 0 ? -1 - place : place;
+    const position = placeOf(ids, id);
+    return position < 0 ? -1 - position : position;
   };
-  return [edge(BigInt(byte) << 56n), byte === 0xff ? ids.length : edge(BigInt(byte + 1) << 56n)];
+  return [
+    edge(BigInt(serverByte) << 56n),
+    serverByte === 0xff ? ids.length : edge(BigInt(serverByte + 1) << 56n),
+  ];
 }

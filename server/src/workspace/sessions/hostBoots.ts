@@ -14,7 +14,7 @@ export interface RoleEntry<Place> {
   readonly place: Place;
 }
 
-/** The sessions with the same timestamp bits: those that a server created in one role. */
+/** A tenure: the sessions that a server created in one role. Their ids have the same timestamp bits. */
 export interface TenureSeen {
   /** The timestamp bits, in ms on the host's own clock. */
   readonly stampMs: number;
@@ -51,7 +51,7 @@ const MAX_FITS = 20_000;
 /**
  * The largest clock difference between two hosts that is allowed for. Larger ones must be configured first.
  */
-const FARTHEST_APART_MS = 60_000;
+const MAX_CLOCK_DIFFERENCE_MS = 60_000;
 
 interface BootFit<Place> {
   readonly tenure: TenureSeen;
@@ -64,7 +64,7 @@ interface BootFit<Place> {
 }
 
 /** A boot is accepted if the expected number of equally good chance matches is at most this. */
-const MAX_ACCIDENTS = 0.02;
+const MAX_CHANCE_MATCHES = 0.02;
 
 /**
  * Infers when a host booted, from its server's roles and the timestamp bits of the sessions created in them.
@@ -88,24 +88,24 @@ export function hostBoots<Place>(
   let fits = tenures.flatMap((tenure) => fitsOf(tenure, inOrder, maxEntries));
   const boots: HostBoot<Place>[] = [];
   for (;;) {
-    const best = densest(fits);
+    const best = bestPeak(fits);
     if (!best || best.count < 2) break;
-    if (best.confirmed < 2 && expectedCoincidences(fits, best.count) > MAX_ACCIDENTS) break;
+    if (best.confirmed < 2 && expectedCoincidences(fits, best.count) > MAX_CHANCE_MATCHES) break;
     const boot = bootOf(best.fits);
     boots.push(boot);
-    const settled = new Set(best.fits.map(({ tenure }) => tenure));
-    const taken = new Set(boot.roles.values());
-    fits = fits.filter(({ tenure, entry }) => !settled.has(tenure) && !taken.has(entry));
+    const matchedTenures = new Set(best.fits.map(({ tenure }) => tenure));
+    const usedEntries = new Set(boot.roles.values());
+    fits = fits.filter(({ tenure, entry }) => !matchedTenures.has(tenure) && !usedEntries.has(entry));
   }
   // The remaining tenures fit nothing else. The latest bits belong to the role, and earlier ones to resent
   // requests.
-  const alone = new Map<RoleEntry<Place>, BootFit<Place>>();
+  const singleFits = new Map<RoleEntry<Place>, BootFit<Place>>();
   for (const fit of fits) {
     if (!fit.isConfirmed) continue;
-    const other = alone.get(fit.entry);
-    if (!other || other.tenure.stampMs < fit.tenure.stampMs) alone.set(fit.entry, fit);
+    const other = singleFits.get(fit.entry);
+    if (!other || other.tenure.stampMs < fit.tenure.stampMs) singleFits.set(fit.entry, fit);
   }
-  for (const fit of alone.values()) boots.push(bootOf([fit]));
+  for (const fit of singleFits.values()) boots.push(bootOf([fit]));
   const begins = ({ roles }: HostBoot<Place>): number =>
     Math.min(...[...roles.values()].map(({ after }) => after));
   return boots.sort((a, b) => begins(a) - begins(b));
@@ -126,7 +126,8 @@ function fitsOf<Place>(
   maxEntries: number,
 ): BootFit<Place>[] {
   const { stampMs, seen, seenElsewhere, isCreation } = tenure;
-  const until = seen === undefined ? (seenElsewhere ?? Infinity) + FARTHEST_APART_MS : seen + ROUNDING_MS;
+  const until =
+    seen === undefined ? (seenElsewhere ?? Infinity) + MAX_CLOCK_DIFFERENCE_MS : seen + ROUNDING_MS;
   const possible = entries.filter(({ after }) => after <= until);
   const last = possible.at(-1);
   return possible.slice(isCreation ? -MAX_ENTRIES_IF_CREATED : -maxEntries).flatMap((entry) => {
@@ -144,7 +145,7 @@ function fitsOf<Place>(
   });
 }
 
-interface Dense<Place> {
+interface Peak<Place> {
   readonly count: number;
   readonly confirmed: number;
   /** One fit for each tenure. */
@@ -158,17 +159,17 @@ const MAX_PEAKS = 50;
  * Returns the fits at the boot time that fits the most tenures, breaking ties by the number of confirmed
  * fits. Undefined if the same tenures fit another time equally well.
  */
-function densest<Place>(fits: readonly BootFit<Place>[]): Dense<Place> | undefined {
+function bestPeak<Place>(fits: readonly BootFit<Place>[]): Peak<Place> | undefined {
   const { count, confirmed, peaks } = peaksOf(fits);
   if (count === 0 || peaks.length > MAX_PEAKS) return undefined;
-  const held = peaks.map((at) => fitsAt(at, fits));
-  const clear = held.find((candidate) =>
-    held.every(
+  const fitsByPeak = peaks.map((at) => fitsAt(at, fits));
+  const unambiguous = fitsByPeak.find((candidate) =>
+    fitsByPeak.every(
       (other) =>
         other === candidate || !other.some(({ tenure }) => candidate.some((fit) => fit.tenure === tenure)),
     ),
   );
-  return clear && { count, confirmed, fits: clear };
+  return unambiguous && { count, confirmed, fits: unambiguous };
 }
 
 /** Finds the boot times at which the most fits overlap. */
@@ -178,21 +179,21 @@ function peaksOf(fits: readonly BootFit<unknown>[]): { count: number; confirmed:
     { at: fit.to, opens: false, fit },
   ]);
   ends.sort((a, b) => a.at - b.at || Number(b.opens) - Number(a.opens));
-  const held = new Map<TenureSeen, number>();
+  const openCounts = new Map<TenureSeen, number>();
   let confirmed = 0;
   let best = { count: 0, confirmed: 0, peaks: [] as number[] };
   let isRising = false;
   for (const { at, opens, fit } of ends) {
     // A peak is between the last interval that opens and the first that closes.
     if (!opens && isRising) {
-      const [count, more] = [held.size, held.size - best.count || confirmed - best.confirmed];
-      if (more > 0) best = { count, confirmed, peaks: [at] };
-      else if (more === 0) best.peaks.push(at);
+      const [count, gain] = [openCounts.size, openCounts.size - best.count || confirmed - best.confirmed];
+      if (gain > 0) best = { count, confirmed, peaks: [at] };
+      else if (gain === 0) best.peaks.push(at);
     }
     isRising = opens;
-    const own = (held.get(fit.tenure) ?? 0) + (opens ? 1 : -1);
-    if (own > 0) held.set(fit.tenure, own);
-    else held.delete(fit.tenure);
+    const openCount = (openCounts.get(fit.tenure) ?? 0) + (opens ? 1 : -1);
+    if (openCount > 0) openCounts.set(fit.tenure, openCount);
+    else openCounts.delete(fit.tenure);
     if (fit.isConfirmed) confirmed += opens ? 1 : -1;
   }
   return best;

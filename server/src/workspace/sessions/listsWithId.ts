@@ -23,10 +23,11 @@ export function listsWithId(lists: readonly BigUint64Array[]): (id: bigint) => n
     }
   });
   return (id) => {
-    const found = new Set<number>();
+    const listIndexes = new Set<number>();
     const bucket = bucketOf(Number(BigInt.asUintN(32, id)), Number(id >> 32n));
-    for (let at = bucketHeads[bucket] ?? -1; at >= 0; at = nextInChain[at] ?? -1) found.add(listOf[at] ?? 0);
-    return [...found].reverse();
+    for (let at = bucketHeads[bucket] ?? -1; at >= 0; at = nextInChain[at] ?? -1)
+      listIndexes.add(listOf[at] ?? 0);
+    return [...listIndexes].reverse();
   };
 }
 

@@ -20,7 +20,7 @@ export interface SessionMention extends Omit<DatedLine, 'stamp'> {
   readonly at: Instant;
 }
 
-/** In how many logs and lines a session is named. */
+/** How many logs and lines mention a session, and the first and last mention. */
 export interface SessionSeen {
   readonly logs: number;
   readonly lines: number;
@@ -54,11 +54,11 @@ export class SessionCatalogue {
     ensemble: Ensemble,
     tables: ReadonlyMap<LogFile, SessionTable>,
     pending: readonly LogFile[] = [],
-    left: SessionCatalogue['skipped'] = [],
+    skipped: SessionCatalogue['skipped'] = [],
   ) {
     this.ensemble = ensemble;
     this.pending = pending;
-    this.skipped = left;
+    this.skipped = skipped;
     const clients = clientLogsByUri(ensemble.clients);
     this.#tables = [...tables].flatMap(([log, table]) => {
       const clock = clients.get(log.uri)?.clock ?? ensemble.clocks.get(log.uri);
@@ -72,9 +72,9 @@ export class SessionCatalogue {
    */
   around(id: bigint): SessionCatalogue {
     if (!this.ensemble.parts) return this;
-    const naming = this.#tablesFor(id).filter(({ table }) => table.of(id));
+    const mentioningTables = this.#tablesFor(id).filter(({ table }) => table.of(id));
     const logEnsemble = only(
-      this.ensemble.parts.filter((part) => naming.some(({ log }) => part.memberOf(log.uri))),
+      this.ensemble.parts.filter((part) => mentioningTables.some(({ log }) => part.memberOf(log.uri))),
     );
     if (!logEnsemble) return this;
     const tables = new Map(this.#tables.map(({ log, table }) => [log, table]));
@@ -128,9 +128,9 @@ export class SessionCatalogue {
       if (!sighting) continue;
       logs++;
       lines += sighting.lines;
-      const placed = ({ stamp, line, byteOffset }: DatedLine): SessionMention | undefined =>
+      const toMention = ({ stamp, line, byteOffset }: DatedLine): SessionMention | undefined =>
         Number.isFinite(stamp) ? { uri: log.uri, line, byteOffset, at: clock.toInstant(stamp) } : undefined;
-      const [begins, ends] = [placed(sighting.first), placed(sighting.last)];
+      const [begins, ends] = [toMention(sighting.first), toMention(sighting.last)];
       if (begins && begins.at < (first?.at ?? Infinity)) first = begins;
       if (ends && ends.at > (last?.at ?? -Infinity)) last = ends;
     }
@@ -146,17 +146,17 @@ export class SessionCatalogue {
 
   /** Returns the steps of a session's life, in time order. */
   life(id: bigint): LifeStep[] {
-    const logged = this.#tablesFor(id).flatMap(({ log, clock, table }): LoggedStep[] =>
+    const loggedSteps = this.#tablesFor(id).flatMap(({ log, clock, table }): LoggedStep[] =>
       (table.of(id)?.steps ?? []).flatMap(({ stamp, ...step }) =>
         Number.isFinite(stamp) ? [{ ...step, uri: log.uri, at: clock.toInstant(stamp) }] : [],
       ),
     );
     const committed = committedSteps(
-      logged.filter(isFromTransactionLog),
+      loggedSteps.filter(isFromTransactionLog),
       this.#transactionSpans(),
       this.ensemble,
     );
-    const others = logged.filter((step) => !isFromTransactionLog(step));
+    const others = loggedSteps.filter((step) => !isFromTransactionLog(step));
     const steps = sessionLife(others, this.ensemble, this.creatorOf(id));
     return [...steps, ...committed].sort((a, b) => a.at - b.at);
   }
@@ -179,13 +179,13 @@ export class SessionCatalogue {
     return this.#creatorWith(Number(id >> 56n));
   }
 
-  #creatorWith(byte: number): Member | undefined {
+  #creatorWith(serverByte: number): Member | undefined {
     const { members, parts } = this.ensemble;
     if (parts) return undefined;
-    const found =
-      this.ensemble.memberWithId(byte) ??
-      members.find(({ node }) => node.myid !== undefined && (node.myid & 0xff) === byte);
-    if (found || byte !== STANDALONE) return found;
+    const creator =
+      this.ensemble.memberWithId(serverByte) ??
+      members.find(({ node }) => node.myid !== undefined && (node.myid & 0xff) === serverByte);
+    if (creator || serverByte !== STANDALONE) return creator;
     const standalones = members.filter(({ periods }) => periods.some(({ role }) => role === 'standalone'));
     return standalones.length === 1 ? standalones[0] : undefined;
   }
@@ -196,13 +196,13 @@ export class SessionCatalogue {
    */
   roleBegan(id: bigint): RoleBegan | string {
     const { stampMs, myid } = readSessionId(id);
-    const found = this.rolesOf(myid);
-    const logs = found?.member.node.logs.filter(({ dialect }) => dialect.sessions !== undefined) ?? [];
-    if (!found || logs.length === 0) return t('unknown: no log of server {0} covers that time', myid);
+    const creator = this.rolesOf(myid);
+    const logs = creator?.member.node.logs.filter(({ dialect }) => dialect.sessions !== undefined) ?? [];
+    if (!creator || logs.length === 0) return t('unknown: no log of server {0} covers that time', myid);
     const pending = new Set(this.pending);
     if (logs.some((log) => pending.has(log)))
       return t('not known yet: the log of server {0} is still being read', myid);
-    const { boots } = found.roles;
+    const { boots } = creator.roles;
     for (const boot of boots) {
       const entry = boot.roles.get(stampMs);
       if (!entry) continue;
@@ -215,7 +215,7 @@ export class SessionCatalogue {
         boot,
       };
     }
-    const { entries } = found.roles;
+    const { entries } = creator.roles;
     if (boots.length > 0 || entries === 0)
       return t('unknown: the timestamp matches no role change in the logs of server {0}', myid);
     return entries === 1
@@ -228,13 +228,13 @@ export class SessionCatalogue {
   }
 
   /** Returns the boots of a creating server's host, or undefined if the server is unknown. */
-  rolesOf(byte: number): { member: Member; roles: CreatorRoles } | undefined {
-    if (this.#roles.has(byte)) return this.#roles.get(byte);
-    const member = this.#creatorWith(byte);
+  rolesOf(serverByte: number): { member: Member; roles: CreatorRoles } | undefined {
+    if (this.#roles.has(serverByte)) return this.#roles.get(serverByte);
+    const member = this.#creatorWith(serverByte);
     const serverTables = this.#tables.filter(({ log }) => !log.dialect.clients);
-    const found = member && { member, roles: creatorRoles(member, byte, serverTables) };
-    this.#roles.set(byte, found);
-    return found;
+    const creator = member && { member, roles: creatorRoles(member, serverByte, serverTables) };
+    this.#roles.set(serverByte, creator);
+    return creator;
   }
 }
 

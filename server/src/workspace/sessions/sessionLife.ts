@@ -4,7 +4,7 @@ import type { SessionStepKind } from '../../log/session.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { RolePeriod } from '../nodes/roles.ts';
 
-/** A step of a session's life as one log recorded it. */
+/** An event in the life of a session, such as its creation or expiry, as one log recorded it. */
 export interface LoggedStep {
   readonly kind: SessionStepKind;
   readonly at: Instant;
@@ -61,14 +61,14 @@ export function sessionLife(
   for (const step of all) {
     if (step.kind === 'created' && step !== creation) continue;
     if (isInCopy(step, steps)) continue;
-    const before = steps.at(-1);
-    if (isCarryingOut(step, steps)) continue;
-    if (before && before.kind === step.kind && before.member === step.member && !ENDS.has(step.kind))
-      steps[steps.length - 1] = { ...before, times: before.times + 1 };
+    const previous = steps.at(-1);
+    if (onlyCarriesOutEnd(step, steps)) continue;
+    if (previous && previous.kind === step.kind && previous.member === step.member && !ENDS.has(step.kind))
+      steps[steps.length - 1] = { ...previous, times: previous.times + 1 };
     else steps.push(step === creation ? { ...step, times: creations.length } : step);
   }
-  const judged = steps.map((step) => withDoubt(step, doubtOfLeader(step, ensemble)));
-  return judged.map((step) => withDoubt(step, doubtOfWitness(step, judged)));
+  const withLeaderDoubts = steps.map((step) => withDoubt(step, doubtFromLostLeadership(step, ensemble)));
+  return withLeaderDoubts.map((step) => withDoubt(step, doubtFromLaterStep(step, withLeaderDoubts)));
 }
 
 const withDoubt = (step: LifeStep, doubt: LifeStep['doubt']): LifeStep => (doubt ? { ...step, doubt } : step);
@@ -78,7 +78,7 @@ const isInCopy = ({ kind, member, at, uri }: LifeStep, steps: readonly LifeStep[
   member !== undefined &&
   steps.some((step) => step.kind === kind && step.at === at && step.member === member && step.uri !== uri);
 
-const isCarryingOut = (step: LifeStep, steps: readonly LifeStep[]): boolean =>
+const onlyCarriesOutEnd = (step: LifeStep, steps: readonly LifeStep[]): boolean =>
   (step.kind === 'closing' || step.kind === 'ended') &&
   steps.some(
     ({ kind, member, at }) =>
@@ -91,7 +91,7 @@ const isCarryingOut = (step: LifeStep, steps: readonly LifeStep[]): boolean =>
  * A leader that was paused expires every session that timed out meanwhile, before it notices that it has no
  * followers.
  */
-function doubtOfLeader({ kind, member, at }: LifeStep, ensemble: Ensemble): LifeStep['doubt'] {
+function doubtFromLostLeadership({ kind, member, at }: LifeStep, ensemble: Ensemble): LifeStep['doubt'] {
   if (kind !== 'expired' || !member) return undefined;
   const rolePeriod = member.periods.findLast(({ from, to }) => from <= at && at <= to);
   if (
@@ -100,26 +100,30 @@ function doubtOfLeader({ kind, member, at }: LifeStep, ensemble: Ensemble): Life
     !isLost(member, rolePeriod)
   )
     return undefined;
-  const later = seconds(rolePeriod.to - at);
+  const delay = seconds(rolePeriod.to - at);
   const other = newerLeader(rolePeriod, at, member, ensemble);
   if (!other)
     return {
       isCertain: false,
-      words: t('this server lost leadership {0} later, so the expiry may never have been committed', later),
+      words: t('this server lost leadership {0} later, so the expiry may never have been committed', delay),
     };
   const [leader, span, { epoch }] = [nameOf(other.member), seconds(at - other.period.from), other.period];
-  const led =
+  const leaderText =
     epoch === undefined
       ? t('{0} had already been leader for {1}', leader, span)
       : t('{0} had already been leader of epoch {1} for {2}', leader, epoch, span);
   return {
     isCertain: true,
-    words: t('{0}; this server only stepped down {1} later, so the expiry was never committed', led, later),
+    words: t(
+      '{0}; this server only stepped down {1} later, so the expiry was never committed',
+      leaderText,
+      delay,
+    ),
   };
 }
 
 /** A session did not expire if another server still has it, or ends it, after the logged expiry. */
-function doubtOfWitness(step: LifeStep, steps: readonly LifeStep[]): LifeStep['doubt'] {
+function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeStep['doubt'] {
   if (step.kind !== 'expired' || step.doubt?.isCertain) return step.doubt;
   const later = steps.find(
     (candidate) =>
@@ -129,11 +133,15 @@ function doubtOfWitness(step: LifeStep, steps: readonly LifeStep[]): LifeStep['d
       showsAlive(candidate, steps),
   );
   if (!later) return step.doubt;
-  const had = t('{0} still had the session {1} later', nameOf(later.member), seconds(later.at - step.at));
+  const aliveText = t(
+    '{0} still had the session {1} later',
+    nameOf(later.member),
+    seconds(later.at - step.at),
+  );
   // The clocks may differ by more than the gap between the two lines, so this alone proves nothing.
   const words = step.doubt
-    ? [step.doubt.words, had].join(t('; '))
-    : t('{0}, so the expiry may not have been committed', had);
+    ? [step.doubt.words, aliveText].join(t('; '))
+    : t('{0}, so the expiry may not have been committed', aliveText);
   return { isCertain: false, words };
 }
 

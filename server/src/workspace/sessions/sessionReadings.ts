@@ -16,7 +16,7 @@ const MAX_WAIT_MS = 1_000;
 /**
  * About how many bytes can be read in that time. With more, a hover does not wait and shows what is known.
  */
-const MAX_AWAITED = 64 << 20;
+const MAX_AWAITED_BYTES = 64 << 20;
 const CONCURRENCY = 2;
 /**
  * With more servers, a host's boots are found only on demand, because each requires going through all logs.
@@ -69,8 +69,9 @@ export class SessionReadings {
       return this.#last.catalogue;
     this.#readInBackground();
     if (!waits) return this.#catalogueOf(ensemble);
-    const missing = this.#missing().reduce((sum, { size }) => sum + size, 0);
-    if (missing <= MAX_AWAITED) await within(startedAt + MAX_WAIT_MS - performance.now(), this.#reading);
+    const missingBytes = this.#missing().reduce((sum, { size }) => sum + size, 0);
+    if (missingBytes <= MAX_AWAITED_BYTES)
+      await within(startedAt + MAX_WAIT_MS - performance.now(), this.#reading);
     return this.#catalogueOf(ensemble);
   }
 
@@ -131,12 +132,12 @@ export class SessionReadings {
     const read = logs.filter((log) => alreadyRead(log, 'sessions') !== undefined);
     const others = logs.filter((log) => alreadyRead(log, 'sessions') === undefined);
     const failed = others.filter((log) => this.#failed.has(log));
-    const known = read.length + failed.length;
-    if (this.#last?.ensemble === ensemble && this.#last.read === known) return this.#last.catalogue;
+    const finishedCount = read.length + failed.length;
+    if (this.#last?.ensemble === ensemble && this.#last.read === finishedCount) return this.#last.catalogue;
 
     const unread = others.filter((log) => !this.#failed.has(log));
     const compressed = unread.filter(staysCompressed);
-    const left = [
+    const skipped = [
       ...failed.map((log) => ({ log, why: this.#failed.get(log) ?? '' })),
       ...compressed.map((log) => ({
         log,
@@ -150,8 +151,8 @@ export class SessionReadings {
         return columns ? [[log, sessionTable(columns)] as const] : [];
       }),
     );
-    const catalogue = new SessionCatalogue(ensemble, tables, pending, left);
-    this.#last = { ensemble, read: known, isComplete: read.length === logs.length, catalogue };
+    const catalogue = new SessionCatalogue(ensemble, tables, pending, skipped);
+    this.#last = { ensemble, read: finishedCount, isComplete: read.length === logs.length, catalogue };
     return catalogue;
   }
 }

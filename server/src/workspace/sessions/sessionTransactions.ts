@@ -30,14 +30,14 @@ export function committedSteps(
   spans: readonly TransactionSpan[],
   ensemble: Ensemble,
 ): LifeStep[] {
-  const servers = ensemble.members.filter(({ node }) => node.myid !== undefined).length;
+  const serverCount = ensemble.members.filter(({ node }) => node.myid !== undefined).length;
   // The leader sets a transaction's time, so it is the same in all logs.
-  const same = grouped(logged, ({ kind, at }) => `${kind} ${at}`);
-  return [...same.values()].flatMap((copies): LifeStep[] => {
+  const copiesByTransaction = groupBy(logged, ({ kind, at }) => `${kind} ${at}`);
+  return [...copiesByTransaction.values()].flatMap((copies): LifeStep[] => {
     const [step] = copies;
     if (!step) return [];
     const holders = membersOf(copies, ensemble);
-    const doubt = doubtOf(holders, witnessesAt(step.at, spans, ensemble), servers);
+    const doubt = doubtOf(holders, witnessesAt(step.at, spans, ensemble), serverCount);
     return [{ ...step, member: undefined, times: holders.size || 1, ...(doubt ? { doubt } : {}) }];
   });
 }
@@ -51,10 +51,10 @@ function witnessesAt(
   spans: readonly TransactionSpan[],
   ensemble: Ensemble,
 ): Set<Member | undefined> {
-  const byMember = grouped(spans, ({ uri }) => ensemble.memberOf(uri));
-  const covering = [...byMember].filter(([, memberSteps]) => {
-    const from = instant(Math.min(...memberSteps.map((span) => span.from)));
-    const to = instant(Math.max(...memberSteps.map((span) => span.to)));
+  const byMember = groupBy(spans, ({ uri }) => ensemble.memberOf(uri));
+  const covering = [...byMember].filter(([, memberSpans]) => {
+    const from = instant(Math.min(...memberSpans.map((span) => span.from)));
+    const to = instant(Math.max(...memberSpans.map((span) => span.to)));
     return from <= at && at <= to;
   });
   return new Set(covering.map(([member]) => member));
@@ -63,18 +63,18 @@ function witnessesAt(
 function doubtOf(
   holders: ReadonlySet<Member | undefined>,
   witnesses: ReadonlySet<Member | undefined>,
-  servers: number,
+  serverCount: number,
 ): LifeStep['doubt'] {
-  const lacking = [...witnesses].filter((member) => !holders.has(member)).length;
-  if (lacking === 0 || holders.size > servers / 2) return undefined;
-  const all = holders.size + lacking;
-  if (lacking > servers / 2)
+  const lackingCount = [...witnesses].filter((member) => !holders.has(member)).length;
+  if (lackingCount === 0 || holders.size > serverCount / 2) return undefined;
+  const total = holders.size + lackingCount;
+  if (lackingCount > serverCount / 2)
     return {
       isCertain: true,
       words: t(
         'only {0} of {1} servers have this transaction; a deposed leader wrote it, and it was never committed',
         holders.size,
-        all,
+        total,
       ),
     };
   return {
@@ -82,12 +82,12 @@ function doubtOf(
     words: t(
       'only {0} of {1} servers have this transaction, so it may never have been committed',
       holders.size,
-      all,
+      total,
     ),
   };
 }
 
-function grouped<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
+function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
   for (const item of items) {
     const group = groups.get(keyOf(item));

@@ -1,15 +1,18 @@
 import type { TraceKind } from '../../../log/message.ts';
 import type { FileLocation } from '../../../log/server.ts';
 
-/** A message in the log of a server: sent (`cause`) or received (`effect`). */
+/**
+ * One end of a message between servers, as a log shows it: its sending (`cause`) or its receipt (`effect`).
+ */
 export interface ServerTrace {
   /** Index of the server. */
   readonly node: number;
   readonly side: 'cause' | 'effect';
   readonly kind: TraceKind;
+  /** Identifies the message. It is the same at both ends. */
   readonly key: string;
   readonly openedBy?: readonly string[] | undefined;
-  /** When, by the server's own clock, in ms since the epoch. */
+  /** The time by the server's own clock, in ms since the epoch. */
   readonly at: number;
   readonly place: FileLocation;
 }

@@ -41,8 +41,8 @@ export function findFirstMove(bounds: readonly Bound[]): ClockMove | undefined {
   }
   let best: ClockMove | undefined;
   for (const [node, others] of limits) {
-    const breaks = [...others].flatMap(([other, all]) => firstContradiction(all, other) ?? []);
-    const move = moveOf(node, breaks);
+    const contradictions = [...others].flatMap(([other, all]) => firstContradiction(all, other) ?? []);
+    const move = moveOf(node, contradictions);
     if (move && (!best || move.against.length > best.against.length)) best = move;
   }
   return best;
@@ -56,9 +56,9 @@ export function findOutliers(bounds: readonly Bound[]): Set<Bound> {
   const pairs = new Map<string, { at: number; max: number; min: number; bound: Bound }[]>();
   for (const bound of bounds) {
     const { cause, effect, atMost } = bound;
-    const isUp = cause.node < effect.node;
-    const key = isUp ? `${cause.node} ${effect.node}` : `${effect.node} ${cause.node}`;
-    const limit = isUp
+    const isAscending = cause.node < effect.node;
+    const key = isAscending ? `${cause.node} ${effect.node}` : `${effect.node} ${cause.node}`;
+    const limit = isAscending
       ? { at: cause.at, max: atMost, min: -Infinity, bound }
       : { at: effect.at, max: Infinity, min: -atMost, bound };
     const limits = pairs.get(key);
@@ -98,7 +98,7 @@ interface Contradiction {
   readonly other: number;
   readonly after: number;
   readonly before: number;
-  readonly by: number;
+  readonly byMs: number;
 }
 
 /** Finds the first limit that contradicts an earlier one, and the last one that it contradicts. */
@@ -111,8 +111,8 @@ function firstContradiction(limits: OffsetBounds[], other: number): Contradictio
         limit.max < earlier.min - DRIFT_MS || limit.min > earlier.max + DRIFT_MS;
       const last = limits.slice(0, index).findLast(forbids);
       if (!last) return undefined;
-      const by = limit.max < last.min ? limit.max - last.min : limit.min - last.max;
-      return { other, after: last.at, before: limit.at, by };
+      const byMs = limit.max < last.min ? limit.max - last.min : limit.min - last.max;
+      return { other, after: last.at, before: limit.at, byMs };
     }
     max = Math.min(max, limit.max);
     min = Math.max(min, limit.min);
@@ -121,18 +121,23 @@ function firstContradiction(limits: OffsetBounds[], other: number): Contradictio
 }
 
 /** Merges simultaneous contradictions into one clock change. */
-function moveOf(node: number, breaks: readonly Contradiction[]): ClockMove | undefined {
-  const first = breaks.reduce<Contradiction | undefined>(
+function moveOf(node: number, contradictions: readonly Contradiction[]): ClockMove | undefined {
+  const first = contradictions.reduce<Contradiction | undefined>(
     (earliest, next) => (earliest && earliest.before <= next.before ? earliest : next),
     undefined,
   );
   if (!first) return undefined;
-  const simultaneous = breaks.filter(({ after, by }) => after < first.before && by > 0 === first.by > 0);
+  const simultaneous = contradictions.filter(
+    ({ after, byMs }) => after < first.before && byMs > 0 === first.byMs > 0,
+  );
   return {
     node,
     after: Math.max(...simultaneous.map(({ after }) => after)),
     before: first.before,
-    atLeast: simultaneous.reduce((sum, { by }) => (Math.abs(by) > Math.abs(sum) ? by : sum), 0),
+    atLeast: simultaneous.reduce(
+      (largest, { byMs }) => (Math.abs(byMs) > Math.abs(largest) ? byMs : largest),
+      0,
+    ),
     against: simultaneous.map(({ other }) => other),
   };
 }

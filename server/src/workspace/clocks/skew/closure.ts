@@ -22,26 +22,26 @@ export function closureOf<E extends Edge>(
   edges: readonly E[],
   slack = 0,
 ): Closure<E> | undefined {
-  const reach = new Float64Array(count * count).fill(Infinity);
+  const distances = new Float64Array(count * count).fill(Infinity);
   const via = new Int32Array(count * count).fill(-1);
   const direct = new Map<number, E>();
-  for (let index = 0; index < count; index++) reach[index * count + index] = 0;
+  for (let index = 0; index < count; index++) distances[index * count + index] = 0;
   for (const edge of edges) {
     const cell = edge.from * count + edge.to;
-    if (edge.from === edge.to || edge.atMost + slack >= (reach[cell] ?? 0)) continue;
-    reach[cell] = edge.atMost + slack;
+    if (edge.from === edge.to || edge.atMost + slack >= (distances[cell] ?? 0)) continue;
+    distances[cell] = edge.atMost + slack;
     direct.set(cell, edge);
   }
   for (let middle = 0; middle < count; middle++)
     for (let from = 0; from < count; from++) {
-      const half = reach[from * count + middle] ?? Infinity;
-      if (half === Infinity) continue;
+      const firstLeg = distances[from * count + middle] ?? Infinity;
+      if (firstLeg === Infinity) continue;
       for (let to = 0; to < count; to++) {
-        const around = half + (reach[middle * count + to] ?? Infinity);
+        const viaMiddle = firstLeg + (distances[middle * count + to] ?? Infinity);
         const cell = from * count + to;
-        if (around >= (reach[cell] ?? Infinity) - ROUNDING) continue;
+        if (viaMiddle >= (distances[cell] ?? Infinity) - ROUNDING) continue;
         if (from === to) return undefined;
-        reach[cell] = around;
+        distances[cell] = viaMiddle;
         via[cell] = middle;
       }
     }
@@ -52,7 +52,7 @@ export function closureOf<E extends Edge>(
     const edge = direct.get(cell);
     return edge ? [edge] : [];
   };
-  return { atMost: (from, to) => reach[from * count + to] ?? Infinity, chain };
+  return { atMost: (from, to) => distances[from * count + to] ?? Infinity, chain };
 }
 
 /** Rounding error in sums of instants in milliseconds. */

@@ -25,8 +25,8 @@ const MAX_WHOLE_BYTES = 16 << 20;
 const MAX_SAMPLES = 32;
 const SAMPLE_BYTES = 256 << 10;
 
-/** The commits between the ends of each log. */
-const known = new WeakMap<LogFile, Promise<LoggedCommit[]>>();
+/** Caches the commits in the middle of each log, between the two ends that are always read. */
+const middleCommits = new WeakMap<LogFile, Promise<LoggedCommit[]>>();
 
 /**
  * Finds the commits of a log, in file order. For a large log, it returns those at both ends and, once the log
@@ -34,25 +34,25 @@ const known = new WeakMap<LogFile, Promise<LoggedCommit[]>>();
  */
 export async function commitsIn(log: LogFile, clock: Clock): Promise<Commit[]> {
   const { commits = [], unread } = (await readOnce(log, 'serverFacts').catch(() => undefined)) ?? {};
-  if (unread && !known.has(log) && (unread.bytes <= MAX_WHOLE_BYTES || alreadyRead(log, 'scanLog')))
-    known.set(
+  if (unread && !middleCommits.has(log) && (unread.bytes <= MAX_WHOLE_BYTES || alreadyRead(log, 'scanLog')))
+    middleCommits.set(
       log,
       readMiddle(log, clock, unread).catch(() => []),
     );
-  return [...commits, ...((await known.get(log)) ?? [])]
+  return [...commits, ...((await middleCommits.get(log)) ?? [])]
     .sort((a, b) => a.byteOffset - b.byteOffset)
-    .map(({ session, byteOffset, stamp: written }) => ({
+    .map(({ session, byteOffset, stamp: localStamp }) => ({
       session,
       byteOffset,
-      at: clock.toInstant(written),
+      at: clock.toInstant(localStamp),
       log,
       clock,
     }));
 }
 
-type Middle = NonNullable<ServerFacts['unread']>;
+type UnreadMiddle = NonNullable<ServerFacts['unread']>;
 
-async function readMiddle(log: LogFile, clock: Clock, middle: Middle): Promise<LoggedCommit[]> {
+async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Promise<LoggedCommit[]> {
   const { sharedMoments } = log.dialect;
   if (!sharedMoments) return [];
   const needles = sharedMoments.texts
@@ -60,8 +60,9 @@ async function readMiddle(log: LogFile, clock: Clock, middle: Middle): Promise<L
     .map((text) => new TextEncoder().encode(text));
   const decoder = new TextDecoder();
   const commits: LoggedCommit[] = [];
-  const whole = { from: middle.offset, to: middle.offset + middle.bytes };
-  const ranges = middle.bytes <= MAX_WHOLE_BYTES ? [whole] : samplesOf(await log.timeIndex(), clock, middle);
+  const fullRange = { from: middle.offset, to: middle.offset + middle.bytes };
+  const ranges =
+    middle.bytes <= MAX_WHOLE_BYTES ? [fullRange] : samplesOf(await log.timeIndex(), clock, middle);
   // The timestamps of some logs depend on their line numbers.
   const timeIndex = log.dialect.restamp && (await log.timeIndex());
   for (const range of ranges) {
@@ -70,8 +71,9 @@ async function readMiddle(log: LogFile, clock: Clock, middle: Middle): Promise<L
       for (const { bytes, offset, line } of lines) {
         const session = bytes && sharedMoments.on(decoder.decode(bytes), false);
         if (!bytes || !isCommit(session)) continue;
-        const written = log.dialect.headerFinder(firstLine + line).stampAt(bytes, 0, bytes.length);
-        if (Number.isFinite(written)) commits.push({ session, byteOffset: offset, stamp: stamp(written) });
+        const localStamp = log.dialect.headerFinder(firstLine + line).stampAt(bytes, 0, bytes.length);
+        if (Number.isFinite(localStamp))
+          commits.push({ session, byteOffset: offset, stamp: stamp(localStamp) });
       }
     };
     await log.read((source) => findText(yieldingSource(source), needles, add, {}, range));
@@ -83,13 +85,13 @@ const isCommit = (moment: string | undefined): moment is string =>
   moment?.startsWith(sharedMoment.sessionBegan('')) === true;
 
 /** Chooses byte ranges at round instants, so that the samples of all servers contain the same sessions. */
-function samplesOf(timeIndex: TimeIndex, clock: Clock, middle: Middle): SearchRange[] {
+function samplesOf(timeIndex: TimeIndex, clock: Clock, middle: UnreadMiddle): SearchRange[] {
   const [first, last] = [clock.toInstant(middle.from), clock.toInstant(middle.to)];
   const stepMs = 2 ** Math.ceil(Math.log2(Math.max(1, last - first) / MAX_SAMPLES));
   const ranges: SearchRange[] = [];
   for (let at = Math.ceil(first / stepMs) * stepMs; at < last; at += stepMs) {
-    const written = clock.toStamp(instant(at));
-    const block = timeIndex.max.findIndex((max) => max >= written);
+    const localStamp = clock.toStamp(instant(at));
+    const block = timeIndex.max.findIndex((max) => max >= localStamp);
     const from = Math.max(timeIndex.offsets[block] ?? Infinity, ranges.at(-1)?.to ?? middle.offset);
     const to = Math.min(from + SAMPLE_BYTES, middle.offset + middle.bytes);
     if (from < to) ranges.push({ from, to });
@@ -109,8 +111,8 @@ export async function findOnlySilence(
   const heads = log.dialect.headerFinder();
   const times: Instant[] = [];
   for (let start = 0, end; (end = bytes.indexOf(0x0a, start)) >= 0; start = end + 1) {
-    const written = heads.stampAt(bytes, start, end);
-    if (Number.isFinite(written)) times.push(clock.toInstant(stamp(written)));
+    const localStamp = heads.stampAt(bytes, start, end);
+    if (Number.isFinite(localStamp)) times.push(clock.toInstant(stamp(localStamp)));
   }
   const silences = times.flatMap((after, index) => {
     const before = times[index + 1] ?? next.at;

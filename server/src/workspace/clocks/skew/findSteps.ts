@@ -7,14 +7,14 @@ const MIN_STEP_MS = 5_000;
 const JITTER_MS = 250;
 /** A server that catches up logs many commits at once, so a delay counts as steady only if it lasts. */
 const MIN_RUN = { commits: 3, ms: 1_000 };
-const QUARTER_MS = 15 * 60_000;
+const QUARTER_HOUR_MS = 15 * 60_000;
 /** How wrong a clock may be while a difference still points to a wrong time zone, in ms. */
 export const ZONE_TOLERANCE_MS = 5 * 60_000;
 
 /** Whether a difference is a multiple of 15 minutes, as between time zones or at a daylight saving change. */
 export function isZoneDifference(ms: number, toleranceMs = 2_000): boolean {
-  const quarters = Math.round(ms / QUARTER_MS);
-  return quarters !== 0 && Math.abs(ms - quarters * QUARTER_MS) <= toleranceMs;
+  const quarters = Math.round(ms / QUARTER_HOUR_MS);
+  return quarters !== 0 && Math.abs(ms - quarters * QUARTER_HOUR_MS) <= toleranceMs;
 }
 
 interface CommitPair {
@@ -51,17 +51,18 @@ export async function findSteps(
   for (const change of changes.sort((a, b) => width(a) - width(b))) {
     if (seen.has(change)) continue;
     const [start, end] = [indexOf(change.from.last), indexOf(change.to.first)];
-    const same = changes.filter(
+    const sameChanges = changes.filter(
       ({ from, to, byMs }) =>
         Math.abs(byMs - change.byMs) <= 2 * JITTER_MS &&
         indexOf(from.last) < end &&
         start < indexOf(to.first),
     );
-    for (const other of same) seen.add(other);
-    const steady = runsByPeer.filter((runs) =>
+    for (const other of sameChanges) seen.add(other);
+    const steadyPeers = runsByPeer.filter((runs) =>
       runs.some(({ first, last }) => indexOf(first) <= start && end <= indexOf(last)),
     );
-    if (same.length > steady.length && (same.length > 1 || isOwnStep(change))) steps.push(change);
+    if (sameChanges.length > steadyPeers.length && (sameChanges.length > 1 || isOwnStep(change)))
+      steps.push(change);
   }
   return Promise.all(steps.sort((a, b) => indexOf(a.to.first) - indexOf(b.to.first)).map(stepOf));
 }

@@ -13,7 +13,7 @@ import { sampledTraces } from './sampledTraces.ts';
 import { type EraBorder, type Skews, skewsFrom } from './skews.ts';
 import { transactionTraces } from './transactionTraces.ts';
 
-/** A place where the timestamps of a server's log go back. */
+/** A position at which the timestamps of a server's log go back. */
 export interface PlacedStep {
   readonly node: number;
   readonly uri: string;
@@ -31,7 +31,7 @@ export interface NodeSkews {
   readonly steps: readonly PlacedStep[];
   /** The reference clock; undefined without messages between servers. */
   readonly reference: Reference | undefined;
-  /** What is unknown and why, in sentences. */
+  /** Sentences that say what could not be measured, and why. */
   readonly notes: readonly string[];
 }
 
@@ -61,31 +61,31 @@ export async function measureSkews(
   { isSample = false, ...control }: TaskControl & SkewSample = {},
 ): Promise<NodeSkews> {
   const { clocks, roster } = ensemble;
-  const readable = ({ uri, dialect }: LogFile): boolean =>
+  const isUsable = ({ uri, dialect }: LogFile): boolean =>
     dialect.messages !== undefined && roster.factsByLog.has(uri);
-  const members = ensemble.members.filter(({ node }) => node.logs.some(readable));
+  const members = ensemble.members.filter(({ node }) => node.logs.some(isUsable));
   const traces: ServerTrace[][] = members.map(() => []);
   const steps: PlacedStep[] = [];
   const notes: string[] = [];
   const logs = members.flatMap(({ node }, index) =>
-    node.logs.filter(readable).map((log) => ({ log, index, clock: clocks.get(log.uri) })),
+    node.logs.filter(isUsable).map((log) => ({ log, index, clock: clocks.get(log.uri) })),
   );
   await mapConcurrently(logs, CONCURRENCY, async ({ log, index, clock }) => {
     if (!clock) return;
     try {
-      const { traces: read, isCut } = isSample
+      const { traces: logTraces, isCut } = isSample
         ? {
             traces: await sampledTraces(log, roster.factsByLog.get(log.uri), control),
             isCut: false,
           }
         : await readOnce(log, 'serverMessages', control);
       if (isCut) notes.push(t('{0}: too many sessions, so only some were used.', nameOf(log.uri)));
-      for (const { side, kind, key, openedBy, stamp, line, byteOffset } of read) {
+      for (const { side, kind, key, openedBy, stamp, line, byteOffset } of logTraces) {
         const place = { uri: log.uri, line, byteOffset };
         traces[index]?.push({ node: index, side, kind, key, openedBy, at: clock.toInstant(stamp), place });
       }
       for (const step of isSample ? [] : (await stepsBackIn(log, control)).steps)
-        steps.push(placed(step, index, log.uri, clock));
+        steps.push(locateStep(step, index, log.uri, clock));
     } catch (error) {
       control.signal?.throwIfAborted();
       notes.push(t('{0}: cannot be read: {1}.', nameOf(log.uri), readingProblem(error)));
@@ -101,21 +101,21 @@ export async function measureSkews(
   const all = traces.flat();
   await yieldOnce();
   const skews = skewsFrom(members.length, all, steps.filter(isStep).map(borderAt));
-  const stepped = members.filter(({ node }) =>
+  const steppedMembers = members.filter(({ node }) =>
     node.logs.some(({ uri }) => clocks.get(uri)?.error?.steps.length),
   );
   return {
     members,
     skews,
     steps,
-    reference: chooseReference(members, skews, new Set(stepped)),
+    reference: chooseReference(members, skews, new Set(steppedMembers)),
     notes: notes.sort(),
   };
 }
 
 const yieldOnce = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-const placed = (step: StepBack, node: number, uri: string, clock: Clock): PlacedStep => ({
+const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): PlacedStep => ({
   node,
   uri,
   step,

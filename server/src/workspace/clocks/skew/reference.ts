@@ -4,7 +4,7 @@ import type { Era, Skews, SkewRange } from './skews.ts';
 
 /** The clock with which the others are compared. */
 export interface Reference {
-  /** Index into the eras. */
+  /** Its index in `Skews.eras`, the periods in which a server's clock was not changed. */
   readonly era: number;
   /** Why it was chosen, worded to follow "because". */
   readonly reason: string;
@@ -33,31 +33,37 @@ export function chooseReference(
   const isSteady = (node: number): boolean =>
     eras.filter((era) => era.node === node).length === 1 && !stepped.has(members[node] as Member);
   const steady = new Set(eras.map(({ node }) => node).filter(isSteady));
-  const rows = eras.map((era, index) => {
+  const candidates = eras.map((era, index) => {
     const others = eras.flatMap((other, position) =>
       other.node === era.node ? [] : [{ node: other.node, span: skews.ahead(position, index) }],
     );
-    const known = new Set(others.filter(({ span }) => isKnown(span)).map(({ node }) => node));
-    const isWhole = steady.has(era.node);
-    const agreeing = others.filter(({ node, span }) => isWhole && steady.has(node) && agrees(span));
-    return { index, compared: known.size, agreeing: agreeing.length, isWhole, led: ledFor(members, era) };
+    const comparedNodes = new Set(others.filter(({ span }) => isKnown(span)).map(({ node }) => node));
+    const isUnchanged = steady.has(era.node);
+    const agreeing = others.filter(({ node, span }) => isUnchanged && steady.has(node) && agrees(span));
+    return {
+      index,
+      compared: comparedNodes.size,
+      agreeing: agreeing.length,
+      isUnchanged,
+      ledMs: leadingMs(members, era),
+    };
   });
-  const [best] = rows
+  const [best] = candidates
     .filter(({ compared }) => compared > 0)
     .sort(
       (a, b) =>
         b.agreeing - a.agreeing ||
         b.compared - a.compared ||
-        Number(b.isWhole) - Number(a.isWhole) ||
-        b.led - a.led ||
+        Number(b.isUnchanged) - Number(a.isUnchanged) ||
+        b.ledMs - a.ledMs ||
         a.index - b.index,
     );
   if (!best) return undefined;
   const nodes = new Set(eras.map(({ node }) => node)).size;
   const isMajority = best.agreeing + 1 > nodes / 2 && best.agreeing > 0;
   const reason = isMajority
-    ? agreementText(best.agreeing + 1, nodes, best.led > 0)
-    : best.led > 0
+    ? agreementText(best.agreeing + 1, nodes, best.ledMs > 0)
+    : best.ledMs > 0
       ? t(
           'it was the leader for the longest time; no majority of the clocks match, so only relative skew is known',
         )
@@ -66,12 +72,12 @@ export function chooseReference(
 }
 
 function agreementText(agreeing: number, nodes: number, hasLed: boolean): string {
-  const words = t('the clocks of {0} of {1} servers agree within {2} ms', agreeing, nodes, AGREEMENT_MS);
-  return hasLed ? t('{0}, and among those servers it was the leader for the longest time', words) : words;
+  const text = t('the clocks of {0} of {1} servers agree within {2} ms', agreeing, nodes, AGREEMENT_MS);
+  return hasLed ? t('{0}, and among those servers it was the leader for the longest time', text) : text;
 }
 
 /** How long a server was leading, in ms. */
-const ledFor = (members: readonly Member[], { node }: Era): number =>
+const leadingMs = (members: readonly Member[], { node }: Era): number =>
   (members[node]?.periods ?? [])
     .filter(({ role }) => role === 'leading')
     .reduce((sum, { from, to }) => sum + (to - from), 0);

@@ -16,29 +16,31 @@ export function isOff({ from = -Infinity, to = Infinity }: Pick<Skew, 'from' | '
 }
 
 /**
- * Describes a clock relative to that of `than`: `3.2 s ahead of node9 ± 9 ms`, `in sync within 5 ms`, `at
- * least 2 s behind node9`.
+ * Describes a clock relative to a reference server's: `3.2 s ahead of node9 ± 9 ms`, `in sync within 5 ms`,
+ * `at least 2 s behind node9`.
  */
-export function skewText({ from, to }: Pick<Skew, 'from' | 'to'>, than = ''): string {
+export function skewText({ from, to }: Pick<Skew, 'from' | 'to'>, referenceName = ''): string {
   if (from !== undefined && to !== undefined) {
     if (from <= 0 && to >= 0) return t('in sync within {0}', formatSpan(Math.max(-from, to)));
-    return `${aheadText((from + to) / 2, than)} ± ${formatSpan((to - from) / 2)}`;
+    return `${aheadText((from + to) / 2, referenceName)} ± ${formatSpan((to - from) / 2)}`;
   }
   const bound = from ?? to;
   if (bound === undefined) return t('unknown');
   const isLowerBound = from === undefined ? bound < 0 : bound > 0;
-  return isLowerBound ? t('at least {0}', aheadText(bound, than)) : t('at most {0}', aheadText(bound, than));
+  return isLowerBound
+    ? t('at least {0}', aheadText(bound, referenceName))
+    : t('at most {0}', aheadText(bound, referenceName));
 }
 
 /** `3.2 s ahead of node9`, `2 s behind`. */
-export function aheadText(ms: number, than = ''): string {
+export function aheadText(ms: number, referenceName = ''): string {
   const span = formatSpan(ms);
-  if (than === '') return ms < 0 ? t('{0} behind', span) : t('{0} ahead', span);
-  return ms < 0 ? t('{0} behind {1}', span, than) : t('{0} ahead of {1}', span, than);
+  if (referenceName === '') return ms < 0 ? t('{0} behind', span) : t('{0} ahead', span);
+  return ms < 0 ? t('{0} behind {1}', span, referenceName) : t('{0} ahead of {1}', span, referenceName);
 }
 
-/** Words for a number of messages, by their kind. */
-const COUNTED: readonly (readonly [kind: string, words: (count: number) => string])[] = [
+/** Formats a number of messages, for each kind. */
+const COUNT_FORMATS: readonly (readonly [kind: string, format: (count: number) => string])[] = [
   ['vote', (count) => (count === 1 ? t('1 vote') : t('{0} votes', count))],
   [
     'join',
@@ -56,9 +58,9 @@ const COUNTED: readonly (readonly [kind: string, words: (count: number) => strin
  * none.
  */
 export function messageText(messages: Skew['messages']): string {
-  const parts = COUNTED.flatMap(([kind, words]) => {
+  const parts = COUNT_FORMATS.flatMap(([kind, format]) => {
     const count = messages[kind] ?? 0;
-    return count === 0 ? [] : [words(count)];
+    return count === 0 ? [] : [format(count)];
   });
   const last = parts.pop() ?? '';
   return parts.length === 0 ? last : t('{messages} and {last}', { messages: parts.join(t(', ')), last });

@@ -8,7 +8,7 @@ export interface SkewRange {
   readonly to: number;
 }
 
-/** A place in a server's logs where its clock was changed. */
+/** A position in a server's logs at which its clock was changed. */
 export interface EraBorder {
   readonly node: number;
   /** Returns the side of the border that a trace is on, or undefined if that is unknown. */
@@ -36,10 +36,10 @@ export interface Skews {
   readonly outliers: readonly Bound[];
   /** How far the bounds were widened, in ms, because they still contradict each other. */
   readonly slack: number;
-  /** How far the clock of an era is ahead of that of another. */
-  ahead(of: number, than: number): SkewRange;
+  /** How far the clock of one era is ahead of another's. Both are indexes into `eras`. */
+  ahead(era: number, otherEra: number): SkewRange;
   /** The messages that prove that difference. */
-  evidence(of: number, than: number): Bound[];
+  evidence(era: number, otherEra: number): Bound[];
 }
 
 const MAX_MOVES = 12;
@@ -50,16 +50,16 @@ export function skewsFrom(
   traces: readonly ServerTrace[],
   borders: readonly EraBorder[] = [],
 ): Skews {
-  const every = boundsFrom(traces);
-  const outliers = findOutliers(every);
-  const all = every.filter((bound) => !outliers.has(bound));
+  const allBounds = boundsFrom(traces);
+  const outliers = findOutliers(allBounds);
+  const bounds = allBounds.filter((bound) => !outliers.has(bound));
   const moves: ClockMove[] = [];
   for (;;) {
     const eraOf = erasBy([...borders, ...moves.map(borderOf)]);
-    const placed = placeBounds(all, eraOf);
-    const move = moves.length < MAX_MOVES ? firstMoveOf(placed) : undefined;
-    if (!move || moves.some((known) => known.node === move.node && known.before === move.before))
-      return { ...solve(count, traces, placed, eraOf, moves), outliers: [...outliers] };
+    const eraBounds = withEras(bounds, eraOf);
+    const move = moves.length < MAX_MOVES ? firstMoveOf(eraBounds) : undefined;
+    if (!move || moves.some((earlier) => earlier.node === move.node && earlier.before === move.before))
+      return { ...solve(count, traces, eraBounds, eraOf, moves), outliers: [...outliers] };
     moves.push(move);
   }
 }
@@ -85,11 +85,11 @@ function erasBy(borders: readonly EraBorder[]): EraOf {
   };
 }
 
-interface PlacedBound extends Bound {
+interface EraBound extends Bound {
   readonly eras: readonly [cause: number, effect: number];
 }
 
-function placeBounds(bounds: readonly Bound[], eraOf: EraOf): PlacedBound[] {
+function withEras(bounds: readonly Bound[], eraOf: EraOf): EraBound[] {
   return bounds.flatMap((bound) => {
     const [cause, effect] = [eraOf(bound.cause), eraOf(bound.effect)];
     return cause === undefined || effect === undefined ? [] : { ...bound, eras: [cause, effect] as const };
@@ -97,12 +97,12 @@ function placeBounds(bounds: readonly Bound[], eraOf: EraOf): PlacedBound[] {
 }
 
 /** Finds the first clock change within an era, by treating each era as a separate server. */
-function firstMoveOf(bounds: readonly PlacedBound[]): ClockMove | undefined {
-  const split = (node: number, era: number): number => node + era * MAX_NODES;
+function firstMoveOf(bounds: readonly EraBound[]): ClockMove | undefined {
+  const virtualNode = (node: number, era: number): number => node + era * MAX_NODES;
   const move = findFirstMove(
     bounds.map(({ cause, effect, atMost, eras: [before, after] }) => ({
-      cause: { ...cause, node: split(cause.node, before) },
-      effect: { ...effect, node: split(effect.node, after) },
+      cause: { ...cause, node: virtualNode(cause.node, before) },
+      effect: { ...effect, node: virtualNode(effect.node, after) },
       atMost,
     })),
   );
@@ -117,17 +117,17 @@ const MAX_NODES = 100_000;
 function solve(
   count: number,
   traces: readonly ServerTrace[],
-  bounds: readonly PlacedBound[],
+  bounds: readonly EraBound[],
   eraOf: EraOf,
   moves: readonly ClockMove[],
 ): Omit<Skews, 'outliers'> {
   const eras = erasOf(count, traces, eraOf);
-  const places = new Map(eras.map(({ node, index }, position) => [`${node} ${index}`, position]));
+  const positions = new Map(eras.map(({ node, index }, position) => [`${node} ${index}`, position]));
   const edges = bounds.map((bound) => {
     const { cause, effect, atMost } = bound;
     const [from, to] = [
-      places.get(`${cause.node} ${bound.eras[0]}`) ?? 0,
-      places.get(`${effect.node} ${bound.eras[1]}`) ?? 0,
+      positions.get(`${cause.node} ${bound.eras[0]}`) ?? 0,
+      positions.get(`${effect.node} ${bound.eras[1]}`) ?? 0,
     ];
     for (const end of [from, to]) {
       const counts = eras[end]?.counts;
@@ -143,9 +143,9 @@ function solve(
     eras,
     moves,
     slack,
-    ahead: (of, than) => ({ from: -closure.atMost(of, than), to: closure.atMost(than, of) }),
-    evidence: (of, than) =>
-      [...closure.chain(of, than), ...closure.chain(than, of)].map(({ bound }) => bound),
+    ahead: (era, otherEra) => ({ from: -closure.atMost(era, otherEra), to: closure.atMost(otherEra, era) }),
+    evidence: (era, otherEra) =>
+      [...closure.chain(era, otherEra), ...closure.chain(otherEra, era)].map(({ bound }) => bound),
   };
 }
 

@@ -26,8 +26,8 @@ export async function transactionTraces(
   for (const { log, index } of logs) {
     const clock = clocks.get(log.uri);
     if (!clock) continue;
-    for (const [event, { stamp: written, line, byteOffset }] of await sharedEvents(log, control)) {
-      const at = clock.toInstant(stamp(written));
+    for (const [event, { stamp: loggedStamp, line, byteOffset }] of await sharedEvents(log, control)) {
+      const at = clock.toInstant(stamp(loggedStamp));
       const isFromLeader = isTransactions(log);
       const node = isFromLeader ? leaderAt(at) : index;
       if (node < 0) continue;
