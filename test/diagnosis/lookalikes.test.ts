@@ -82,7 +82,7 @@ it('every rule that can say "probably" names the cause that it may be confused w
     .filter((name) => name.endsWith('.ts'))
     .map((name) => readFileSync(join(folder, name), 'utf8'))
     .filter((source) =>
-      /'likely'|isAlsoPrinted|printedProblems\(|fromEndReports\(|match\.certainty/.test(source),
+      /'likely'|isAlsoInConsoleOutput|consoleProblems\(|fromEndReports\(|match\.certainty/.test(source),
     );
   const likely = rules.filter(({ id }) =>
     sources.some((source) => source.includes(`id: '${id}'`) || source.includes(`ID = '${id}'`)),

@@ -1,4 +1,4 @@
-import { type Name, NAMES, sinceOf } from '../../server/src/advice/names.ts';
+import { type Name, NAMES, firstReleasesOf } from '../../server/src/advice/names.ts';
 import { hasChange, parseVersion } from '../../server/src/cluster/version.ts';
 import type { Step } from '../../server/src/protocol/incidents.ts';
 
@@ -39,5 +39,5 @@ export function namesMissingIn(version: string, steps: readonly Step[]): Name[] 
     .slice(0, upgrade < 0 ? undefined : upgrade)
     .flatMap(({ words, command = '' }) => nameLikeWords(`${words} ${command}`))
     .filter(isListedName)
-    .filter((name) => sinceOf(name).length > 0 && !hasChange(parsed, sinceOf(name)));
+    .filter((name) => firstReleasesOf(name).length > 0 && !hasChange(parsed, firstReleasesOf(name)));
 }

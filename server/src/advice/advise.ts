@@ -3,7 +3,7 @@ import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts'
 import { type Deployment, deploymentOf } from './deployment.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
-/** Writes the advice for some servers of a cluster, in its JSON form. `stillOut` are servers that are known to be unavailable. */
+/** Builds the advice for some servers, in its JSON form. `stillOut` are servers known to be unavailable. */
 export async function advise(
   advice: Advice,
   servers: readonly Server[],
@@ -11,11 +11,11 @@ export async function advise(
   stillOut: readonly Server[] = [],
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
   const deployment = await deploymentOf(cluster, stillOut);
-  const steps = flatSteps(advice(deployment, servers)).map((step) => shown(step, deployment));
+  const steps = flatSteps(advice(deployment, servers)).map((step) => toProtocolStep(step, deployment));
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 
-function shown(
+function toProtocolStep(
   { text, command, powershell, risk, forNextTime, servers = [] }: AdviceStep,
   { members }: Deployment,
 ): ShownStep {

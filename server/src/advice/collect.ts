@@ -28,8 +28,9 @@ export const capturePackets = (deployment: Deployment, servers: readonly Server[
 });
 
 /**
- * A script that captures packets until Ctrl+C, and then saves the kernel's messages and the server's state. It writes only into a new folder.
- * It asks `srvr`, the one command that every version allows by default.
+ * Builds a script that records evidence for the next occurrence. It captures packets until Ctrl+C, then saves
+ * the kernel log and the server's state, and writes only into a new folder. It sends `srvr`, the only command
+ * that every version allows by default.
  */
 export function recordNextTime(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const srvr = commonValue(
@@ -60,11 +61,11 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
   };
 }
 
-/** Turns on a rotating GC log, with the options of the logged JDK: a JVM refuses to start with those of another. */
+/** Turns on a rotating GC log. The options must fit the server's JDK, or the JVM refuses to start. */
 export function gcLogging(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
-  const without = servers.filter(({ gcLogs }) => gcLogs.length === 0);
-  if (without.length === 0) return undefined;
-  const jdk = commonValue(deployment, without, (member) => member.jdk);
+  const withoutGcLog = servers.filter(({ gcLogs }) => gcLogs.length === 0);
+  if (withoutGcLog.length === 0) return undefined;
+  const jdk = commonValue(deployment, withoutGcLog, (member) => member.jdk);
   const options =
     jdk !== undefined && jdk <= 8
       ? '-Xloggc:gc-%t.log -XX:+PrintGCDetails -XX:+PrintGCDateStamps -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=5 -XX:GCLogFileSize=20M'
@@ -73,23 +74,23 @@ export function gcLogging(deployment: Deployment, servers: readonly Server[]): A
     text: sentences(
       t(
         'If {0} has no GC log, add {1} to its JVM options for the next restart, with a path that it may write.',
-        namesOf(deployment, without),
+        namesOf(deployment, withoutGcLog),
         options,
       ),
       jdk === undefined && t('That option needs JDK 9 or later.'),
     ),
-    servers: without,
+    servers: withoutGcLog,
   };
 }
 
-/** Turns on the log of freezes, on servers whose version has it. */
+/** Turns on ZooKeeper's JVM pause monitor, on servers whose version has it. */
 export function pauseMonitor(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
-  const off = membersIn(deployment, servers).filter(
+  const withoutMonitor = membersIn(deployment, servers).filter(
     ({ settings }) => settings?.values.get('jvm.pause.monitor')?.value !== 'true',
   );
-  return off.length === 0
+  return withoutMonitor.length === 0
     ? undefined
-    : setting(deployment, serversOf(off), 'jvm.pause.monitor', true, {
+    : setting(deployment, serversOf(withoutMonitor), 'jvm.pause.monitor', true, {
         note: t('From the next restart on, it logs every freeze.'),
       });
 }

@@ -12,7 +12,7 @@ import {
 } from './deployment.ts';
 import { checkServing, start, stop } from './restart.ts';
 import { configName } from './settings.ts';
-import { chained, pathArg, shell, windowsPathArg } from './shell.ts';
+import { joinCommands, pathArg, shell, windowsPathArg } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /** Names dataDir and dataLogDir, by their paths where these are known. */
@@ -21,21 +21,24 @@ export function directoryNames(deployment: Deployment, servers: readonly Server[
     commonValue(deployment, servers, (member) => member[key]),
   );
   if (dataDir !== undefined && dataDir === dataLogDir) return quoteLog(dataDir);
-  const named = (key: string, path?: string): string =>
+  const keyWithPath = (key: string, path?: string): string =>
     path === undefined ? key : t('{0} ({1})', key, quoteLog(path));
-  return t('{0} and {1}', named('dataDir', dataDir), named('dataLogDir', dataLogDir));
+  return t('{0} and {1}', keyWithPath('dataDir', dataDir), keyWithPath('dataLogDir', dataLogDir));
 }
 
 const directoriesOf = ({ dataDir, dataLogDir }: DeployedServer): (string | undefined)[] => [
   ...new Set([dataDir, dataLogDir]),
 ];
 
-/** A file or folder in a data directory, as a shell word. */
+/** The path of a file or folder in a data directory, as a shell argument. */
 export const fileIn = (directory: string | undefined, name: string): string | undefined =>
   directory === undefined ? undefined : pathArg(`${directory.replace(/\/$/, '')}/${name}`);
 
-/** Runs a command on each version-2 folder. No command is given unless all are known, because partial data does not load. */
-function onData(
+/**
+ * Builds a command that runs on each version-2 folder. There is none unless all paths are known, because
+ * partial data does not load.
+ */
+function dataFolderCommands(
   deployment: Deployment,
   servers: readonly Server[],
   posix: (folder: string | undefined) => string | undefined,
@@ -43,10 +46,10 @@ function onData(
 ): Pick<AdviceStep, 'command' | 'powershell' | 'servers'> {
   return {
     command: commonValue(deployment, servers, (member) =>
-      chained(directoriesOf(member).map((directory) => posix(fileIn(directory, 'version-2')))),
+      joinCommands(directoriesOf(member).map((directory) => posix(fileIn(directory, 'version-2')))),
     ),
     powershell: commonValue(deployment, servers, (member) =>
-      chained(
+      joinCommands(
         directoriesOf(member).map((directory) =>
           powershell(windowsPathArg(directory && `${directory}\\version-2`)),
         ),
@@ -64,7 +67,7 @@ export const backUp = (deployment: Deployment, servers: readonly Server[]): Advi
     directoryNames(deployment, servers),
     namesOf(deployment, servers),
   ),
-  ...onData(
+  ...dataFolderCommands(
     deployment,
     servers,
     (folder) => shell`cp -a ${folder} ${folder}.copy-$(date +%s)`,
@@ -79,7 +82,7 @@ export const moveAside = (deployment: Deployment, servers: readonly Server[]): A
     directoryNames(deployment, servers),
     namesOf(deployment, servers),
   ),
-  ...onData(
+  ...dataFolderCommands(
     deployment,
     servers,
     (folder) => shell`mv ${folder} ${folder}.old-$(date +%s)`,
@@ -88,7 +91,7 @@ export const moveAside = (deployment: Deployment, servers: readonly Server[]): A
   risk: 'data',
 });
 
-/** The condition of every step that empties a server. The logs show only the past, so the operator checks it. */
+/** The precondition for emptying a server. The logs show only the past, so the operator must check it. */
 export const confirmQuorum = (): string =>
   t(
     'Go on only if the other servers have a quorum now, and the data that you expect. Otherwise do not empty any server.',
@@ -97,13 +100,15 @@ export const confirmQuorum = (): string =>
 export interface ResyncOptions {
   /** How to repair the files if no quorum can supply the data. It comes after a backup. Defaults to a restore. */
   readonly repair?: Steps;
-  /** True if the servers have bad data although they run. */
+  /** True if the servers are running, but have bad data. */
   readonly isRunning?: boolean;
   /** A step to take while the servers are stopped. */
-  readonly meanwhile?: Steps;
+  readonly whileStopped?: Steps;
 }
 
-/** Gives servers good data again: from the leader if the others have a quorum, and else from their own repaired files. */
+/**
+ * Replaces bad data: from the leader if the other servers have a quorum, otherwise by repairing the files.
+ */
 export function resync(
   deployment: Deployment,
   servers: readonly Server[],
@@ -112,14 +117,18 @@ export function resync(
   const broken = options.isRunning ? servers : unavailableAmong(deployment, servers);
   if (servers.length > 0 && broken.length === 0) return leaveData(deployment, servers);
   if (deployment.hasQuorumWithout(broken) === false) return repairSteps(deployment, broken, options.repair);
-  return resyncSteps(deployment, broken, options.meanwhile);
+  return resyncSteps(deployment, broken, options.whileStopped);
 }
 
 /** The steps of a resync, for a caller that has dealt with a missing quorum itself. */
-export const resyncSteps = (deployment: Deployment, servers: readonly Server[], meanwhile?: Steps): Steps => [
+export const resyncSteps = (
+  deployment: Deployment,
+  servers: readonly Server[],
+  whileStopped?: Steps,
+): Steps => [
   confirmQuorum(),
   stop(deployment, servers),
-  meanwhile,
+  whileStopped,
   moveAside(deployment, servers),
   start(deployment, servers, t('It gets the data from the leader.')),
   checkServing(deployment, servers),
@@ -138,14 +147,14 @@ export function repairInPlace(deployment: Deployment, servers: readonly Server[]
 }
 
 function repairSteps(deployment: Deployment, servers: readonly Server[], repair: Steps): Steps {
-  const copy = backUp(deployment, servers);
+  const backupStep = backUp(deployment, servers);
   const reason = isStandalone(deployment)
     ? t('No other server has this data.')
     : deployment.hasQuorumWithout(servers) === false &&
       t('No quorum can supply the data, so do not empty any server.');
   return [
     stop(deployment, servers),
-    { ...copy, text: sentences(reason, copy.text) },
+    { ...backupStep, text: sentences(reason, backupStep.text) },
     repair ?? restore(deployment, servers),
     start(deployment, servers),
     checkServing(deployment, servers),
@@ -162,29 +171,37 @@ export const restore = (deployment: Deployment, servers: readonly Server[]): Adv
   servers,
 });
 
-/** Moves the transaction logs to another disk. With dataLogDir changed alone, a server starts without its newest data. */
-export function moveLogs(deployment: Deployment, all: readonly Server[]): Steps {
-  const servers = all.slice(0, 1);
-  const halt = stop(deployment, servers);
-  const logs = commonValue(deployment, servers, ({ dataLogDir }) => fileIn(dataLogDir, 'version-2'));
+/**
+ * Moves the transaction logs to another disk. If only dataLogDir is changed, the server starts without its
+ * newest data.
+ */
+export function moveLogs(deployment: Deployment, allServers: readonly Server[]): Steps {
+  const servers = allServers.slice(0, 1);
+  const stopStep = stop(deployment, servers);
+  const logFolder = commonValue(deployment, servers, ({ dataLogDir }) => fileIn(dataLogDir, 'version-2'));
   return [
     {
-      ...halt,
-      text: sentences(t('If the disk stays slow, give the transaction logs a disk of their own.'), halt.text),
+      ...stopStep,
+      text: sentences(
+        t('If the disk stays slow, give the transaction logs a disk of their own.'),
+        stopStep.text,
+      ),
     },
     {
       text: t(
         "Move version-2/log.* to version-2 in a directory NEW_DIR on that disk, which ZooKeeper's user owns. Only then set dataLogDir=NEW_DIR in {0}: without those files, the server loses its newest data.",
         configName(deployment, servers),
       ),
-      command: shell`mkdir NEW_DIR/version-2 && chown --reference=${logs} NEW_DIR/version-2 && mv ${logs}/log.* NEW_DIR/version-2/`,
+      command: shell`mkdir NEW_DIR/version-2 && chown --reference=${logFolder} NEW_DIR/version-2 && mv ${logFolder}/log.* NEW_DIR/version-2/`,
       risk: 'data',
       servers,
     },
     start(
       deployment,
       servers,
-      all.length > 1 ? t('Wait until it has rejoined, and then do the same on the next server.') : undefined,
+      allServers.length > 1
+        ? t('Wait until it has rejoined, and then do the same on the next server.')
+        : undefined,
     ),
     checkServing(deployment, servers),
   ];
@@ -197,7 +214,7 @@ const SAFE_PURGE = ['3.6.0'];
 export function purge(deployment: Deployment, servers: readonly Server[]): Steps {
   const isSafe =
     commonValue(deployment, servers, ({ version }) => version && hasChange(version, SAFE_PURGE)) === true;
-  const free = t(
+  const freeSpaceText = t(
     'Free space for {0} on {1}: enlarge the volume, or delete old log files and dumps. Leave version-2 and myid alone.',
     directoryNames(deployment, servers),
     namesOf(deployment, servers),
@@ -205,7 +222,7 @@ export function purge(deployment: Deployment, servers: readonly Server[]): Steps
   if (!isSafe)
     return {
       text: sentences(
-        free,
+        freeSpaceText,
         t(
           'Before 3.6, zkCleanup.sh and autopurge can delete the valid snapshots and keep truncated ones. Use them only after you copy version-2 to another disk and move the truncated snapshots aside.',
         ),
@@ -214,7 +231,7 @@ export function purge(deployment: Deployment, servers: readonly Server[]): Steps
     };
   return {
     text: sentences(
-      free,
+      freeSpaceText,
       t('zkCleanup.sh deletes old snapshots and their transaction logs, and keeps the newest three.'),
     ),
     command: commonValue(deployment, servers, ({ configPath }) => {
@@ -225,7 +242,7 @@ export function purge(deployment: Deployment, servers: readonly Server[]): Steps
   };
 }
 
-/** A server that finds its disk full as it begins a transaction log leaves an empty file, and cannot start with it. */
+/** Moves an empty transaction log aside. A full disk can leave one, and the server cannot start with it. */
 export const moveEmptyLog = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
   text: t(
     'If the start fails with EOFException, move the log.* file that has 0 bytes out of version-2, and start again. It holds no data.',

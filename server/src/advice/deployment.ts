@@ -11,69 +11,66 @@ import { cached } from '../log/cached.ts';
 /** `out` is down, or running outside the quorum. */
 export type ServerState = 'leader' | 'up' | 'out' | 'unknown';
 
-/** One server when the logs end. */
+/** A server with its installation and state at the end of the logs. */
 export interface DeployedServer extends Installation {
   readonly server: Server;
   readonly state: ServerState;
   readonly metrics?: ServerMetrics | undefined;
 }
 
-/** What the logs show about an ensemble when they end, which is when advice is followed. Any part may be unknown. */
+/** The state of an ensemble at the end of the logs, which advice is written for. Any part may be unknown. */
 export interface Deployment {
   readonly members: readonly DeployedServer[];
-  /** Whether the other servers that are up are a quorum; undefined if the logs do not show it. */
+  /** Whether the remaining available servers form a quorum; undefined if the logs do not show it. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;
 }
 
-/**
- * Whom a procedure is for: some servers, or all of the ensemble. An empty list means a server that has no
- * log.
- */
+/** The servers that a procedure applies to. An empty list means a server that has no log. */
 export type Targets = readonly Server[] | 'all';
 
 const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => {
   const metrics = await serverMetrics(cluster);
   const members: DeployedServer[] = [];
   for (const server of [...allServers(cluster), ...cluster.excerptServers]) {
-    if (members.some((member) => isSame(member.server, server))) continue;
+    if (members.some((member) => isSameServer(member.server, server))) continue;
     members.push({
       ...(await installationOf(server, cluster)),
       server,
       state: stateOf(server, cluster),
-      metrics: metrics.find((entry) => isSame(entry.server, server)),
+      metrics: metrics.find((entry) => isSameServer(entry.server, server)),
     });
   }
   return members;
 });
 
-const isSame = (a: Server, b: Server): boolean => a.node === b.node;
+const isSameServer = (a: Server, b: Server): boolean => a.node === b.node;
 
 function stateOf(server: Server, cluster: Cluster): ServerState {
   if (withoutTheEnd(outagesOf(server).slice(-1), cluster).some(({ isOpen }) => isOpen)) return 'out';
   if (server.hasOnlyExcerpts) return 'unknown';
-  const served = server.periods.findLast(isServing);
-  if (served) return served.role === 'leading' ? 'leader' : 'up';
+  const lastServing = server.periods.findLast(isServing);
+  if (lastServing) return lastServing.role === 'leading' ? 'leader' : 'up';
   return server.periods.some(({ role }) => role === 'looking' || role === 'down') ? 'out' : 'unknown';
 }
 
 /** Describes an ensemble. `stillOut` are servers that the caller knows to be out. */
 export async function deploymentOf(cluster: Cluster, stillOut: readonly Server[] = []): Promise<Deployment> {
   const members = (await membersOf(cluster)).map((member): DeployedServer =>
-    stillOut.some((out) => isSame(out, member.server)) ? { ...member, state: 'out' } : member,
+    stillOut.some((out) => isSameServer(out, member.server)) ? { ...member, state: 'out' } : member,
   );
   const at = cluster.span?.to ?? 0;
   return {
     members,
     hasQuorumWithout(servers) {
-      const isLeftOut = ({ server }: DeployedServer): boolean =>
-        servers.some((other) => isSame(other, server));
-      if (members.some((member) => isLeftOut(member) && member.isStandalone) && cluster.size < 2)
+      const isExcluded = ({ server }: DeployedServer): boolean =>
+        servers.some((other) => isSameServer(other, server));
+      if (members.some((member) => isExcluded(member) && member.isStandalone) && cluster.size < 2)
         return false;
-      const up = members.filter((member) => isUp(member) && !isLeftOut(member) && !member.isStandalone);
+      const up = members.filter((member) => isUp(member) && !isExcluded(member) && !member.isStandalone);
       if (up.length > 0 && isQuorum(serversOf(up), at, cluster)) return true;
       // One log may not show how many servers there are.
       if (cluster.voters < 2) return undefined;
-      const out = members.filter((member) => member.state === 'out' || isLeftOut(member));
+      const out = members.filter((member) => member.state === 'out' || isExcluded(member));
       return isQuorumWithout(serversOf(out), at, cluster) ? undefined : false;
     },
   };
@@ -89,10 +86,11 @@ export const membersIn = ({ members }: Deployment, targets: Targets): readonly D
   targets === 'all'
     ? members
     : targets.map(
-        (server) => members.find((member) => isSame(member.server, server)) ?? { server, state: 'unknown' },
+        (server) =>
+          members.find((member) => isSameServer(member.server, server)) ?? { server, state: 'unknown' },
       );
 
-/** A value that is known and the same for all targets, so that one command fits them all. */
+/** Returns a value if it is known and the same for all targets, so that one command fits them all. */
 export function commonValue<Value>(
   deployment: Deployment,
   targets: Targets,
@@ -106,12 +104,12 @@ export function commonValue<Value>(
 export const isStandalone = ({ members }: Deployment): boolean =>
   members.length === 1 && members[0]?.isStandalone === true;
 
-/** `server 1`, `servers 1 and 2`, `all servers`. */
+/** Names the targets for use in a sentence: `server 1`, `servers 1 and 2`, `all servers`. */
 export function namesOf(deployment: Deployment, targets: Targets): string {
   if (targets === 'all') return isStandalone(deployment) ? t('the server') : t('all servers');
   return targets.length === 0 ? t('the server') : formatServerList(targets);
 }
 
-/** Keeps the servers that are not shown to be available when the logs end. */
+/** Returns the servers that are not known to be available at the end of the logs. */
 export const unavailableAmong = (deployment: Deployment, servers: readonly Server[]): Server[] =>
   serversOf(membersIn(deployment, servers).filter((member) => !isUp(member)));

@@ -13,13 +13,13 @@ const ADMIN_COMMANDS = { cons: 'connections', mntr: 'monitor' } as const;
 type FourLetterWord = keyof typeof ADMIN_COMMANDS;
 
 /** From this release on, only `srvr` is allowed by default. */
-const WHITELISTED = ['3.5.3'];
+const WHITELIST_SINCE = ['3.5.3'];
 const ADMIN_PORT = 8080;
 
 function allows({ settings, version }: DeployedServer, word: FourLetterWord): boolean {
   const list = settings?.values.get('4lw.commands.whitelist')?.value.split(',');
   if (list) return list.some((allowed) => [word, '*'].includes(allowed.trim()));
-  return version !== undefined && !hasChange(version, WHITELISTED);
+  return version !== undefined && !hasChange(version, WHITELIST_SINCE);
 }
 
 /** Asks running servers for their connections or metrics, in a way that their version and settings allow. `task` says what to look for. */
@@ -29,7 +29,7 @@ export function inspect(
   word: FourLetterWord,
   task: string,
 ): AdviceStep {
-  const fourLetters = (how: string): AdviceStep => ({
+  const fourLetterStep = (how: string): AdviceStep => ({
     text: sentences(task, how),
     command: commonValue(
       deployment,
@@ -42,10 +42,10 @@ export function inspect(
     commonValue(deployment, servers, (member) => allows(member, word)) ||
     supports(deployment, 'AdminServer', servers) === false
   )
-    return fourLetters(t('The {0} command shows that.', word));
+    return fourLetterStep(t('The {0} command shows that.', word));
   const port = commonValue(deployment, servers, ({ adminPort }) => adminPort);
   if (port === false)
-    return fourLetters(t('The {0} command shows that, once 4lw.commands.whitelist allows it.', word));
+    return fourLetterStep(t('The {0} command shows that, once 4lw.commands.whitelist allows it.', word));
   const path = `/commands/${ADMIN_COMMANDS[word]}`;
   const url = `http://localhost:${port ?? ADMIN_PORT}${path}`;
   return {
@@ -87,7 +87,7 @@ export const findListener = (
   servers,
 });
 
-/** How to see that a server reaches an address. */
+/** Checks that a server can connect to an address. */
 export function checkPort(from: Server, address: PeerAddress): AdviceStep {
   const host = hostArg(address.ip ?? address.name);
   return {
@@ -121,7 +121,7 @@ export const kernelLog = (text: string, servers: readonly Server[]): AdviceStep 
   servers,
 });
 
-/** Shows what ended a process, from whatever runs it. */
+/** Shows why a process ended, from systemd or Kubernetes. */
 export const launcherLog = (
   deployment: Deployment,
   servers: readonly Server[],

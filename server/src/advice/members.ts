@@ -11,11 +11,11 @@ import { sentences, type AdviceStep, type Steps } from './step.ts';
 /** Whether the server list is in a dynamic configuration file; undefined if no zoo.cfg was collected. */
 export function isDynamic(deployment: Deployment, targets: Targets): boolean | undefined {
   if (supports(deployment, 'dynamicConfigFile', targets) === false) return false;
-  const [forTargets = [], all = []] = [targets, 'all' as const].map((among) =>
-    membersIn(deployment, among).flatMap(({ settings }) => settings ?? []),
+  const [forTargets = [], all = []] = [targets, 'all' as const].map((scope) =>
+    membersIn(deployment, scope).flatMap(({ settings }) => settings ?? []),
   );
-  const known = forTargets.length > 0 ? forTargets : all;
-  return known.length === 0 ? undefined : known.some(({ values }) => values.has('dynamicConfigFile'));
+  const configs = forTargets.length > 0 ? forTargets : all;
+  return configs.length === 0 ? undefined : configs.some(({ values }) => values.has('dynamicConfigFile'));
 }
 
 /** Changes `server.N` lines in the file that holds them. `change` is a sentence that says how. A restart must follow. */

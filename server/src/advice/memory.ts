@@ -5,13 +5,13 @@ import { inspect } from './inspect.ts';
 import { checkServing, restart } from './restart.ts';
 import { type Advice, sentences, type Steps } from './step.ts';
 
-/** Rough sizes in the heap, in bytes. A znode's data comes on top. */
+/** Rough heap usage of a znode (without its data) and of a watch, in bytes. */
 const ZNODE_BYTES = 400;
 const WATCH_BYTES = 150;
 /** Znodes or watches explain a full heap only if they take at least this share of it. */
 const MIN_SHARE = 0.1;
 
-/** Makes room in a full heap, and then finds or removes what fills it. `why` is a sentence to begin with. */
+/** Raises the heap size, and then finds out what fills the heap. `why` is an optional opening sentence. */
 export function growHeap(
   deployment: Deployment,
   servers: readonly Server[],
@@ -30,6 +30,7 @@ export function growHeap(
   ];
 }
 
+/** Says whether znodes or watches fill the heap. Without metrics, says how to find out. */
 export function heapContents(
   deployment: Deployment,
   servers: readonly Server[],

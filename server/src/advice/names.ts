@@ -5,7 +5,10 @@ import { membersIn, type Deployment, type Targets } from './deployment.ts';
 /** Where a ZooKeeper setting or command applies. A `property` works only as a JVM option, and `client` names belong to the Java client. */
 export type NameKind = 'zoo.cfg' | 'property' | 'client' | 'script' | 'metric' | 'command';
 
-/** The first release with it on each branch. Names that are older than 3.4.0 have none. */
+/**
+ * The kind of a name, and the first release that has it on each branch. Names older than 3.4.0 list no
+ * release.
+ */
 type NameInfo = readonly [kind: NameKind, ...since: string[]];
 
 /**
@@ -55,10 +58,10 @@ export const NAMES = {
   'ssl.quorum.trustStore.location': ['zoo.cfg', '3.5.5'],
   'ssl.enabledProtocols': ['zoo.cfg', '3.5.5'],
   'ssl.ciphersuites': ['zoo.cfg', '3.5.5'],
-  // It exists from 3.5.5, but has no effect before 3.5.7.
+  // This setting exists from 3.5.5, but has no effect before 3.5.7.
   'ssl.clientAuth': ['zoo.cfg', '3.5.7'],
   electionPortBindRetry: ['zoo.cfg', '3.5.6'],
-  // It exists in 3.5.6, where it makes a standalone server start empty.
+  // This setting exists in 3.5.6, but there it makes a standalone server start empty.
   'snapshot.trust.empty': ['zoo.cfg', '3.5.7'],
   'jvm.pause.monitor': ['zoo.cfg', '3.5.10', '3.6.0'],
   maxCnxns: ['zoo.cfg', '3.6.0'],
@@ -96,15 +99,15 @@ export const NAMES = {
 
 export type Name = keyof typeof NAMES;
 
-/** The first release with a name on each branch; empty if every version has it. */
-export const sinceOf = (name: Name): readonly string[] => NAMES[name].slice(1);
+/** Returns the first release that has a name on each branch; empty if every version has it. */
+export const firstReleasesOf = (name: Name): readonly string[] => NAMES[name].slice(1);
 
 /** Whether the targets support a setting or command. Undefined if neither their version nor that of a peer is known. */
 export function supports(deployment: Deployment, name: Name, targets: Targets = 'all'): boolean | undefined {
-  const since = sinceOf(name);
+  const since = firstReleasesOf(name);
   if (since.length === 0) return true;
-  const [forTargets = [], all = []] = [targets, 'all' as const].map((among) =>
-    membersIn(deployment, among).flatMap(({ version }) => (version ? [version] : [])),
+  const [forTargets = [], all = []] = [targets, 'all' as const].map((scope) =>
+    membersIn(deployment, scope).flatMap(({ version }) => (version ? [version] : [])),
   );
   const versions = forTargets.length > 0 ? forTargets : all;
   return versions.length === 0 ? undefined : versions.every((version) => hasChange(version, since));
@@ -118,4 +121,4 @@ export const versionNote = (
 ): string | undefined =>
   supports(deployment, name, targets) === true
     ? undefined
-    : t('{0} exists from ZooKeeper {1}.', name, sinceOf(name)[0] ?? '');
+    : t('{0} exists from ZooKeeper {1}.', name, firstReleasesOf(name)[0] ?? '');

@@ -23,16 +23,18 @@ export const afterRepair =
     prevention?.(deployment, servers),
   ];
 
-/** Puts a check before the advice for a fault that may have been repaired, since its server was started again at `moment`. */
+/**
+ * Begins the advice with a check whether the fault is gone, because the server was restarted at `startTime`.
+ */
 export const afterNewStart =
-  (server: Server, moment: string, fix: Advice): Advice =>
+  (server: Server, startTime: string, fix: Advice): Advice =>
   (deployment, servers) => [
     {
       ...checkServing(deployment, [server]),
       text: t(
         'The logs end before they show whether the start of {0} at {1} succeeded. Check that first. Go on only if it does not join, and logs the same fault again.',
         namesOf(deployment, [server]),
-        moment,
+        startTime,
       ),
     },
     fix(deployment, servers),

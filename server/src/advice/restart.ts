@@ -13,17 +13,23 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
-import { chained, hostArg, nameArg, pathArg, shell } from './shell.ts';
+import { joinCommands, hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
-/** Restarts servers one at a time, those that are out first and the leader last. It says when that stops writes, and ends with the check. */
+/**
+ * Restarts servers one at a time, unavailable ones first and the leader last. Warns if that stops writes, and
+ * ends with `check`.
+ */
 export const restart = (
   deployment: Deployment,
   targets: Targets,
   check: Steps = checkServing(deployment, targets),
 ): Steps => [restartStep(deployment, targets), check];
 
-/** Restarts those of the servers that are still out. A server does not retry after a fatal error, even if its process keeps running. `ifItFails` comes before the check. */
+/**
+ * Restarts the servers that are still unavailable. A server does not retry after a fatal error, even if its
+ * process keeps running. The steps of `ifItFails` come before the final check.
+ */
 export function restartIfStillOut(
   deployment: Deployment,
   servers: readonly Server[],
@@ -46,16 +52,16 @@ export function restartIfStillOut(
 
 /** Stops servers before their files are touched. */
 export function stop(deployment: Deployment, servers: readonly Server[]): AdviceStep {
-  const outage = outageWarning(deployment, membersIn(deployment, servers));
+  const warning = outageWarning(deployment, membersIn(deployment, servers));
   const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.is === 'pod');
   return {
     text: sentences(
       t('Stop {0}, and prevent automatic restarts.', namesOf(deployment, servers)),
       isPod && t('In Kubernetes, do the next steps from a pod that mounts its volume.'),
-      outage,
+      warning,
     ),
     command: launchCommand(deployment, servers, 'stop'),
-    risk: outage === undefined ? undefined : 'outage',
+    risk: warning === undefined ? undefined : 'outage',
     servers,
   };
 }
@@ -82,32 +88,33 @@ export function checkServing(deployment: Deployment, targets: Targets): AdviceSt
   };
 }
 
-const ORDER = ['out', 'unknown', 'up', 'leader'];
+const RESTART_ORDER = ['out', 'unknown', 'up', 'leader'];
 
 function restartStep(deployment: Deployment, targets: Targets): AdviceStep {
   const members = membersIn(deployment, targets).toSorted(
-    (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
+    (a, b) => RESTART_ORDER.indexOf(a.state) - RESTART_ORDER.indexOf(b.state),
   );
-  const outage = outageWarning(deployment, members, targets === 'all');
+  const warning = outageWarning(deployment, members, targets === 'all');
   const command = launchCommand(deployment, serversOf(members), 'restart');
   return {
     text: sentences(
       orderText(deployment, targets, members),
-      outage,
+      warning,
       command?.startsWith('kubectl') &&
         t('dataDir must be on a persistent volume, or the data goes with the pod.'),
     ),
     command,
-    risk: outage === undefined ? undefined : 'outage',
+    risk: warning === undefined ? undefined : 'outage',
     servers: serversOf(members),
   };
 }
 
 function orderText(deployment: Deployment, targets: Targets, members: readonly DeployedServer[]): string {
-  const isComplete = targets !== 'all' || members.length > 1 || isStandalone(deployment);
+  const areAllNamed = targets !== 'all' || members.length > 1 || isStandalone(deployment);
   const areAllOut = members.every(({ state }) => state === 'out');
-  if (isComplete && (members.length < 2 || areAllOut)) return t('Restart {0}.', namesOf(deployment, targets));
-  if (!isComplete || members.some(({ state }) => state === 'unknown'))
+  if (areAllNamed && (members.length < 2 || areAllOut))
+    return t('Restart {0}.', namesOf(deployment, targets));
+  if (!areAllNamed || members.some(({ state }) => state === 'unknown'))
     return t(
       'Restart {0} one at a time, those that are out first and the leader last. Wait for each running one to rejoin.',
       namesOf(deployment, targets),
@@ -118,29 +125,32 @@ function orderText(deployment: Deployment, targets: Targets, members: readonly D
   );
 }
 
-/** Says so if taking these servers down, one at a time, stops writes. */
+/** Returns a warning if taking these servers down, one at a time, stops writes. */
 function outageWarning(
   deployment: Deployment,
   members: readonly DeployedServer[],
-  hasOthers = false,
+  mayHaveUnknownServers = false,
 ): string | undefined {
   const running = members.filter(({ state, server }) => state !== 'out' && isVoter(server));
   if (isStandalone(deployment))
     return running.length > 0 ? t('Clients have no service meanwhile.') : undefined;
-  if (running.length === 0 && !(hasOthers && members.length < 2)) return undefined;
+  if (running.length === 0 && !(mayHaveUnknownServers && members.length < 2)) return undefined;
   // Without a quorum, there are no writes to stop.
   if (!running.some(isUp) && deployment.hasQuorumWithout([]) === false) return undefined;
-  const spare = running.map(({ server }) => deployment.hasQuorumWithout([server]));
-  if (spare.includes(false))
+  const quorumWithoutEach = running.map(({ server }) => deployment.hasQuorumWithout([server]));
+  if (quorumWithoutEach.includes(false))
     return t('No voter can be spared now, so taking a running one down is an outage until it is back.');
-  if (spare.length === 0 || spare.includes(undefined))
+  if (quorumWithoutEach.length === 0 || quorumWithoutEach.includes(undefined))
     return t('This is an outage if the other voters are no quorum, and a short one for the leader.');
   return running.some(({ state }) => state === 'leader')
     ? t('Writes stop for a moment while a new leader is elected.')
     : undefined;
 }
 
-/** There is a command only if the files show what runs the servers: zkServer.sh in addition to a service manager would start a second process. */
+/**
+ * Returns the command that starts, stops or restarts servers, if the files show how they are launched. A
+ * guess is unsafe: zkServer.sh would start a second process next to that of a service manager.
+ */
 function launchCommand(
   deployment: Deployment,
   servers: readonly Server[],
@@ -151,7 +161,7 @@ function launchCommand(
       case 'systemd':
         return shell`systemctl ${verb} ${nameArg(launcher.unit)}`;
       case 'script':
-        return chained([`zkServer.sh ${verb}`, pathArg(configPath)], ' ');
+        return joinCommands([`zkServer.sh ${verb}`, pathArg(configPath)], ' ');
       case 'pod':
         return verb === 'restart'
           ? shell`kubectl -n ${nameArg(launcher.namespace)} delete pod ${nameArg(launcher.name)}`
@@ -163,7 +173,7 @@ function launchCommand(
 }
 
 /** Starts servers that are still down, unless someone took them down on purpose. */
-export function startIfMeant(deployment: Deployment, servers: readonly Server[]): Steps {
+export function startUnlessStopIntended(deployment: Deployment, servers: readonly Server[]): Steps {
   const out = serversOf(membersIn(deployment, servers).filter(({ state }) => state === 'out'));
   const starting = out.filter(({ periods }) => periods.at(-1)?.role === 'starting');
   const down = out.filter((server) => !starting.includes(server));
@@ -180,18 +190,21 @@ export function startIfMeant(deployment: Deployment, servers: readonly Server[])
   ];
 }
 
-/** Restarts whichever servers the operator changed. Only `expected` are known to be among them. */
+/**
+ * Restarts whichever servers the operator changed. Only `expected` are known to be among them, so those are
+ * checked.
+ */
 export function restartChangedServers(deployment: Deployment, expected: readonly Server[]): Steps {
-  const outage = outageWarning(deployment, deployment.members, true);
+  const warning = outageWarning(deployment, deployment.members, true);
   return [
     {
       text: sentences(
         t(
           'Restart the servers that you changed one at a time, those that are out first and the leader last.',
         ),
-        outage,
+        warning,
       ),
-      risk: outage === undefined ? undefined : 'outage',
+      risk: warning === undefined ? undefined : 'outage',
     },
     checkServing(deployment, expected),
   ];

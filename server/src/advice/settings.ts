@@ -11,10 +11,12 @@ export function configName(deployment: Deployment, targets: Targets): string {
 }
 
 export interface SettingOptions {
-  /** A sentence that follows: what the change achieves, or what it gives up. */
+  /** A sentence to append: what the change achieves, or what it costs. */
   readonly note?: string | undefined;
   readonly risk?: AdviceStep['risk'];
-  /** True if the fault shows that the version has the setting, or if an earlier step upgrades to one that does. */
+  /**
+   * Skips the version check: the fault shows that the setting exists, or an earlier step upgrades the server.
+   */
   readonly isAvailable?: boolean;
 }
 
@@ -41,7 +43,7 @@ export function setting(
   };
 }
 
-/** A limit for jute.maxbuffer that leaves room above a length: the next whole MiB with a quarter to spare. */
+/** Suggests a jute.maxbuffer for a packet size: 25% more, rounded up to a whole MiB. */
 export const bufferFor = (bytes: number): number => Math.ceil((1.25 * bytes) / 2 ** 20) * 2 ** 20;
 
 /** Sets up the TLS port for clients. With the default connection factory, a server that has such a port does not start. */

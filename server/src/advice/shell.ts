@@ -1,6 +1,7 @@
-/** Values from logs are untrusted. Each function here returns one shell word, or undefined if the value is unsafe. */
+// Builds shell commands. Values from logs are untrusted, so each `…Arg` function returns undefined for an
+// unsafe value.
 
-const PLAIN = /^[\w./@%+=:,-]+$/;
+const NEEDS_NO_QUOTES = /^[\w./@%+=:,-]+$/;
 
 /** A host name or an IP address. */
 export const hostArg = (host: string | undefined): string | undefined =>
@@ -13,7 +14,7 @@ export const nameArg = (name: string | undefined): string | undefined =>
 /** An absolute POSIX path. A relative one would depend on where the command is run. */
 export function pathArg(path: string | undefined): string | undefined {
   if (path === undefined || !/^\/[\p{L}\p{N} _./@%+=:,-]{1,300}$/u.test(path)) return undefined;
-  return PLAIN.test(path) ? path : `'${path}'`;
+  return NEEDS_NO_QUOTES.test(path) ? path : `'${path}'`;
 }
 
 /** An absolute Windows path, for PowerShell. */
@@ -22,12 +23,15 @@ export const windowsPathArg = (path: string | undefined): string | undefined =>
     ? `'${path.replaceAll('/', '\\')}'`
     : undefined;
 
-/** Writes a command, or nothing if one of its values is unknown or invalid. */
+/** A template tag for commands. Returns undefined if any value is undefined. */
 export const shell = (
   parts: TemplateStringsArray,
   ...values: readonly (string | number | undefined)[]
 ): string | undefined => (values.includes(undefined) ? undefined : String.raw({ raw: parts }, ...values));
 
-/** Chains commands so that each runs only if the one before it succeeded; nothing if one is missing. */
-export const chained = (commands: readonly (string | undefined)[], separator = ' && '): string | undefined =>
+/** Joins commands, by default with `&&`. Returns undefined if any is missing. */
+export const joinCommands = (
+  commands: readonly (string | undefined)[],
+  separator = ' && ',
+): string | undefined =>
   commands.length === 0 || commands.includes(undefined) ? undefined : commands.join(separator);

@@ -11,7 +11,7 @@ export interface AdviceStep {
   readonly command?: string | undefined;
   /** The same for PowerShell. On Windows, a step without it has no command. */
   readonly powershell?: string | undefined;
-  /** What the step puts at risk. Its words say so too. */
+  /** What the step puts at risk. Its text must say so too. */
   readonly risk?: Risk | undefined;
   /** Set for the script that records the next occurrence. */
   readonly forNextTime?: true;
@@ -19,10 +19,12 @@ export interface AdviceStep {
   readonly servers?: readonly Server[] | undefined;
 }
 
-/** Steps in order. A text is a step without a command, and `false` or `undefined` one that does not apply. */
+/** A nested list of steps. A string is a step without a command, and `false` and `undefined` are skipped. */
 export type Steps = AdviceStep | string | false | undefined | readonly Steps[];
 
-/** What to do about a finding. `servers` are all that have this cause in one incident or problem. */
+/**
+ * Builds the steps that fix a finding. `servers` are all servers with this cause in one incident or problem.
+ */
 export type Advice = (deployment: Deployment, servers: readonly Server[]) => Steps;
 
 export function flatSteps(steps: Steps): AdviceStep[] {

@@ -30,41 +30,42 @@ const rank = ({ isSymptom, certainty }: Finding | SessionFinding): number =>
   isSymptom ? 3 : RANKS[certainty];
 
 /** Asks every rule, and returns the findings best first: a cause before a symptom, then the most certain, then the earlier rule. */
-async function ask<Result extends Finding | SessionFinding>(
+async function askRules<Result extends Finding | SessionFinding>(
   question: (rule: Rule) => Promise<Result | undefined> | Result | undefined,
-  scene?: SearchScope,
+  bugScope?: SearchScope,
 ): Promise<Diagnosed<Result>[]> {
   const findings: Diagnosed<Result>[] = [];
   for (const rule of rules) {
     const finding = await timed('rule', rule.id, () => question(rule));
     if (!finding) continue;
     const diagnosed = hedged({ id: rule.id, kind: rule.kind, ...finding });
-    findings.push(scene ? await withKnownBug(diagnosed, scene) : diagnosed);
+    findings.push(bugScope ? await withKnownBug(diagnosed, bugScope) : diagnosed);
   }
   return findings.sort((a, b) => rank(a) - rank(b));
 }
 
-/** Where known bugs are searched for an outage. */
-const sceneOf = ({ server }: ServerOutage, span: Interval, cluster: Cluster): SearchScope => ({
+/** The scope in which to search for the known bugs of an outage. */
+const bugScopeOf = ({ server }: ServerOutage, span: Interval, cluster: Cluster): SearchScope => ({
   cluster,
   servers: [server],
   clients: [],
   span,
 });
 
-const isIn = (all: readonly Diagnosed<Finding>[], { id }: Diagnosed<Finding>): boolean =>
+const hasSameRule = (all: readonly Diagnosed<Finding>[], { id }: Diagnosed<Finding>): boolean =>
   all.some((other) => other.id === id);
 
 const isProvenCause = ({ certainty, isSymptom }: Finding): boolean => certainty === 'proven' && !isSymptom;
 
 /**
- * Finds out why a server stayed out, best first. Each run of its process is judged by the logs up to its end, so a repair does not hide the
- * fault. If the server is still out, the causes of its last run come first.
+ * Finds why a server stayed unavailable, best cause first. Each run of its process is diagnosed from the logs
+ * up to the end of that run, so that a repair does not hide the fault. If the server is still unavailable,
+ * the causes of its last run come first.
  */
 async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
   const causesIn = async (run: ServerOutage): Promise<Diagnosed<Finding>[]> =>
-    (await ask((rule) => rule.whyNotJoined?.(run, cluster), sceneOf(run, run, cluster))).map((finding) =>
-      withRepair(finding, run, outage, cluster),
+    (await askRules((rule) => rule.whyNotJoined?.(run, cluster), bugScopeOf(run, run, cluster))).map(
+      (finding) => withRepair(finding, run, outage, cluster),
     );
   const earlier: Diagnosed<Finding>[] = [];
   for (const run of earlierRuns(outage)) {
@@ -75,7 +76,7 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
   const lastRunCauses = start && (await causesIn({ ...outage, from: start.from }));
   // The lines of an earlier run do not show that the last one has the fault too.
   const isOutdated = (finding: Diagnosed<Finding>): boolean =>
-    lastRunCauses !== undefined && isIn(earlier, finding) && !isIn(lastRunCauses, finding);
+    lastRunCauses !== undefined && hasSameRule(earlier, finding) && !hasSameRule(lastRunCauses, finding);
   const latest = (await causesIn(outage)).filter((finding) => !isOutdated(finding));
   const byId = new Map(latest.map((finding) => [finding.id, finding]));
   for (const finding of earlier) {
@@ -84,30 +85,31 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
     else if (rank(finding) < rank(later))
       byId.set(finding.id, { ...finding, repair: later.repair, fix: later.fix });
   }
-  // An earlier run comes before a mere description of the last one, unless that one failed to start.
-  const ofEarlierRun = failsToStartNow(outage) ? 3 : Number(hasLongLastRun(outage));
+  // The cause of an earlier run ranks above a symptom of the last run, unless the last run failed to start.
+  const earlierRunUrgency = failsToStartNow(outage) ? 3 : Number(hasLongLastRun(outage));
   const urgency = (finding: Diagnosed<Finding>): number =>
-    finding.isSymptom ? 2 : isIn(latest, finding) ? 0 : ofEarlierRun;
-  // A fault that lasted until a restart says more than what then delayed the server.
-  const isLater = (finding: Diagnosed<Finding>): number => Number(!outage.isOpen && !isIn(earlier, finding));
+    finding.isSymptom ? 2 : hasSameRule(latest, finding) ? 0 : earlierRunUrgency;
+  // A fault that lasted until a restart ranks above whatever delayed the server afterwards.
+  const lateCausePenalty = (finding: Diagnosed<Finding>): number =>
+    Number(!outage.isOpen && !hasSameRule(earlier, finding));
   return [...byId.values()].sort(
-    (a, b) => urgency(a) - urgency(b) || rank(a) - rank(b) || isLater(a) - isLater(b),
+    (a, b) => urgency(a) - urgency(b) || rank(a) - rank(b) || lateCausePenalty(a) - lateCausePenalty(b),
   );
 }
 
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
 export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Promise<DiagnosedOutage> {
-  const findings = await ask(
+  const findings = await askRules(
     (rule) => rule.whyDown?.(outage, cluster),
-    sceneOf(outage, onsetOf(outage), cluster),
+    bugScopeOf(outage, onsetOf(outage), cluster),
   );
-  // The last rules always answer.
+  // The fallback rules always answer, so the list is never empty.
   const [cause, ...others] = findings.map((finding) => withRepair(finding, outage, outage, cluster)) as [
     Diagnosed<Finding>,
     ...Diagnosed<Finding>[],
   ];
-  const later = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
-  const [joinFailure, ...laterOthers] = later.filter(
+  const joinFailures = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
+  const [joinFailure, ...otherJoinFailures] = joinFailures.filter(
     // Without the server's own log, only a real cause is worth naming.
     ({ id, isSymptom }) => id !== cause.id && (isInOwnLog(outage) || !isSymptom),
   );
@@ -119,12 +121,15 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     cause,
     ...(joinFailure && { joinFailure }),
     ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
-    alsoSeen: [...others, ...laterOthers].filter(isProvenCause),
+    alsoSeen: [...others, ...otherJoinFailures].filter(isProvenCause),
     isOwnFault: !cause.isEffect,
   };
 }
 
-/** An election takes less than a timeout, and the errors that it logs on the way mean nothing. */
+/**
+ * Whether the server had trouble rejoining. A normal election is shorter than the timeout, and its errors are
+ * harmless.
+ */
 const failedToJoin = (outage: ServerOutage): boolean =>
   !outage.stall &&
   !outage.dropout &&
@@ -146,7 +151,7 @@ export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<readonly DiagnosedOutage[]> {
-  const [shared] = await ask((rule) => rule.sharedCause?.(outages, cluster));
+  const [shared] = await askRules((rule) => rule.sharedCause?.(outages, cluster));
   if (!shared) return outages;
   const { outage, effects = [], ...cause } = shared;
   const others = outages
@@ -158,17 +163,19 @@ export async function diagnoseTogether(
 
 /** Finds out why many sessions expired at once. */
 export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>
-  (await ask((rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
+  (await askRules((rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
 
 /** Finds out why a session was disrupted. */
 export async function diagnoseDisruption(
-  found: Disruption,
+  disruption: Disruption,
   cluster: Cluster,
 ): Promise<Diagnosed<SessionFinding>> {
   // The line that shows a bug may come just before the first failure.
-  const span = { from: shift(found.from, -NEAR_MS), to: found.to };
-  const scene = { cluster, servers: [], clients: found.client ? [found.client] : [], span };
-  return (await ask((rule) => rule.whyDisrupted?.(found, cluster), scene))[0] as Diagnosed<SessionFinding>;
+  const span = { from: shift(disruption.from, -NEAR_MS), to: disruption.to };
+  const bugScope = { cluster, servers: [], clients: disruption.client ? [disruption.client] : [], span };
+  return (
+    await askRules((rule) => rule.whyDisrupted?.(disruption, cluster), bugScope)
+  )[0] as Diagnosed<SessionFinding>;
 }
 
 /** Finds what is wrong without an outage, in time order. */
@@ -181,10 +188,10 @@ export async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<Prob
       const clients = (cluster.ensemble.clients ?? []).filter(
         ({ name }) => servers.length > 0 || name === subject,
       );
-      const scene = { cluster, servers, clients, span: { from, to: shift(to, NEAR_MS) } };
-      problems.push(await withKnownBug(hedged({ id: rule.id, kind: rule.kind, ...problem }), scene));
+      const bugScope = { cluster, servers, clients, span: { from, to: shift(to, NEAR_MS) } };
+      problems.push(await withKnownBug(hedged({ id: rule.id, kind: rule.kind, ...problem }), bugScope));
     }
-  // That something failed, without saying what or why, is worth listing only where no cause is known.
+  // A problem with neither a subject nor a cause is listed only if no other problem has a cause.
   const hasCause = problems.some((problem) => !isUnknownCause(problem));
   const isVague = (problem: Diagnosed<ProblemFinding>): boolean =>
     isUnknownCause(problem) && problem.servers.length === 0 && problem.subject === undefined;

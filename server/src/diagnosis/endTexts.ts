@@ -7,10 +7,10 @@ import type { Evidence } from '../facts/evidence.ts';
 import { serverName } from '../facts/names.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { listsBy } from '../log/listsBy.ts';
-import { sentence } from './errorRule.ts';
+import { serverSentence } from './errorRule.ts';
 import type { Finding, ProblemFinding, Rule } from './rule.ts';
 
-/** What a rule says about a reported end. */
+/** The parts of a finding that a rule supplies for a reported process exit. */
 export type EndTexts = Pick<
   Finding,
   'label' | 'verbPhrase' | 'verbPhraseForAll' | 'detail' | 'fix' | 'repair' | 'prevention'
@@ -18,13 +18,16 @@ export type EndTexts = Pick<
 
 type Describe = (report: EndReport, name: string) => Promise<EndTexts> | EndTexts;
 
-/** The lines of reports that agree, as evidence. */
+/** Makes evidence from the reports of one process exit. */
 export const reportEvidence = (reports: readonly EndReport[], title: string): (Evidence | undefined)[] => [
   ...reports.slice(0, 2).map((report) => quotedLine(report.line, title, report)),
   quotedLine(reports[0]?.detail, title, { server: reports[0]?.server }),
 ];
 
-/** Builds a rule's findings from other files' reports of a process exit: as the cause of an outage, or else as a problem. */
+/**
+ * Builds the methods of a rule for a process exit that another file reports, such as dmesg or systemd. The
+ * exit is either the cause of an outage, or a problem.
+ */
 export function fromEndReports(
   how: EndReport['how'],
   describe: Describe,
@@ -54,15 +57,15 @@ export function fromEndReports(
       );
       const problems: ProblemFinding[] = [];
       for (const serverReports of listsBy(reports, ({ server, pod }) => server?.node ?? pod?.name).values()) {
-        const moments = (await Promise.all(serverReports.map((report) => momentOf(report, cluster)))).sort(
+        const times = (await Promise.all(serverReports.map((report) => momentOf(report, cluster)))).sort(
           (a, b) => a - b,
         );
         const [report, from, to] = [
           serverReports.find(({ pod }) => pod) ??
             serverReports.findLast(({ isAboutZooKeeper }) => isAboutZooKeeper) ??
             serverReports.at(-1),
-          moments[0],
-          moments.at(-1),
+          times[0],
+          times.at(-1),
         ];
         if (!report || from === undefined || to === undefined) continue;
         const { server, pod, isInferred } = report;
@@ -81,12 +84,12 @@ export function fromEndReports(
           prevention,
           text:
             detail === undefined
-              ? sentence(name, verbPhrase)
-              : t('{0} {1}', sentence(name, verbPhrase), detail),
+              ? serverSentence(name, verbPhrase)
+              : t('{0} {1}', serverSentence(name, verbPhrase), detail),
           from,
           to,
-          // Several files report the same end.
-          count: moments.filter((at, index) => at - (moments[index - 1] ?? -Infinity) > 5_000).length,
+          // Reports within 5 s of each other are about the same exit.
+          count: times.filter((at, index) => at - (times[index - 1] ?? -Infinity) > 5_000).length,
           evidence: reportEvidence([report], t('{server} {did}', { server: name, did: verbPhrase })),
         });
       }
@@ -95,7 +98,7 @@ export function fromEndReports(
   };
 }
 
-/** How often Kubernetes has restarted a container, if that was more than once. */
+/** Says how often Kubernetes restarted a container, if that was more than once. */
 export const restartTexts = ({ pod }: EndReport): Pick<Finding, 'detail'> =>
   pod?.restarts !== undefined && pod.restarts > 1
     ? { detail: t('The container has been restarted {0} times.', pod.restarts) }

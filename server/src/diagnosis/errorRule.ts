@@ -14,7 +14,7 @@ import { quoteLog } from '../protocol/quoteLog.ts';
 import type { Finding, ProblemFinding, Rule } from './rule.ts';
 
 /** An error that a rule recognised. */
-export interface Fault {
+export interface MatchedError {
   /** The innermost exception, or the line that a start script printed. */
   readonly reason: string;
   /** What to call the server; `ZooKeeper` if it has no log. */
@@ -25,35 +25,41 @@ export interface Fault {
   readonly error?: FatalError;
 }
 
-/** What a rule says about it. It is proven unless `certainty` says otherwise. */
-export type FaultTexts = Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'fix'> &
+/** The parts of a finding that a rule supplies for its error. `certainty` defaults to `proven`. */
+export type ErrorTexts = Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'fix'> &
   Partial<Pick<Finding, 'certainty' | 'evidence'>>;
 
-/** A cause that one fatal error states. */
+/** The definition of a rule for a cause that a single fatal error states. */
 interface ErrorRule extends Pick<Rule, 'id' | 'kind' | 'doc'> {
-  /** Must match the reason. */
+  /** Matches the `reason` of the error. */
   readonly pattern: RegExp;
   /** Set if a start script fails with the same message. */
-  readonly isAlsoPrinted?: true;
-  /** Set if it can only prevent a server from joining. */
+  readonly isAlsoInConsoleOutput?: true;
+  /** Set if the error can only prevent a server from joining, and never begins an outage. */
   readonly isOnlyAtJoin?: true;
-  /** Undefined if the logs contradict it. */
-  readonly describe: (fault: Fault) => Promise<FaultTexts | undefined> | FaultTexts | undefined;
+  /** Describes the error. Returns undefined if the logs contradict this cause. */
+  readonly describe: (fault: MatchedError) => Promise<ErrorTexts | undefined> | ErrorTexts | undefined;
 }
 
-/** A script that fails prints at most this many lines from its error on. */
-const LAST_LINES = 4;
+/** The error of a failing script is among this many last lines of its output. */
+const MAX_TRAILING_LINES = 4;
 
-/** Makes a rule that looks for an error as an outage begins, while it lasts, and in console output. */
-export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...rule }: ErrorRule): Rule {
+/** Makes a rule that looks for an error at the start of an outage, during it, and in console output. */
+export function errorRule({
+  pattern,
+  isAlsoInConsoleOutput,
+  isOnlyAtJoin,
+  describe,
+  ...rule
+}: ErrorRule): Rule {
   const matches = ({ reason }: FatalError): boolean => pattern.test(reason);
-  const printedIn = ({ lines }: ConsoleOutput): RawLine | undefined =>
-    isAlsoPrinted && lines.slice(-LAST_LINES).find(({ text }) => pattern.test(text));
+  const findInConsole = ({ lines }: ConsoleOutput): RawLine | undefined =>
+    isAlsoInConsoleOutput && lines.slice(-MAX_TRAILING_LINES).find(({ text }) => pattern.test(text));
 
   async function explain(
     outage: ServerOutage,
     cluster: Cluster,
-    found: {
+    match: {
       readonly reason: string;
       readonly error?: FatalError;
       readonly line?: RawLine;
@@ -61,7 +67,7 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
     },
   ): Promise<Finding | undefined> {
     const { server } = outage;
-    const { reason, error, line, count = 1 } = found;
+    const { reason, error, line, count = 1 } = match;
     const name = serverName(server);
     const texts = await describe({ reason, name, cluster, outage, ...(error && { error }) });
     if (!texts) return undefined;
@@ -89,7 +95,8 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
       const matching = errors.filter(matches);
       const last = matching.at(-1);
       if (!last) {
-        const line = isAlsoPrinted && (await lastOutputOf(outage, cluster)).map(printedIn).find(Boolean);
+        const line =
+          isAlsoInConsoleOutput && (await lastOutputOf(outage, cluster)).map(findInConsole).find(Boolean);
         return line && explain(outage, cluster, { reason: line.text, line });
       }
       if (isOvercome(last, errors, outage)) return undefined;
@@ -98,14 +105,16 @@ export function errorRule({ pattern, isAlsoPrinted, isOnlyAtJoin, describe, ...r
       const count = new Set(matching.filter(({ kind }) => kind === error.kind).map(({ at }) => at)).size;
       return explain(outage, cluster, { reason: error.reason, error, count });
     },
-    ...(isAlsoPrinted && { problems: (cluster) => printedProblems(cluster, printedIn, describe) }),
+    ...(isAlsoInConsoleOutput && {
+      problems: (cluster) => consoleProblems(cluster, findInConsole, describe),
+    }),
   };
 }
 
 export const describeError = (reason: string): string => t('The error was {0}.', quoteLog(reason));
 
 /** Reports an error in the console output of a server that has no log, or that logs nothing after it. */
-export async function printedProblems(
+export async function consoleProblems(
   cluster: Cluster,
   find: (output: ConsoleOutput) => RawLine | undefined,
   describe: ErrorRule['describe'],
@@ -118,9 +127,9 @@ export async function printedProblems(
     const name = server ? serverName(server) : 'ZooKeeper';
     const texts = line && (await describe({ reason: line.text, name, cluster }));
     if (!texts) continue;
-    const logged = parseLineTime(line, output, cluster) ?? server?.periods.at(-1)?.to ?? cluster.span?.to;
-    const at = logged ?? modified;
-    const stated = t('{0} {1}', sentence(name, texts.verbPhrase), describeError(line.text));
+    const loggedAt = parseLineTime(line, output, cluster) ?? server?.periods.at(-1)?.to ?? cluster.span?.to;
+    const at = loggedAt ?? modified;
+    const summary = t('{0} {1}', serverSentence(name, texts.verbPhrase), describeError(line.text));
     const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
     const evidence: Evidence | undefined = quotedLine(line, title, { server });
     problems.push({
@@ -129,9 +138,9 @@ export async function printedProblems(
       label: texts.label,
       fix: texts.fix,
       text:
-        logged === undefined && !isPasted(line)
-          ? t('{0} The time shown is that of the file.', stated)
-          : stated,
+        loggedAt === undefined && !isPasted(line)
+          ? t('{0} The time shown is that of the file.', summary)
+          : summary,
       from: at,
       to: at,
       count: 1,
@@ -141,11 +150,11 @@ export async function printedProblems(
   return problems;
 }
 
-/** `Server 1 ran out of memory.` */
-export const sentence = (name: string, verbPhrase: string): string =>
+/** Joins a server's name and a verb phrase: `Server 1 ran out of memory.` */
+export const serverSentence = (name: string, verbPhrase: string): string =>
   t('{0} {1}.', capitalised(name), verbPhrase);
 
-/** The file or directory that an error names. It is log text. */
+/** Returns the file or directory that an error names. The result is untrusted log text. */
 export function pathIn(reason: string): string | undefined {
   const paths = [...reason.slice(0, 500).matchAll(/(?<=^|[\s'‘"])(?:\.{0,2}\/|[A-Z]:\\)[^\s'’":,\]]+/g)];
   // A shell names the script first.

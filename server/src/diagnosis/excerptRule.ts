@@ -1,9 +1,9 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import type { ProblemFinding, Rule } from './rule.ts';
 
-/** A rule whose cause one line can state, where that line was pasted without what came before and after it. */
+/** A rule that can also find its cause in a few pasted lines, without their context. */
 export interface ExcerptRule extends Rule {
-  /** What does a short excerpt of this server state? It is asked only if no other question found a cause. */
+  /** Diagnoses a short excerpt of a server's log. Called only if no other method found a cause. */
   inExcerpt(server: Server, cluster: Cluster): Promise<ProblemFinding | undefined>;
 }
 

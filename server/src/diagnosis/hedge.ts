@@ -3,18 +3,19 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from './rule.ts';
 
-/** A quotation may have full stops of its own. */
+/** Matches the first sentence. A full stop inside a quotation does not end it. */
 const FIRST_SENTENCE = /^(?:“[^”]*”|[^“.。]|\.(?! |$))*/;
 
-/** Makes the texts of a finding that is not proven say "probably" or "possibly", unless they do already. */
+/** Adds "probably" or "possibly" to the texts of an unproven finding, unless they have it already. */
 export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
 ): Diagnosed<Result> {
   const { certainty, label, text } = finding;
   // "Cause unknown" claims nothing.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
-  const word = certainty === 'likely' ? t('probably') : t('possibly');
-  const hedgedClause = (clause: string): string => (isHedged(clause) ? clause : t('{0} ({1})', clause, word));
+  const adverb = certainty === 'likely' ? t('probably') : t('possibly');
+  const hedgedClause = (clause: string): string =>
+    isHedged(clause) ? clause : t('{0} ({1})', clause, adverb);
   const texts: {
     -readonly [Key in 'label' | 'text' | 'verbPhrase' | 'verbPhraseForAll']?: NonNullable<Finding[Key]>;
   } = {
@@ -32,11 +33,11 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
 }
 
 function isHedged(text: string): boolean {
-  const ours = text.replaceAll(/“[^“”]*”/g, '');
-  return [t('probably'), t('possibly')].some((word) => ours.includes(word));
+  const withoutQuotes = text.replaceAll(/“[^“”]*”/g, '');
+  return [t('probably'), t('possibly')].some((adverb) => withoutQuotes.includes(adverb));
 }
 
-/** `probably froze`, `was probably cut off`. */
+/** Puts the adverb into a verb phrase: `probably froze`, `was probably cut off`. */
 function hedgedVerb(verbPhrase: string, certainty: Certainty): string {
   if (isHedged(verbPhrase)) return verbPhrase;
   const [auxiliary = ''] = /^(?:was|were|is|are) /.exec(verbPhrase) ?? [];

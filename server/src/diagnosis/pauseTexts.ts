@@ -3,25 +3,25 @@ import type { ServerPause } from '../facts/cluster.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Finding } from './rule.ts';
 
-/** The length of the longest pause or freeze among some findings; empty if there was none. */
-export function longestPause(findings: readonly Pick<Finding, 'pause'>[], isShort = false): string {
+/** Formats the length of the longest pause or freeze among some findings; empty if there was none. */
+export function longestPause(findings: readonly Pick<Finding, 'pause'>[], isCompact = false): string {
   const longest = longestOf(findings);
   if (!longest) return '';
-  const span = formatDuration(longest.to - longest.from);
-  if (!longest.isLowerBound) return span;
-  return isShort ? `≥ ${span}` : t('at least {0}', span);
+  const duration = formatDuration(longest.to - longest.from);
+  if (!longest.isLowerBound) return duration;
+  return isCompact ? `≥ ${duration}` : t('at least {0}', duration);
 }
 
-/** `Full GC` of `Full GC (Ergonomics)`. */
+/** Returns the name of a pause without its GC cause: `Full GC` for `Full GC (Ergonomics)`. */
 export const pauseName = ({ title }: ServerPause): string => title?.split(' (', 1)[0] ?? t('GC pause');
 
 /** Formats the longest pause of several servers, to follow "up to". Only a logged pause gives an exact bound. */
 export function upperBoundOfPauses(findings: readonly Pick<Finding, 'pause'>[]): string {
   const longest = longestOf(findings);
   if (!longest) return '';
-  const span = formatDuration(longest.to - longest.from);
-  if (longest.isLowerBound) return t('{0} or more', span);
-  return longest.at ? span : t('about {0}', span);
+  const duration = formatDuration(longest.to - longest.from);
+  if (longest.isLowerBound) return t('{0} or more', duration);
+  return longest.at ? duration : t('about {0}', duration);
 }
 
 const longestOf = (findings: readonly Pick<Finding, 'pause'>[]): Finding['pause'] =>

@@ -16,7 +16,7 @@ import type { Diagnosed, Finding, Repair } from './rule.ts';
  * Id prefixes of the faults that prevent joining altogether. A later join proves them fixed. A restart also
  * gets past a full heap or a slow sync, but those come back.
  */
-const BLOCKING = [
+const JOIN_BLOCKING_PREFIXES = [
   'auth/',
   'bind-address/',
   'config-mismatch/client-port',
@@ -41,13 +41,13 @@ const BLOCKING = [
   'unreachable-port/refused',
 ];
 
-const isBlocking = (id: string): boolean => BLOCKING.some((prefix) => id.startsWith(prefix));
+const blocksJoining = (id: string): boolean => JOIN_BLOCKING_PREFIXES.some((prefix) => id.startsWith(prefix));
 
-/** Faults in what a process reads only as it starts, so that a repair takes a restart. */
+/** Faults in configuration that a process reads only at startup, so that a repair needs a restart. */
 const READ_AT_START = /^(?:config-mismatch\/|duplicate-id\/|bind-address\/(?:loopback|wildcard))/;
 
-/** A moment as the log of a server has it. */
-export const momentOn = ({ logs }: Server, at: Instant): string =>
+/** Formats an instant in the time zone of a server's log. */
+export const formatServerTime = ({ logs }: Server, at: Instant): string =>
   formatMoment(at, logs[0]?.clock.zone.name ?? 'UTC');
 
 /** Marks a finding as repaired if the logs show that. `run` is the part of the outage in which it was found. */
@@ -70,20 +70,24 @@ export function withRepair(
   const start = run.isEarlierRun && pendingStart(outage);
   if (!repair)
     return start
-      ? { ...finding, fix: afterNewStart(outage.server, momentOn(outage.server, start.from), finding.fix) }
+      ? {
+          ...finding,
+          fix: afterNewStart(outage.server, formatServerTime(outage.server, start.from), finding.fix),
+        }
       : finding;
-  // The collected zoo.cfg is the corrected one.
-  const logged = finding.evidence.filter((line) => line && !configLine(line, cluster));
-  return { ...finding, repair, evidence: logged.length > 0 ? logged : finding.evidence };
+  // The collected zoo.cfg is already corrected, so its lines are no evidence of the fault.
+  const logEvidence = finding.evidence.filter((line) => line && !configLine(line, cluster));
+  return { ...finding, repair, evidence: logEvidence.length > 0 ? logEvidence : finding.evidence };
 }
 
+/** Finds the repair of a fault that prevents joining: the server joined later. */
 function repairByJoining(
   { id, servers }: Diagnosed<Finding>,
   outage: ServerOutage,
   cluster: Cluster,
 ): Repair | undefined {
   const { server, to, isEndUnknown, stall } = outage;
-  if (isEndUnknown || stall || !isBlocking(id)) return undefined;
+  if (isEndUnknown || stall || !blocksJoining(id)) return undefined;
   const isRestarted = (other: Server): boolean =>
     periodsBegunIn(other, 'starting', { from: outage.from + server.timeoutMs, to }).length > 0;
   const mayBeReconfigured = [server, ...servers].some(isRestarted) || failedStarts(outage).length > 0;
@@ -97,11 +101,18 @@ function repairByJoining(
   if (leaders.size > 1 && (id.startsWith('unreachable-port/') || servers.some(isUntouched))) return undefined;
   return {
     at: to,
-    text: t('The fault was fixed, and {0} was available from {1}.', serverName(server), momentOn(server, to)),
+    text: t(
+      'The fault was fixed, and {0} was available from {1}.',
+      serverName(server),
+      formatServerTime(server, to),
+    ),
   };
 }
 
-/** For a server that is still out: whether its last run got past the fault of an earlier one. */
+/**
+ * Finds the repair of an earlier run's fault on a server that is still unavailable: its last run got past
+ * that fault.
+ */
 function repairBeforeLastRun(
   { id }: Diagnosed<Finding>,
   run: ServerOutage,
@@ -110,13 +121,13 @@ function repairBeforeLastRun(
   const { server } = outage;
   const next = nextPeriod(server, 'starting', run.to);
   if (!run.isEarlierRun || !next) return undefined;
-  if (!hasLongLastRun(outage) && !(isBlocking(id) && gotFurther(outage, run))) return undefined;
+  if (!hasLongLastRun(outage) && !(blocksJoining(id) && gotFurther(outage, run))) return undefined;
   return {
     at: next.from,
     text: t(
       'The log of {0} has not shown this fault since its restart at {1}.',
       serverName(server),
-      momentOn(server, next.from),
+      formatServerTime(server, next.from),
     ),
   };
 }

@@ -4,28 +4,29 @@ import type { Message, Messages } from '../facts/messages/messages.ts';
 import { listsBy } from '../log/listsBy.ts';
 import type { ProblemFinding } from './rule.ts';
 
-/** Messages of all servers that are one problem. */
+/** Repeated messages, from any servers, that are reported as one problem. */
 export interface Repeats {
   /** In time order; never empty. */
   readonly all: readonly Message[];
   readonly first: Message;
   readonly last: Message;
   readonly servers: readonly Server[];
+  /** True if the logs have more such messages than were read. */
   readonly isSample: boolean;
 }
 
-/** Collects messages from all servers; undefined if there is none that `counts`. */
+/** Collects the relevant messages from all servers; undefined if there are none. */
 export async function findRepeats(
   { servers, excerptServers }: Cluster,
   find: (server: Server) => Promise<Messages>,
-  counts: (message: Message) => boolean = () => true,
+  isRelevant: (message: Message) => boolean = () => true,
 ): Promise<Repeats | undefined> {
   const all: Message[] = [];
   let isSample = false;
   for (const server of [...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts), ...excerptServers]) {
     const messages = await find(server);
     isSample ||= messages.isSample === true;
-    for (const message of messages) if (counts(message)) all.push(message);
+    for (const message of messages) if (isRelevant(message)) all.push(message);
   }
   return repeatsOf(
     all.sort((a, b) => a.at - b.at),
@@ -40,8 +41,8 @@ export function repeatsOf(all: readonly Message[], isSample: boolean): Repeats |
   );
 }
 
-/** The span, count, servers and first line of a problem. */
-export const problemOf = (
+/** Returns the fields of a problem that follow from its messages: span, count, servers and first line. */
+export const problemFields = (
   { all, first, last, servers, isSample }: Repeats,
   title: string,
 ): Pick<ProblemFinding, 'from' | 'to' | 'count' | 'atLeast' | 'servers' | 'evidence'> => ({

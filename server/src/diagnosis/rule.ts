@@ -7,7 +7,10 @@ import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause } from '../protocol/incidents.ts';
 
-/** One cause: how it is recognised, what it is called, and what to do about it. It answers the questions that it has a method for. */
+/**
+ * One cause: how it is recognised, what it is called, and what to do about it. Each optional method answers
+ * one question, and returns nothing if this cause does not apply.
+ */
 export interface Rule {
   /** Stable: it appears in JSON, and is the anchor in docs/causes.md. */
   readonly id: `${CauseCategory}/${string}`;
@@ -40,19 +43,22 @@ export interface Rule {
 
 type RuleResult<Result> = Promise<Result | undefined> | Result | undefined;
 
-/** What every finding states. Texts are translated, and quote log text only through `quoteLog`. */
-interface Statement {
+/** The fields of every finding. Texts are translated, and quote log text only through `fromLog`. */
+interface BaseFinding {
   /** `proven` if a line states it, `likely` if it is the only reasonable inference, `possible` if others remain. */
   readonly certainty: Certainty;
   /** Where the operator has to act. */
   readonly servers: readonly Server[];
   /** The cause in two or three words: `Disk full`. */
   readonly label: string;
-  /** What to do or check next, built from the procedures in `advice/`. It is written only for findings that are shown. */
+  /**
+   * What to do or check next, built from the procedures in `advice/`. Called only for findings that are
+   * shown.
+   */
   readonly fix: Advice;
-  /** The deciding line comes first. */
+  /** The lines that support the finding, most decisive first. */
   readonly evidence: readonly (Evidence | undefined)[];
-  /** The engine sets it, from the table in `bugs/`. */
+  /** The known bug that explains the finding. Set by the engine from `bugs/`, not by rules. */
   readonly knownBug?: NonNullable<IncidentCause['knownBug']>;
   /** Set if the logs show that the fault was fixed. `fix` is then not shown. `repairs.ts` sets it for faults that prevent joining. */
   readonly repair?: Repair | undefined;
@@ -60,23 +66,23 @@ interface Statement {
   readonly prevention?: Advice | undefined;
 }
 
-/** What shows that a fault was fixed. */
+/** Evidence that a fault was fixed. */
 export interface Repair {
   /** The fault was gone by then. */
   readonly at: Instant;
-  /** A sentence with that time. */
+  /** A sentence that reports the repair and its time. */
   readonly text: string;
 }
 
 /** The cause of one outage. */
-export interface Finding extends Statement {
+export interface Finding extends BaseFinding {
   /** What the server did, to follow its name: `ran out of disk space`. */
   readonly verbPhrase: string;
-  /** The same for several servers, given all their findings. Defaults to `verbPhrase`. */
+  /** The verb phrase for several servers, given all their findings. Defaults to `verbPhrase`. */
   readonly verbPhraseForAll?: (findings: readonly Finding[]) => string;
   /** The cause without a subject: `fsync took 12 s`. Defaults to `verbPhrase`. */
   readonly text?: string;
-  /** A sentence that follows the first one. */
+  /** An extra sentence, shown after the one that states the cause. */
   readonly detail?: string;
   /** Evidence that is costly to find. It is read only for incidents that are shown. */
   readonly moreEvidence?: () => Promise<(Evidence | undefined)[]>;
@@ -86,7 +92,7 @@ export interface Finding extends Statement {
   readonly kind?: IncidentCause['kind'];
   /** True if the server only lost its leader or its followers, so the fault is elsewhere. */
   readonly isEffect?: true;
-  /** True if it only describes what happened. Any finding of a real cause wins over it. */
+  /** True if the finding only describes what happened. Any finding of a real cause wins over it. */
   readonly isSymptom?: true;
   /** The pause or freeze that is the cause. */
   readonly pause?: ServerPause;
@@ -102,20 +108,20 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
 
 /** A cause that several outages share. */
 export interface SharedFinding extends Finding {
-  /** The outage that it explains. */
+  /** The outage that the cause explains directly. */
   readonly outage: DiagnosedOutage;
-  /** The outages that are only its effects. */
+  /** The outages that are only side effects of that one. */
   readonly effects?: readonly DiagnosedOutage[];
 }
 
 /** Harm or misconfiguration without an outage. Repeats are one problem with a count. */
-export interface ProblemFinding extends Statement, Interval {
+export interface ProblemFinding extends BaseFinding, Interval {
   /** What is wrong, in whole sentences. */
   readonly text: string;
   readonly count: number;
   /** True if only a part of large logs was counted. */
   readonly atLeast?: true;
-  /** Its subject, if that is not one of `servers`: the address of a client. */
+  /** Who is affected, if not one of `servers`: for example, the address of a client. */
   readonly subject?: string;
 }
 
@@ -124,13 +130,13 @@ export type Diagnosed<Result> = Result & Pick<Rule, 'id' | 'kind'>;
 
 /** An outage with its causes. `from` is when the fault began. */
 export interface DiagnosedOutage extends ServerOutage {
-  /** Why it began; for a server that never joined, why that is so. */
+  /** Why the outage began, or why the server never joined. */
   readonly cause: Diagnosed<Finding>;
-  /** Why it lasted, if that is another cause. */
+  /** Why the server did not rejoin, if that has a different cause. */
   readonly joinFailure?: Diagnosed<Finding>;
-  /** True if it tries to come back and cannot, and `joinFailure` only describes that. */
+  /** True if the server keeps failing to rejoin, and `joinFailure` is only a symptom. */
   readonly isStuck?: true;
-  /** What else is proven. */
+  /** Other proven causes. */
   readonly alsoSeen: readonly Diagnosed<Finding>[];
   /** True if the fault was with this server, and not with its leader or the others. */
   readonly isOwnFault: boolean;

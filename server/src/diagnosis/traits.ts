@@ -1,4 +1,5 @@
-// What code outside `diagnosis/` may ask about a cause. Each function accepts a finding, or a cause as answers show it.
+// The questions that code outside `diagnosis/` may ask about a cause. Each function accepts a finding, or a
+// cause in its JSON form.
 import type { IncidentCause } from '../protocol/incidents.ts';
 
 type Cause = Pick<IncidentCause, 'id' | 'kind'>;
@@ -6,15 +7,18 @@ type Cause = Pick<IncidentCause, 'id' | 'kind'>;
 /** The part of the id before the slash. */
 export const categoryOf = ({ id }: Pick<Cause, 'id'>): string | undefined => id.split('/')[0];
 
-/** A key that is equal for causes of the same fault. These are the causes of one category, but data loss is always reported separately. */
-export const faultOf = (cause: Pick<Cause, 'id'>): string | undefined =>
+/**
+ * Returns a key that is equal for causes of the same fault. That is the category, except that each kind of
+ * data loss has its own key.
+ */
+export const faultKey = (cause: Pick<Cause, 'id'>): string | undefined =>
   /^data-damaged\/(?:diverged|lost-writes)/.test(cause.id) ? cause.id : categoryOf(cause);
 
 /** Whether the process ended, by a crash or otherwise. */
 export const endsProcess = ({ kind }: Cause): boolean => kind === 'ended' || kind === 'crashed';
 
 /** Whether the cause is only that the process ended. */
-export const isPlainEnd = ({ id }: Cause): boolean => id.startsWith('ended/');
+export const isOnlyProcessEnd = ({ id }: Cause): boolean => id.startsWith('ended/');
 
 /** Whether the server was stopped on purpose. */
 export const isOrderlyStop = ({ id }: Cause): boolean => id === 'ended/stopped';
@@ -26,8 +30,8 @@ export const mayBePlanned = (cause: Cause): boolean => isOrderlyStop(cause) || c
 export const explainsErrors = ({ id }: Cause): boolean =>
   !/^(?:unknown\/|ended\/(?:unclear|stopped|killed))/.test(id);
 
-/** Whether the cause leaves open what is behind it, so that it helps to rule out candidates. */
-export const leavesOriginOpen = ({ id }: Cause): boolean => /^(?:unknown|frozen|network)\//.test(id);
+/** Whether the root cause is still open, so that it helps to list what was ruled out. */
+export const lacksRootCause = ({ id }: Cause): boolean => /^(?:unknown|frozen|network)\//.test(id);
 
 /** Whether the process stopped running for a while, with no GC pause to explain it. */
 export const isFreeze = ({ id }: Cause): boolean => id.startsWith('frozen/');

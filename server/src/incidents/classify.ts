@@ -8,8 +8,8 @@ import { instant, type Interval, shift } from '../log/instant.ts';
 import type { Writer } from '../protocol/incidents.ts';
 import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
 
-/** One incident before it is put into words. */
-export interface FoundIncident extends Interval {
+/** An incident with its diagnosed outages, before its texts are built. */
+export interface DiagnosedIncident extends Interval {
   readonly kind:
     | 'leader-lost'
     | 'quorum-lost'
@@ -17,19 +17,20 @@ export interface FoundIncident extends Interval {
     | 'flapping'
     | 'rolling-restart'
     | 'not-joined';
-  /** The outage at fault, or the first one. */
-  readonly first: DiagnosedOutage;
+  /** The outage of the server at fault, or else the earliest outage. */
+  readonly primary: DiagnosedOutage;
   readonly outages: readonly DiagnosedOutage[];
   /** Outages of earlier incidents that were not over when this one began. */
   readonly stillOut: readonly DiagnosedOutage[];
+  /** How long the ensemble could not write. */
   readonly noWritesMs: number;
   /** How often a flapping server dropped out. */
   readonly times?: number;
   /** The steps of a rolling restart. */
-  readonly restarts?: readonly FoundIncident[];
+  readonly restarts?: readonly DiagnosedIncident[];
   /** True if it is unknown whether the other servers could write: their logs are missing, and all servers with logs were unavailable. */
   readonly isQuorumUnknown?: true;
-  /** True if no server led from its start until the logs end. */
+  /** True if there was no leader from the start of the incident until the logs end. */
   readonly isLeaderless?: true;
   /** True if a later incident cost the quorum before this one was over. */
   readonly isWorsened?: true;
@@ -38,7 +39,7 @@ export interface FoundIncident extends Interval {
 }
 
 /** Turns groups of outages into incidents, in time order. */
-export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): FoundIncident[] {
+export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): DiagnosedIncident[] {
   const reportable = groups.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);
   // There may be thousands of outages, but few last until another group begins.
@@ -49,22 +50,32 @@ export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster):
     );
   const all = reportable.map((group) => incidentFrom(group, stillOutAt(group, outages), cluster));
   const worsened = new Set(all.filter(hadNoQuorum).flatMap(({ stillOut }) => stillOut));
-  return joinFlapping(all, cluster).map((incident) =>
+  return mergeFlapping(all, cluster).map((incident) =>
     incident.outages.some((outage) => worsened.has(outage)) ? { ...incident, isWorsened: true } : incident,
   );
 }
 
-/** Writes that stop for longer than an election show a lost quorum too, even if the logs do not show which servers were at fault. */
-const hadNoQuorum = ({ kind, noWritesMs, first }: FoundIncident): boolean =>
-  kind === 'quorum-lost' || noWritesMs > first.server.timeoutMs;
+/**
+ * Whether the quorum was lost. Writes that stop for longer than an election show that too, even if the
+ * servers at fault are unknown.
+ */
+const hadNoQuorum = ({ kind, noWritesMs, primary }: DiagnosedIncident): boolean =>
+  kind === 'quorum-lost' || noWritesMs > primary.server.timeoutMs;
 
-/** Whether a group shows more than a server without a log losing its leader, which belongs to the leader's incident. */
+/**
+ * Whether a group is an incident of its own. A server without a log that only lost its leader belongs to the
+ * leader's incident.
+ */
 const isReportable = ({ outages }: OutageGroup): boolean =>
   outages.some(({ isOwnFault, server, dropout }) => isOwnFault || server.logs.length > 0 || dropout);
 
-/** The outages that are still open when a group begins. That is uncertain without a complete log, or if a server died unnoticed. */
+/**
+ * Returns the outages that are still open when a group begins. Leaves out uncertain ones: those without a
+ * complete log, and those of a server that died unnoticed.
+ */
 function stillOutAt(group: OutageGroup, all: readonly DiagnosedOutage[]): DiagnosedOutage[] {
-  // A log that ends with an exit may only be older than the others. A leader that then lacks followers confirms it.
+  // A log that ends with an exit may just have been collected earlier than the others. A leader that later
+  // lacks followers confirms that the server stayed down.
   const hasLeaderLackedFollowers = group.outages.some(
     ({ lostRole, isOwnFault }) => lostRole.role === 'leading' && !isOwnFault,
   );
@@ -87,33 +98,37 @@ function incidentFrom(
   { outages, from, to, suspect }: OutageGroup,
   stillOut: readonly DiagnosedOutage[],
   cluster: Cluster,
-): FoundIncident {
-  const first = suspect ?? firstAtFault(outages);
+): DiagnosedIncident {
+  const primary = suspect ?? firstAtFault(outages);
   const faults = [...outages, ...stillOut].filter(({ isOwnFault }) => isOwnFault);
-  const isShort = !first.dropout && cluster.servers.length > 0 && costTheQuorum(faults, cluster);
+  const lacksQuorum = !primary.dropout && cluster.servers.length > 0 && causedQuorumLoss(faults, cluster);
   // Two servers, one of them without a log, are rarely the whole ensemble.
-  const isPair = cluster.voters === 2 && cluster.servers.length < 2 && first.server.logs.length === 0;
+  const isPair = cluster.voters === 2 && cluster.servers.length < 2 && primary.server.logs.length === 0;
   const isSizeUnknown = isPair
-    ? first.lostRole.role !== 'leading'
-    : isShort &&
+    ? primary.lostRole.role !== 'leading'
+    : lacksQuorum &&
       !quorumsOf(cluster).isSizeKnown &&
       outages.every(({ lostRole }) => lostRole.role !== 'leading');
   const isQuorumUnknown =
     isSizeUnknown ||
     outages.some(({ isEndUnknown, dropout }) => isEndUnknown ?? dropout) ||
     areOthersUnobserved(outages, cluster);
-  const isHeld = outages.every(({ lostRole }) => cluster.followed.get(lostRole)?.keptLeading === true);
+  const hasLeaderKeptLeading = outages.every(
+    ({ lostRole }) => cluster.followed.get(lostRole)?.keptLeading === true,
+  );
   const noWritesMs =
-    isQuorumUnknown || isHeld ? 0 : timeWithoutWrites({ from, to }, [...outages, ...stillOut], cluster);
+    isQuorumUnknown || hasLeaderKeptLeading
+      ? 0
+      : timeWithoutWrites({ from, to }, [...outages, ...stillOut], cluster);
   const kind =
-    isShort && !isSizeUnknown
+    lacksQuorum && !isSizeUnknown
       ? 'quorum-lost'
-      : first.lostRole.role === 'leading'
+      : primary.lostRole.role === 'leading'
         ? 'leader-lost'
         : 'follower-lost';
   return {
     kind,
-    first,
+    primary,
     outages,
     stillOut,
     from,
@@ -126,31 +141,34 @@ function incidentFrom(
 /**
  * Whether the servers at fault left no quorum, and no leader kept leading until the first of them was back.
  */
-function costTheQuorum(faults: readonly DiagnosedOutage[], cluster: Cluster): boolean {
+function causedQuorumLoss(faults: readonly DiagnosedOutage[], cluster: Cluster): boolean {
   const servers = faults.map(({ server }) => server);
   const { from, to } = commonSpan(faults);
   if (faults.length === 0 || isQuorumWithout(servers, (from + to) / 2, cluster)) return false;
-  const led = quorumsOf(cluster).ledThrough({ from, to }, (peer) => !isAmong(servers)(peer));
-  return !led.some((span) => span.to >= to);
+  const leaderSpans = quorumsOf(cluster).ledThrough({ from, to }, (peer) => !isAmong(servers)(peer));
+  return !leaderSpans.some((span) => span.to >= to);
 }
 
-/** The time from the start of the last outage until the first of those still open then is over. */
+/** Returns the span from the start of the last outage until the next end of any outage. */
 function commonSpan(outages: readonly Interval[]): Interval {
   const from = instant(Math.max(...outages.map((outage) => outage.from)));
   return { from, to: instant(Math.min(...outages.map(({ to }) => to).filter((to) => to >= from))) };
 }
 
 /**
- * Withdraws the loss of the quorum if no leader is known to have failed, and a transaction log shows writes
- * in that time.
+ * Downgrades a quorum loss to a follower loss if no leader failed, and a transaction log shows writes in that
+ * time.
  */
-export async function withCommits(incident: FoundIncident, cluster: Cluster): Promise<FoundIncident> {
+export async function withoutDisprovedQuorumLoss(
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+): Promise<DiagnosedIncident> {
   const { kind, outages, stillOut, isQuorumUnknown: _unknown, ...rest } = incident;
   const all = [...outages, ...stillOut];
   if (kind !== 'quorum-lost' || all.some(({ lostRole }) => lostRole.role === 'leading')) return incident;
   const { from, to } = quorumsOf(cluster).afterStepDown(commonSpan(all));
   // A server that is syncing may complete the quorum just before it logs that it is available.
-  const span = { from, to: shift(to, -incident.first.server.pingMs) };
+  const span = { from, to: shift(to, -incident.primary.server.pingMs) };
   if (span.from >= span.to || (await writersIn(span, cluster.logs)).length === 0) return incident;
   return { ...rest, kind: 'follower-lost', outages, stillOut, noWritesMs: 0 };
 }
@@ -160,14 +178,14 @@ function areOthersUnobserved(
   outages: readonly DiagnosedOutage[],
   { servers, size, voters, followed }: Cluster,
 ): boolean {
-  const isAlone = servers.every((server) => periodsInRole(server, 'standalone').length > 0);
-  if (servers.length >= size && (isAlone || voters > 1)) return false;
+  const areAllStandalone = servers.every((server) => periodsInRole(server, 'standalone').length > 0);
+  if (servers.length >= size && (areAllStandalone || voters > 1)) return false;
   const isLeaderLossObserved = outages.some(
     ({ lostRole, nextRole }) => lostRole.role === 'leading' && nextRole.role === 'looking',
   );
   return servers.every((server) =>
-    outages.some(({ server: out, nextRole, lostRole, cause }) => {
-      if (out !== server) return false;
+    outages.some(({ server: outageServer, nextRole, lostRole, cause }) => {
+      if (outageServer !== server) return false;
       const { keptLeading } = followed.get(lostRole) ?? {};
       const couldObserve = nextRole.role === 'looking' && cause.pause === undefined && isLeaderLossObserved;
       return !couldObserve && keptLeading !== true;
@@ -175,42 +193,45 @@ function areOthersUnobserved(
   );
 }
 
-/** How many outages make a server unstable. */
+/** The minimum number of outages that count as flapping. */
 const MIN_FLAPS = 3;
-/** Longest time for which it is available in between, in ms. */
+/** The longest time that a flapping server is available between two outages. */
 const MAX_FLAP_GAP_MS = 15_000;
 
-/** Joins the incidents of one server that drops out again and again, while nothing else happens. */
-function joinFlapping(all: readonly FoundIncident[], cluster: Cluster): FoundIncident[] {
-  const joined: FoundIncident[] = [];
-  for (let at = 0; at < all.length;) {
-    let end = at + 1;
-    while (end < all.length && continuesFlapping(all[end - 1] as FoundIncident, all[end] as FoundIncident))
+/** Merges consecutive incidents in which one server drops out again and again. */
+function mergeFlapping(all: readonly DiagnosedIncident[], cluster: Cluster): DiagnosedIncident[] {
+  const merged: DiagnosedIncident[] = [];
+  for (let index = 0; index < all.length;) {
+    let end = index + 1;
+    while (
+      end < all.length &&
+      continuesFlapping(all[end - 1] as DiagnosedIncident, all[end] as DiagnosedIncident)
+    )
       end++;
-    if (end - at >= MIN_FLAPS) joined.push(flapping(all.slice(at, end), cluster));
-    else joined.push(...all.slice(at, end));
-    at = Math.max(end, at + 1);
+    if (end - index >= MIN_FLAPS) merged.push(flappingIncident(all.slice(index, end), cluster));
+    else merged.push(...all.slice(index, end));
+    index = Math.max(end, index + 1);
   }
-  return joined;
+  return merged;
 }
 
-const continuesFlapping = (incident: FoundIncident, next: FoundIncident): boolean =>
-  incident.first.server === next.first.server &&
+const continuesFlapping = (incident: DiagnosedIncident, next: DiagnosedIncident): boolean =>
+  incident.primary.server === next.primary.server &&
   // In an excerpt, the first of several learners or their leader is only a suspect.
   ![...incident.outages, ...next.outages].some(({ dropout }) => dropout?.isOneOfSeveral) &&
-  next.first.cause.kind === incident.first.cause.kind &&
+  next.primary.cause.kind === incident.primary.cause.kind &&
   next.from - incident.to <= MAX_FLAP_GAP_MS &&
   incident.kind === next.kind;
 
-function flapping(parts: readonly FoundIncident[], cluster: Cluster): FoundIncident {
-  const [start] = parts as [FoundIncident];
+function flappingIncident(parts: readonly DiagnosedIncident[], cluster: Cluster): DiagnosedIncident {
+  const [start] = parts as [DiagnosedIncident];
   const outages = parts.flatMap((part) => part.outages);
   const to = instant(Math.max(...parts.map((part) => part.to)));
   const isQuorumUnknown = parts.some((part) => part.isQuorumUnknown);
-  const serverOutages = outages.filter(({ server }) => server === start.first.server);
+  const serverOutages = outages.filter(({ server }) => server === start.primary.server);
   return {
     kind: 'flapping',
-    first: start.first,
+    primary: start.primary,
     outages,
     stillOut: start.stillOut,
     from: start.from,

@@ -29,7 +29,7 @@ export interface DiagnosedDisruption extends Disruption {
   readonly cause: Diagnosed<SessionFinding>;
 }
 
-/** A disruption in words. */
+/** The texts, advice and evidence for a disruption. */
 export interface DisruptionDescription {
   /** The outcome with its cause, then the details. */
   readonly sentences: readonly string[];
@@ -40,10 +40,10 @@ export interface DisruptionDescription {
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
-const outagesOf = cached(({ losses }: ClusterIncidents): KnownOutage[] =>
-  losses.flatMap(({ first, outages, noWritesMs }) => {
-    const { verbPhrase, pause, evidence } = first.cause;
-    const origin = { server: first.server, verbPhrase, pause, evidence: evidence[0] };
+const outagesOf = cached(({ serverIncidents }: ClusterIncidents): KnownOutage[] =>
+  serverIncidents.flatMap(({ primary, outages, noWritesMs }) => {
+    const { verbPhrase, pause, evidence } = primary.cause;
+    const origin = { server: primary.server, verbPhrase, pause, evidence: evidence[0] };
     return outages.map(({ server, from, to }) => ({ server, from, to, origin, noWritesMs }));
   }),
 );
@@ -52,50 +52,54 @@ const outagesOf = cached(({ losses }: ClusterIncidents): KnownOutage[] =>
 export const disruptionsOf = (records: SessionRecords, incidents: ClusterIncidents): Promise<Disruption[]> =>
   findDisruptions(records, incidents.cluster, outagesOf(incidents));
 
-/** Adds their causes to some disruptions. */
+/** Diagnoses each disruption. */
 export const withCauses = (
   disruptions: readonly Disruption[],
   cluster: Cluster,
 ): Promise<DiagnosedDisruption[]> =>
-  mapConcurrently(disruptions, 1, async (found) => ({
-    ...found,
-    cause: await diagnoseDisruption(found, cluster),
+  mapConcurrently(disruptions, 1, async (disruption) => ({
+    ...disruption,
+    cause: await diagnoseDisruption(disruption, cluster),
   }));
 
-/** Puts a disruption into words, with what it cost. */
-export async function storyOf(
+/** Describes a disruption: its outcome, cause, impact and advice. */
+export async function describeDisruption(
   disruption: DiagnosedDisruption,
   cluster: Cluster,
 ): Promise<DisruptionDescription> {
   const { cause, events, outcome, timeoutMs = 0, requestedMs = 0 } = disruption;
   const deleted = outcome === 'expired' ? await deletedZnodes(disruption, cluster) : undefined;
-  const resigned = outcome === 'survived' ? events.find(({ kind }) => kind === 'leadership-lost') : undefined;
-  const injected = events.find(({ kind }) => kind === 'expiry-injected');
+  const leadershipLoss =
+    outcome === 'survived' ? events.find(({ kind }) => kind === 'leadership-lost') : undefined;
+  const clientSideExpiry = events.find(({ kind }) => kind === 'expiry-injected');
   const expired = events.find(({ kind }) => kind === 'expired');
-  const isCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
+  const wasTimeoutCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
   // The client was back by the end of the disruption, and had last been heard at its start.
-  const wouldHold =
-    isCapped && expired !== undefined && !injected && disruption.to - disruption.from + TICK_MS < requestedMs;
+  const wouldHaveSurvived =
+    wasTimeoutCapped &&
+    expired !== undefined &&
+    !clientSideExpiry &&
+    disruption.to - disruption.from + TICK_MS < requestedMs;
   const sentences = [
     outcomeSentence(disruption, cluster),
     cause.detail,
-    isCapped &&
+    wasTimeoutCapped &&
       t(
         'The client asked for a timeout of {0}, but the servers granted only {1}.',
         formatDuration(requestedMs),
         formatDuration(timeoutMs),
       ),
-    wouldHold && t('The requested timeout would have been long enough.'),
-    injected && givingUpSentence(injected),
-    resigned && t('The application gave up leadership, although its session lived.'),
+    wouldHaveSurvived && t('The requested timeout would have been long enough.'),
+    clientSideExpiry && givingUpSentence(clientSideExpiry),
+    leadershipLoss && t('The application gave up leadership, although its session lived.'),
   ];
   const fix: Advice = (deployment, servers) => [
     cause.fix(deployment, servers),
-    wouldHold && [
+    wouldHaveSurvived && [
       setting(deployment, 'all', 'maxSessionTimeout', requestedMs),
       restart(deployment, 'all', t('It worked if the client logs the timeout that it asked for.')),
     ],
-    resigned &&
+    leadershipLoss &&
       t(
         "To keep leadership while the connection is suspended, use Curator's SessionConnectionStateErrorPolicy.",
       ),
@@ -107,8 +111,8 @@ export async function storyOf(
     ephemerals: deleted?.paths ?? [],
     evidence: [
       ...cause.evidence,
-      clientEvidence(resigned, disruption, t('the application gave up leadership')),
-      clientEvidence(injected, disruption, t('the client gave the session up')),
+      clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
+      clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
       asEvidence(deleted?.successor, t('the znode was created again')),
       clientEvidence(expired, disruption, t('the client learned of the expiry')) ??
         asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
@@ -155,19 +159,19 @@ function outcomeSentence(
     : t('The client lost its connection: {0}.', cause.text);
 }
 
-const MAX_NAMED = 3;
+const MAX_PATHS_LISTED = 3;
 
 function lossSentences({ paths, count, successor }: DeletedZnodes, disruption: Disruption): string[] {
-  const named = paths
-    .slice(0, MAX_NAMED)
+  const pathList = paths
+    .slice(0, MAX_PATHS_LISTED)
     .map((path) => quoteLog(path))
     .join(t(', '));
   const deleted =
     count === 1
-      ? t('The expiry deleted the ephemeral znode {0}.', named)
-      : count <= MAX_NAMED
-        ? t('The expiry deleted the ephemeral znodes {0}.', named)
-        : t('The expiry deleted {0} ephemeral znodes, among them {1}.', count, named);
+      ? t('The expiry deleted the ephemeral znode {0}.', pathList)
+      : count <= MAX_PATHS_LISTED
+        ? t('The expiry deleted the ephemeral znodes {0}.', pathList)
+        : t('The expiry deleted {0} ephemeral znodes, among them {1}.', count, pathList);
   if (!successor || !disruption.end) return [deleted];
   const { session, at, path } = successor;
   const created = t(

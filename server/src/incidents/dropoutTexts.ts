@@ -3,59 +3,65 @@ import type { Dropout } from '../facts/links/dropouts.ts';
 import type { LinkLine } from '../facts/links/linkLines.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 
-const has = (lines: readonly LinkLine[], kind: LinkLine['kind']): boolean =>
+const hasKind = (lines: readonly LinkLine[], kind: LinkLine['kind']): boolean =>
   lines.some((line) => line.kind === kind);
 
 /** Says how the connections of an incident were lost, which is often all that an excerpt shows. */
-export function dropoutSentences(found: FoundIncident, simultaneous: readonly Dropout[]): string[] {
-  const { first, outages, from, to } = found;
-  if (outages.length > 1) return severalSentences(found, simultaneous);
-  const how = first.isOwnFault
-    ? first.cause.pause
+export function dropoutSentences(incident: DiagnosedIncident, simultaneous: readonly Dropout[]): string[] {
+  const { primary, outages, from, to } = incident;
+  if (outages.length > 1) return severalServersSentences(incident, simultaneous);
+  const sentences = primary.isOwnFault
+    ? primary.cause.pause
       ? [t('It dropped out of the quorum.')]
       : []
-    : singleSentences(capitalised(serverName(first.server)), simultaneous[0] as Dropout);
+    : oneServerSentences(capitalised(serverName(primary.server)), simultaneous[0] as Dropout);
   return simultaneous.length > 1
-    ? [...how, t('The connection was lost {0} times in {1}.', simultaneous.length, formatDuration(to - from))]
-    : how;
+    ? [
+        ...sentences,
+        t('The connection was lost {0} times in {1}.', simultaneous.length, formatDuration(to - from)),
+      ]
+    : sentences;
 }
 
-function singleSentences(who: string, { leaderLines, learnerLines }: Dropout): string[] {
+function oneServerSentences(name: string, { leaderLines, learnerLines }: Dropout): string[] {
   if (learnerLines[0]?.kind === 'connect-failed')
-    return [t('{0} {1}.', who, t('could not connect to the leader'))];
-  const lead = t('{0} dropped out.', who);
-  if (has(leaderLines, 'timeout'))
+    return [t('{0} {1}.', name, t('could not connect to the leader'))];
+  const opening = t('{0} dropped out.', name);
+  if (hasKind(leaderLines, 'timeout'))
     return [
-      lead,
-      has(learnerLines, 'timeout')
+      opening,
+      hasKind(learnerLines, 'timeout')
         ? t('The connection to the leader timed out at both ends.')
         : t('The leader timed out waiting for it.'),
     ];
-  if (has(leaderLines, 'no-ack')) return [lead, t('It did not acknowledge a write in time.')];
-  if (leaderLines.length > 0 && !has(learnerLines, 'timeout'))
-    return [lead, t('Its connection to the leader was closed.')];
+  if (hasKind(leaderLines, 'no-ack')) return [opening, t('It did not acknowledge a write in time.')];
+  if (leaderLines.length > 0 && !hasKind(learnerLines, 'timeout'))
+    return [opening, t('Its connection to the leader was closed.')];
   return [
-    lead,
-    has(learnerLines, 'timeout')
+    opening,
+    hasKind(learnerLines, 'timeout')
       ? t('It timed out waiting for the leader.')
       : t('It lost the connection to the leader.'),
   ];
 }
 
-function severalSentences({ kind, first, outages }: FoundIncident, dropouts: readonly Dropout[]): string[] {
+function severalServersSentences(
+  { kind, primary, outages }: DiagnosedIncident,
+  dropouts: readonly Dropout[],
+): string[] {
   const names = formatServerList([...new Set(outages.map(({ server }) => server))]);
-  const timedOut = dropouts.every(({ leaderLines }) => has(leaderLines, 'timeout'));
-  const lead = timedOut
+  const timedOut = dropouts.every(({ leaderLines }) => hasKind(leaderLines, 'timeout'));
+  const opening = timedOut
     ? t('The leader timed out waiting for {0} at the same time.', names)
     : t('{0} lost the connection to the leader at the same time.', capitalised(names));
-  return kind === 'leader-lost' && !first.isOwnFault
+  return kind === 'leader-lost' && !primary.isOwnFault
     ? [
-        lead,
+        opening,
         t(
           'If no other follower stayed connected, the leader itself probably stopped, paused or was cut off.',
         ),
       ]
-    : [lead];
+    : [opening];
 }

@@ -26,109 +26,123 @@ import type { IncidentLine } from '../protocol/incidents.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
-import { electionInVain } from './words.ts';
+import { failedElection } from './words.ts';
 
-/** Lines that are shown for one incident. */
+/** The maximum number of evidence lines for one incident. */
 const MAX_LINES = 8;
-/** Those of them that show the new leader, and which servers rejoined. */
+/** How many of those are reserved for the new leader and the rejoin. */
 const MAX_ROLE_LINES = 3;
 
-/** Outages in an excerpt whose causes are shown with their lines. */
+/** The maximum number of separate faults whose evidence is shown. */
 const MAX_FAULTS = 3;
 
 type Lines = (Evidence | undefined)[];
 
-/** Finds the lines that show an incident, each with what it shows, in the order in which their events began. Rejects with the signal's reason. */
-export async function evidenceOf(
-  found: FoundIncident,
+/**
+ * Finds the evidence lines of an incident, ordered by when their events began. Rejects if the signal aborts.
+ */
+export async function incidentEvidence(
+  incident: DiagnosedIncident,
   cluster: Cluster,
   control: TaskControl = {},
 ): Promise<IncidentLine[]> {
-  if (found.first.dropout) return byEventStart(await dropoutLines(found, cluster, control), found);
-  const lines = found.restarts
-    ? (await mapConcurrently(found.restarts, 1, (restart) => restartLines(restart, cluster))).flat()
-    : await incidentLines(found, cluster);
-  return byEventStart(await readEvidence(lines, cluster, control), found);
+  if (incident.primary.dropout)
+    return sortByEventStart(await dropoutLines(incident, cluster, control), incident);
+  const lines = incident.restarts
+    ? (await mapConcurrently(incident.restarts, 1, (restart) => restartLines(restart, cluster))).flat()
+    : await incidentLines(incident, cluster);
+  return sortByEventStart(await readEvidence(lines, cluster, control), incident);
 }
 
-/** A pause or a slow fsync is logged when it ends. Its line gets the time at which it began, and so precedes the timeout that it caused. */
-function byEventStart(lines: readonly IncidentLine[], { first, outages }: FoundIncident): IncidentLine[] {
-  const starts = [first, ...outages].flatMap(({ cause: { pause }, server, from, to }) => [
-    ...(pause?.at ? [{ place: pause.at, began: pause.from }] : []),
+/**
+ * Sorts lines by when their events began. A pause or slow fsync is logged when it ends, so its line gets its
+ * start time, and precedes the timeout that it caused.
+ */
+function sortByEventStart(
+  lines: readonly IncidentLine[],
+  { primary, outages }: DiagnosedIncident,
+): IncidentLine[] {
+  const starts = [primary, ...outages].flatMap(({ cause: { pause }, server, from, to }) => [
+    ...(pause?.at ? [{ position: pause.at, began: pause.from }] : []),
     ...troublesBetween(server, { from: shift(from, -server.timeoutMs), to: shift(to, server.timeoutMs) })
       .filter(({ category }) => category === 'disk-slow' || category === 'paused')
-      .map((trouble) => ({ place: trouble, began: shift(trouble.at, -(trouble.ms ?? 0)) })),
+      .map((trouble) => ({ position: trouble, began: shift(trouble.at, -(trouble.ms ?? 0)) })),
   ]);
   return lines
     .map((line) => {
-      const start = starts.find(({ place }) => isSameLine(line, place));
+      const start = starts.find(({ position }) => isSameLine(line, position));
       return start ? { ...line, instant: start.began } : line;
     })
     .sort((a, b) => Number(a.undated ?? false) - Number(b.undated ?? false) || a.instant - b.instant);
 }
 
-/** The causes, and the lost connections that replace the role changes missing from an excerpt. */
+/**
+ * Returns the evidence for an incident in an excerpt: its causes and lost connections. An excerpt has no role
+ * changes.
+ */
 async function dropoutLines(
-  { first, outages }: FoundIncident,
+  { primary, outages }: DiagnosedIncident,
   cluster: Cluster,
   control: TaskControl,
 ): Promise<IncidentLine[]> {
-  const faults = [...new Set([first, ...outages])]
+  const faults = [...new Set([primary, ...outages])]
     .filter(({ isOwnFault }) => isOwnFault)
     .slice(0, MAX_FAULTS);
-  const lost = dropoutEvidence(
+  const connectionLines = dropoutEvidence(
     [...new Set(outages.map(({ dropout }) => dropout?.simultaneous ?? []))].flat(),
   );
   const lines = await readEvidence(
-    [...faults.flatMap(({ cause }) => cause.evidence), ...lost],
+    [...faults.flatMap(({ cause }) => cause.evidence), ...connectionLines],
     cluster,
     control,
   );
   return lines.map((line) => {
     const { node: _node, myid: _myid, ...rest } = line;
-    const sameLine = lost.find((other) => isSameLine(line, other));
+    const sameLine = connectionLines.find((other) => isSameLine(line, other));
     return sameLine ? { ...rest, ...sameLine.writer } : line;
   });
 }
 
-async function incidentLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
-  const { first, outages, writer } = found;
-  const { cause, outage: explained, otherFaults } = mainCauseOf(found);
-  const ofOthers = otherFaults.slice(0, MAX_FAULTS).map(({ joinFailure }) => joinFailure?.evidence[0]);
+async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+  const { primary, outages, writer } = incident;
+  const { cause, outage: explained, otherFaults } = mainCauseOf(incident);
+  const otherFaultLines = otherFaults.slice(0, MAX_FAULTS).map(({ joinFailure }) => joinFailure?.evidence[0]);
   // How the outage began matters less than why it lasted.
-  if (cause !== first.cause)
+  if (cause !== primary.cause)
     return [
       ...cause.evidence,
-      ...ofOthers,
-      await firstLineOf(first, cluster),
-      ...(explained.isOpen ? [] : await roleLines(found, cluster)),
+      ...otherFaultLines,
+      await decidingLineOf(primary, cluster),
+      ...(explained.isOpen ? [] : await roleLines(incident, cluster)),
     ];
   const main = distinctLines([
     ...cause.evidence,
-    await firstLineOf(first, cluster),
-    ...first.cause.evidence,
-    ...joinFailureLines(found),
-    ...ofOthers,
+    await decidingLineOf(primary, cluster),
+    ...primary.cause.evidence,
+    ...joinFailureLines(incident),
+    ...otherFaultLines,
     ...outages
       .slice(0, MAX_LINES)
       .map((outage) => asEvidence(failureMeanwhile(outage), t('{0} exited', serverName(outage.server)))),
     writer && asEvidence(writer.first, wroteText(writer)),
-    ...cluster.servers.map((server) => whereNoticed(server, found, cluster)),
-    ...(await linesOfOthers(found, cluster)),
+    ...cluster.servers.map((server) => leaderDetectionLine(server, incident, cluster)),
+    ...(await otherServerLines(incident, cluster)),
   ]).slice(0, MAX_LINES - MAX_ROLE_LINES);
-  const more = [...((await first.cause.moreEvidence?.()) ?? []), ...(await threadLines(found, cluster))];
-  return distinctLines([...main, ...(await roleLines(found, cluster)), ...more]).slice(0, MAX_LINES);
+  const more = [...((await primary.cause.moreEvidence?.()) ?? []), ...(await threadLines(incident, cluster))];
+  return distinctLines([...main, ...(await roleLines(incident, cluster)), ...more]).slice(0, MAX_LINES);
 }
 
 const KEY_THREADS = ['QuorumPeer', 'SyncThread', 'CommitProcessor'];
 
 /** For an unknown cause, shows what the key threads were doing, if a thread dump was taken during the outage. */
-async function threadLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
-  const { cause, outage } = mainCauseOf(found);
+async function threadLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+  const { cause, outage } = mainCauseOf(incident);
   const [dump] =
-    isUnknownCause(cause) || found.first.joinFailure?.isSymptom ? await dumpsDuring(outage, cluster) : [];
+    isUnknownCause(cause) || incident.primary.joinFailure?.isSymptom
+      ? await dumpsDuring(outage, cluster)
+      : [];
   return (dump?.threads ?? [])
     .filter(({ name }) => KEY_THREADS.includes(name))
     .map(({ name, frames }) =>
@@ -141,66 +155,76 @@ async function threadLines(found: FoundIncident, cluster: Cluster): Promise<Line
 }
 
 /** One step of a rolling restart: the shutdown, any failed start, the new leader and the rejoin. */
-async function restartLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
-  const shutdown = found.first.cause.evidence.findLast(Boolean);
-  return [shutdown, joinFailureLines(found).find(Boolean), ...(await roleLines(found, cluster))];
+async function restartLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+  const shutdown = incident.primary.cause.evidence.findLast(Boolean);
+  return [shutdown, joinFailureLines(incident).find(Boolean), ...(await roleLines(incident, cluster))];
 }
 
-/** What prevented the first server from rejoining. */
-function joinFailureLines(found: FoundIncident): Lines {
-  const { first, kind } = found;
-  if (first.joinFailure && !first.joinFailure.isSymptom) return [...first.joinFailure.evidence];
-  if (kind === 'not-joined' && !first.cause.isSymptom) return [];
-  const name = serverName(first.server);
+/** Returns the lines that show why the primary outage's server could not rejoin. */
+function joinFailureLines(incident: DiagnosedIncident): Lines {
+  const { primary, kind } = incident;
+  if (primary.joinFailure && !primary.joinFailure.isSymptom) return [...primary.joinFailure.evidence];
+  if (kind === 'not-joined' && !primary.cause.isSymptom) return [];
+  const name = serverName(primary.server);
   return [
     asEvidence(
-      lastFailure(first),
+      lastFailure(primary),
       kind === 'not-joined' ? t('{0} failed to join', name) : t('{0} failed to rejoin', name),
     ),
-    electionInVain(found) && first.joinFailure?.evidence[0],
+    failedElection(incident) && primary.joinFailure?.evidence[0],
   ];
 }
 
-/** Where a leader dropped the first server. The line represents all servers of the incident that it timed out on. */
-function whereNoticed(server: Server, found: FoundIncident, cluster: Cluster): Evidence | undefined {
-  const { first, outages } = found;
-  const out = new Set(outages.map((outage) => outage.server.myid));
+/**
+ * Finds the line with which a leader dropped the primary outage's server. Its title names all servers of the
+ * incident that timed out.
+ */
+function leaderDetectionLine(
+  server: Server,
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+): Evidence | undefined {
+  const { primary, outages } = incident;
+  const unavailableIds = new Set(outages.map((outage) => outage.server.myid));
   // A running server learns a moment later that the leader dropped it.
-  const span = { from: shift(found.from, -server.pingMs), to: found.to };
-  const signs = troublesBetween(server, span).filter(
-    ({ learnerId }) => learnerId !== undefined && out.has(learnerId),
+  const span = { from: shift(incident.from, -server.pingMs), to: incident.to };
+  const troublesAboutOutages = troublesBetween(server, span).filter(
+    ({ learnerId }) => learnerId !== undefined && unavailableIds.has(learnerId),
   );
-  const isAboutFirst = ({ learnerId }: TroubleMessage): boolean => learnerId === first.server.myid;
-  const silences = signs.filter(({ category }) => category === 'learner-silence');
-  const silence = silences.find(isAboutFirst);
+  const isAboutPrimary = ({ learnerId }: TroubleMessage): boolean => learnerId === primary.server.myid;
+  const silences = troublesAboutOutages.filter(({ category }) => category === 'learner-silence');
+  const silence = silences.find(isAboutPrimary);
   // The connection of a process that ended shows when it did.
-  const trouble = silence ?? (first.cause.restart && signs.find(isAboutFirst));
+  const trouble = silence ?? (primary.cause.restart && troublesAboutOutages.find(isAboutPrimary));
   if (!trouble) return undefined;
   const troubles = (silence ? silences : [trouble]).map((sign) => ({ server, trouble: sign }));
   return asEvidence(trouble, troubleText(troubles, cluster));
 }
 
-/** Why the other servers dropped out. One line represents all that lost their leader in the same way. */
-async function linesOfOthers({ first, outages }: FoundIncident, cluster: Cluster): Promise<Lines> {
+/**
+ * Returns the lines that show why the other servers dropped out. Servers that lost their leader in the same
+ * way share one line.
+ */
+async function otherServerLines({ primary, outages }: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
   const losses = new Map<string, ServerTrouble[]>();
   const others: Lines = [];
-  for (const outage of outages.filter((other) => other !== first)) {
+  for (const outage of outages.filter((other) => other !== primary)) {
     const { server, cause } = outage;
     const trouble = leaderLinkOf(outage, cluster).lost;
     if (trouble?.category.startsWith('leader-') && isSameLine(trouble, cause.evidence[0])) {
       const similar = losses.get(trouble.category) ?? [];
       if (!similar.some((loss) => loss.server === server))
         losses.set(trouble.category, [...similar, { server, trouble }]);
-    } else if (others.length < MAX_LINES) others.push(await firstLineOf(outage, cluster));
+    } else if (others.length < MAX_LINES) others.push(await decidingLineOf(outage, cluster));
   }
-  const folded = [...losses.values()].map((similar) =>
+  const combined = [...losses.values()].map((similar) =>
     asEvidence(similar[0]?.trouble, troubleText(similar, cluster)),
   );
-  return [...folded, ...others];
+  return [...combined, ...others];
 }
 
-/** The deciding line of an outage; else the one with which its server lost its role. */
-async function firstLineOf(
+/** Returns the most decisive line of an outage, or else the line at which its server lost its role. */
+async function decidingLineOf(
   { server, cause, nextRole, lostRole, stall }: DiagnosedOutage,
   cluster: Cluster,
 ): Promise<Evidence | undefined> {
@@ -217,31 +241,31 @@ async function firstLineOf(
   return asEvidence(await lineOfRole(nextRole, cluster), title);
 }
 
-const FOLLOWS: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);
+const LEARNER_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);
 
-/** The new leader, and where the first server rejoined. */
-async function roleLines(found: FoundIncident, cluster: Cluster): Promise<Lines> {
-  const { first, outages, from, to } = found;
+/** Returns the lines that show the new leader, and the rejoin of the primary outage's server. */
+async function roleLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+  const { primary, outages, from, to } = incident;
   // A change of leader after the loss of one follower belongs to another incident.
   const hasElection = outages.some(
-    ({ server, lostRole }) => server !== first.server || !FOLLOWS.has(lostRole.role),
+    ({ server, lostRole }) => server !== primary.server || !LEARNER_ROLES.has(lostRole.role),
   );
-  const led = (hasElection ? allServers(cluster) : []).flatMap((server) =>
+  const newLeaders = (hasElection ? allServers(cluster) : []).flatMap((server) =>
     periodsBegunIn(server, 'leading', { from, to }).map((period) => ({ server, period })),
   );
-  const back = nextServing(first.server, first.to);
+  const rejoin = nextServing(primary.server, primary.to);
   const roles = [
-    ...led.slice(0, MAX_ROLE_LINES - 1),
-    ...(back ? [{ server: first.server, period: back }] : []),
+    ...newLeaders.slice(0, MAX_ROLE_LINES - 1),
+    ...(rejoin ? [{ server: primary.server, period: rejoin }] : []),
   ];
   return Promise.all(
     roles.map(async ({ server, period }) =>
-      asEvidence(await lineOfRole(period, cluster), roleText(server, period, found)),
+      asEvidence(await lineOfRole(period, cluster), roleText(server, period, incident)),
     ),
   );
 }
 
-function roleText(server: Server, { role }: RolePeriod, { kind }: FoundIncident): string {
+function roleText(server: Server, { role }: RolePeriod, { kind }: DiagnosedIncident): string {
   const name = serverName(server);
   if (role === 'leading') return t('{0} became the leader', name);
   return kind === 'not-joined' ? t('{0} joined', name) : t('{0} rejoined', name);

@@ -11,9 +11,9 @@ export interface ExpiredSessions extends ExpiryBurst {
   readonly cause: Diagnosed<Finding>;
 }
 
-/** Bursts that are analysed: the latest. */
+/** Only this many of the latest bursts are analysed. */
 const MAX_BURSTS = 500;
-/** How exactly it is known when a client was last heard from, in ms. */
+/** The uncertainty of the time at which a client was last heard from. */
 const SLACK_MS = 2_000;
 
 /** Finds the bursts of expired sessions that none of the `incidents` explains. */
@@ -23,13 +23,13 @@ export async function findExpiredSessions(
 ): Promise<ExpiredSessions[]> {
   const unexplained = expiryBursts(cluster).filter(({ from, to, first }) => {
     // A session expires one timeout after its client was last heard from.
-    const lost = from - (first.ms ?? 0);
-    return !incidents.some((incident) => lost <= incident.to + SLACK_MS && to >= incident.from);
+    const lastHeard = from - (first.ms ?? 0);
+    return !incidents.some((incident) => lastHeard <= incident.to + SLACK_MS && to >= incident.from);
   });
-  const found: ExpiredSessions[] = [];
+  const diagnosed: ExpiredSessions[] = [];
   const newest = keepNewest(unexplained, MAX_BURSTS, cluster, () =>
     t('Only the last {0} bursts of expired sessions are listed.', MAX_BURSTS),
   );
-  for (const burst of newest) found.push({ ...burst, cause: await diagnoseExpiries(burst, cluster) });
-  return found;
+  for (const burst of newest) diagnosed.push({ ...burst, cause: await diagnoseExpiries(burst, cluster) });
+  return diagnosed;
 }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { capitalised, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
-import { labelled, withAmount } from './titles.ts';
+import { labelWithServers, withAmount } from './titles.ts';
 import { type IncidentTexts } from './words.ts';
 
 /** The texts for many sessions that expired while every server was available. */
@@ -15,7 +15,9 @@ export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions
         cause.verbPhrase,
         count,
       ),
-      title: labelled(withAmount(cause.label, formatDuration(cause.pause.to - cause.pause.from)), [server]),
+      title: labelWithServers(withAmount(cause.label, formatDuration(cause.pause.to - cause.pause.from)), [
+        server,
+      ]),
       effect: t('{0} sessions expired · no server dropped out', count),
     };
   const span = to - from < 1_000 ? t('within a second') : t('within {0}', formatDuration(to - from));

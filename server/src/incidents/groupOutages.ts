@@ -18,10 +18,7 @@ export interface OutageGroup extends Interval {
   readonly suspect?: DiagnosedOutage;
 }
 
-/**
- * How long the other servers take to notice that a server is gone and react, in addition to their timeout, in
- * ms.
- */
+/** The time that other servers need, on top of their timeout, to notice a lost server and react. */
 const REACTION_MS = 1_500;
 
 /**
@@ -30,33 +27,33 @@ const REACTION_MS = 1_500;
  * outages into its group.
  */
 export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Cluster): OutageGroup[] {
-  const groups: { outages: DiagnosedOutage[]; from: Instant; to: Instant; peerReportOf: number }[] = [];
+  const groups: { outages: DiagnosedOutage[]; from: Instant; to: Instant; noticeDeadline: number }[] = [];
   const sorted = withoutPlanned(outages, cluster).sort((a, b) => a.from - b.from);
   const graceMs = 2 * sorted.reduce((longest, { server }) => Math.max(longest, server.pingMs), 0);
   let recent: typeof groups = [];
   for (const outage of sorted) {
-    const to = lastSignOf(outage);
-    const peerReportOf = outage.from + outage.server.timeoutMs + REACTION_MS;
-    recent = recent.filter((group) => outage.from <= Math.max(group.to, group.peerReportOf + graceMs));
+    const to = knownEndOf(outage);
+    const noticeDeadline = outage.from + outage.server.timeoutMs + REACTION_MS;
+    recent = recent.filter((group) => outage.from <= Math.max(group.to, group.noticeDeadline + graceMs));
     const group = recent.findLast((candidate) => belongsTo(outage, candidate, cluster));
     if (group) {
       group.outages.push(outage);
       group.to = instant(Math.max(group.to, to));
-      if (outage.isOwnFault) group.peerReportOf = Math.max(group.peerReportOf, peerReportOf);
+      if (outage.isOwnFault) group.noticeDeadline = Math.max(group.noticeDeadline, noticeDeadline);
     } else {
-      const started = { outages: [outage], from: outage.from, to, peerReportOf };
-      groups.push(started);
-      recent.push(started);
+      const newGroup = { outages: [outage], from: outage.from, to, noticeDeadline };
+      groups.push(newGroup);
+      recent.push(newGroup);
     }
   }
   return groups;
 }
 
 /** The end of an outage, or the last line about it in an excerpt. */
-const lastSignOf = ({ to, dropout }: DiagnosedOutage): Instant =>
-  dropout ? instant(Math.max(to, lastLineOf(dropout.simultaneous))) : to;
+const knownEndOf = ({ to, dropout }: DiagnosedOutage): Instant =>
+  dropout ? instant(Math.max(to, lastLineTimeOf(dropout.simultaneous))) : to;
 
-const lastLineOf = cached((dropouts: readonly Dropout[]) =>
+const lastLineTimeOf = cached((dropouts: readonly Dropout[]) =>
   dropouts.flatMap(linesOf).reduce((last, { at }) => Math.max(last, at), -Infinity),
 );
 
@@ -65,7 +62,7 @@ function belongsTo(
   group: {
     readonly outages: readonly DiagnosedOutage[];
     readonly to: Instant;
-    readonly peerReportOf: number;
+    readonly noticeDeadline: number;
   },
   cluster: Cluster,
 ): boolean {
@@ -74,15 +71,16 @@ function belongsTo(
   if (dropout) return group.outages[0]?.dropout?.simultaneous === dropout.simultaneous;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;
   // A leader may notice that its followers left only after they have a new leader.
-  const isLeft =
+  const isAbandonedLeader =
     (!isOwnFault || isNetworkFault(cause)) &&
     lostRole.role === 'leading' &&
-    from <= group.peerReportOf + 2 * server.pingMs;
-  if (isLeft && group.outages.some((member) => isSameEpoch(member.lostRole, lostRole))) return true;
+    from <= group.noticeDeadline + 2 * server.pingMs;
+  if (isAbandonedLeader && group.outages.some((member) => isSameEpoch(member.lostRole, lostRole)))
+    return true;
   if (from > group.to) return false;
   if (group.outages.some((member) => member.server === server && member.to <= from) && isOwnFault)
     return false;
-  if (isLeft || from <= group.peerReportOf) return true;
+  if (isAbandonedLeader || from <= group.noticeDeadline) return true;
   const out = group.outages.filter(({ to }) => to >= from).map((other) => other.server);
   if (!isOwnFault && !isQuorumWithout(out, from, cluster)) return true;
   // The followers of a paused leader may notice only when it resumes.
@@ -99,7 +97,7 @@ function belongsTo(
   return !isOwnFault && !hasLeaderAt(cluster, from, group.outages);
 }
 
-/** How long writes were impossible in a span, in ms: a lost leader was not replaced yet, or the available servers were no quorum. */
+/** Returns for how many ms of a span writes were impossible, because there was no leader or no quorum. */
 export function timeWithoutWrites(
   span: Interval,
   outages: readonly DiagnosedOutage[],
@@ -107,16 +105,23 @@ export function timeWithoutWrites(
 ): number {
   const leaderless = outages
     .filter(
-      (lost) =>
-        lost.lostRole.role === 'leading' && (lost.isOwnFault || !hasLeaderAt(cluster, lost.from, outages)),
+      (outage) =>
+        outage.lostRole.role === 'leading' &&
+        (outage.isOwnFault || !hasLeaderAt(cluster, outage.from, outages)),
     )
-    .map((lost) => ({ from: lost.from, to: instant(Math.min(span.to, nextLeaderAt(cluster, lost.from))) }));
+    .map((outage) => ({
+      from: outage.from,
+      to: instant(Math.min(span.to, nextLeaderAt(cluster, outage.from))),
+    }));
   const gaps = [...leaderless, ...spansWithoutQuorum(span, outages, cluster)];
   const total = spansWhere(span, gaps, coveredBy(gaps)).reduce((sum, { from, to }) => sum + to - from, 0);
   return Math.round(total);
 }
 
-/** Finds the parts of a span in which the available servers were no quorum, and no leader shows otherwise. */
+/**
+ * Finds the parts of a span in which too few servers were available for a quorum, unless a leader kept
+ * leading.
+ */
 function spansWithoutQuorum(
   span: Interval,
   outages: readonly DiagnosedOutage[],
@@ -128,28 +133,35 @@ function spansWithoutQuorum(
   }));
   const outAt = (at: number): Server[] =>
     absences.filter(({ isOut }) => isOut(at)).map(({ server }) => server);
-  return spansWhere(span, outages, (at) => !isQuorumWithout(outAt(at), at, cluster)).flatMap((short) => {
-    const isOut = isAmong(outAt(short.from));
-    const led = quorumsOf(cluster).ledThrough(short, (peer) => !isOut(peer));
-    const isLed = coveredBy(led);
-    return spansWhere(short, led, (at) => !isLed(at));
+  return spansWhere(span, outages, (at) => !isQuorumWithout(outAt(at), at, cluster)).flatMap((noQuorum) => {
+    const isOut = isAmong(outAt(noQuorum.from));
+    const leaderSpans = quorumsOf(cluster).ledThrough(noQuorum, (peer) => !isOut(peer));
+    const isLed = coveredBy(leaderSpans);
+    return spansWhere(noQuorum, leaderSpans, (at) => !isLed(at));
   });
 }
 
-/** Cuts a span at the ends of some others, and joins the adjacent parts for whose middle a test holds. */
-function spansWhere(span: Interval, cuts: readonly Interval[], holds: (at: number) => boolean): Interval[] {
-  const edges = [...new Set([span, ...cuts].flatMap(({ from, to }) => [from, to]))]
+/**
+ * Returns the parts of a span in which `predicate` is true. The span is split at the ends of `boundaries`,
+ * each piece is tested at its midpoint, and adjacent pieces are merged.
+ */
+function spansWhere(
+  span: Interval,
+  boundaries: readonly Interval[],
+  predicate: (at: number) => boolean,
+): Interval[] {
+  const edges = [...new Set([span, ...boundaries].flatMap(({ from, to }) => [from, to]))]
     .filter((edge) => span.from <= edge && edge <= span.to)
     .sort((a, b) => a - b);
-  const found: { from: Instant; to: Instant }[] = [];
+  const parts: { from: Instant; to: Instant }[] = [];
   for (const [index, from] of edges.entries()) {
     const to = edges[index + 1];
-    if (to === undefined || !holds((from + to) / 2)) continue;
-    const last = found.at(-1);
+    if (to === undefined || !predicate((from + to) / 2)) continue;
+    const last = parts.at(-1);
     if (last?.to === from) last.to = to;
-    else found.push({ from, to });
+    else parts.push({ from, to });
   }
-  return found;
+  return parts;
 }
 
 /** Returns a test for whether a time is within any of the spans, excluding their ends. */
@@ -158,9 +170,9 @@ function coveredBy(
 ): (at: number) => boolean {
   const sorted = spans.toSorted((a, b) => a.from - b.from);
   let latest = -Infinity;
-  const reaches = sorted.map(({ to }) => (latest = Math.max(latest, to)));
+  const latestEnds = sorted.map(({ to }) => (latest = Math.max(latest, to)));
   return (at) => {
     const startedCount = bisect(sorted.length, (index) => (sorted[index]?.from ?? Infinity) > at);
-    return at < (reaches[startedCount - 1] ?? -Infinity);
+    return at < (latestEnds[startedCount - 1] ?? -Infinity);
   };
 }

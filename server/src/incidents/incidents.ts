@@ -17,27 +17,28 @@ import { partlyReadNotes } from '../workspace/partlyRead.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { skippedFileNotes } from '../workspace/skippedFiles.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { type FoundIncident, incidentsFrom, withCommits } from './classify.ts';
+import { type DiagnosedIncident, incidentsFrom, withoutDisprovedQuorumLoss } from './classify.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
-import { withoutLateNotices } from './lateNotices.ts';
+import { withoutPauseEchoes } from './lateNotices.ts';
 import { withNotJoined } from './notJoined.ts';
 import { mergeRollingRestarts } from './rollingRestarts.ts';
-import { fromServiceStop } from './serviceStop.ts';
+import { backdateToServiceStop } from './serviceStop.ts';
 
-/** The incidents of a cluster and its servers. */
+/** The result of analysing one ensemble. */
 export interface ClusterIncidents {
   readonly cluster: Cluster;
-  /** Losses of service, in time order. */
-  readonly losses: readonly FoundIncident[];
-  readonly expired: readonly ExpiredSessions[];
-  /** What is unknown and what was corrected, as whole sentences. */
+  /** The incidents in which servers were unavailable, in time order. */
+  readonly serverIncidents: readonly DiagnosedIncident[];
+  /** Bursts of expired sessions that no server incident explains. */
+  readonly expiryIncidents: readonly ExpiredSessions[];
+  /** Sentences for the user about what is unknown, and what was corrected. */
   readonly notes: readonly string[];
-  /** What was left out of this list. The cluster has the omissions of its facts. */
+  /** What limits left out of this list. Omissions in the underlying facts are in `cluster.omissions`. */
   readonly omissions: readonly Omission[];
   /** How many outages there are, if only the latest were analysed. */
   readonly totalOutages?: number;
-  /** The same, with the limit applied to one span: it may have incidents that are too old to be listed here. */
+  /** Repeats the analysis for one span, which may have incidents that are too old to be listed here. */
   within(span: Partial<Span>): Promise<ClusterIncidents>;
 }
 
@@ -66,7 +67,7 @@ export async function findIncidents(
   const ensemble = await snapshot.ensemble(signal);
   let search = searches.get(snapshot);
   if (search?.ensemble !== ensemble) {
-    search = { ensemble, result: incidentsAmong(snapshot, ensemble) };
+    search = { ensemble, result: analyseSnapshot(snapshot, ensemble) };
     searches.set(snapshot, search);
   }
   try {
@@ -80,32 +81,33 @@ export async function findIncidents(
 }
 
 /** Returns the incidents of a snapshot if they have been found already. */
-export const incidentsKnown = (snapshot: Snapshot): ClusterIncidents | undefined =>
+export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefined =>
   searches.get(snapshot)?.incidents;
 
-async function incidentsAmong(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
+async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
   const clusters = await clusterOf(snapshot);
   const { complete: cluster } = clusters;
   const outages = withoutTheEnd(allServers(cluster).flatMap(outagesOf), cluster).sort((a, b) => a.to - b.to);
   for (const note of [...partlyReadNotes(snapshot), ...(await skippedFileNotes(snapshot))])
     cluster.omissions.add(note);
-  /** The answer for the span that was asked for last. */
-  let recent: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
+  /** The cached result for the most recently requested span. */
+  let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyse = async (requestedSpan: Span): Promise<ClusterIncidents> => {
-    const found = await incidentsWithin(requestedSpan, outages, clusters);
-    return { ...found, notes: [...ensemble.notes, ...found.notes], within };
+    const analysis = await incidentsWithin(requestedSpan, outages, clusters);
+    return { ...analysis, notes: [...ensemble.notes, ...analysis.notes], within };
   };
   async function within({ from = -Infinity, to = Infinity }: Partial<Span>): Promise<ClusterIncidents> {
-    if (all.totalOutages === undefined || (from === -Infinity && to === Infinity)) return all;
+    if (unrestricted.totalOutages === undefined || (from === -Infinity && to === Infinity))
+      return unrestricted;
     const key = `${from} ${to}`;
-    if (recent?.key !== key) recent = { key, result: analyse({ from, to }) };
-    return recent.result;
+    if (lastSpanResult?.key !== key) lastSpanResult = { key, result: analyse({ from, to }) };
+    return lastSpanResult.result;
   }
-  const all = await analyse({ from: -Infinity, to: Infinity });
-  return all;
+  const unrestricted = await analyse({ from: -Infinity, to: Infinity });
+  return unrestricted;
 }
 
-/** Outages this near to a span may belong to an incident in it, in ms. */
+/** Outages this close to a span may belong to an incident inside it. */
 const MARGIN_MS = 300_000;
 
 /** Finds the incidents of the latest outages in a span. `all` are in the order of their ends. */
@@ -114,54 +116,66 @@ async function incidentsWithin(
   all: readonly ServerOutage[],
   { all: withExcerpts, complete: cluster }: Clusters,
 ): Promise<Omit<ClusterIncidents, 'within'>> {
-  const byRoles = newestIn(requestedSpan, all);
-  const lost = await incidentsOf([...byRoles.analysed, ...(await findStalls(cluster, all))], cluster);
+  const fromRoles = selectOutages(requestedSpan, all);
+  const roleIncidents = await incidentsOf(
+    [...fromRoles.analysed, ...(await findStalls(cluster, all))],
+    cluster,
+  );
   const excerpts = await findExcerptOutages(
     withExcerpts,
-    lost.flatMap(({ outages }) => outages),
+    roleIncidents.flatMap(({ outages }) => outages),
   );
-  const inExcerpts = newestIn(requestedSpan, excerpts.outages);
-  const dropped = withoutLateNotices(await incidentsOf(inExcerpts.analysed, withExcerpts), lost);
-  const losses = await withNotJoined([...mergeRollingRestarts(lost), ...dropped], withExcerpts);
-  const left = [...byRoles.left, ...inExcerpts.left];
-  const totalOutages = byRoles.count + inExcerpts.count;
+  const fromExcerpts = selectOutages(requestedSpan, excerpts.outages);
+  const excerptIncidents = withoutPauseEchoes(
+    await incidentsOf(fromExcerpts.analysed, withExcerpts),
+    roleIncidents,
+  );
+  const serverIncidents = await withNotJoined(
+    [...mergeRollingRestarts(roleIncidents), ...excerptIncidents],
+    withExcerpts,
+  );
+  const omitted = [...fromRoles.omitted, ...fromExcerpts.omitted];
+  const totalOutages = fromRoles.count + fromExcerpts.count;
   const note = t(
     'The logs show {0} outages. Only the last {1} are listed. Choose an earlier time range to see the others.',
     totalOutages,
-    totalOutages - left.length,
+    totalOutages - omitted.length,
   );
   return {
     cluster: withExcerpts,
-    losses: losses.sort((a, b) => a.from - b.from),
-    expired: await findExpiredSessions(cluster, [...lost, ...dropped]),
+    serverIncidents: serverIncidents.sort((a, b) => a.from - b.from),
+    expiryIncidents: await findExpiredSessions(cluster, [...roleIncidents, ...excerptIncidents]),
     notes: excerpts.notes,
-    omissions: left.length > 0 ? [{ note, span: hullOf(left) }] : [],
-    ...(left.length > 0 && { totalOutages }),
+    omissions: omitted.length > 0 ? [{ note, span: hullOf(omitted) }] : [],
+    ...(omitted.length > 0 && { totalOutages }),
   };
 }
 
-/** Chooses the outages to analyse for a span. `count` are in the span, and `left` are those of them that are too old. */
-function newestIn(
+/**
+ * Chooses the outages to analyse for a span. `count` is the number in the span, and `omitted` are the oldest
+ * of them, beyond the limit.
+ */
+function selectOutages(
   requestedSpan: Span,
   all: readonly ServerOutage[],
-): { analysed: ServerOutage[]; left: ServerOutage[]; count: number } {
+): { analysed: ServerOutage[]; omitted: ServerOutage[]; count: number } {
   const near = (marginMs: number): ServerOutage[] =>
     all.filter(({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs);
   const inside = near(0);
-  const left = inside.slice(0, -MAX_OUTAGES);
-  const analysed = left.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);
-  return { analysed: analysed.sort((a, b) => a.from - b.from), left, count: inside.length };
+  const omitted = inside.slice(0, -MAX_OUTAGES);
+  const analysed = omitted.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);
+  return { analysed: analysed.sort((a, b) => a.from - b.from), omitted, count: inside.length };
 }
 
 /** Diagnoses outages, groups them, and counts their impact. */
-async function incidentsOf(outages: readonly ServerOutage[], cluster: Cluster): Promise<FoundIncident[]> {
+async function incidentsOf(outages: readonly ServerOutage[], cluster: Cluster): Promise<DiagnosedIncident[]> {
   const yielder = new Yielder();
   // The newest come first, because some evidence is read only for a limited number of outages.
   const diagnosed = await mapConcurrently(outages.toReversed(), 1, async (outage) =>
     diagnoseOutage(withUnknownEnd(await withUnloggedElection(outage), cluster), cluster),
   );
   const groups = await mapConcurrently(groupOutages(diagnosed.reverse(), cluster), 1, async (group) =>
-    withSuspectedLeader(fromServiceStop(await withSharedCause(group, cluster), cluster), cluster),
+    withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
   );
   groups.sort((a, b) => a.from - b.from);
   await yielder.yieldIfDue();
@@ -182,17 +196,23 @@ async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promis
   return { ...group, from: instant(Math.min(group.from, suspect.from)), suspect };
 }
 
-/** Incidents for which writes are counted: the latest. */
-const MAX_COUNTED = 100;
+/** The write load is counted only for this many of the latest incidents. */
+const MAX_INCIDENTS_WITH_WRITER = 100;
 
 /** Adds the session that wrote most just before each incident. */
-const withWriters = (found: readonly FoundIncident[], cluster: Cluster): Promise<FoundIncident[]> =>
-  mapConcurrently([...found.entries()], 1, async ([index, incident]) => {
-    const isCounted = found.length - index <= MAX_COUNTED;
+const withWriters = (
+  incidents: readonly DiagnosedIncident[],
+  cluster: Cluster,
+): Promise<DiagnosedIncident[]> =>
+  mapConcurrently([...incidents.entries()], 1, async ([index, incident]) => {
+    const isCounted = incidents.length - index <= MAX_INCIDENTS_WITH_WRITER;
     if (!isCounted && hasTransactions(incident, cluster))
-      cluster.omissions.add(t('The write load was counted for only {0} incidents.', MAX_COUNTED), incident);
+      cluster.omissions.add(
+        t('The write load was counted for only {0} incidents.', MAX_INCIDENTS_WITH_WRITER),
+        incident,
+      );
     const writer = isCounted ? await writerBefore(incident.from, cluster) : undefined;
-    return withCommits(writer ? { ...incident, writer } : incident, cluster);
+    return withoutDisprovedQuorumLoss(writer ? { ...incident, writer } : incident, cluster);
   });
 
 /** Returns the servers of a snapshot, with the trouble that they logged. */

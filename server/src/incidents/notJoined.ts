@@ -8,17 +8,17 @@ import { failuresIn } from '../facts/outages/outages.ts';
 import { endOfLeadership, leaderDuring, leadershipsOf, leadershipOverlaps } from '../facts/roles/leaders.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 
-/** Servers that are started one after the other wait for each other up to this long, in ms. */
-const STARTING_MS = 60_000;
+/** Servers that are started one after another normally wait for each other up to this long. */
+const MAX_NORMAL_STARTUP_MS = 60_000;
 const MAX_SERVERS = 100;
 
-/** Adds the servers that joined late or never to the `known` incidents. They never had a role in the logs, so they have no outage. */
+/** Adds incidents for servers that joined late or never. They had no role to lose, so they have no outage. */
 export async function withNotJoined(
-  known: readonly FoundIncident[],
+  existingIncidents: readonly DiagnosedIncident[],
   cluster: Cluster,
-): Promise<FoundIncident[]> {
+): Promise<DiagnosedIncident[]> {
   const waits: Wait[] = [];
   const complete = cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
   const servers = [...complete, ...cluster.excerptServers];
@@ -27,85 +27,90 @@ export async function withNotJoined(
       t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, servers.length),
     );
   for (const server of servers.slice(0, MAX_SERVERS)) waits.push(...(await waitsToJoin(server, cluster)));
-  const shown = await diagnoseWaits(
+  const evident = await diagnoseWaits(
     waits.filter(({ shownBy }) => shownBy !== 'nothing'),
-    known,
+    existingIncidents,
     cluster,
   );
   // Healthy servers also warn of an unavailable peer.
-  const explained = [...shown, ...known.flatMap(({ first, outages }) => (first.dropout ? [] : outages))];
+  const explained = [
+    ...evident,
+    ...existingIncidents.flatMap(({ primary, outages }) => (primary.dropout ? [] : outages)),
+  ];
   const suspected = waits.filter(
     (wait) =>
       wait.shownBy === 'nothing' &&
-      !explained.some((outage) => !isSame(outage.server, wait.server) && overlap(outage, wait)),
+      !explained.some((outage) => !isSameServer(outage.server, wait.server) && overlap(outage, wait)),
   );
   // In an excerpt, the error that ends a connection also looks like a failure to join.
   const isDropout = (wait: DiagnosedOutage): boolean =>
     wait.isEndUnknown === true &&
-    known.some(
-      ({ first, from, to }) =>
-        first.dropout &&
-        !first.cause.isSymptom &&
-        first.cause.id === wait.cause.id &&
-        isSame(first.server, wait.server) &&
+    existingIncidents.some(
+      ({ primary, from, to }) =>
+        primary.dropout &&
+        !primary.cause.isSymptom &&
+        primary.cause.id === wait.cause.id &&
+        isSameServer(primary.server, wait.server) &&
         wait.from >= from &&
-        wait.to <= to + first.server.pingMs,
+        wait.to <= to + primary.server.pingMs,
     );
-  const found = [...shown, ...(await diagnoseWaits(suspected, known, cluster))].filter(
+  const diagnosedWaits = [...evident, ...(await diagnoseWaits(suspected, existingIncidents, cluster))].filter(
     (wait) => !isDropout(wait),
   );
   // Each failed attempt to join looks like a dropout in an excerpt.
-  const isAttempt = ({ outages }: FoundIncident): boolean =>
-    outages.every((outage) => outage.cause.isSymptom && found.some((wait) => isPartOf(outage, wait)));
+  const isJoinAttempt = ({ outages }: DiagnosedIncident): boolean =>
+    outages.every(
+      (outage) => outage.cause.isSymptom && diagnosedWaits.some((wait) => isPartOf(outage, wait)),
+    );
   // The restart before the wait also looks like a dropout. The leader may name the server only by its address.
-  const isOnset = ({ outages: [outage, other] }: FoundIncident): boolean =>
+  const isRestartBeforeWait = ({ outages: [outage, other] }: DiagnosedIncident): boolean =>
     outage?.dropout !== undefined &&
     other === undefined &&
     isUnknownCause(outage.cause) &&
-    found.some(
+    diagnosedWaits.some(
       ({ server, from, cause }) =>
         !cause.isSymptom &&
         from >= outage.from &&
         from - outage.from <= 2 * server.timeoutMs &&
-        (isSame(outage.server, server) ||
+        (isSameServer(outage.server, server) ||
           (outage.server.myid === undefined && outage.server.logs.length === 0)),
     );
   return [
-    ...known.filter((incident) => !isAttempt(incident) && !isOnset(incident)),
-    ...groupWaits(found, cluster).map((group) => incidentOf(group, cluster)),
+    ...existingIncidents.filter((incident) => !isJoinAttempt(incident) && !isRestartBeforeWait(incident)),
+    ...groupWaits(diagnosedWaits, cluster).map((group) => incidentOf(group, cluster)),
   ];
 }
 
 const overlap = (a: Interval, b: Interval): boolean => a.from <= b.to && b.from <= a.to;
 
-const isSame = (a: Server, b: Server): boolean => (a.myid ?? a.node) === (b.myid ?? b.node);
+const isSameServer = (a: Server, b: Server): boolean => (a.myid ?? a.node) === (b.myid ?? b.node);
 
 const isPartOf = (outage: DiagnosedOutage, wait: Interval & { readonly server: Server }): boolean =>
-  isSame(outage.server, wait.server) && overlap(outage, wait);
+  isSameServer(outage.server, wait.server) && overlap(outage, wait);
 
-/** Keeps the waits that have a cause, and those that are too long or end in a failure. */
+/** Diagnoses waits to join. Keeps those that have a cause, are too long, or end in a failure. */
 async function diagnoseWaits(
   waits: readonly Wait[],
-  known: readonly FoundIncident[],
+  existingIncidents: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): Promise<DiagnosedOutage[]> {
-  const found: DiagnosedOutage[] = [];
+  const diagnosedWaits: DiagnosedOutage[] = [];
   for (const wait of waits) {
     // An excerpt shows a dropout as a moment, and the election after it as a wait.
-    const around = { ...wait, from: shift(wait.from, wait.isOpen ? 0 : -2 * wait.server.timeoutMs) };
-    const isKnown =
+    const extended = { ...wait, from: shift(wait.from, wait.isOpen ? 0 : -2 * wait.server.timeoutMs) };
+    const isAlreadyReported =
       wait.shownBy !== 'roles' &&
-      known.some(({ outages }) =>
-        outages.some((other) => isPartOf(other, around) && !(wait.isOpen && other.isEndUnknown)),
+      existingIncidents.some(({ outages }) =>
+        outages.some((other) => isPartOf(other, extended) && !(wait.isOpen && other.isEndUnknown)),
       );
-    const isNotable = !isKnown && isNotableWait(wait);
+    const isNotable = !isAlreadyReported && isNotableWait(wait);
     // The errors of a server that soon joined mean nothing.
     const isOver = !wait.isOpen && !wait.isEndUnknown;
     if (!isNotable && isOver && wait.to - wait.from < 2 * wait.server.timeoutMs) continue;
     const diagnosed = await diagnoseWait(wait, cluster);
-    if (diagnosed && (isNotable || !diagnosed.cause.isSymptom)) found.push(diagnosed);
+    if (diagnosed && (isNotable || !diagnosed.cause.isSymptom)) diagnosedWaits.push(diagnosed);
   }
-  return found;
+  return diagnosedWaits;
 }
 
 function isNotableWait(wait: Wait): boolean {
@@ -115,7 +120,7 @@ function isNotableWait(wait: Wait): boolean {
   if ((isOpen ?? shownBy === 'messages') && failuresIn(server, wait).length > 0) return true;
   if (shownBy === 'messages' && isOpen) return true;
   if (shownBy === 'roles' && isStartUnknown) return nextRole.beganBefore ?? to - from >= server.timeoutMs;
-  return to - from >= (isOpen ? 2 * server.timeoutMs : STARTING_MS);
+  return to - from >= (isOpen ? 2 * server.timeoutMs : MAX_NORMAL_STARTUP_MS);
 }
 
 /** Groups the servers that waited at the same time for the same reason, or while there was no leader. */
@@ -138,34 +143,37 @@ function groupWaits(waits: readonly DiagnosedOutage[], cluster: Cluster): Diagno
   return groups;
 }
 
-/** A rotated log shows no role before it begins, and that of a quiet leader may show none at all. */
+/**
+ * Whether a server's log shows its role at a time. A rotated log has no role before it begins, and a quiet
+ * leader's log may have none.
+ */
 function isRoleKnownAt(at: number, { periods: [first] }: Server): boolean {
   if (!first || first.role === 'starting') return true;
   return (first.role === 'unknown' ? first.to : first.from) <= at;
 }
 
-function incidentOf(group: readonly DiagnosedOutage[], cluster: Cluster): FoundIncident {
+function incidentOf(group: readonly DiagnosedOutage[], cluster: Cluster): DiagnosedIncident {
   const causes = group.filter(({ cause }) => !cause.isSymptom);
   const [earliest] = group as [DiagnosedOutage];
   const main = causes.find(({ cause }) => cause.certainty === 'proven') ?? causes[0] ?? earliest;
   const servers = group.flatMap(({ cause }) => (cause.id === main.cause.id ? cause.servers : []));
-  const first = { ...main, cause: { ...main.cause, servers: [...new Set(servers)] } };
+  const primary = { ...main, cause: { ...main.cause, servers: [...new Set(servers)] } };
   const span = { from: earliest.from, to: instant(Math.max(...group.map(({ to }) => to))) };
   const hasAllLogs =
     cluster.size > 1 &&
     cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts).length >= cluster.size &&
-    !first.isEndUnknown &&
+    !primary.isEndUnknown &&
     (group.length * 2 >= cluster.size || cluster.servers.every((server) => isRoleKnownAt(span.from, server)));
   const ledMs = leadershipOverlaps(span, cluster).reduce((sum, { ms }) => sum + ms, 0);
   const isLeaderless = hasAllLogs && leadershipsOf(cluster).every((led) => endOfLeadership(led) < span.from);
   return {
     kind: 'not-joined',
     ...span,
-    first,
-    outages: group.map((wait) => (wait === main ? first : wait)),
+    primary,
+    outages: group.map((wait) => (wait === main ? primary : wait)),
     stillOut: [],
     noWritesMs: hasAllLogs ? Math.max(0, span.to - span.from - ledMs) : 0,
     ...(isLeaderless && { isLeaderless }),
-    ...(!hasAllLogs && !leaderDuring(span, first.server.timeoutMs, cluster) && { isQuorumUnknown: true }),
+    ...(!hasAllLogs && !leaderDuring(span, primary.server.timeoutMs, cluster) && { isQuorumUnknown: true }),
   };
 }

@@ -3,8 +3,8 @@ import type { Cluster } from '../facts/cluster.ts';
 import { handoverOf, removalDuring, wasRemoved } from '../facts/roles/reconfigurations.ts';
 
 /**
- * Leaves out what a reconfiguration does by design: a removed server stops, and the others reconnect within syncLimit. The outage of a server
- * that is removed while it is unavailable ends there.
+ * Drops the outages that a reconfiguration causes by design: a removed server stops, and the others reconnect
+ * within syncLimit. If a server is removed while it is unavailable, its outage ends at the removal.
  */
 export const withoutPlanned = (outages: readonly DiagnosedOutage[], cluster: Cluster): DiagnosedOutage[] =>
   outages.flatMap((outage) => {

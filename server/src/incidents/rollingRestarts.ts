@@ -1,6 +1,6 @@
 import { instant } from '../log/instant.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 
 /** This many servers that are restarted one after another make a rolling restart. */
 const MIN_RESTARTS = 3;
@@ -10,8 +10,8 @@ const MAX_GAP_MS = 120_000;
 const OVERLAP_MS = 5_000;
 
 /** Merges the restarts of different servers that follow each other into one incident. */
-export function mergeRollingRestarts(incidents: readonly FoundIncident[]): FoundIncident[] {
-  const runs: FoundIncident[][] = [];
+export function mergeRollingRestarts(incidents: readonly DiagnosedIncident[]): DiagnosedIncident[] {
+  const runs: DiagnosedIncident[][] = [];
   for (const incident of incidents) {
     const run = runs.at(-1);
     if (run && continuesRun(run, incident)) run.push(incident);
@@ -20,33 +20,33 @@ export function mergeRollingRestarts(incidents: readonly FoundIncident[]): Found
   return runs.flatMap((run) => (run.length >= MIN_RESTARTS ? rollingRestart(run) : run));
 }
 
-const isRestart = ({ first, kind, outages }: FoundIncident): boolean =>
-  isStopOrKill(first.cause) &&
-  first.cause.restart !== 'no' &&
-  first.isOpen !== true &&
+const isRestart = ({ primary, kind, outages }: DiagnosedIncident): boolean =>
+  isStopOrKill(primary.cause) &&
+  primary.cause.restart !== 'no' &&
+  primary.isOpen !== true &&
   kind !== 'flapping' &&
   outages.filter(({ isOwnFault }) => isOwnFault).length === 1;
 
-function continuesRun(run: readonly FoundIncident[], next: FoundIncident): boolean {
+function continuesRun(run: readonly DiagnosedIncident[], next: DiagnosedIncident): boolean {
   const previous = run.at(-1);
   if (!previous || !isRestart(previous) || !isRestart(next)) return false;
-  if (run.some(({ first }) => first.server === next.first.server)) return false;
+  if (run.some(({ primary }) => primary.server === next.primary.server)) return false;
   // Overlapping outages that may be crashes are no evidence of a planned restart.
   return (
     next.from - previous.to <= MAX_GAP_MS &&
-    (next.first.cause.restart === 'yes' || next.from >= previous.to - OVERLAP_MS)
+    (next.primary.cause.restart === 'yes' || next.from >= previous.to - OVERLAP_MS)
   );
 }
 
-function rollingRestart(restarts: readonly FoundIncident[]): FoundIncident {
-  const [{ first, from, stillOut }] = restarts as [FoundIncident];
+function rollingRestart(restarts: readonly DiagnosedIncident[]): DiagnosedIncident {
+  const [{ primary, from, stillOut }] = restarts as [DiagnosedIncident];
   return {
     kind: 'rolling-restart',
-    first,
+    primary,
     restarts,
     outages: restarts.flatMap((step) => [
-      step.first,
-      ...step.outages.filter((outage) => outage !== step.first),
+      step.primary,
+      ...step.outages.filter((outage) => outage !== step.primary),
     ]),
     stillOut,
     from,

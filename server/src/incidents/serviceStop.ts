@@ -6,34 +6,41 @@ import { instant, shift } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
 
 /**
- * Moves the start of each outage that a timeout revealed back to when service stopped. It runs after grouping and diagnosis, which compare
- * the moments at which servers logged their losses.
+ * Moves the start of outages that were detected by a timeout back to when service really stopped. This must
+ * run after grouping and diagnosis, which compare the times at which servers logged the timeouts.
  */
-export function fromServiceStop(group: OutageGroup, cluster: Cluster): OutageGroup {
-  const movedBack = (outage: DiagnosedOutage, earliest: number): DiagnosedOutage => {
+export function backdateToServiceStop(group: OutageGroup, cluster: Cluster): OutageGroup {
+  const backdate = (outage: DiagnosedOutage, earliest: number): DiagnosedOutage => {
     const { cause, from } = outage;
-    const silent =
+    const silenceStart =
       (cause.since ?? cause.restart) === undefined
         ? (silentSince(outage, cluster) ?? lastHeardFromQuorum(outage))
         : undefined;
-    const since = instant(Math.max(silent ?? Infinity, earliest));
+    const since = instant(Math.max(silenceStart ?? Infinity, earliest));
     return since < from ? { ...outage, from: since, cause: { ...cause, since } } : outage;
   };
-  const faults = new Map(
+  const backdatedFaults = new Map(
     group.outages
       .filter(({ isOwnFault }) => isOwnFault)
-      .map((outage) => [outage, movedBack(outage, -Infinity)]),
+      .map((outage) => [outage, backdate(outage, -Infinity)]),
   );
   // The last ping came up to one interval before the fault, and an effect cannot precede the first cause.
-  const faultAt = [...faults.values()].reduce<number>((first, { from }) => Math.min(first, from), Infinity);
+  const faultAt = [...backdatedFaults.values()].reduce<number>(
+    (first, { from }) => Math.min(first, from),
+    Infinity,
+  );
   const outages = group.outages.map(
-    (outage) => faults.get(outage) ?? movedBack(outage, faults.size > 0 ? faultAt : -Infinity),
+    (outage) =>
+      backdatedFaults.get(outage) ?? backdate(outage, backdatedFaults.size > 0 ? faultAt : -Infinity),
   );
   const from = outages.reduce<number>((earliest, outage) => Math.min(earliest, outage.from), group.from);
   return { ...group, from: instant(from), outages };
 }
 
-/** When a leader last heard from a quorum, if it stepped down after timeouts alone. A connection that was closed may have worked until then. */
+/**
+ * Returns when a leader last heard from a quorum, if it stepped down only because of timeouts. A closed
+ * connection gives no such time, because it may have worked until it closed.
+ */
 function lastHeardFromQuorum({ server, lostRole, nextRole }: ServerOutage): number | undefined {
   if (lostRole.role !== 'leading' || nextRole.role !== 'looking') return undefined;
   const { timeoutMs, pingMs } = server;

@@ -4,16 +4,16 @@ import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import type { Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 
 /** The label of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the servers that failed in the same way. */
-export function titleOf(found: FoundIncident, similar: readonly DiagnosedOutage[]): string {
-  const { first, kind, times = 0 } = found;
-  const { cause, outage } = mainCauseOf(found);
-  if (cause !== first.cause) return labelled(cause.label, [outage.server]);
+export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): string {
+  const { primary, kind, times = 0 } = incident;
+  const { cause, outage } = mainCauseOf(incident);
+  if (cause !== primary.cause) return labelWithServers(cause.label, [outage.server]);
   // Nothing singles out one of the learners that an excerpt shows dropping out together.
-  const outages = first.dropout && isUnknownCause(cause) ? found.outages : [first, ...similar];
+  const outages = primary.dropout && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const amount =
     kind === 'flapping'
       ? `${times}×`
@@ -21,18 +21,18 @@ export function titleOf(found: FoundIncident, similar: readonly DiagnosedOutage[
           outages.map((other) => other.cause),
           true,
         );
-  return labelled(
+  return labelWithServers(
     withAmount(cause.label, amount),
     outages.map(({ server }) => server),
   );
 }
 
-/** `Packet loss · server 4`, `Rolling restart · 5 servers`. */
-export function labelled(label: string, servers: readonly Server[]): string {
+/** Appends the servers to a label: `Packet loss · server 4`, `Rolling restart · 5 servers`. */
+export function labelWithServers(label: string, servers: readonly Server[]): string {
   const [only, ...others] = new Set(servers);
   return `${label} · ${only && others.length === 0 ? serverName(only) : t('{0} servers', others.length + 1)}`;
 }
 
-/** `Freeze 7 s (probably)`: the amount comes before the hedge. */
+/** Inserts a duration or count into a label, before any "(probably)": `Freeze 7 s (probably)`. */
 export const withAmount = (label: string, amount: string): string =>
   amount === '' ? label : label.replace(/(?= \(|（|$)/, () => ` ${amount}`);

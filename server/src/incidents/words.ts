@@ -13,51 +13,51 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
-import type { FoundIncident } from './classify.ts';
+import type { DiagnosedIncident } from './classify.ts';
 import { dropoutSentences } from './dropoutTexts.ts';
 import { quorumImpact, recoveryImpact } from './impactTexts.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
-import { labelled, titleOf } from './titles.ts';
+import { labelWithServers, titleOf } from './titles.ts';
 
 /** The texts of an incident: its description, and its label and effect for a row of a list. */
 export type IncidentTexts = Pick<Incident, 'words' | 'impact' | 'title' | 'effect'>;
 
-export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentTexts {
-  if (found.restarts) return rollingRestartText(found, found.restarts, cluster);
-  const { first, outages, stillOut, writer } = found;
-  const out = distinctServers(outages);
-  const similar = similarOutagesOf(found);
-  const { causes, effects } = otherServerSentences(found, similar);
-  const others = [...causes, ...effects, joinFailureText(found), endedMeanwhile(found)].filter(
+export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
+  if (incident.restarts) return rollingRestartText(incident, incident.restarts, cluster);
+  const { primary, outages, stillOut, writer } = incident;
+  const outageServers = distinctServers(outages);
+  const similar = similarOutagesOf(incident);
+  const { causes, effects } = otherServerSentences(incident, similar);
+  const others = [...causes, ...effects, joinFailureText(incident), exitDuringOutageText(incident)].filter(
     (sentence) => sentence !== undefined,
   );
-  const { cause, outage } = mainCauseOf(found);
-  const repair = repairOf(cause, found);
-  const otherFaults = otherFaultSentences(found);
-  const only =
-    others.length === 0 && !repair && !first.dropout && outage === first && cause.detail === undefined
+  const { cause, outage } = mainCauseOf(incident);
+  const repair = repairOf(cause, incident);
+  const otherFaults = otherFaultSentences(incident);
+  const singleSubject =
+    others.length === 0 && !repair && !primary.dropout && outage === primary && cause.detail === undefined
       ? t('It')
-      : capitalised(serverName(first.server));
-  const recovery = recoveryImpact(found, out.length === 1 ? only : undefined);
-  const quorum = quorumImpact(found, cluster);
+      : capitalised(serverName(primary.server));
+  const recovery = recoveryImpact(incident, outageServers.length === 1 ? singleSubject : undefined);
+  const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
-  const affected = first.dropout ? 0 : out.length + stillOut.length;
-  const isEndUnknown = first.dropout !== undefined && outages.some((outage) => outage.isEndUnknown);
+  const affected = primary.dropout ? 0 : outageServers.length + stillOut.length;
+  const isEndUnknown = primary.dropout !== undefined && outages.some((outage) => outage.isEndUnknown);
   const impact = isEndUnknown ? [] : [recovery.sentence, quorum?.sentence ?? []].flat();
-  const isCauseUnknown = isUnknownCause(cause) && !lastFailure(first);
+  const isCauseUnknown = isUnknownCause(cause) && !lastFailure(primary);
   return {
     words: joinSentences([
-      ...leadSentences(found, similar),
+      ...openingSentences(incident, similar),
       ...others,
       repair?.text,
       ...otherFaults,
-      first.isStartUnknown && t('The outage began before the logs start.'),
+      primary.isStartUnknown && t('The outage began before the logs start.'),
       ...impact,
       writer && writerText(writer),
       unknownText(isCauseUnknown, isEndUnknown),
     ]),
     impact: [...effects, ...impact],
-    title: titleOf(found, similar),
+    title: titleOf(incident, similar),
     effect: joinParts([
       quorum?.short,
       recovery.short,
@@ -66,7 +66,7 @@ export function wordsOf(found: FoundIncident, cluster: Cluster): IncidentTexts {
   };
 }
 
-/** One sentence for all that is unknown. Without an end, the state of the quorum is unknown too. */
+/** Lists what is unknown in one sentence. If the end is unknown, so is the state of the quorum. */
 function unknownText(isCauseUnknown: boolean, isEndUnknown: boolean): string | undefined {
   if (!isEndUnknown) return isCauseUnknown ? t('Cause unknown.') : undefined;
   return isCauseUnknown
@@ -74,44 +74,50 @@ function unknownText(isCauseUnknown: boolean, isEndUnknown: boolean): string | u
     : t('Duration and quorum state unknown.');
 }
 
-/** The cause first: `Server 7 paused for 12.9 s (Full GC).` If the cause is why a server stayed out, how the outage began follows. */
-function leadSentences(found: FoundIncident, similar: readonly DiagnosedOutage[]): (string | undefined)[] {
-  const { first, kind, times = 0, to } = found;
-  const { cause, outage } = mainCauseOf(found);
-  const who = subject(first, distinctServers(similar));
-  const verbPhrase = verbPhraseOf(first, similar);
-  if (cause !== first.cause) {
-    const stuck = stuckForSameReason(found, cause, outage.server);
+/**
+ * Builds the opening sentences, cause first: `Server 7 paused for 12.9 s (Full GC).` If the main cause is a
+ * failure to rejoin, the next sentence says how the outage began.
+ */
+function openingSentences(
+  incident: DiagnosedIncident,
+  similar: readonly DiagnosedOutage[],
+): (string | undefined)[] {
+  const { primary, kind, times = 0, to } = incident;
+  const { cause, outage } = mainCauseOf(incident);
+  const subjectText = formatSubject(primary, distinctServers(similar));
+  const verbPhrase = verbPhraseOf(primary, similar);
+  if (cause !== primary.cause) {
+    const stuck = stuckForSameReason(incident, cause, outage.server);
     return [
       t('{0} {1}.', capitalised(formatServerList(stuck.servers)), stuck.verbPhrase),
       cause.detail,
       // A link that stays broken needs one sentence.
-      first.cause.isEffect || (outage === first && isNetworkFault(cause) && isNetworkFault(first.cause))
+      primary.cause.isEffect || (outage === primary && isNetworkFault(cause) && isNetworkFault(primary.cause))
         ? undefined
-        : outage === first &&
+        : outage === primary &&
             stuck.servers.length === 1 &&
             similar.length === 0 &&
             cause.detail === undefined &&
-            first.lostRole.role !== 'leading'
+            primary.lostRole.role !== 'leading'
           ? t('Before that, it {0}.', verbPhrase)
-          : t('Before that, {0} {1}.', uncapitalised(who), verbPhrase),
+          : t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
     ];
   }
   if (kind === 'flapping')
     return [
       t(
         '{0} dropped out {1} times in {2}. The first time, it {3}.',
-        who,
+        subjectText,
         times,
-        formatDuration(to - first.from),
+        formatDuration(to - primary.from),
         verbPhrase,
       ),
       cause.detail,
     ];
-  if (first.dropout)
+  if (primary.dropout)
     return [
-      ...(isUnknownCause(cause) ? [] : [t('{0} {1}.', who, verbPhrase), cause.detail]),
-      ...dropoutSentences(found, first.dropout.simultaneous),
+      ...(isUnknownCause(cause) ? [] : [t('{0} {1}.', subjectText, verbPhrase), cause.detail]),
+      ...dropoutSentences(incident, primary.dropout.simultaneous),
     ];
   const isShared = similar.every(
     (other) =>
@@ -119,21 +125,27 @@ function leadSentences(found: FoundIncident, similar: readonly DiagnosedOutage[]
   );
   if (kind === 'not-joined' && !isShared)
     return [
-      t('{0} did not join.', who),
-      ...[first, ...similar.filter((other) => other.cause.id !== cause.id && !other.cause.isSymptom)].flatMap(
-        (outage) => [sentenceOf(capitalised(serverName(outage.server)), outage), outage.cause.detail],
-      ),
+      t('{0} did not join.', subjectText),
+      ...[
+        primary,
+        ...similar.filter((other) => other.cause.id !== cause.id && !other.cause.isSymptom),
+      ].flatMap((outage) => [
+        causeSentence(capitalised(serverName(outage.server)), outage),
+        outage.cause.detail,
+      ]),
     ];
   const isVague = kind === 'not-joined' && cause.isSymptom && similar.length === 0;
   return [
-    isVague ? t('{0} did not join: it {1}.', who, verbPhrase) : t('{0} {1}.', who, verbPhrase),
+    isVague
+      ? t('{0} did not join: it {1}.', subjectText, verbPhrase)
+      : t('{0} {1}.', subjectText, verbPhrase),
     cause.detail,
   ];
 }
 
-/** The servers that one cause kept out, and what they did. */
+/** Returns the servers that could not rejoin for the same cause, with the verb phrase for them. */
 function stuckForSameReason(
-  { outages }: FoundIncident,
+  { outages }: DiagnosedIncident,
   cause: Diagnosed<Finding>,
   server: Server,
 ): { readonly servers: Server[]; readonly verbPhrase: string } {
@@ -151,48 +163,51 @@ function stuckForSameReason(
 }
 
 function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
-  const together =
+  const pluralPhrase =
     similar.length > 0
       ? cause.verbPhraseForAll?.([cause, ...similar.map((other) => other.cause)])
       : undefined;
-  return (together ?? cause.verbPhrase).replace(/\.$/, '');
+  return (pluralPhrase ?? cause.verbPhrase).replace(/\.$/, '');
 }
 
-/** What a server did, as a sentence. */
-const sentenceOf = (who: string, outage: DiagnosedOutage): string => t('{0} {1}.', who, verbPhraseOf(outage));
+/** States the cause of an outage as a sentence. */
+const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>
+  t('{0} {1}.', subjectText, verbPhraseOf(outage));
 
-/** What prevented the first server from rejoining, unless that was already stated as the cause. */
-function joinFailureText(found: FoundIncident): string | undefined {
-  const { first } = found;
-  const { cause } = mainCauseOf(found);
-  if (cause === first.joinFailure || (found.kind === 'not-joined' && !cause.isSymptom)) return undefined;
-  if (first.joinFailure && !first.joinFailure.isSymptom)
+/** Says why the primary outage's server could not rejoin, unless that is the main cause. */
+function joinFailureText(incident: DiagnosedIncident): string | undefined {
+  const { primary } = incident;
+  const { cause } = mainCauseOf(incident);
+  if (cause === primary.joinFailure || (incident.kind === 'not-joined' && !cause.isSymptom)) return undefined;
+  if (primary.joinFailure && !primary.joinFailure.isSymptom)
     return joinSentences([
-      t('Then {0} {1}.', serverName(first.server), first.joinFailure.verbPhrase),
-      first.joinFailure.repair?.text,
+      t('Then {0} {1}.', serverName(primary.server), primary.joinFailure.verbPhrase),
+      primary.joinFailure.repair?.text,
     ]);
-  if (found.kind === 'not-joined' && cause.detail !== undefined) return undefined;
-  return first.joinFailure?.detail ?? failedStartText(first) ?? electionText(found);
+  if (incident.kind === 'not-joined' && cause.detail !== undefined) return undefined;
+  return primary.joinFailure?.detail ?? failedStartText(primary) ?? electionText(incident);
 }
 
 /** Finds a long election in which a restarted server found no leader, although the others had one. */
-export function electionInVain({
-  first,
+export function failedElection({
+  primary,
   kind,
   noWritesMs,
   isQuorumUnknown,
-}: FoundIncident): Interval | undefined {
-  if (mayBeNetworkFault(first.cause) || isQuorumUnknown || kind === 'not-joined') return undefined;
-  const election = longestElection(first);
-  return election && election.to - election.from >= noWritesMs + 2 * first.server.timeoutMs
+}: DiagnosedIncident): Interval | undefined {
+  if (mayBeNetworkFault(primary.cause) || isQuorumUnknown || kind === 'not-joined') return undefined;
+  const election = longestElection(primary);
+  return election && election.to - election.from >= noWritesMs + 2 * primary.server.timeoutMs
     ? election
     : undefined;
 }
 
-/** What kept servers out that neither the cause nor {@link joinFailureText} is about. */
-const otherFaultSentences = (found: FoundIncident): string[] =>
-  mainCauseOf(found).otherFaults.flatMap(({ server, joinFailure }) =>
-    joinFailure && server !== found.first.server
+/**
+ * Describes the separate faults of other servers, which neither the main cause nor `joinFailureText` covers.
+ */
+const otherFaultSentences = (incident: DiagnosedIncident): string[] =>
+  mainCauseOf(incident).otherFaults.flatMap(({ server, joinFailure }) =>
+    joinFailure && server !== incident.primary.server
       ? joinSentences([
           t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
           joinFailure.repair?.text,
@@ -201,32 +216,32 @@ const otherFaultSentences = (found: FoundIncident): string[] =>
   );
 
 function rollingRestartText(
-  found: FoundIncident,
-  restarts: readonly FoundIncident[],
+  incident: DiagnosedIncident,
+  restarts: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): IncidentTexts {
-  const servers = restarts.map(({ first }) => first.server);
-  const span = formatDuration(found.to - found.from);
-  const quorum = quorumImpact(found, cluster);
-  const isOpen = found.outages.some((outage) => outage.isOpen);
-  const open = isOpen ? recoveryImpact(found, undefined) : undefined;
+  const servers = restarts.map(({ primary }) => primary.server);
+  const duration = formatDuration(incident.to - incident.from);
+  const quorum = quorumImpact(incident, cluster);
+  const isOpen = incident.outages.some((outage) => outage.isOpen);
+  const recovery = isOpen ? recoveryImpact(incident, undefined) : undefined;
   return {
     words: joinSentences([
-      t('{0} were restarted one after another within {1}.', capitalised(formatServerList(servers)), span),
-      stillOutText(found),
-      open?.sentence,
+      t('{0} were restarted one after another within {1}.', capitalised(formatServerList(servers)), duration),
+      stillOutText(incident),
+      recovery?.sentence,
       quorum?.sentence,
-      ...restarts.map(stepText),
+      ...restarts.map(restartStepText),
     ]),
-    impact: [stillOutText(found) ?? [], open?.sentence ?? [], quorum?.sentence ?? []].flat(),
-    title: labelled(t('Rolling restart'), servers),
-    effect: joinParts([quorum?.short, open?.short ?? t('took {0}', span)]),
+    impact: [stillOutText(incident) ?? [], recovery?.sentence ?? [], quorum?.sentence ?? []].flat(),
+    title: labelWithServers(t('Rolling restart'), servers),
+    effect: joinParts([quorum?.short, recovery?.short ?? t('took {0}', duration)]),
   };
 }
 
-const stepText = (step: FoundIncident): string | undefined =>
-  step.first.joinFailure && !step.first.joinFailure.isSymptom
-    ? t('{0} {1}.', capitalised(serverName(step.first.server)), step.first.joinFailure.verbPhrase)
+const restartStepText = (step: DiagnosedIncident): string | undefined =>
+  step.primary.joinFailure && !step.primary.joinFailure.isSymptom
+    ? t('{0} {1}.', capitalised(serverName(step.primary.server)), step.primary.joinFailure.verbPhrase)
     : joinFailureText(step);
 
 export const joinSentences = (sentences: readonly (string | undefined)[]): string =>
@@ -234,9 +249,9 @@ export const joinSentences = (sentences: readonly (string | undefined)[]): strin
 
 const joinParts = (parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
-function electionText(found: FoundIncident): string | undefined {
-  const election = electionInVain(found);
-  const name = capitalised(serverName(found.first.server));
+function electionText(incident: DiagnosedIncident): string | undefined {
+  const election = failedElection(incident);
+  const name = capitalised(serverName(incident.primary.server));
   return (
     election &&
     t('{0} was running, but found no leader for {1}.', name, formatDuration(election.to - election.from))
@@ -244,7 +259,7 @@ function electionText(found: FoundIncident): string | undefined {
 }
 
 /** Names the first server whose process exited while it was unavailable for another reason. */
-function endedMeanwhile({ outages }: FoundIncident): string | undefined {
+function exitDuringOutageText({ outages }: DiagnosedIncident): string | undefined {
   for (const outage of outages) {
     const why = failureMeanwhile(outage)?.text.replace(/\.$/, '');
     if (why !== undefined)
@@ -253,37 +268,39 @@ function endedMeanwhile({ outages }: FoundIncident): string | undefined {
   return undefined;
 }
 
-/** The outages of other servers that had the same kind of fault as the first. */
-const similarOutagesOf = ({ kind, first, outages }: FoundIncident): DiagnosedOutage[] =>
+/** Returns the outages of other servers that had the same kind of fault as the primary outage. */
+const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>
   outages.filter(
     ({ isOwnFault, server, cause }) =>
       kind !== 'flapping' &&
       isOwnFault &&
-      server !== first.server &&
+      server !== primary.server &&
       (kind === 'not-joined' ||
-        cause.id === first.cause.id ||
-        (cause.verbPhraseForAll && cause.verbPhraseForAll === first.cause.verbPhraseForAll)),
+        cause.id === primary.cause.id ||
+        (cause.verbPhraseForAll && cause.verbPhraseForAll === primary.cause.verbPhraseForAll)),
   );
 
-/** What happened to the servers that the first sentence does not name. */
+/** Describes the servers that the first sentence does not name. */
 function otherServerSentences(
-  found: FoundIncident,
+  incident: DiagnosedIncident,
   similar: readonly DiagnosedOutage[],
 ): Record<'causes' | 'effects', string[]> {
-  const { first, kind, outages } = found;
-  const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== first.server);
-  const unlike = faults.filter((outage) => !similar.includes(outage) && kind !== 'flapping');
-  const atFault = new Set([first, ...faults].map(({ server }) => server));
+  const { primary, kind, outages } = incident;
+  const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== primary.server);
+  const differentFaults = faults.filter((outage) => !similar.includes(outage) && kind !== 'flapping');
+  const atFault = new Set([primary, ...faults].map(({ server }) => server));
   const deposed = outages.find(
     ({ lostRole, server }) => kind === 'quorum-lost' && lostRole.role === 'leading' && !atFault.has(server),
   )?.server;
   const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
-  const causes = unlike.map((outage) => sentenceOf(capitalised(serverName(outage.server)), outage));
+  const causes = differentFaults.map((outage) =>
+    causeSentence(capitalised(serverName(outage.server)), outage),
+  );
   const effects = [
     deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
-    affected.length === 0 || first.dropout
+    affected.length === 0 || primary.dropout
       ? undefined
-      : first.lostRole.role === 'leading' || kind === 'quorum-lost'
+      : primary.lostRole.role === 'leading' || kind === 'quorum-lost'
         ? t('{0} lost the leader.', capitalised(formatServerList(affected)))
         : t('{0} also dropped out.', capitalised(formatServerList(affected))),
     restartedText(
@@ -291,7 +308,7 @@ function otherServerSentences(
         ({ server, joinFailure }) => !atFault.has(server) && (!joinFailure || joinFailure.isSymptom),
       ),
     ),
-    stillOutText(found),
+    stillOutText(incident),
   ].filter((sentence) => sentence !== undefined);
   return { causes, effects };
 }
@@ -308,7 +325,7 @@ function restartedText(outages: readonly DiagnosedOutage[]): string | undefined 
     : t('{0} were restarted during the outage.', names);
 }
 
-function stillOutText({ stillOut, from }: FoundIncident): string | undefined {
+function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined {
   const servers = distinctServers(stillOut);
   if (servers.length === 0) return undefined;
   const names = capitalised(formatServerList(servers));
@@ -319,8 +336,8 @@ function stillOutText({ stillOut, from }: FoundIncident): string | undefined {
   return servers.length === 1 ? t('{0} was already down.', names) : t('{0} were already down.', names);
 }
 
-/** `Server 4 (leader) and servers 1 and 2`. */
-function subject({ server, lostRole }: DiagnosedOutage, others: readonly Server[]): string {
+/** Formats the subject of a sentence: `Server 4 (leader) and servers 1 and 2`. */
+function formatSubject({ server, lostRole }: DiagnosedOutage, others: readonly Server[]): string {
   if (lostRole.role === 'leading') {
     const leader = t('{0} (leader)', capitalised(serverName(server)));
     return others.length === 0 ? leader : t('{0} and {1}', leader, formatServerList(others));

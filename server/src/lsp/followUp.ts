@@ -3,7 +3,7 @@ import { memberAt } from '../correlation/members.ts';
 import { logsWithWrongClock } from '../features/clocks/clocks.ts';
 import { readRoles } from '../features/servers/nodes.ts';
 import { isLog, type LogFile } from '../files/logFile.ts';
-import { type ClusterIncidents, findIncidents, incidentsKnown } from '../incidents/incidents.ts';
+import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../incidents/incidents.ts';
 import type { Instant } from '../log/instant.ts';
 import {
   awaitedUris,
@@ -105,7 +105,7 @@ export class FollowUp {
     const bytes = snapshot.logs.reduce((sum, { size }) => sum + size, 0);
     const isSent = (known: ClusterIncidents | undefined): boolean =>
       known !== undefined && this.#notified.has(known);
-    if (bytes > MAX_UNASKED || snapshot.ensemblesKnown.map(incidentsKnown).every(isSent)) return;
+    if (bytes > MAX_UNASKED || snapshot.ensemblesKnown.map(incidentsIfReady).every(isSent)) return;
     this.#background.whenIdle('incidents', async () => {
       const found: ClusterIncidents[] = [];
       for (const part of await snapshot.ensembles()) found.push(await findIncidents(part));

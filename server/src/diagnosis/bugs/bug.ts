@@ -20,18 +20,22 @@ export interface BugDefinition {
   readonly fixedIn: readonly string[];
   /** The ids of the rules whose findings it can explain. */
   readonly causes: readonly string[];
-  /** Set if versions without the bug often log the same, so that it is not named for an unknown version. */
+  /**
+   * Set if unaffected versions often log the same lines. The bug is then reported only if the version is
+   * known.
+   */
   readonly needsVersion?: true;
-  /** Set if other faults fit the signature as well, so that it is at most "possibly" named. */
+  /** Set if other faults have the same signature. The bug is then reported only as "possibly". */
   readonly isAmbiguous?: true;
   /** Set if the fault is an ordinary one, and the bug only prevents the recovery from it. */
-  readonly onlyProlongs?: true;
+  readonly onlyPreventsRecovery?: true;
   /** What goes wrong, in one sentence. */
   readonly summary: () => string;
   /** Its row in docs/causes.md, in Markdown. */
   readonly doc: { readonly signature: string; readonly workaround: string };
-  /** What to do instead of the `usual` advice of the rule; absent if that is the workaround. */
+  /** Replaces the rule's `usual` advice; absent if that advice is the workaround. */
   readonly workaround?: (deployment: Deployment, servers: readonly Server[], usual: Steps) => Steps;
+  /** Finds the line that shows the bug. */
   readonly signature: (scope: SearchScope) => Promise<Signature | undefined> | Signature | undefined;
 }
 
@@ -43,7 +47,9 @@ export interface SearchScope {
   readonly span: Interval;
 }
 
-/** The line that shows a bug. The version that counts is that of the process that logged it. */
+/**
+ * The line that shows a bug. Affected versions are compared with the version of the process that logged it.
+ */
 export type Signature = Message | ClientSignature;
 
 export interface ClientSignature extends LineLocation {
@@ -53,7 +59,7 @@ export interface ClientSignature extends LineLocation {
 }
 
 /** Finds the messages of some kinds in a scope whose text or exception matches a pattern. */
-export async function linesIn(
+export async function findMessages(
   { servers, span }: Pick<SearchScope, 'servers' | 'span'>,
   kinds: readonly MessageKind[],
   pattern = /^/,

@@ -3,13 +3,13 @@ import { formatSessionId } from '../../cluster/ids.ts';
 import { type Message, messagesWith } from '../../facts/messages/messages.ts';
 import { lastAddressIn } from '../../facts/peers/addresses.ts';
 import type { ClientEvent, ClientLog } from '../../facts/sessions/clientLogs.ts';
-import { type ClientSignature, type BugDefinition, linesIn, type SearchScope } from './bug.ts';
+import { type ClientSignature, type BugDefinition, findMessages, type SearchScope } from './bug.ts';
 
-/** Attempts that must fail in the same way. */
+/** The minimum number of attempts that must fail in the same way. */
 const MIN_ATTEMPTS = 3;
 
-/** Finds the last of the lines that `select` picks from a client's log, within a scene. */
-function lastLine(
+/** Finds the last line in the scope that `select` picks from a client's log. */
+function lastClientLine(
   { clients, span }: SearchScope,
   select: (client: ClientLog) => readonly Omit<ClientSignature, 'client'>[],
 ): ClientSignature | undefined {
@@ -20,29 +20,32 @@ function lastLine(
   return undefined;
 }
 
-/** The attempts of a session to reach a name at an IP address, after its last connection, if the client later connected to that name at another. */
+/**
+ * Finds attempts to connect to an outdated IP address. They follow a session's last connection, and the
+ * client later reaches the same host name at another address.
+ */
 function attemptsAtOldAddress({ sessions, events }: ClientLog): ClientEvent[] {
   const addressOf = ({ text }: ClientEvent): ReturnType<typeof lastAddressIn> =>
     lastAddressIn(/ server (\S+)/.exec(text)?.[1] ?? '');
-  const reached = new Map(
+  const lastConnectionByName = new Map(
     events.filter(({ kind }) => kind === 'established').map((event) => [addressOf(event)?.name, event]),
   );
-  reached.delete(undefined);
-  return sessions.flatMap(({ events: episodeEvents }) => {
-    const failing = episodeEvents.slice(
-      episodeEvents.findLastIndex(({ kind }) => kind === 'established') + 1,
+  lastConnectionByName.delete(undefined);
+  return sessions.flatMap(({ events: sessionEvents }) => {
+    const afterLastConnection = sessionEvents.slice(
+      sessionEvents.findLastIndex(({ kind }) => kind === 'established') + 1,
     );
-    const attempts = failing.filter(({ kind }) => kind === 'connecting');
-    const tried = new Set(attempts.map((attempt) => addressOf(attempt)?.ip));
+    const attempts = afterLastConnection.filter(({ kind }) => kind === 'connecting');
+    const triedIps = new Set(attempts.map((attempt) => addressOf(attempt)?.ip));
     const stale = attempts.filter((attempt) => {
-      const later = reached.get(addressOf(attempt)?.name);
-      return later !== undefined && later.at > attempt.at && !tried.has(addressOf(later)?.ip);
+      const later = lastConnectionByName.get(addressOf(attempt)?.name);
+      return later !== undefined && later.at > attempt.at && !triedIps.has(addressOf(later)?.ip);
     });
     return stale.length >= MIN_ATTEMPTS ? stale : [];
   });
 }
 
-/** Bugs of the Java client. The version that counts is that of its jar. */
+/** Bugs of the Java client. The versions are those of the client's jar. */
 export const clientBugs: readonly BugDefinition[] = [
   {
     id: 'ZOOKEEPER-3779',
@@ -56,8 +59,9 @@ export const clientBugs: readonly BugDefinition[] = [
     },
     workaround: () => t('Until you can upgrade the client, run it on JDK 13 or older.'),
     signature: (scope) =>
-      lastLine(scope, ({ events, notices }) => {
-        // On those JDKs, any client prints a name that really does not resolve in this way.
+      lastClientLine(scope, ({ events, notices }) => {
+        // On those JDKs, every client version prints an unresolvable name like this. Without a version, only
+        // localhost or an IP address shows the bug.
         const unresolved = notices.some(({ version }) => version)
           ? /\/<unresolved>/
           : / (?:localhost|[\d.]{7,15})\/<unresolved>/;
@@ -81,7 +85,7 @@ export const clientBugs: readonly BugDefinition[] = [
         'Make sure that a server is reachable. Then restart the application, or make it create a new client.',
       ),
     signature: (scope) =>
-      lastLine(scope, ({ events }) =>
+      lastClientLine(scope, ({ events }) =>
         events.filter(({ text }) => /Client session timed out, .{0,60} session id 0x0\b/.test(text)),
       ),
   },
@@ -97,7 +101,7 @@ export const clientBugs: readonly BugDefinition[] = [
       workaround: 'Restart the client',
     },
     workaround: () => t('Restart the application whenever the address of a server changes.'),
-    signature: (scope) => lastLine(scope, attemptsAtOldAddress),
+    signature: (scope) => lastClientLine(scope, attemptsAtOldAddress),
   },
   {
     id: 'ZOOKEEPER-706',
@@ -120,7 +124,7 @@ export const clientBugs: readonly BugDefinition[] = [
         session !== undefined &&
         errors.filter(({ fields }) => fields['sessionId'] === formatSessionId(session)).length >=
           MIN_ATTEMPTS;
-      return lastLine(scope, ({ events }) =>
+      return lastClientLine(scope, ({ events }) =>
         events.filter((event) => event.kind === 'connection-closed' && isRefused(event)),
       );
     },
@@ -136,7 +140,7 @@ export const clientBugs: readonly BugDefinition[] = [
       workaround: 'Set `-Dzookeeper.fips-mode=false`, or use Kerberos',
     },
     signature: async (scope) =>
-      (await linesIn(scope, ['password-sasl-refused'])).at(-1) ??
-      lastLine(scope, ({ notices }) => notices.filter(({ kind }) => kind === 'password-sasl-refused')),
+      (await findMessages(scope, ['password-sasl-refused'])).at(-1) ??
+      lastClientLine(scope, ({ notices }) => notices.filter(({ kind }) => kind === 'password-sasl-refused')),
   },
 ];

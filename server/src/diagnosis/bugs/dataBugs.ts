@@ -4,30 +4,35 @@ import type { Message } from '../../facts/messages/messages.ts';
 import { fullText } from '../../facts/peers/joinLog.ts';
 import { isVersion, lastFullBanner } from '../../facts/setup/banners.ts';
 import { instant } from '../../log/instant.ts';
-import { type BugDefinition, lastThrownIn, linesIn, type SearchScope } from './bug.ts';
+import { type BugDefinition, lastThrownIn, findMessages, type SearchScope } from './bug.ts';
 
-const LOADING = ['database-unreadable', 'start-failed'] as const;
+const LOAD_FAILURE_KINDS = ['database-unreadable', 'start-failed'] as const;
 const DEFAULT_BUFFER_BYTES = 0xfffff;
 
-const lastOf = async (...search: Parameters<typeof linesIn>): Promise<Message | undefined> =>
-  (await linesIn(...search)).at(-1);
+const findLastMessage = async (...search: Parameters<typeof findMessages>): Promise<Message | undefined> =>
+  (await findMessages(...search)).at(-1);
 
 /**
- * Several servers with this error at once were restored or copied, because these bugs need a process to end
- * within a window of milliseconds.
+ * Finds the error "current epoch is older than the last zxid", if only one server has it. These bugs need a
+ * process to end within a window of milliseconds, so several such servers were restored or copied instead.
  */
-async function olderEpoch({ cluster, servers, span }: SearchScope): Promise<Message | undefined> {
+async function findOlderEpochError({ cluster, servers, span }: SearchScope): Promise<Message | undefined> {
   const all = [
     ...servers,
     ...cluster.servers.filter(({ node }) => !servers.some((entry) => entry.node === node)),
   ];
-  const errors = await linesIn({ servers: all, span }, LOADING, /is older than the last zxid/);
+  const errors = await findMessages(
+    { servers: all, span },
+    LOAD_FAILURE_KINDS,
+    /is older than the last zxid/,
+  );
   const last = errors.at(-1);
   if (!last || errors.some(({ server }) => server !== servers[0])) return undefined;
-  // They leave the old epoch in the file. One that is older than the server has used was put there.
-  const stored = parseInt(/current epoch, (\w+)/.exec(fullText(last))?.[1] ?? '', 16);
+  // These bugs leave the previous epoch in the file. If the server has used a newer one, the file was
+  // replaced.
+  const storedEpoch = parseInt(/current epoch, (\w+)/.exec(fullText(last))?.[1] ?? '', 16);
   const hasGoneBack = last.server.periods.some(
-    (period) => isServing(period) && period.from < last.at && (period.epoch ?? 0) > stored,
+    (period) => isServing(period) && period.from < last.at && (period.epoch ?? 0) > storedEpoch,
   );
   return hasGoneBack ? undefined : last;
 }
@@ -46,7 +51,7 @@ export const dataBugs: readonly BugDefinition[] = [
       signature: '`No snapshot found, but there are log entries`',
       workaround: 'Copy `version-2`, upgrade to 3.5.7 or later, and set `snapshot.trust.empty=true` there',
     },
-    signature: (scope) => lastOf(scope, LOADING, /No snapshot found, but/),
+    signature: (scope) => findLastMessage(scope, LOAD_FAILURE_KINDS, /No snapshot found, but/),
   },
   {
     id: 'ZOOKEEPER-3644',
@@ -60,7 +65,7 @@ export const dataBugs: readonly BugDefinition[] = [
       signature: '`This should only be allowed during upgrading`',
       workaround: 'Stop the server at once, and start a copy of the earlier data on 3.5.7 or later',
     },
-    signature: async (scope) => (await linesIn(scope, ['snapshot-missing']))[0],
+    signature: async (scope) => (await findMessages(scope, ['snapshot-missing']))[0],
   },
   {
     id: 'ZOOKEEPER-3231',
@@ -72,11 +77,11 @@ export const dataBugs: readonly BugDefinition[] = [
       workaround: 'Move truncated snapshots aside before a purge',
     },
     async signature(scope) {
-      const damaged = await linesIn(scope, ['snapshot-invalid']);
+      const damaged = await findMessages(scope, ['snapshot-invalid']);
       // A purge keeps at least three snapshots, so it cannot have left fewer.
       if (new Set(damaged.map(({ fields }) => fields['path'])).size < 3) return undefined;
       const span = { from: instant(scope.cluster.span?.from ?? 0), to: scope.span.to };
-      return lastOf({ ...scope, span }, ['file-purged'], /snapshot\.[\da-f]/);
+      return findLastMessage({ ...scope, span }, ['file-purged'], /snapshot\.[\da-f]/);
     },
   },
   {
@@ -89,7 +94,10 @@ export const dataBugs: readonly BugDefinition[] = [
       workaround: 'Move the `log.*` file of 0 bytes aside',
     },
     signature: async (scope) =>
-      lastThrownIn(await linesIn(scope, LOADING, /^EOFException/m), /\bFileHeader\.deserialize/),
+      lastThrownIn(
+        await findMessages(scope, LOAD_FAILURE_KINDS, /^EOFException/m),
+        /\bFileHeader\.deserialize/,
+      ),
   },
   {
     id: 'ZOOKEEPER-4269',
@@ -110,7 +118,7 @@ export const dataBugs: readonly BugDefinition[] = [
       ),
       usual,
     ],
-    signature: olderEpoch,
+    signature: findOlderEpochError,
   },
   {
     id: 'ZOOKEEPER-1653',
@@ -120,7 +128,7 @@ export const dataBugs: readonly BugDefinition[] = [
     isAmbiguous: true,
     summary: () => t('A server that ends between writing a snapshot and its epoch cannot start again.'),
     doc: { signature: 'The same line', workaround: 'Sync from a healthy quorum' },
-    signature: olderEpoch,
+    signature: findOlderEpochError,
   },
   {
     id: 'ZOOKEEPER-4846',
@@ -134,11 +142,11 @@ export const dataBugs: readonly BugDefinition[] = [
       workaround: 'Sync from a healthy quorum',
     },
     signature: async (scope) =>
-      (await lastOf(
+      (await findLastMessage(
         scope,
-        [...LOADING, 'learner-lost-leader', 'critical-thread-died'],
+        [...LOAD_FAILURE_KINDS, 'learner-lost-leader', 'critical-thread-died'],
         /Failed to fetch acls/,
-      )) ?? lastOf(scope, ['acl-missing']),
+      )) ?? findLastMessage(scope, ['acl-missing']),
   },
   {
     id: 'ZOOKEEPER-2960',
@@ -153,7 +161,7 @@ export const dataBugs: readonly BugDefinition[] = [
         'An ensemble member ran 3.4.11, and its next start fails with `Snapshot directory has log files`',
       workaround: 'Move the files to the right directories',
     },
-    // The version that counts is the one that last wrote the data.
+    // What matters is the version that last wrote the data.
     async signature({ servers: [server], span }) {
       const run = server?.periods.findLast(
         ({ role, from }) => from <= span.from && /^(?:following|leading|observing)$/.test(role),
@@ -174,7 +182,7 @@ export const dataBugs: readonly BugDefinition[] = [
       workaround: 'Raise `-Djute.maxbuffer` on all servers',
     },
     async signature(scope) {
-      const errors = await linesIn(scope, [...LOADING, 'learner-lost-leader']);
+      const errors = await findMessages(scope, [...LOAD_FAILURE_KINDS, 'learner-lost-leader']);
       return errors.findLast((error) => {
         const bytes = Number(/Unreasonable length = (\d+)/.exec(fullText(error))?.[1]);
         // The fix allows twice the limit.
@@ -191,6 +199,6 @@ export const dataBugs: readonly BugDefinition[] = [
     summary: () =>
       t('A follower that caught up and later leads can leave out transactions when it syncs others.'),
     doc: { signature: 'A digest mismatch. The loss itself is not logged', workaround: 'None' },
-    signature: async (scope) => (await linesIn(scope, ['digest-mismatch']))[0],
+    signature: async (scope) => (await findMessages(scope, ['digest-mismatch']))[0],
   },
 ];

@@ -4,13 +4,13 @@ import { setting } from '../../advice/settings.ts';
 import type { Message } from '../../facts/messages/messages.ts';
 import { listenerStops, voteReceiverDeaths } from '../../facts/peers/electionThreads.ts';
 import { runAt } from '../../facts/setup/banners.ts';
-import { type BugDefinition, lastThrownIn, linesIn, type SearchScope } from './bug.ts';
+import { type BugDefinition, lastThrownIn, findMessages, type SearchScope } from './bug.ts';
 
 /** The election listener gives up after this many errors, unless electionPortBindRetry allows more. */
 const DEFAULT_TRIES = 3;
 
 const listenerErrors = (scope: SearchScope, pattern?: RegExp): Promise<Message[]> =>
-  linesIn(scope, ['election-listener-failed'], pattern);
+  findMessages(scope, ['election-listener-failed'], pattern);
 
 /** Bugs that prevent a server from syncing with its leader, or from taking part in an election. */
 export const joiningBugs: readonly BugDefinition[] = [
@@ -30,8 +30,8 @@ export const joiningBugs: readonly BugDefinition[] = [
       ),
     signature: async (scope) =>
       lastThrownIn(
-        await linesIn(scope, ['learner-lost-leader'], /^NullPointerException/m),
-        // It is the first frame, and newer JDKs also name the variable.
+        await findMessages(scope, ['learner-lost-leader'], /^NullPointerException/m),
+        // syncWithLeader is the first frame. Newer JDKs also name the null variable.
         /NullPointerException(?:.*"pif" is null|.*\n.*\bLearner\.syncWithLeader)/,
       ),
   },
@@ -51,7 +51,7 @@ export const joiningBugs: readonly BugDefinition[] = [
     ],
     signature: async (scope) =>
       lastThrownIn(
-        await linesIn(scope, ['learner-lost-leader'], /^IllegalArgumentException/m),
+        await findMessages(scope, ['learner-lost-leader'], /^IllegalArgumentException/m),
         /ThreadPoolExecutor[^]{0,600}Learner\.connectToLeader/,
       ),
   },
@@ -67,7 +67,7 @@ export const joiningBugs: readonly BugDefinition[] = [
         '`Have smaller server identifier, so dropping the connection` repeats on a server at 0.0.0.0',
       workaround: 'Use the real address, with `quorumListenOnAllIPs=true`',
     },
-    signature: async (scope) => (await linesIn(scope, ['peer-connection-yielded'])).at(-1),
+    signature: async (scope) => (await findMessages(scope, ['peer-connection-yielded'])).at(-1),
   },
   {
     id: 'ZOOKEEPER-3756',
@@ -81,13 +81,14 @@ export const joiningBugs: readonly BugDefinition[] = [
         '`Cannot open channel` with `connect timed out` repeats in a long election, although a quorum is reachable',
       workaround: 'Lower `cnxTimeout`',
     },
-    signature: async (scope) => (await linesIn(scope, ['peer-unreachable'], /connect timed out/i)).at(-1),
+    signature: async (scope) =>
+      (await findMessages(scope, ['peer-unreachable'], /connect timed out/i)).at(-1),
   },
   {
     id: 'ZOOKEEPER-3320',
     fixedIn: ['3.5.6', '3.6.0'],
     causes: ['dns/own-name-unresolved'],
-    onlyProlongs: true,
+    onlyPreventsRecovery: true,
     summary: () =>
       t('After three failed lookups of its own name, a server keeps running without an election port.'),
     doc: {
@@ -107,7 +108,7 @@ export const joiningBugs: readonly BugDefinition[] = [
     fixedIn: ['3.6.3', '3.7.0'],
     causes: ['dns/own-name-unresolved'],
     needsVersion: true,
-    onlyProlongs: true,
+    onlyPreventsRecovery: true,
     summary: () => t('A server that retries to open its election port never looks up its name again.'),
     doc: {
       signature:
@@ -125,14 +126,15 @@ export const joiningBugs: readonly BugDefinition[] = [
     id: 'ZOOKEEPER-4728',
     fixedIn: ['3.8.4', '3.9.2'],
     causes: ['dns/own-name-unresolved'],
-    onlyProlongs: true,
+    onlyPreventsRecovery: true,
     summary: () =>
       t('An elected leader cannot open its quorum port, because it keeps a failed lookup of its own name.'),
     doc: {
       signature: "`Couldn't bind to` with `Unresolved address`",
       workaround: 'Restart the server once the name resolves, or set `quorumListenOnAllIPs=true`',
     },
-    signature: async (scope) => (await linesIn(scope, ['quorum-port-taken'], /Unresolved address/)).at(-1),
+    signature: async (scope) =>
+      (await findMessages(scope, ['quorum-port-taken'], /Unresolved address/)).at(-1),
   },
   {
     id: 'ZOOKEEPER-2982',
@@ -145,7 +147,7 @@ export const joiningBugs: readonly BugDefinition[] = [
       signature: '`Unexpected exception, tries=…, connecting to` an old or unresolved address',
       workaround: 'Restart that learner',
     },
-    signature: async (scope) => (await linesIn(scope, ['leader-unreachable'])).at(-1),
+    signature: async (scope) => (await findMessages(scope, ['leader-unreachable'])).at(-1),
   },
   {
     id: 'ZOOKEEPER-1506',
@@ -154,7 +156,8 @@ export const joiningBugs: readonly BugDefinition[] = [
     needsVersion: true,
     summary: () => t('A server looks up the names of its peers only when it starts.'),
     doc: { signature: '`Cannot open channel` to an old address', workaround: 'Restart that server' },
-    signature: async (scope) => (await linesIn(scope, ['peer-unreachable', 'leader-unreachable'])).at(-1),
+    signature: async (scope) =>
+      (await findMessages(scope, ['peer-unreachable', 'leader-unreachable'])).at(-1),
   },
   {
     id: 'ZOOKEEPER-2836',

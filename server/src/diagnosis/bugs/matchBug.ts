@@ -20,18 +20,26 @@ export const isAffected = (version: Version, { since, fixedIn }: BugDefinition):
 export async function matchBug(bug: BugDefinition, scope: SearchScope): Promise<BugMatch | undefined> {
   const signature = await bug.signature(scope);
   if (!signature) return undefined;
-  const { own, around = [] } = await versionsOf(signature, scope.cluster);
-  const versions = own ? [own] : around;
+  const { exact, adjacent = [] } = await versionsOf(signature, scope.cluster);
+  const versions = exact ? [exact] : adjacent;
   if (versions.some((version) => !isAffected(version, bug))) return undefined;
   if (versions.length === 0 && bug.needsVersion) return undefined;
-  return { bug, signature, version: versions[0], certainty: own && !bug.isAmbiguous ? 'likely' : 'possible' };
+  return {
+    bug,
+    signature,
+    version: versions[0],
+    certainty: exact && !bug.isAmbiguous ? 'likely' : 'possible',
+  };
 }
 
 interface Versions {
-  /** As the process itself logged it. */
-  readonly own?: Version | undefined;
-  /** Otherwise those of the runs before and after it. Before 3.6, a start that fails logs none, and it may be the first after an upgrade. */
-  readonly around?: readonly Version[];
+  /** The version that the process itself logged. */
+  readonly exact?: Version | undefined;
+  /**
+   * Otherwise, the versions of the runs before and after it. Before 3.6, a failed start logs no version, and
+   * it may be the first start after an upgrade.
+   */
+  readonly adjacent?: readonly Version[];
 }
 
 /** Logback and Log4j 2 name the jar after each frame. */
@@ -41,18 +49,18 @@ async function versionsOf(signature: Signature, cluster: Cluster): Promise<Versi
   const { at } = signature;
   if ('client' in signature) {
     const notice = signature.client.notices.findLast(({ version, at: logged }) => version && logged <= at);
-    return { own: parseVersion(notice?.version ?? '') };
+    return { exact: parseVersion(notice?.version ?? '') };
   }
   const { server } = signature;
   const jarVersion = parseVersion(JAR.exec(await stackTraceOf(signature))?.[1] ?? '');
-  if (jarVersion) return { own: jarVersion };
+  if (jarVersion) return { exact: jarVersion };
   const version = await versionOf(server, cluster, at);
   const run = runAt(server, at);
   const isOnlyRun = runAt(server, undefined) === server.periods[0];
   if (version && (!run || isOnlyRun || (await bannerOf(run, server)).some(isVersion)))
-    return { own: version };
+    return { exact: version };
   const next = server.periods.find((period) => period.from > at && isServing(period));
   const later = next && (await versionOf(server, cluster, next.from));
   // A later version alone shows only that the server has been upgraded since.
-  return { around: version ? [version, ...(later ? [later] : [])] : [] };
+  return { adjacent: version ? [version, ...(later ? [later] : [])] : [] };
 }

@@ -19,12 +19,12 @@ export async function withKnownBug<Result extends Finding | ProblemFinding | Ses
       bug,
       finding.servers.length > 0 ? { ...scope, servers: finding.servers } : scope,
     );
-    if (match) return attributed(finding, match);
+    if (match) return addBugTo(finding, match);
   }
   return finding;
 }
 
-function attributed<Result extends Finding | ProblemFinding | SessionFinding>(
+function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
   match: BugMatch,
 ): Diagnosed<Result> {
@@ -40,22 +40,30 @@ function attributed<Result extends Finding | ProblemFinding | SessionFinding>(
     evidence: [...finding.evidence, line],
     fix: (deployment, servers) => {
       const usual = fix(deployment, servers);
-      return [workaround?.(deployment, servers, usual) ?? usual, upgrade(match)];
+      return [workaround?.(deployment, servers, usual) ?? usual, upgradeAdvice(match)];
     },
-    prevention: (deployment, servers) => [prevention?.(deployment, servers), upgrade(match)],
+    prevention: (deployment, servers) => [prevention?.(deployment, servers), upgradeAdvice(match)],
   };
   return Object.assign({}, finding, added);
 }
 
-function attribution({ bug: { id, fixedIn, since = [], onlyProlongs }, certainty }: BugMatch): string {
-  if (fixedIn.length === 0) return t('This is an intended change in {0} ({1}).', releases(since), id);
+function attribution({
+  bug: { id, fixedIn, since = [], onlyPreventsRecovery },
+  certainty,
+}: BugMatch): string {
+  if (fixedIn.length === 0) return t('This is an intended change in {0} ({1}).', formatReleases(since), id);
   const likelihood = certainty === 'likely' ? t('probably') : t('possibly');
-  return onlyProlongs
-    ? t('That it does not recover by itself is {0} {1}, fixed in {2}.', likelihood, id, releases(fixedIn))
-    : t('This is {0} {1}, fixed in {2}.', likelihood, id, releases(fixedIn));
+  return onlyPreventsRecovery
+    ? t(
+        'That it does not recover by itself is {0} {1}, fixed in {2}.',
+        likelihood,
+        id,
+        formatReleases(fixedIn),
+      )
+    : t('This is {0} {1}, fixed in {2}.', likelihood, id, formatReleases(fixedIn));
 }
 
-const releases = (all: readonly string[]): string =>
+const formatReleases = (all: readonly string[]): string =>
   all.length > 1 ? t('{0} and {1}', all.slice(0, -1).join(t(', ')), all.at(-1) ?? '') : all.join();
 
 function evidenceOf({ bug, signature }: BugMatch): Evidence {
@@ -66,8 +74,11 @@ function evidenceOf({ bug, signature }: BugMatch): Evidence {
     : { uri, line, title };
 }
 
-/** Names a branch and not a release: the first release with one fix may have a worse bug, as 3.5.6 and 3.9.3 do. */
-function upgrade({ bug: { id, fixedIn }, signature, version }: BugMatch): string | undefined {
+/**
+ * Advises an upgrade to a branch, not to a release. The first release with one fix may have a worse bug, as
+ * 3.5.6 and 3.9.3 do.
+ */
+function upgradeAdvice({ bug: { id, fixedIn }, signature, version }: BugMatch): string | undefined {
   const fixed = fixedIn.map(parseVersion).filter((release) => release !== undefined);
   const target = version ? fixed.find((release) => compareVersions(release, version) > 0) : fixed[0];
   // If the signature is a version line, an earlier version damaged the data, so no upgrade is advised.

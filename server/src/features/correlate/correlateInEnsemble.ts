@@ -4,7 +4,7 @@ import {
   type CorrelationStart,
 } from '../../correlation/correlateLogs.ts';
 import { withoutOtherEnsembles } from '../../correlation/members.ts';
-import { findIncidents, incidentsKnown } from '../../incidents/incidents.ts';
+import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
@@ -35,7 +35,7 @@ export async function correlateInEnsemble(
 
 /** Whether the incidents around a pivot are cached, so that adding them needs no analysis. */
 export const areIncidentsKnown = ({ pivot }: Correlation, snapshot: Snapshot): boolean =>
-  snapshot.around(pivot.uri).ensemblesKnown.every(incidentsKnown);
+  snapshot.around(pivot.uri).ensemblesKnown.every(incidentsIfReady);
 
 /**
  * Adds what happened in the pivot's ensemble. A pivot without one gets the first ensemble with an incident
@@ -55,7 +55,7 @@ export async function withWhatHappenedAround(
   const parts = snapshot.around(answer.pivot.uri).ensemblesKnown;
   const answers: Correlation[] = [];
   for (const part of parts) {
-    const incidents = (isKnown ? incidentsKnown(part) : undefined) ?? (await findIncidents(part, control));
+    const incidents = (isKnown ? incidentsIfReady(part) : undefined) ?? (await findIncidents(part, control));
     if (parts.length === 1)
       return withDisruption(await withWhatHappened(answer, incidents, control), answer.incident);
     const filtered = withoutOtherEnsembles(answer, await part.ensemble(), await snapshot.ensemble());

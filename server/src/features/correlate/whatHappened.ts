@@ -4,7 +4,7 @@ import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { withClients, writersIn } from '../../facts/storage/writes.ts';
-import type { FoundIncident } from '../../incidents/classify.ts';
+import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
@@ -38,9 +38,7 @@ export async function withWhatHappened(
   const found = incidentAt(near, at, to);
   const incident =
     found &&
-    (await ('first' in found && 'outages' in found
-      ? incidentOf(found, cluster, control)
-      : expiredIncident(found, cluster)));
+    (await ('outages' in found ? incidentOf(found, cluster, control) : expiredIncident(found, cluster)));
   const span: Interval = {
     from: instant(Math.min(window.from, Math.max(incident?.from ?? Infinity, at - LOOK_BACK_MS))),
     to: instant(Math.max(window.to, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),
@@ -68,18 +66,18 @@ export async function withWhatHappened(
   return withOmissions({ ...whole, ...lines }, omissionNotes(near, span));
 }
 
-type IncidentOrBurst = FoundIncident | ClusterIncidents['expired'][number];
+type IncidentOrBurst = DiagnosedIncident | ClusterIncidents['expiryIncidents'][number];
 
 /**
  * Finds the incident of a line logged between `at` and `to`: the last one to begin, or else one that had just
  * ended.
  */
 function incidentAt(
-  { losses, expired }: ClusterIncidents,
+  { serverIncidents, expiryIncidents }: ClusterIncidents,
   at: number,
   to: number,
 ): IncidentOrBurst | undefined {
-  const all: IncidentOrBurst[] = [...losses, ...expired];
+  const all: IncidentOrBurst[] = [...serverIncidents, ...expiryIncidents];
   const startOf = (incident: IncidentOrBurst): number =>
     'cause' in incident ? (incident.cause.since ?? incident.from) : incident.from;
   const latest = (candidates: readonly IncidentOrBurst[]): IncidentOrBurst | undefined =>

@@ -3,7 +3,7 @@ import { parseSessionId } from '../../cluster/ids.ts';
 import { messagesOf } from '../../facts/messages/messages.ts';
 import { hasTransactions } from '../../facts/storage/writes.ts';
 import { disruptionsOf } from '../../incidents/disruptions.ts';
-import { heldTwiceText } from '../../incidents/heldTwice.ts';
+import { ephemeralOverlapText } from '../../incidents/heldTwice.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
@@ -66,7 +66,7 @@ async function findHeldTwice(
     );
     const disruptions = id ? await disruptionsOf(recordsOf(id, catalogue, owner), found) : [];
     const expiry = disruptions.find(({ outcome }) => outcome === 'expired');
-    const words = expiry && (await heldTwiceText(expiry, cluster));
+    const words = expiry && (await ephemeralOverlapText(expiry, cluster));
     if (words) return words;
   }
   return undefined;

@@ -2,7 +2,7 @@ import {
   explainsErrors,
   harmsClients,
   isOrderlyStop,
-  isPlainEnd,
+  isOnlyProcessEnd,
   losesData,
 } from '../../diagnosis/traits.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
@@ -37,7 +37,7 @@ export const isLongWriteStop = ({ noWritesMs }: Incident): boolean => noWritesMs
 /** Whether a server is down only because nobody started it again, while the others kept running. Nothing shows a fault that keeps it out. */
 export const isLeftDown = (incident: Incident): boolean =>
   harmOfIncident(incident) === 'down' &&
-  isPlainEnd(incident.cause) &&
+  isOnlyProcessEnd(incident.cause) &&
   !explainsErrors(incident.cause) &&
   (incident.kind === 'follower-lost' || incident.kind === 'leader-lost') &&
   !isLongWriteStop(incident);

@@ -29,11 +29,11 @@ const CERTAINTIES = ['possible', 'likely', 'proven'];
 /** Finds the causes that recur on one server among the incidents of an ensemble, the most frequent first. */
 export function findRecurrences(
   all: readonly Incident[],
-  { cluster, losses, totalOutages }: ClusterIncidents,
+  { cluster, serverIncidents, totalOutages }: ClusterIncidents,
   requestedSpan: Span,
 ): Recurrence[] {
   const pauses = new Map(
-    losses.map(({ from, first }) => [`${from} ${first.server.node}`, first.cause.pause]),
+    serverIncidents.map(({ from, primary }) => [`${from} ${primary.server.node}`, primary.cause.pause]),
   );
   return [...listsBy(all.keys(), (index) => repeatKey(all[index] as Incident)).values()]
     .filter((indexes) => indexes.length >= MIN_OCCURRENCES && !all[indexes[0] ?? 0]?.planned)

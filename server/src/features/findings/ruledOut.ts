@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { isFreeze, leavesOriginOpen } from '../../diagnosis/traits.ts';
+import { isFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
 import { type Cluster, type Server, troublesBetween } from '../../facts/cluster.ts';
 import { serverName } from '../../facts/names.ts';
 import { MIN_PAUSE_MS } from '../../facts/pauses/findPauses.ts';
@@ -26,7 +26,7 @@ export async function findRuledOut(
   control: TaskControl,
 ): Promise<string[]> {
   const isOpenQuestion = occurrences.every(
-    ({ cause, outages }) => outages.length > 0 && leavesOriginOpen(cause),
+    ({ cause, outages }) => outages.length > 0 && lacksRootCause(cause),
   );
   if (!isOpenQuestion) return [];
   // A fault may begin one timeout before it is noticed.

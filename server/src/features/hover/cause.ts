@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { isSameLine, textOfRecord } from '../../facts/evidence.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
-import { incidentsKnown } from '../../incidents/incidents.ts';
+import { incidentsIfReady } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
@@ -28,7 +28,7 @@ export async function findCauseOf(
   snapshot: Snapshot,
 ): Promise<Incident | Problem | undefined> {
   const isSmall = snapshot.logs.reduce((sum, { size }) => sum + size, 0) <= MAX_ANALYSED_BYTES;
-  if (!isSmall && !incidentsKnown(snapshot)) return undefined;
+  if (!isSmall && !incidentsIfReady(snapshot)) return undefined;
   const { incidents: all = [], problems = [] } = (await cachedIncidents(snapshot)) ?? {};
   const template = maskedText(textOfRecord(record));
   return [...all, ...problems].findLast((found) => {

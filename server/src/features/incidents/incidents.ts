@@ -5,21 +5,21 @@ import { sentences } from '../../advice/step.ts';
 import { diagnoseProblems } from '../../diagnosis/diagnose.ts';
 import { diagnoseExcerpts } from '../../diagnosis/diagnoseExcerpts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding } from '../../diagnosis/rule.ts';
-import { faultOf } from '../../diagnosis/traits.ts';
+import { faultKey } from '../../diagnosis/traits.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
 import { placeOf, readEvidence } from '../../facts/evidence.ts';
 import { isPastedText } from '../../facts/excerpts/shortExcerpts.ts';
 import { serverName } from '../../facts/names.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
-import type { FoundIncident } from '../../incidents/classify.ts';
-import { evidenceOf } from '../../incidents/evidence.ts';
+import type { DiagnosedIncident } from '../../incidents/classify.ts';
+import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
-import { labelled } from '../../incidents/titles.ts';
-import { wordsOf } from '../../incidents/words.ts';
+import { labelWithServers } from '../../incidents/titles.ts';
+import { incidentTexts } from '../../incidents/words.ts';
 import { only } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type {
@@ -77,12 +77,16 @@ async function incidentsOfEnsemble(
 ): Promise<IncidentsAnswer> {
   const all = await findIncidents(snapshot, control);
   const requested = await all.within({ from, to });
-  const { cluster, losses, expired, notes, totalOutages } = requested;
+  const { cluster, serverIncidents, expiryIncidents, notes, totalOutages } = requested;
   const isAsked = (span: { readonly from: number; readonly to: number }): boolean =>
     span.from <= to && span.to >= from;
   const listed = [
-    ...(await mapConcurrently(losses.filter(isAsked), 1, (loss) => incidentOf(loss, cluster, control))),
-    ...(await mapConcurrently(expired.filter(isAsked), 1, (burst) => expiredIncident(burst, cluster))),
+    ...(await mapConcurrently(serverIncidents.filter(isAsked), 1, (loss) =>
+      incidentOf(loss, cluster, control),
+    )),
+    ...(await mapConcurrently(expiryIncidents.filter(isAsked), 1, (burst) =>
+      expiredIncident(burst, cluster),
+    )),
   ].sort((a, b) => a.from - b.from);
   const pending = (await snapshot.ensemble(control.signal)).pending.map(({ uri }) => uri);
   // A paste is too short to show the effect of a change.
@@ -155,11 +159,11 @@ export function toProtocolSpan({
   };
 }
 
-const known = new WeakMap<FoundIncident, Incident>();
+const known = new WeakMap<DiagnosedIncident, Incident>();
 
 /** Converts an incident to its protocol form, with texts and evidence. The result is cached. */
 export async function incidentOf(
-  found: FoundIncident,
+  found: DiagnosedIncident,
   cluster: Cluster,
   control: TaskControl = {},
 ): Promise<Incident> {
@@ -169,11 +173,11 @@ export async function incidentOf(
 }
 
 async function describeIncident(
-  found: FoundIncident,
+  found: DiagnosedIncident,
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Incident> {
-  const { kind, first, outages, from, to, noWritesMs } = found;
+  const { kind, primary, outages, from, to, noWritesMs } = found;
   const { cause, alsoSeen } = mainCauseOf(found);
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
     isOpen && !isEndUnknown ? server : [],
@@ -192,18 +196,18 @@ async function describeIncident(
     ...(outages.some(({ isEndUnknown }) => isEndUnknown) ? { endUnknown: true as const } : {}),
     ...(found.isQuorumUnknown ? { quorumUnknown: true as const } : {}),
     kind,
-    first: toProtocolName(first.server),
+    first: toProtocolName(primary.server),
     ensemble: cluster.ensemble.name,
     cause: await onWire(cause),
     alsoSeen: await Promise.all(alsoSeen.map(onWire)),
-    outages: (first.dropout ? outages : [first, ...outages.filter((outage) => outage !== first)]).map(
+    outages: (primary.dropout ? outages : [primary, ...outages.filter((outage) => outage !== primary)]).map(
       toProtocolOutage,
     ),
     noWritesMs,
     sessionsExpired: countExpired(cluster, { from, to }),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
-    ...wordsOf(found, cluster),
-    lines: await evidenceOf(found, cluster, control),
+    ...incidentTexts(found, cluster),
+    lines: await incidentEvidence(found, cluster, control),
   };
 }
 
@@ -258,7 +262,7 @@ async function remainingProblems(
       ({ from, to, open, cause, alsoSeen }) =>
         problem.to >= from - USUAL_TIMING.timeoutMs &&
         (open ?? problem.from <= to) &&
-        [cause, ...alsoSeen].some((other) => faultOf(other) === faultOf(problem)),
+        [cause, ...alsoSeen].some((other) => faultKey(other) === faultKey(problem)),
     );
   const found = await diagnoseProblems(cluster);
   const stated = await diagnoseExcerpts(cluster, [...incidents.map(({ cause }) => cause), ...found]);
@@ -269,7 +273,7 @@ async function remainingProblems(
     const title =
       subject === undefined
         ? servers.length > 0
-          ? labelled(label, servers)
+          ? labelWithServers(label, servers)
           : label
         : `${label} · ${subject}`;
     const lines = await readEvidence(evidence, cluster, control);

@@ -43,13 +43,13 @@ export async function newestIncidents(
   await readServerLogs(newest);
   const oldest = parts.flatMap(({ logs, isCut }) => (isCut ? logs.slice(-1) : []));
   const found = await mapConcurrently(await newest.ensembles(control.signal), 1, async (ensemble) => {
-    const { cluster, losses } = await findIncidents(ensemble, control);
+    const { cluster, serverIncidents } = await findIncidents(ensemble, control);
     const { roster, clocks } = cluster.ensemble;
     const starts = oldest.map(({ uri }) => {
       const first = roster.factsByLog.get(uri)?.first;
       return (first === undefined ? undefined : clocks.get(uri)?.toInstant(first)) ?? -Infinity;
     });
-    const complete = losses.filter(({ from }) => from >= Math.max(...starts) + MARGIN_MS);
+    const complete = serverIncidents.filter(({ from }) => from >= Math.max(...starts) + MARGIN_MS);
     const incidents = await mapConcurrently(complete, 1, (loss) => incidentOf(loss, cluster, control));
     return { incidents, offset: toProtocolSpan(cluster).zoneOffsetMinutes };
   });

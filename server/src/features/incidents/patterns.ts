@@ -1,4 +1,4 @@
-import { explainsErrors, isPlainEnd } from '../../diagnosis/traits.ts';
+import { explainsErrors, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
@@ -16,7 +16,7 @@ export const areAllExplained = (incidents: readonly Pick<Incident, 'cause'>[]): 
 
 /** A restart explains why a server was out, but not what it logs. */
 export const hasRestart = (incidents: readonly Pick<Incident, 'cause'>[]): boolean =>
-  incidents.some(({ cause }) => isPlainEnd(cause));
+  incidents.some(({ cause }) => isOnlyProcessEnd(cause));
 
 /** Errors that servers log whenever one of them stops or starts, or a connection ends. */
 const ROUTINE_ERROR =

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { capitalised, serverName } from '../../facts/names.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
-import { labelled } from '../../incidents/titles.ts';
+import { labelWithServers } from '../../incidents/titles.ts';
 import type { StandIn } from '../../log/format.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
@@ -102,13 +102,15 @@ function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
 /** States only the cause of an incident: its duration and impact would come from stand-in times. */
 async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Problem> {
   const { ensemble, from, to, cause, lines } = incident;
-  const loss = (await findIncidents(snapshot)).losses.find((found) => found.from === from && found.to === to);
+  const loss = (await findIncidents(snapshot)).serverIncidents.find(
+    (found) => found.from === from && found.to === to,
+  );
   const main = loss && mainCauseOf(loss);
   const sentence = main
     ? t('{0} {1}.', capitalised(serverName(main.outage.server)), main.cause.verbPhrase.replace(/\.$/, ''))
     : incident.title;
   const words = main?.cause.detail === undefined ? sentence : t('{0} {1}', sentence, main.cause.detail);
-  const title = main ? labelled(main.cause.label, [main.outage.server]) : incident.title;
+  const title = main ? labelWithServers(main.cause.label, [main.outage.server]) : incident.title;
   return { ensemble, from, to, count: 1, cause, words, title, lines };
 }
 

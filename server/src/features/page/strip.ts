@@ -23,13 +23,13 @@ export async function stripAround(
   const ms = Math.max(MIN_AROUND_MS, AROUND * (incident.to - incident.from));
   const span = { from: instant(incident.from - ms), to: instant(incident.to + ms) };
   for (const part of await snapshot.ensembles(control.signal)) {
-    const { cluster, losses } = await findIncidents(part, control);
+    const { cluster, serverIncidents } = await findIncidents(part, control);
     if (cluster.ensemble.name !== incident.ensemble) continue;
     const pauses = await serverPausesIn(cluster, span, control);
     const servers = cluster.servers.map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),
-      roles: rolesIn(server, span, losses),
+      roles: rolesIn(server, span, serverIncidents),
       still: pauses.filter((pause) => pause.server === server).map(toProtocolPause),
       lines: incident.lines.filter(({ node, undated }) => node === server.node && !undated),
     }));

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
-import { isPlainEnd } from '../../diagnosis/traits.ts';
+import { isOnlyProcessEnd } from '../../diagnosis/traits.ts';
 import { isSameLine } from '../../facts/evidence.ts';
 import { serverName } from '../../facts/names.ts';
 import { instant } from '../../log/instant.ts';
@@ -72,7 +72,7 @@ export const omissionBlocks = ({ omissions = [] }: Pick<IncidentsAnswer, 'omissi
 export function incidentEntry(incident: Incident, layout: OutputStyle, lead = '', hasAdvice = true): Entry {
   const { title, words, impact = [], clientImpact = [], lines, alsoSeen, outages } = incident;
   const isDescribed = (other: IncidentCause): boolean =>
-    (isStopOrKill(other) && isPlainEnd(other)) ||
+    (isStopOrKill(other) && isOnlyProcessEnd(other)) ||
     words.includes(other.words) ||
     outages.some((outage) => other.at && isSameLine(other.at, outage.at) && words.includes(outage.how));
   const others = alsoSeen
@@ -98,7 +98,8 @@ export function incidentEntry(incident: Incident, layout: OutputStyle, lead = ''
 const otherAdviceFields = ({ cause, alsoSeen, open }: Incident): LabelledField[] =>
   alsoSeen
     .filter(
-      (other) => open && other.certainty === 'proven' && other.fixedAt === undefined && !isPlainEnd(other),
+      (other) =>
+        open && other.certainty === 'proven' && other.fixedAt === undefined && !isOnlyProcessEnd(other),
     )
     .filter(
       ({ servers }) =>

@@ -179,7 +179,7 @@ function spanOf(about: ReportSubject, span: Interval | undefined): Interval {
 
 function serverIn(
   server: Server,
-  { cluster, losses }: ClusterIncidents,
+  { cluster, serverIncidents }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
   evidence: readonly IncidentLine[],
@@ -192,7 +192,7 @@ function serverIn(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
-    roles: rolesIn(server, span, losses),
+    roles: rolesIn(server, span, serverIncidents),
     still: nodePauses.map(toProtocolPause),
     lines: linesOf([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),
   };

@@ -1,12 +1,12 @@
 import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
 import { isInOwnLog } from '../../facts/outages/outages.ts';
-import type { FoundIncident } from '../../incidents/classify.ts';
+import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import type { Interval } from '../../log/instant.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';
 import { servingSince } from '../../workspace/nodes/voterHistory.ts';
 
 /** Returns the roles of a server in a span, split where it started and stopped serving clients. */
-export function rolesIn(server: Server, span: Interval, incidents: readonly FoundIncident[]): RoleSpan[] {
+export function rolesIn(server: Server, span: Interval, incidents: readonly DiagnosedIncident[]): RoleSpan[] {
   const stops = new Map(
     incidents
       .flatMap(({ outages }) => outages)

@@ -10,10 +10,10 @@ import {
   type DiagnosedDisruption,
   disruptionsOf,
   joinSentences,
-  storyOf,
+  describeDisruption,
   withCauses,
 } from '../../incidents/disruptions.ts';
-import { type ClusterIncidents, findIncidents, incidentsKnown } from '../../incidents/incidents.ts';
+import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
@@ -39,7 +39,7 @@ export async function incidentsAround(
 ): Promise<ClusterIncidents | undefined> {
   const snapshot = all.around(uri);
   if (snapshot.ensemblesKnown.length > 1) return undefined;
-  return incidentsKnown(snapshot) ?? (isSmall(snapshot, maxBytes) ? findIncidents(snapshot) : undefined);
+  return incidentsIfReady(snapshot) ?? (isSmall(snapshot, maxBytes) ? findIncidents(snapshot) : undefined);
 }
 
 /** Joins a client's session with the servers' lines about it. */
@@ -143,7 +143,7 @@ export async function toProtocolDisruption(
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client } = disruption;
   const { id, kind, certainty, text, label, servers, knownBug, since = from } = cause;
-  const { sentences, impact, fix, ephemerals, evidence } = await storyOf(disruption, cluster);
+  const { sentences, impact, fix, ephemerals, evidence } = await describeDisruption(disruption, cluster);
   const deciding = cause.evidence.find((line) => line !== undefined);
   return {
     from: Math.round(since),

@@ -7,7 +7,7 @@ import { hasServerLogs } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf } from '../../facts/sessions/episodes.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
-import { heldTwiceText } from '../../incidents/heldTwice.ts';
+import { ephemeralOverlapText } from '../../incidents/heldTwice.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident, IncidentsParams, Problem } from '../../protocol/incidents.ts';
@@ -101,7 +101,7 @@ export async function expiryProblems(
   const problems = await mapConcurrently([...groups.values()], 1, async (group): Promise<Problem> => {
     const last = group.at(-1) as DiagnosedDisruption;
     const { title, words, cause, lines, ...span } = await toProtocolDisruption(last, cluster);
-    const heldTwice = await heldTwiceText(last, cluster);
+    const heldTwice = await ephemeralOverlapText(last, cluster);
     const isCut = cut.has(last.client);
     return {
       ensemble: cluster.ensemble.name,

@@ -81,7 +81,7 @@ interface LaneResult {
 /** Builds the lane of one server. */
 async function laneOf(
   server: Server,
-  { cluster, losses }: ClusterIncidents,
+  { cluster, serverIncidents }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
   control: TaskControl,
@@ -110,7 +110,7 @@ async function laneOf(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
-    roles: rolesIn(server, span, losses),
+    roles: rolesIn(server, span, serverIncidents),
     still: serverPauses
       .filter((pause) => pause.server === server)
       .map(toProtocolPause)

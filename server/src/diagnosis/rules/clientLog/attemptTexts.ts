@@ -4,21 +4,24 @@ import { addressesOf, type FailedAttempt } from '../../../facts/sessions/attempt
 import { clientEvidence, type Disruption, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 
-const MAX_NAMED = 3;
+const MAX_LISTED = 3;
 
 /** Quotes a few addresses or names. */
 export function quotedList(names: readonly string[]): string {
-  const named = names.slice(0, MAX_NAMED).map(quoteLog).join(t(', '));
-  return names.length > MAX_NAMED ? t('{0} and {1} more', named, names.length - MAX_NAMED) : named;
+  const listed = names.slice(0, MAX_LISTED).map(quoteLog).join(t(', '));
+  return names.length > MAX_LISTED ? t('{0} and {1} more', listed, names.length - MAX_LISTED) : listed;
 }
 
-/** Names the addresses of some attempts. */
-export function targetsOf(attempts: readonly FailedAttempt[]): string {
+/** Lists the addresses that some attempts tried, for use in a sentence. */
+export function targetNames(attempts: readonly FailedAttempt[]): string {
   const addresses = addressesOf(attempts);
   return addresses.length > 0 ? quotedList(addresses) : t("the server's address");
 }
 
-/** The first of some similar attempts with their number, and the line on which the disruption began. */
+/**
+ * Returns the evidence for similar attempts: the first one with their count, and the line at which the
+ * disruption began.
+ */
 export function attemptEvidence(
   attempts: readonly FailedAttempt[],
   disruption: Disruption,

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { askFromClient } from '../../../advice/clients.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
-import { attemptEvidence, targetsOf } from './attemptTexts.ts';
+import { attemptEvidence, targetNames } from './attemptTexts.ts';
 
 export const clientHandshake: Rule = {
   id: 'unknown/client-handshake',
@@ -14,16 +14,16 @@ export const clientHandshake: Rule = {
     fix: 'Send `srvr` to see whether the server is serving. Its log gives the reason: no quorum, `Too many connections`, `Refusing session request`, or TLS on one side only.',
   },
   whyDisrupted(disruption, cluster) {
-    const all = failedAttempts(disruption, cluster);
+    const allAttempts = failedAttempts(disruption, cluster);
     // A server that is shutting down closes new connections, and then refuses them.
-    const lastByServer = new Map(all.map(({ server, how }) => [server, how]));
-    const closed = all.filter(
+    const lastByServer = new Map(allAttempts.map(({ server, how }) => [server, how]));
+    const closed = allAttempts.filter(
       ({ server, how }) => how === 'closed' && lastByServer.get(server) !== 'refused',
     );
-    const attempts = closed.length > 0 ? closed : all.filter(({ how }) => how === 'unanswered');
+    const attempts = closed.length > 0 ? closed : allAttempts.filter(({ how }) => how === 'unanswered');
     const [first] = attempts;
     if (!first || (closed.length === 0 && disruption.events[0]?.kind === 'read-timeout')) return undefined;
-    const targets = targetsOf(attempts);
+    const targets = targetNames(attempts);
     return {
       certainty: 'proven',
       isSymptom: true,

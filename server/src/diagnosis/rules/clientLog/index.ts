@@ -3,14 +3,14 @@ import { clientHandshake } from './handshake.ts';
 import { clientLost } from './lost.ts';
 import { clientNoAuth } from './noAuth.ts';
 import { clientNoConnection } from './noConnection.ts';
-import { clientRanLate } from './ranLate.ts';
+import { clientDeadlineExceeded } from './ranLate.ts';
 import { clientRefused } from './refused.ts';
 import { clientRequestFailed } from './requestFailed.ts';
 import { clientTlsFailed } from './tls.ts';
 import { clientUnreachable } from './unreachable.ts';
 import { clientUnresolved } from './unresolved.ts';
 
-/** What a client's log shows when no server's log is there. */
+/** Rules for a client's log when there is no server log. */
 export const clientLogRules: readonly Rule[] = [
   clientTlsFailed,
   clientUnresolved,
@@ -20,6 +20,6 @@ export const clientLogRules: readonly Rule[] = [
   clientLost,
   clientNoAuth,
   clientRequestFailed,
-  clientRanLate,
+  clientDeadlineExceeded,
   clientNoConnection,
 ];

@@ -42,7 +42,7 @@ const checkPauses = (): string =>
 
 function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | undefined {
   if (loss.kind === 'read-timeout') return describeTimeout(loss, disruption);
-  if (loss.kind === 'packet-too-large') return describeLength(loss);
+  if (loss.kind === 'packet-too-large') return describeImplausibleLength(loss);
   if (loss.failure === 'unstated')
     return {
       label: t('No connection'),
@@ -74,8 +74,8 @@ function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | und
 /** The bytes of `HTTP`, read as a length. */
 const HTTP_AS_LENGTH = 0x48_54_54_50;
 
-/** A length that is too absurd to count as a large response. */
-function describeLength({ bytes = 0 }: ClientEvent): SessionTexts {
+/** Describes a response length that is far too large to be real. */
+function describeImplausibleLength({ bytes = 0 }: ClientEvent): SessionTexts {
   const checkPort = t(
     "Check that the connect string has ZooKeeper's clientPort, and not the port of the AdminServer or of another program.",
   );
@@ -95,6 +95,7 @@ function describeLength({ bytes = 0 }: ClientEvent): SessionTexts {
 function describeTimeout({ ms, library }: ClientEvent, { timeoutMs }: Disruption): SessionTexts {
   // The C client logs only by how much it exceeded its timeout.
   const silentMs = library === 'C' ? undefined : ms;
+  // The Java client times out after two thirds of its session timeout, so the silence implies that timeout.
   const impliedMs =
     library === 'Java' && silentMs && !timeoutMs
       ? Math.round(silentMs / READ_TIMEOUT_SHARE / 100) * 100

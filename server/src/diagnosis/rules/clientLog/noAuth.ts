@@ -3,7 +3,7 @@ import { sentences } from '../../../advice/step.ts';
 import { clientsAlone } from '../../../facts/sessions/clientLogs.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
-import { problemOfLines } from './problemOfLines.ts';
+import { clientProblem } from './clientProblem.ts';
 
 export const clientNoAuth: Rule = {
   id: 'auth/client-no-permission',
@@ -15,7 +15,7 @@ export const clientNoAuth: Rule = {
   },
   problems: (cluster) =>
     clientsAlone(cluster).flatMap((client) =>
-      problemOfLines(
+      clientProblem(
         client,
         client.notices.filter(({ code }) => code === 'NoAuth'),
         t('a request was denied'),

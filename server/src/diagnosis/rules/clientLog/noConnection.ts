@@ -5,7 +5,7 @@ import { type ClientLog, type ClientNotice, clientsAlone } from '../../../facts/
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
-import { problemOfLines } from './problemOfLines.ts';
+import { clientProblem } from './clientProblem.ts';
 
 export const clientNoConnection: Rule = {
   id: 'unknown/client-no-connection',
@@ -38,7 +38,7 @@ function findProblem(client: ClientLog): ProblemFinding[] {
   );
   const connectString = all.findLast((line) => line.connectString)?.connectString;
   const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
-  return problemOfLines(client, lines, t('the application reports a failure'), () => ({
+  return clientProblem(client, lines, t('the application reports a failure'), () => ({
     label: hasExpired
       ? t('Session expired')
       : lines.every(isTimeout)

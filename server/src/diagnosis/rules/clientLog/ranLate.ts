@@ -3,14 +3,14 @@ import { type ClientEvent, type ClientLog, clientsAlone } from '../../../facts/s
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
-import { problemOfLines } from './problemOfLines.ts';
+import { clientProblem } from './clientProblem.ts';
 
-/** A shorter delay endangers no usual session timeout, in ms. */
+/** A shorter delay is harmless with any usual session timeout. */
 const MIN_DELAY_MS = 2_000;
 /** A lost connection this close to a delay is diagnosed as a disruption, in ms. */
-const WAKING_MS = 1_500;
+const NEAR_FAILURE_MS = 1_500;
 
-export const clientRanLate: Rule = {
+export const clientDeadlineExceeded: Rule = {
   id: 'client-frozen/reported',
   kind: 'clients',
   doc: {
@@ -22,7 +22,7 @@ export const clientRanLate: Rule = {
     clientsAlone(cluster).flatMap((client) => {
       const delays = delaysOf(client);
       const longest = formatDuration(delays.reduce((max, { ms = 0 }) => Math.max(max, ms), 0));
-      return problemOfLines(client, delays, t('the client runs again'), () => ({
+      return clientProblem(client, delays, t('the client runs again'), () => ({
         label: t('Client {0} late', longest),
         text: t(
           'The client ran {0} late: its process froze, its host was suspended, or its clock jumped.',
@@ -42,6 +42,6 @@ function delaysOf({ events }: ClientLog): ClientEvent[] {
     ({ kind, at, ms = 0, resolutionMs }) =>
       kind === 'deadline-exceeded' &&
       ms >= MIN_DELAY_MS &&
-      !failures.some((failure) => Math.abs(failure.at - at) <= WAKING_MS + resolutionMs),
+      !failures.some((failure) => Math.abs(failure.at - at) <= NEAR_FAILURE_MS + resolutionMs),
   );
 }

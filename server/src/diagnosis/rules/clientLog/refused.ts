@@ -4,7 +4,7 @@ import { findListener } from '../../../advice/inspect.ts';
 import { sentences } from '../../../advice/step.ts';
 import { addressesOf, failedAttempts, isLoopback, splitAddress } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
-import { attemptEvidence, targetsOf } from './attemptTexts.ts';
+import { attemptEvidence, targetNames } from './attemptTexts.ts';
 
 export const clientRefused: Rule = {
   id: 'unreachable-port/client-refused',
@@ -16,8 +16,8 @@ export const clientRefused: Rule = {
   },
   whyDisrupted(disruption, cluster) {
     const { id, events, outcome } = disruption;
-    const all = failedAttempts(disruption, cluster);
-    const attempts = all.filter(({ how }) => how === 'refused');
+    const allAttempts = failedAttempts(disruption, cluster);
+    const attempts = allAttempts.filter(({ how }) => how === 'refused');
     if (attempts.length === 0) return undefined;
     const [loss] = events;
     const addresses = addressesOf(attempts);
@@ -26,13 +26,13 @@ export const clientRefused: Rule = {
       !hadSession && outcome !== 'survived' && addresses.length > 0 && addresses.every(isLoopback);
     return {
       certainty: 'proven',
-      // It does not explain a timeout, why other attempts failed, or why several servers went away.
+      // A refusal does not explain a timeout, why other attempts failed, or why several servers went away.
       ...((loss?.kind === 'read-timeout' ||
-        attempts.length < all.length ||
+        attempts.length < allAttempts.length ||
         (hadSession && addresses.length > 1)) && { isSymptom: true }),
       servers: [],
       label: t('Connection refused'),
-      text: t('{0} refused the connection', targetsOf(attempts)),
+      text: t('{0} refused the connection', targetNames(attempts)),
       detail: sentences(
         t('Nothing was listening there, or a firewall rejected the connection.'),
         mayBeDefault &&

@@ -3,10 +3,10 @@ import { clientsAlone } from '../../../facts/sessions/clientLogs.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
-import { problemOfLines } from './problemOfLines.ts';
+import { clientProblem } from './clientProblem.ts';
 
-/** What an error code means for a znode, and what to check. */
-const MEANINGS: Readonly<Record<string, (znode: string) => readonly [text: string, fix: string]>> = {
+/** For each error code: what it means for a znode, and what to check. */
+const ERROR_CODE_TEXTS: Readonly<Record<string, (znode: string) => readonly [text: string, fix: string]>> = {
   NoNode: (znode) => [
     t(
       'A request failed because {0} or its parent does not exist (NoNode). ZooKeeper itself answered normally.',
@@ -68,7 +68,7 @@ const MEANINGS: Readonly<Record<string, (znode: string) => readonly [text: strin
   ],
 };
 
-const withoutSasl = (): readonly [text: string, fix: string] => [
+const missingSaslTexts = (): readonly [text: string, fix: string] => [
   t(
     'The application reported an authentication failure, because the SASL configuration of its client failed.',
   ),
@@ -89,12 +89,12 @@ export const clientRequestFailed: Rule = {
   problems: (cluster) =>
     clientsAlone(cluster).flatMap((client) =>
       [...listsBy(client.notices, ({ code = '' }) => code)].flatMap(([code, lines]) => {
-        const meaning = Object.hasOwn(MEANINGS, code) ? MEANINGS[code] : undefined;
-        if (!meaning) return [];
-        return problemOfLines(client, lines, t('a request failed'), ({ path }) => {
+        const textsFor = Object.hasOwn(ERROR_CODE_TEXTS, code) ? ERROR_CODE_TEXTS[code] : undefined;
+        if (!textsFor) return [];
+        return clientProblem(client, lines, t('a request failed'), ({ path }) => {
           const lacksSasl =
             code === 'AuthFailed' && client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-          const [text, fix] = lacksSasl ? withoutSasl() : meaning(path ? quoteLog(path) : t('a znode'));
+          const [text, fix] = lacksSasl ? missingSaslTexts() : textsFor(path ? quoteLog(path) : t('a znode'));
           return { label: t('Request failed ({0})', code), text, fix: () => fix };
         });
       }),

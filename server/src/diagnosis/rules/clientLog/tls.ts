@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
-import { targetsOf } from './attemptTexts.ts';
+import { targetNames } from './attemptTexts.ts';
 
 export const clientTlsFailed: Rule = {
   id: 'tls/client-attempt',
@@ -20,7 +20,7 @@ export const clientTlsFailed: Rule = {
       certainty: 'proven',
       servers: [],
       label: t('TLS handshake failed'),
-      text: t('the TLS handshake with {0} failed', targetsOf(attempts)),
+      text: t('the TLS handshake with {0} failed', targetNames(attempts)),
       fix: () => [
         t(
           "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { addServerLogs, askFromClient } from '../../../advice/clients.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
-import { attemptEvidence, targetsOf } from './attemptTexts.ts';
+import { attemptEvidence, targetNames } from './attemptTexts.ts';
 
 export const clientUnreachable: Rule = {
   id: 'unknown/client-unreachable',
@@ -18,7 +18,7 @@ export const clientUnreachable: Rule = {
     );
     const [first] = attempts;
     if (!first || disruption.events[0]?.kind === 'read-timeout') return undefined;
-    const targets = targetsOf(attempts);
+    const targets = targetNames(attempts);
     return {
       certainty: 'proven',
       isSymptom: true,

@@ -14,14 +14,14 @@ export const clientUnresolved: Rule = {
     fix: "Look the name up on the client's host. Correct the connect string, or the DNS entry. A container's name resolves only while it runs, and only in its own network.",
   },
   whyDisrupted(disruption, cluster) {
-    const all = failedAttempts(disruption, cluster);
-    const attempts = all.filter(({ how }) => how === 'unresolved');
+    const allAttempts = failedAttempts(disruption, cluster);
+    const attempts = allAttempts.filter(({ how }) => how === 'unresolved');
     if (attempts.length === 0) return undefined;
     const hosts = [...new Set(addressesOf(attempts).map((address) => splitAddress(address).host))];
     return {
       certainty: 'proven',
       // An unresolved name does not explain why a connection was lost, or why other attempts failed.
-      ...((disruption.events[0]?.wasConnected === true || attempts.length < all.length) && {
+      ...((disruption.events[0]?.wasConnected === true || attempts.length < allAttempts.length) && {
         isSymptom: true,
       }),
       servers: [],

@@ -4,15 +4,15 @@ import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import { findRepeats, problemOf, type Repeats, repeatsOf } from '../../repeats.ts';
+import { findRepeats, problemFields, type Repeats, repeatsOf } from '../../repeats.ts';
 import type { ProblemFinding } from '../../rule.ts';
-import { clientOf, clientsOf } from './clientNames.ts';
+import { clientAddressOf, describeClients } from './clientNames.ts';
 
 /** A follower that lags catches up within this time, and the client moves on to another server, in ms. */
 const LAG_MS = 10_000;
 const MIN_REFUSALS = 3;
-/** Transactions by which a follower may lag. */
-const MAX_LAG = 1_000n;
+/** The number of transactions by which a follower may lag. */
+const MAX_LAG_TRANSACTIONS = 1_000n;
 
 export const clientAhead: ExcerptRule = {
   id: 'newer-zxid/client-ahead',
@@ -24,15 +24,17 @@ export const clientAhead: ExcerptRule = {
     fix: 'If the servers lost their data by accident, restore it first. Then restart the client, which retries with its old zxid for ever.',
   },
   async problems(cluster) {
-    const found = await findRepeats(cluster, (server) => messagesOf(server, ['client-ahead-of-server']));
+    const allRefusals = await findRepeats(cluster, (server) =>
+      messagesOf(server, ['client-ahead-of-server']),
+    );
     const byClient = listsBy(
-      found?.all ?? [],
-      (refusal) => `${clientOf(refusal)} ${refusal.fields['clientZxid']}`,
+      allRefusals?.all ?? [],
+      (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`,
     );
     const stuck = [...byClient.values()].filter(isStuck).flat();
     const refusals = repeatsOf(
       stuck.sort((a, b) => a.at - b.at),
-      found?.isSample === true,
+      allRefusals?.isSample === true,
     );
     return refusals ? [describe(refusals)] : [];
   },
@@ -44,10 +46,10 @@ export const clientAhead: ExcerptRule = {
 };
 
 function describe(refusals: Repeats): ProblemFinding {
-  const { names, ...subject } = clientsOf(refusals.all);
+  const { names, ...subject } = describeClients(refusals.all);
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {
-    ...problemOf(refusals, t('a client that is ahead of the server was refused')),
+    ...problemFields(refusals, t('a client that is ahead of the server was refused')),
     ...subject,
     certainty: 'proven',
     label: t('Client ahead of the server'),
@@ -68,10 +70,15 @@ function describe(refusals: Repeats): ProblemFinding {
   };
 }
 
+/** Whether a client will never get in: the server has no data, or keeps refusing it. */
 const isStuck = (refusals: readonly Message[]): boolean =>
   refusals.some(({ fields }) => fields['lastZxid'] === '0x0') ||
   (refusals.length >= MIN_REFUSALS && (refusals.at(-1)?.at ?? 0) - (refusals[0]?.at ?? 0) > LAG_MS);
 
-/** A follower that serves clients lags by some transactions, and never by an epoch. */
+/**
+ * Whether a client is further ahead than lag explains. A serving follower lags by a few transactions, never
+ * by an epoch.
+ */
 const isFarAhead = ({ fields: { clientZxid = 0, lastZxid = 0 } }: Message): boolean =>
-  BigInt(clientZxid) >> 32n > BigInt(lastZxid) >> 32n || BigInt(clientZxid) - BigInt(lastZxid) > MAX_LAG;
+  BigInt(clientZxid) >> 32n > BigInt(lastZxid) >> 32n ||
+  BigInt(clientZxid) - BigInt(lastZxid) > MAX_LAG_TRANSACTIONS;

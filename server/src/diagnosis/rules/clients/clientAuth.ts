@@ -2,9 +2,9 @@ import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
-import { clientsOf } from './clientNames.ts';
+import { describeClients } from './clientNames.ts';
 
 export const clientAuth: Rule = {
   id: 'auth/client',
@@ -19,17 +19,17 @@ export const clientAuth: Rule = {
     const failures = await findRepeats(
       cluster,
       (server) => messagesOf(server, ['client-authentication-failed', 'sasl-not-set-up']),
-      // These only say what follows a failure.
+      // These lines only report the consequence of a failure that is logged separately.
       ({ text }) => !text.endsWith('SASL authentication failure.'),
     );
     if (!failures) return [];
-    const { names, ...subject } = clientsOf(failures.all);
+    const { names, ...subject } = describeClients(failures.all);
     const errorText = [failures.first.text, ...failures.first.exceptions.map(({ message }) => message)].join(
       ' ',
     );
     return [
       {
-        ...problemOf(failures, t('a client failed to authenticate')),
+        ...problemFields(failures, t('a client failed to authenticate')),
         ...subject,
         certainty: 'proven',
         label: t('Client authentication failed'),

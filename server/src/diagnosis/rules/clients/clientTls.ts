@@ -7,11 +7,11 @@ import type { Server } from '../../../facts/cluster.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import { byFrequency, findRepeats, problemOf } from '../../repeats.ts';
+import { byFrequency, findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 /** A log that covers at most this time is a pasted excerpt, in ms. */
-const PASTED_MS = 60_000;
+const MAX_EXCERPT_MS = 60_000;
 
 export const clientTlsHandshake: Rule = {
   id: 'tls/client-handshake',
@@ -32,13 +32,13 @@ export const clientTlsHandshake: Rule = {
     const [reason = ''] = byFrequency(failures.all, (failure) => rootCauseOf(failure)?.message);
     const { from = 0, to = Infinity } = cluster.span ?? {};
     // A scanner tries old protocols once. Pasted lines often hold only one of many failures.
-    const mayBeScanner = to - from > PASTED_MS || /protocol|cipher/i.test(reason);
+    const mayBeScanner = to - from > MAX_EXCERPT_MS || /protocol|cipher/i.test(reason);
     if (failures.all.length < 3 && mayBeScanner) return [];
     const first = failures.all.find((failure) => rootCauseOf(failure)?.message === reason) ?? failures.first;
     return [
       {
-        ...problemOf(failures, t('a TLS handshake with a client failed')),
-        evidence: problemOf({ ...failures, first }, t('a TLS handshake with a client failed')).evidence,
+        ...problemFields(failures, t('a TLS handshake with a client failed')),
+        evidence: problemFields({ ...failures, first }, t('a TLS handshake with a client failed')).evidence,
         certainty: 'proven',
         label: t('Client TLS failed'),
         text: t(
@@ -55,11 +55,11 @@ export const clientTlsHandshake: Rule = {
 const isFromClient = ({ kind }: Message): boolean => kind === 'client-channel-error';
 
 function fixFor(reason: string, deployment: Deployment, servers: readonly Server[]): Steps {
-  const keyStore = (text: string): AdviceStep =>
+  const listKeyStore = (text: string): AdviceStep =>
     listCertificates(deployment, servers, 'ssl.keyStore.location', text);
   if (/No available authentication scheme/.test(reason))
     return [
-      keyStore(
+      listKeyStore(
         t(
           'The server has no private key that the client can use. Set ssl.keyStore.location to a store with a PrivateKeyEntry.',
         ),
@@ -68,7 +68,7 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
     ];
   if (/NotAfter|expired|validity/i.test(reason))
     return [
-      keyStore(
+      listKeyStore(
         t(
           'Check the dates of the certificates on both sides, and the clocks. Renew the one that has expired.',
         ),
@@ -79,10 +79,10 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
     return t(
       'Give the client a certificate (zookeeper.ssl.keyStore.location and its password), and restart it.',
     );
-  // TLS 1.2 says the same of a key store without a key.
+  // TLS 1.2 gives the same error for a key store without a key.
   if (reason.includes('no cipher suites in common'))
     return [
-      keyStore(
+      listKeyStore(
         t(
           'Check that ssl.keyStore.location has a PrivateKeyEntry. If it does, make the client and the servers share a cipher suite (ssl.ciphersuites).',
         ),
@@ -94,7 +94,7 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
       'Give the client a TLS version and a cipher suite that the servers allow (ssl.enabledProtocols, ssl.ciphersuites), and restart it. Allowing an older one on the servers would weaken every connection.',
     );
   if (/Received fatal alert: (?:\w{0,20}certificate|unknown_ca)/.test(reason))
-    return keyStore(
+    return listKeyStore(
       t(
         "The client rejected the server's certificate. Add its CA to the client's truststore, and check its expiry date and host names.",
       ),
@@ -109,7 +109,7 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
       },
       restartIfChanged(deployment),
     ];
-  return keyStore(
+  return listKeyStore(
     t("Read the error in the client's log too. Check the key store and the trust store of both sides."),
   );
 }

@@ -8,9 +8,9 @@ import type { Advice } from '../../../advice/step.ts';
 import { isPastedText } from '../../../facts/excerpts/shortExcerpts.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
-import { clientsOf } from './clientNames.ts';
+import { describeClients } from './clientNames.ts';
 import { frameLength, isTlsHello } from './frameLength.ts';
 
 /** A client retries about once a second. A scanner tries a few times and leaves. */
@@ -27,19 +27,19 @@ export const clientWrongPort: Rule = {
   },
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
-    const shared = { certainty: 'proven', label: t('TLS on one side only') } as const;
-    const plain = await findRepeats(
+    const commonFields = { certainty: 'proven', label: t('TLS on one side only') } as const;
+    const plainOnTlsPort = await findRepeats(
       cluster,
       (server) => messagesWith(server, 'NotSslRecordException'),
       isSessionRequest,
     );
-    if (plain)
+    if (plainOnTlsPort)
       problems.push({
-        ...problemOf(plain, t('a client used plain text on the TLS port')),
-        ...shared,
+        ...problemFields(plainOnTlsPort, t('a client used plain text on the TLS port')),
+        ...commonFields,
         text: t(
           '{0} refused clients that used plain text on the TLS port.',
-          capitalised(formatServerList(plain.servers)),
+          capitalised(formatServerList(plainOnTlsPort.servers)),
         ),
         fix: () => [
           t(
@@ -48,34 +48,37 @@ export const clientWrongPort: Rule = {
           verifyLogsAreClean(),
         ],
       });
-    const secure = await findRepeats(
+    const tlsOnPlainPort = await findRepeats(
       cluster,
       (server) => messagesWith(server, ': Len error'),
       (error) => isTlsHello(frameLength(error)),
     );
-    if (secure && (secure.all.length >= MIN_TLS_ATTEMPTS || isPastedText(cluster))) {
-      const { names, ...subject } = clientsOf(secure.all);
+    if (tlsOnPlainPort && (tlsOnPlainPort.all.length >= MIN_TLS_ATTEMPTS || isPastedText(cluster))) {
+      const { names, ...subject } = describeClients(tlsOnPlainPort.all);
       problems.push({
-        ...problemOf(secure, t('a client used TLS on the plain text port')),
-        ...shared,
+        ...problemFields(tlsOnPlainPort, t('a client used TLS on the plain text port')),
+        ...commonFields,
         ...subject,
         text: t(
           '{0} refused {1}, which used TLS on the plain text port.',
-          capitalised(formatServerList(secure.servers)),
+          capitalised(formatServerList(tlsOnPlainPort.servers)),
           names,
         ),
-        fix: toSecurePort,
+        fix: securePortFix,
       });
     }
     return problems;
   },
 };
 
-/** A session request begins with its length, 44 or 45. Health checks send text such as `ruok`. */
+/**
+ * Whether the plain text was a session request, which begins with its length, 44 or 45. Health checks send
+ * text such as `ruok`.
+ */
 const isSessionRequest = ({ exceptions }: Message): boolean =>
   exceptions.some(({ message }) => /not an SSL\/TLS record: 0000002[cd]/.test(message));
 
-const toSecurePort: Advice = (deployment) => {
+const securePortFix: Advice = (deployment) => {
   if (supports(deployment, 'secureClientPort') === false)
     return [
       {

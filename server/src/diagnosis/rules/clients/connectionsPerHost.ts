@@ -3,9 +3,9 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
-import { clientsOf } from './clientNames.ts';
+import { describeClients } from './clientNames.ts';
 
 export const connectionsPerHost: Rule = {
   id: 'connection-limit/per-host',
@@ -20,11 +20,11 @@ export const connectionsPerHost: Rule = {
       messagesOf(server, ['too-many-connections-of-client']),
     );
     if (!refusals) return [];
-    const { names, ...subject } = clientsOf(refusals.all);
+    const { names, ...subject } = describeClients(refusals.all);
     const limit = Number(refusals.last.fields['limit']);
     return [
       {
-        ...problemOf(refusals, t('a connection was refused')),
+        ...problemFields(refusals, t('a connection was refused')),
         ...subject,
         certainty: 'proven',
         label: t('Too many connections'),

@@ -4,7 +4,7 @@ import { restartIfChanged } from '../../../advice/restart.ts';
 import { configName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const connectionsPerServer: Rule = {
@@ -20,7 +20,7 @@ export const connectionsPerServer: Rule = {
     if (!refusals) return [];
     return [
       {
-        ...problemOf(refusals, t('a connection was refused')),
+        ...problemFields(refusals, t('a connection was refused')),
         certainty: 'proven',
         label: t('Too many connections'),
         text: t(

@@ -6,7 +6,7 @@ import { instant } from '../../../log/instant.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { fileLimitFix } from './fileLimit.ts';
 
-const MAX_SHARE = 0.9;
+const MAX_USED_SHARE = 0.9;
 
 export const fewFilesLeft: Rule = {
   id: 'file-limit/nearly-reached',
@@ -20,7 +20,7 @@ export const fewFilesLeft: Rule = {
     const at = cluster.span?.to ?? instant(0);
     return (await serverMetrics(cluster)).flatMap(
       ({ server, openFiles, maxOpenFiles }): ProblemFinding | [] => {
-        if (!openFiles || !maxOpenFiles || openFiles.value < MAX_SHARE * maxOpenFiles.value) return [];
+        if (!openFiles || !maxOpenFiles || openFiles.value < MAX_USED_SHARE * maxOpenFiles.value) return [];
         const name = serverName(server);
         return {
           from: at,

@@ -10,10 +10,10 @@ import { capitalised, formatServerList, serverName } from '../../../facts/names.
 import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
-const TEXT = 'Too many open files';
+const ERROR_TEXT = 'Too many open files';
 
 export const fileLimit: Rule = {
   id: 'file-limit/open-files',
@@ -24,19 +24,19 @@ export const fileLimit: Rule = {
     fix: 'Raise `ulimit -n` (`LimitNOFILE` in systemd), and [restart](#restart) the server. `ss -tn` shows whether a client leaks connections.',
   },
   whyDown: ({ server, from }) =>
-    findOutage(server, { from: shift(from, -server.timeoutMs), to: shift(from, NEAR_MS) }),
+    findFileLimitIn(server, { from: shift(from, -server.timeoutMs), to: shift(from, NEAR_MS) }),
   async whyNotJoined(outage) {
-    const finding = await findOutage(outage.server, outage);
+    const finding = await findFileLimitIn(outage.server, outage);
     // Refused clients alone do not show that the server was out.
     return isOnlySuspected(outage) && finding?.certainty !== 'proven' ? undefined : finding;
   },
   async problems(cluster) {
-    const errors = await findRepeats(cluster, (server) => messagesWith(server, TEXT));
+    const errors = await findRepeats(cluster, (server) => messagesWith(server, ERROR_TEXT));
     if (!errors) return [];
     const names = formatServerList(errors.servers);
     return [
       {
-        ...problemOf(errors, t('{0} reached its limit of open files', serverName(errors.first.server))),
+        ...problemFields(errors, t('{0} reached its limit of open files', serverName(errors.first.server))),
         certainty: 'proven',
         label: t('Too many open files'),
         text: errors.all.some((error) => isRefusedClient(error) || /accept/i.test(error.text))
@@ -51,13 +51,15 @@ export const fileLimit: Rule = {
   },
 };
 
-/** Whether an error is that of accepting a client: in 3.5 and later, in the NIO loop of 3.4, or in Netty. */
+/**
+ * Whether an error occurred while accepting a client: in 3.5 and later, in the NIO loop of 3.4, or in Netty.
+ */
 const isRefusedClient = ({ kind, text }: Message): boolean =>
   kind === 'too-many-open-files' ||
   /^(?:Ignoring exception$|Failed to accept a connection|An exceptionCaught\(\) event was fired)/.test(text);
 
-async function findOutage(server: Server, span: Interval): Promise<Finding | undefined> {
-  const errors = await messagesWith(server, TEXT, span);
+async function findFileLimitIn(server: Server, span: Interval): Promise<Finding | undefined> {
+  const errors = await messagesWith(server, ERROR_TEXT, span);
   if (errors.length === 0) return undefined;
   // Refused clients do not take a server out of the quorum, but any other failure may.
   const fatal = errors.find((error) => !isRefusedClient(error));

@@ -11,7 +11,7 @@ export function frameLength({ text, exceptions }: Message): number {
 /** Whether the bytes are the start of a TLS handshake: record type 22, version 3. */
 export const isTlsHello = (length: number): boolean => length >>> 16 === 0x1603;
 
-/** No client sends more. Larger numbers are text, such as `GET ` from an HTTP probe. */
+/** No real request is larger. Larger lengths are text read as a number, such as `GET ` from an HTTP probe. */
 export const MAX_PLAUSIBLE_BYTES = 100_000_000;
 
 export const isPlausibleLength = (bytes: number): boolean => bytes > 0 && bytes < MAX_PLAUSIBLE_BYTES;

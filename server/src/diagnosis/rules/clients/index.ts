@@ -17,7 +17,7 @@ import { steadyExpiries } from './steadyExpiries.ts';
 import { transactionTooLarge } from './transactionTooLarge.ts';
 import { writeBurst } from './writeBurst.ts';
 
-/** Clients are refused, or cause trouble. */
+/** Rules for clients that are refused, or that overload the servers. */
 export const clientRules: readonly Rule[] = [
   fileLimit,
   fewFilesLeft,

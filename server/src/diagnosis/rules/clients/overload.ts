@@ -10,7 +10,7 @@ import type { ProblemFinding, Rule } from '../../rule.ts';
 
 /** A healthy server has fewer than ten outstanding requests. */
 const MIN_OUTSTANDING = 50;
-/** With this average latency, the queue is no momentary peak, in ms. */
+/** An average latency of this much shows that the queue is not just a brief peak. */
 const MIN_LATENCY_MS = 100;
 /** Half of the default globalOutstandingLimit, at which the server throttles its clients. */
 const NEAR_LIMIT = 500;
@@ -34,7 +34,7 @@ export const overload: Rule = {
           return [];
         const client = busiestClient && busiestClient.value > 0.5 ? busiestClient : undefined;
         const name = serverName(server);
-        // These outputs have no time. They are usually collected with the logs.
+        // Metrics have no timestamp. They are usually collected together with the logs.
         const at = cluster.span?.to ?? instant(0);
         // A write also waits for the disks of the other servers.
         const mayBeDisk =

@@ -5,7 +5,7 @@ import { hostArg, pathArg, shell } from '../../../advice/shell.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import { findRepeats, problemOf, type Repeats, repeatsOf } from '../../repeats.ts';
+import { findRepeats, problemFields, type Repeats, repeatsOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 const HARD_QUOTA = /Quota exceeded: (.+) \[current \w+=\d+, hard(Count|Byte)Limit=(\d+)\]/;
@@ -36,7 +36,7 @@ function describeQuota(refusals: Repeats): ProblemFinding {
   const [, path = '', unit, limit = ''] = HARD_QUOTA.exec(refusals.last.text) ?? [];
   const isCount = unit === 'Count';
   return {
-    ...problemOf(refusals, t('a write was refused')),
+    ...problemFields(refusals, t('a write was refused')),
     certainty: 'proven',
     subject: path,
     label: t('Quota exceeded'),

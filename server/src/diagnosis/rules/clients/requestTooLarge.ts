@@ -6,9 +6,9 @@ import { bufferFor } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
-import { clientsOf } from './clientNames.ts';
+import { describeClients } from './clientNames.ts';
 import { frameLength, MAX_PLAUSIBLE_BYTES } from './frameLength.ts';
 
 export const requestTooLarge: Rule = {
@@ -24,14 +24,14 @@ export const requestTooLarge: Rule = {
     const refusals = await findRepeats(
       cluster,
       (server) => messagesWith(server, ': Len error'),
-      isAboutRequest,
+      isFromRealSession,
     );
     if (!refusals) return [];
-    const { names, ...subject } = clientsOf(refusals.all);
-    const bytes = refusals.all.reduce((most, refusal) => Math.max(most, frameLength(refusal)), 0);
+    const { names, ...subject } = describeClients(refusals.all);
+    const bytes = refusals.all.reduce((max, refusal) => Math.max(max, frameLength(refusal)), 0);
     return [
       {
-        ...problemOf(refusals, t('a request was too large')),
+        ...problemFields(refusals, t('a request was too large')),
         ...subject,
         certainty: 'proven',
         label: t('Request too large'),
@@ -41,21 +41,27 @@ export const requestTooLarge: Rule = {
           names,
           bytes,
         ),
-        fix: sendLess(bytes),
+        fix: requestTooLargeFix(bytes),
       },
     ];
   },
 };
 
-/** The first packet of a real client is small, so an oversized one comes from a session. */
-function isAboutRequest(refusal: Message): boolean {
+/**
+ * Whether an oversized packet came from a session. A real client's first packet is small, so one without a
+ * session is a probe.
+ */
+function isFromRealSession(refusal: Message): boolean {
   const length = frameLength(refusal);
   const session = refusal.fields['sessionId'];
   return length > 0 && length < MAX_PLAUSIBLE_BYTES && (session === undefined || Number(session) !== 0);
 }
 
-/** A server with the old limit cannot read what the others accepted, so all must have the new one before a client uses it. */
-export const sendLess =
+/**
+ * Advice for an oversized request. A server with the old limit cannot read what the others accepted, so all
+ * need the new limit before a client uses it.
+ */
+export const requestTooLargeFix =
   (bytes: number): Advice =>
   (deployment) => [
     t('Make the client send less at once: smaller znodes, smaller multi calls, or fewer watches to restore.'),

@@ -15,19 +15,19 @@ export const steadyExpiries: Rule = {
     fix: '`log-lens sessions` shows the sessions and their clients. Make short-lived clients close their session. For others, check their GC pauses and session timeout.',
   },
   problems({ servers }) {
-    const all = servers
+    const steady = servers
       .flatMap((server) => expiriesOf(server).steady)
       .sort((a, b) => a.expiry.at - b.expiry.at);
-    const [first, last] = [all[0]?.expiry, all.at(-1)?.expiry];
+    const [first, last] = [steady[0]?.expiry, steady.at(-1)?.expiry];
     if (!first || !last) return [];
-    const rates = all.map(({ perMinute }) => perMinute).sort((a, b) => a - b);
-    const isCut = servers.some(({ logs }) => sampledSpans(logs, 'session-expired').length > 0);
+    const rates = steady.map(({ perMinute }) => perMinute).sort((a, b) => a - b);
+    const isSample = servers.some(({ logs }) => sampledSpans(logs, 'session-expired').length > 0);
     return [
       {
         from: first.at,
         to: last.at,
-        count: all.reduce((sum, { expiry }) => sum + expiry.count, 0),
-        ...(isCut && { atLeast: true }),
+        count: steady.reduce((sum, { expiry }) => sum + expiry.count, 0),
+        ...(isSample && { atLeast: true }),
         certainty: 'proven',
         servers: [],
         label: t('Sessions expire steadily'),

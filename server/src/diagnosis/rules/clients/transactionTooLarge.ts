@@ -19,12 +19,12 @@ export const transactionTooLarge: Rule = {
   },
   async whyNotJoined(outage) {
     const failures = (await messagesWith(outage.server, 'Unreasonable length', outage)).filter((failure) => {
-      const length = lengthIn(failure);
+      const length = reportedLength(failure);
       return length > 0 && length < MAX_PLAUSIBLE_BYTES;
     });
     const [first] = failures;
     if (!first) return undefined;
-    const bytes = lengthIn(first);
+    const bytes = reportedLength(first);
     const isFromLeader = first.kind === 'learner-lost-leader';
     return {
       // On disk, damage can produce a plausible length too.
@@ -51,5 +51,5 @@ export const transactionTooLarge: Rule = {
   },
 };
 
-const lengthIn = (failure: Message): number =>
+const reportedLength = (failure: Message): number =>
   Number(/^Unreasonable length = (\d{1,10})/.exec(rootCauseOf(failure)?.message ?? '')?.[1]);

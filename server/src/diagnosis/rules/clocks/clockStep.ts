@@ -51,7 +51,7 @@ export const clockStep: Rule = {
   },
 };
 
-/** The time of the last record before a step, corrected like all times of the answer. */
+/** Returns the time of the last record before a step, with the clock correction applied. */
 function timeOf(step: ServerStep): Instant {
   if (step.source !== 'commits') return step.after;
   const { clock, after } = step;
@@ -59,12 +59,12 @@ function timeOf(step: ServerStep): Instant {
 }
 
 function stepSentence({ byMs, source }: ServerStep, name: string): string {
-  const span = formatSpan(byMs);
+  const size = formatSpan(byMs);
   if (source === 'timestamps')
-    return t('The timestamps of {0} go back by {1}, possibly because its clock was set back.', name, span);
+    return t('The timestamps of {0} go back by {1}, possibly because its clock was set back.', name, size);
   return byMs > 0
-    ? t('The clock of {0} stepped forward by {1}.', name, span)
-    : t('The clock of {0} stepped back by {1}.', name, span);
+    ? t('The clock of {0} stepped forward by {1}.', name, size)
+    : t('The clock of {0} stepped back by {1}.', name, size);
 }
 
 const effectSentence = (step: ServerStep): string =>
@@ -80,9 +80,9 @@ async function evidenceOf(step: ServerStep, cluster: Cluster): Promise<(Evidence
         step.source === 'uptime' ? t("the date leaps against the JVM's uptime") : t('the timestamps go back'),
       ),
     ];
-  const [serverCommit, peer] = await commitLines(step, cluster);
+  const [serverCommit, peerCommit] = await commitLines(step, cluster);
   return [
     asEvidence(serverCommit, t('first session committed after the step')),
-    asEvidence(peer, t('the same session on another server')),
+    asEvidence(peerCommit, t('the same session on another server')),
   ];
 }

@@ -1,5 +1,5 @@
 import type { Rule } from '../../rule.ts';
 import { clockStep } from './clockStep.ts';
 
-/** A clock is wrong. */
+/** Rules for faults of a server's clock. */
 export const clockRules: readonly Rule[] = [clockStep];

@@ -4,8 +4,8 @@ import { isServing, periodAt } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/roles/periods.ts';
-import { momentOn } from '../../repairs.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { formatServerTime } from '../../repairs.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';
 
 export const dataDiverged: Rule = {
@@ -22,17 +22,18 @@ export const dataDiverged: Rule = {
     if (!mismatches) return [];
     const { first, servers } = mismatches;
     const names = formatServerList(servers);
-    const isOneLearner = servers.length === 1 && isFromLearner(first);
-    const repair = isOneLearner && !mismatches.isSample ? await resyncAfter(mismatches.last) : undefined;
+    const isSingleLearner = servers.length === 1 && isFromLearner(first);
+    const repair =
+      isSingleLearner && !mismatches.isSample ? await repairBySnapshot(mismatches.last) : undefined;
     return [
       {
-        ...problemOf(mismatches, t('{0} logged a digest mismatch', serverName(first.server))),
+        ...problemFields(mismatches, t('{0} logged a digest mismatch', serverName(first.server))),
         certainty: 'proven',
         repair,
         label: t('Data diverged'),
         text: repair
           ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
-          : isOneLearner
+          : isSingleLearner
             ? t(
                 "The data of {0} has diverged from the leader's: their digests differ. Clients may read different data from different servers.",
                 names,
@@ -45,7 +46,7 @@ export const dataDiverged: Rule = {
           t(
             'Copy version-2 on every server first. Compare their znodes to find out which data is right: it may be the leader that is wrong.',
           ),
-          isOneLearner
+          isSingleLearner
             ? resync(deployment, servers, { isRunning: true })
             : t(
                 'Only then, and only while the others have a quorum, stop a server with wrong data, move its version-2 aside and start it. Do one server at a time.',
@@ -63,8 +64,8 @@ function isFromLearner({ server, at }: Message): boolean {
   return role === 'following' || role === 'observing';
 }
 
-/** A snapshot from the leader replaces all data of a learner. A DIFF does not. */
-async function resyncAfter({ server, at }: Message): Promise<Repair | undefined> {
+/** Finds a later snapshot sync, which replaces all data of a learner and so repairs it. A DIFF does not. */
+async function repairBySnapshot({ server, at }: Message): Promise<Repair | undefined> {
   const sync = (await messagesOf(server, ['getting-snapshot'])).find((line) => line.at > at);
   if (!sync || !nextServing(server, sync.at)) return undefined;
   return {
@@ -72,7 +73,7 @@ async function resyncAfter({ server, at }: Message): Promise<Repair | undefined>
     text: t(
       'The fault was fixed when {0} got a full snapshot from the leader at {1}.',
       serverName(server),
-      momentOn(server, sync.at),
+      formatServerTime(server, sync.at),
     ),
   };
 }

@@ -20,13 +20,13 @@ export const epochAhead = errorRule({
     const attempts = (outage ? await errorsDuring(outage) : []).filter((error) => REFUSAL.test(error.reason));
     // A single refusal is a race between two elections.
     if (attempts.length < 2 && !outage?.isOpen && !outage?.isEndUnknown) return undefined;
-    const [, leaders = '', accepted = ''] = REFUSAL.exec(reason) ?? [];
+    const [, leaderEpoch = '', acceptedEpoch = ''] = REFUSAL.exec(reason) ?? [];
     return {
       label: t('Epoch ahead of the leader'),
       verbPhrase: t(
         "refused to follow because its acceptedEpoch ({0}) is higher than the leader's epoch ({1})",
-        accepted,
-        leaders,
+        acceptedEpoch,
+        leaderEpoch,
       ),
       verbPhraseForAll: () =>
         t("refused to follow because their acceptedEpoch is higher than the leader's epoch"),

@@ -19,7 +19,7 @@ export const epochFiles = errorRule({
     /The current epoch, \w{1,16}, is older than|The (?:accepted|current) epoch, \w{1,16} is less than|Found .{0,300}(?:current|accepted)Epoch/,
   describe: (fault) => ({
     label: t('Inconsistent epoch files'),
-    verbPhrase: t('could not start because {0}', conflictIn(fault.reason)),
+    verbPhrase: t('could not start because {0}', describeConflict(fault.reason)),
     verbPhraseForAll: () => t('could not start because their epoch files are inconsistent'),
     fix: (deployment, servers) =>
       resync(deployment, servers, { repair: correctEpochs(fault.reason, deployment, servers) }),
@@ -27,38 +27,41 @@ export const epochFiles = errorRule({
 });
 
 /** The epoch is printed in hexadecimal here, and the zxid in decimal. */
-const BEHIND_DATA = /current epoch, ([\da-f]{1,8}), is older than the last zxid, (\d{1,19})/;
+const EPOCH_OLDER_THAN_ZXID = /current epoch, ([\da-f]{1,8}), is older than the last zxid, (\d{1,19})/;
 
 const epochOf = (zxid: string): number => Number(BigInt(zxid) >> 32n);
 
-/** The servers may be at different epochs, so no step writes a number from the error of one. */
+/**
+ * Repairs the epoch files. The servers may be at different epochs, so the step never uses a number from one
+ * server's error.
+ */
 function correctEpochs(reason: string, deployment: Deployment, servers: readonly Server[]): AdviceStep {
-  const [current, accepted] = ['currentEpoch', 'acceptedEpoch'].map((name) =>
+  const [currentEpochFile, acceptedEpochFile] = ['currentEpoch', 'acceptedEpoch'].map((name) =>
     commonValue(deployment, servers, ({ dataDir }) => fileIn(dataDir, `version-2/${name}`)),
   );
-  const place = { risk: 'data', servers } as const;
-  if (BEHIND_DATA.test(reason))
+  const commonFields = { risk: 'data', servers } as const;
+  if (EPOCH_OLDER_THAN_ZXID.test(reason))
     return {
       text: t(
         'Rename version-2/currentEpoch to any other name. The server creates it again from its last zxid. If the next start then fails on the accepted epoch, copy the new currentEpoch over acceptedEpoch.',
       ),
-      command: shell`mv ${current} ${current}.old`,
-      ...place,
+      command: shell`mv ${currentEpochFile} ${currentEpochFile}.old`,
+      ...commonFields,
     };
   if (reason.includes('The accepted epoch'))
     return {
       text: t('Write the number in version-2/currentEpoch into acceptedEpoch too.'),
-      command: shell`cp ${current} ${accepted}`,
-      ...place,
+      command: shell`cp ${currentEpochFile} ${acceptedEpochFile}`,
+      ...commonFields,
     };
   return {
     text: t('Move only the damaged epoch file aside. The server creates it again from its last zxid.'),
-    ...place,
+    ...commonFields,
   };
 }
 
-function conflictIn(reason: string): string {
-  const [, current, zxid] = BEHIND_DATA.exec(reason) ?? [];
+function describeConflict(reason: string): string {
+  const [, current, zxid] = EPOCH_OLDER_THAN_ZXID.exec(reason) ?? [];
   if (current !== undefined && zxid !== undefined)
     return t(
       'its currentEpoch file says epoch {0}, but its data is from epoch {1}',

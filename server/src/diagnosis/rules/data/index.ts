@@ -11,7 +11,7 @@ import { damagedTransactionLog } from './transactionLog.ts';
 import { dataWiped } from './wiped.ts';
 import { zxidRollover } from './zxidRollover.ts';
 
-/** The data or the epochs are not what a server expects. */
+/** Rules for damaged or lost data, and for inconsistent epochs. */
 export const dataRules: readonly Rule[] = [
   damagedSnapshot,
   noSnapshot,

@@ -5,7 +5,7 @@ import { formatVersion } from '../../../cluster/version.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
 import { versionOf } from '../../../facts/setup/versions.ts';
-import { findRepeats, problemOf, repeatsOf } from '../../repeats.ts';
+import { findRepeats, problemFields, repeatsOf } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const logsIgnored: Rule = {
@@ -33,7 +33,7 @@ export const logsIgnored: Rule = {
     if (!isStandalone && servers.length <= Math.max(cluster.voters, 3) / 2) return [];
     return [
       {
-        ...problemOf(starts, t('{0} found no snapshot', serverName(first.server))),
+        ...problemFields(starts, t('{0} found no snapshot', serverName(first.server))),
         certainty: 'likely',
         label: t('Started without data'),
         text: t(

@@ -28,7 +28,7 @@ export const lostWrites: Rule = {
     const main = ownRollbacks[0] ?? first;
     const truncated = rollbacks.filter(({ resumed }) => resumed.line.kind === 'truncating-log');
     const servers = serversIn(rollbacks);
-    const spared = cluster.servers.filter(
+    const notRejoined = cluster.servers.filter(
       (server) => !servers.includes(server) && !nextServing(server, first.resumed.line.at),
     );
     return [
@@ -49,7 +49,7 @@ export const lostWrites: Rule = {
               capitalised(formatServerList(serversIn(truncated))),
             ),
         ),
-        fix: recover(spared),
+        fix: recoveryFix(notRejoined),
         evidence: [...evidenceOf(main), evidenceOf(truncated[0] ?? main)[0]],
       },
     ];
@@ -65,27 +65,36 @@ const zxidOf = ({ zxid }: Position): string => readZxid(zxid).zxid;
 
 function rollbackText({ committed, resumed, source }: Rollback): string {
   const name = capitalised(serverName(resumed.line.server));
-  const [had, has] = [zxidOf(committed), zxidOf(resumed)];
+  const [committedZxid, resumedZxid] = [zxidOf(committed), zxidOf(resumed)];
   if (source === 'leader')
     return t(
       "{0} had reached at least zxid {1}, but took over a leader's data that ends at {2}.",
       name,
-      had,
-      has,
+      committedZxid,
+      resumedZxid,
     );
   const isEmpty = resumed.zxid === 0n;
   if (resumed.line.kind === 'vote-proposed')
     return isEmpty
-      ? t('{0} had reached at least zxid {1}, but became the leader with an empty database.', name, had)
+      ? t(
+          '{0} had reached at least zxid {1}, but became the leader with an empty database.',
+          name,
+          committedZxid,
+        )
       : t(
           '{0} had reached at least zxid {1}, but became the leader with data that ends at {2}.',
           name,
-          had,
-          has,
+          committedZxid,
+          resumedZxid,
         );
   return isEmpty
-    ? t('{0} had reached at least zxid {1}, but restarted with an empty database.', name, had)
-    : t('{0} had reached at least zxid {1}, but restarted with data that ends at {2}.', name, had, has);
+    ? t('{0} had reached at least zxid {1}, but restarted with an empty database.', name, committedZxid)
+    : t(
+        '{0} had reached at least zxid {1}, but restarted with data that ends at {2}.',
+        name,
+        committedZxid,
+        resumedZxid,
+      );
 }
 
 function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] {
@@ -96,23 +105,26 @@ function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] 
   ];
 }
 
-/** `spared` are the servers that the logs do not show joining after the loss. */
-const recover =
-  (spared: readonly Server[]): Advice =>
+/**
+ * Advice to get lost data back. `notRejoined` are the servers that have not joined since the loss, and so may
+ * still have the data.
+ */
+const recoveryFix =
+  (notRejoined: readonly Server[]): Advice =>
   (deployment) => {
     const all = serversOf(deployment.members);
-    const copy = backUp(deployment, all);
+    const backupStep = backUp(deployment, all);
     return [
-      spared.map((server) =>
+      notRejoined.map((server) =>
         t(
           'If {0} has not joined since, keep it stopped. It may have the only copy of the data, and discards that when it joins.',
           serverName(server),
         ),
       ),
       {
-        ...copy,
+        ...backupStep,
         text: sentences(
-          copy.text,
+          backupStep.text,
           t('Older snapshots in it may still have the data, until they are purged.'),
         ),
       },

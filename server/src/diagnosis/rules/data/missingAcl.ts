@@ -3,7 +3,7 @@ import { resync } from '../../../advice/data.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../facts/names.ts';
 import { errorRule } from '../../errorRule.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const missingAcl: Rule = {
@@ -26,15 +26,15 @@ export const missingAcl: Rule = {
   async problems(cluster) {
     const errors = await findRepeats(cluster, (server) => messagesOf(server, ['acl-missing']));
     if (!errors) return [];
-    const name = formatServerList(errors.servers);
+    const names = formatServerList(errors.servers);
     return [
       {
-        ...problemOf(errors, t('an ACL was missing')),
+        ...problemFields(errors, t('an ACL was missing')),
         certainty: 'proven',
         label: t('Missing ACL'),
         text: t(
           'On {0}, a znode refers to an ACL that the database lacks. Requests for that znode fail there.',
-          name,
+          names,
         ),
         fix: (deployment, servers) => [
           t('Check that the other servers do not log this too. If they do, a resync does not help.'),

@@ -18,18 +18,23 @@ export const damagedTransactionLog = errorRule({
       'A record that only exceeds `jute.maxbuffer`, which has a plausible length. An empty key store fails with `EOFException` too, but inside a TLS error.',
     fix: 'If the newest `log.*` has 0 bytes, as after a full disk, move only that file aside and restart. Otherwise [resync](#resync) the server. Without a quorum, restore a backup. The last resort for a CRC error is `zkTxnLogToolkit.sh -r`: it keeps the damaged transaction as it is, and writes a `.fixed` file that must replace the log.',
   },
-  // A length that jute.maxbuffer could allow is that of a real transaction.
+  // A length that jute.maxbuffer could allow belongs to a real transaction, so only negative and huge ones
+  // match.
   pattern:
     /CRC check failed|^EOFException|has invalid magic number|Unreasonable length = (?:-|\d{9})|No log files found to truncate|^Not able to truncate|Failed to process transaction|^(?:NoNode|NodeExists)Exception/,
   describe(fault) {
     const { reason, error } = fault;
     const isLoading = error?.kind === 'database-unreadable' || error?.kind === 'start-failed';
-    // A connection ends with the same exceptions, and so does an empty key store.
+    // A lost connection causes the same exceptions, and so does an empty key store.
     if (!isLoading && !/CRC check|magic number|truncate/.test(reason)) return undefined;
     if (error?.exceptions.some(({ type }) => /Config|Key|SSL|X509|Admin/.test(type))) return undefined;
-    const isCut = reason.startsWith('EOFException');
-    const isProven = isCut ? error?.kind === 'database-unreadable' : /CRC check|magic number/.test(reason);
-    const why = isCut ? t('a transaction log is empty or truncated') : t('a transaction log is damaged');
+    const isTruncated = reason.startsWith('EOFException');
+    const isProven = isTruncated
+      ? error?.kind === 'database-unreadable'
+      : /CRC check|magic number/.test(reason);
+    const why = isTruncated
+      ? t('a transaction log is empty or truncated')
+      : t('a transaction log is damaged');
     return {
       certainty: isProven ? 'proven' : 'likely',
       label: t('Damaged transaction log'),
@@ -37,7 +42,7 @@ export const damagedTransactionLog = errorRule({
         ? t('could not load the database because {0}', why)
         : t('could not load the database, probably because {0}', why),
       fix: (deployment, servers) => [
-        isCut && emptyLogStep(deployment, servers),
+        isTruncated && emptyLogStep(deployment, servers),
         resync(deployment, servers, {
           repair: reason.includes('CRC') ? restoreOrRecover(deployment, servers) : undefined,
         }),

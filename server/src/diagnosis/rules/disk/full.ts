@@ -15,7 +15,7 @@ export const diskFull = errorRule({
     fix: '[Free space](#free-space), and [restart](#restart) the server. If that fails with `EOFException`, move the `log.*` of 0 bytes out of `version-2`. Never delete files in `version-2` by hand.',
   },
   pattern: DISK_FULL,
-  isAlsoPrinted: true,
+  isAlsoInConsoleOutput: true,
   describe: () => ({
     label: t('Disk full'),
     verbPhrase: t('ran out of disk space'),

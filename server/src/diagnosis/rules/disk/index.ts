@@ -8,7 +8,7 @@ import { noPermission } from './noPermission.ts';
 import { diskReadOnly } from './readOnly.ts';
 import { slowFsync } from './slowFsync.ts';
 
-/** The disk is full, broken or slow, or the server cannot use its directories. */
+/** Rules for a full, broken or slow disk, and for directories that the server cannot use. */
 export const diskRules: readonly Rule[] = [
   diskFull,
   diskIoError,

@@ -17,7 +17,7 @@ export const diskIoError = errorRule({
     fix: 'Check `dmesg`, and repair or replace the volume that holds `dataDir` and `dataLogDir`. [Restart](#restart) the server once the volume works.',
   },
   pattern: /Input\/output error|Stale (?:NFS )?file handle|Structure needs cleaning|^SyncFailedException/,
-  isAlsoPrinted: true,
+  isAlsoInConsoleOutput: true,
   async describe(fault) {
     // A write that ran out of memory or space fails with further I/O errors.
     const others = fault.outage ? await errorsAtOnset(fault.outage) : [];

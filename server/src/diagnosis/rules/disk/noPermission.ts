@@ -16,19 +16,21 @@ export const noPermission = errorRule({
   },
   pattern:
     /Permission denied|AccessDeniedException|Access is denied|Operation not permitted|(?:Cannot write to|Unable to create) (?:data|snap) directory|dub path \S{1,200} writable\] FAILED/,
-  isAlsoPrinted: true,
+  isAlsoInConsoleOutput: true,
   describe({ reason, name }) {
     // A socket fails with the same message at a privileged port, or behind a local firewall.
     if (/^(?:Socket|Bind|Connect)Exception|pthread_create/.test(reason)) return undefined;
-    // Here ZooKeeper does not say why the system refused.
-    const isStated = /denied|not permitted/i.test(reason);
+    // "Cannot write to" and "Unable to create" do not say why the operating system refused.
+    const isPermissionStated = /denied|not permitted/i.test(reason);
     return {
-      label: isStated ? t('Permission denied') : t('Directory not writable'),
-      verbPhrase: isStated
+      label: isPermissionStated ? t('Permission denied') : t('Directory not writable'),
+      verbPhrase: isPermissionStated
         ? t('was denied permission to access a file')
         : t('could not write to the data directory'),
       verbPhraseForAll: () =>
-        isStated ? t('were denied permission to access a file') : t('could not write to the data directory'),
+        isPermissionStated
+          ? t('were denied permission to access a file')
+          : t('could not write to the data directory'),
       fix: (deployment, servers) => [
         {
           text: t(

@@ -14,7 +14,7 @@ export const diskReadOnly = errorRule({
     fix: 'Check `dmesg` first: Linux remounts a file system read-only after disk errors, and those need a repair. Otherwise mount the volume read-write; in Kubernetes, check `readOnly` and `readOnlyRootFilesystem`. Then [restart](#restart) the server.',
   },
   pattern: /Read-only file system/,
-  isAlsoPrinted: true,
+  isAlsoInConsoleOutput: true,
   describe: ({ reason, name }) => ({
     label: t('Read-only file system'),
     verbPhrase: t('could not write to a read-only file system'),

@@ -30,13 +30,13 @@ export const slowFsync: ExcerptRule = {
     // A pause prolongs the fsync that it interrupts.
     if (!fsync || (await findCausingPause(outage, cluster)) || (await processEndOf(outage, cluster)))
       return undefined;
-    const span = formatDuration(fsync.ms ?? 0);
+    const duration = formatDuration(fsync.ms ?? 0);
     return {
       certainty: 'proven',
       servers: [outage.server],
       label: t('Slow fsync'),
-      verbPhrase: t('stalled for {0} in fsync (slow disk)', span),
-      text: t('fsync took {0}', span),
+      verbPhrase: t('stalled for {0} in fsync (slow disk)', duration),
+      text: t('fsync took {0}', duration),
       fix: slowDiskFix,
       evidence: [troubleEvidence(fsync, cluster)],
     };
@@ -52,7 +52,7 @@ export const slowFsync: ExcerptRule = {
         continue;
       const name = serverName(server);
       const { length: count } = fsyncs;
-      const isCut = sampledSpans(server.logs, 'fsync-slow').length > 0;
+      const isSample = sampledSpans(server.logs, 'fsync-slow').length > 0;
       const isDoubtful = await mayBeHiddenFreezes(fsyncs, server, cluster);
       problems.push({
         // A host that gets no CPU time also prolongs an fsync.
@@ -61,7 +61,7 @@ export const slowFsync: ExcerptRule = {
         from: first.at,
         to: last.at,
         count,
-        ...(isCut && { atLeast: true }),
+        ...(isSample && { atLeast: true }),
         label: t('Slow fsync'),
         text: isDoubtful
           ? t(
@@ -69,7 +69,7 @@ export const slowFsync: ExcerptRule = {
               name,
               count,
             )
-          : isCut
+          : isSample
             ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
             : t(
                 'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
@@ -87,7 +87,7 @@ export const slowFsync: ExcerptRule = {
     const fsyncs = await slowFsyncsOf(server);
     const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
     if (!longest) return undefined;
-    const [name, span] = [serverName(server), formatDuration(longest.ms ?? 0)];
+    const [name, duration] = [serverName(server), formatDuration(longest.ms ?? 0)];
     const isLikely = fsyncs.length >= MIN_LONG_COUNT && !(await mayBeHiddenFreezes(fsyncs, server, cluster));
     return {
       certainty: isLikely ? 'likely' : 'possible',
@@ -99,7 +99,7 @@ export const slowFsync: ExcerptRule = {
       text: t(
         '{0} stalled for {1} in fsync, {2} because its disk is slow. It acknowledged no write meanwhile. A pause of the process would look the same.',
         capitalised(name),
-        span,
+        duration,
         isLikely ? t('probably') : t('possibly'),
       ),
       fix: (deployment, servers) => [
@@ -110,14 +110,14 @@ export const slowFsync: ExcerptRule = {
           ),
         slowDiskFix(deployment, servers),
       ],
-      evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, span), fsyncs.length)],
+      evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, duration), fsyncs.length)],
     };
   },
 };
 
-/** Fewer slow fsyncs happen on any busy host. */
+/** The minimum number of slow fsyncs for a problem. Any busy host has a few. */
 const MIN_COUNT = 5;
-/** One long fsync may be a freeze of the whole process. */
+/** The minimum if one of them was very long. A single long fsync may be a freeze of the whole process. */
 const MIN_LONG_COUNT = 3;
 
 const slowDiskFix: Advice = (deployment, servers) => [

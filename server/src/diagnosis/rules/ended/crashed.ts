@@ -28,15 +28,18 @@ export const crashed: Rule = {
     const failure = end?.failure ?? (outage.nextRole.isFailure && troublesAtStart(outage, 'failed').at(0));
     return failure?.category === 'failed' ? describe(failure, outage, cluster, end !== undefined) : undefined;
   },
-  // A paste, or a log of warnings, shows the exit without the role that it ended.
+  // An excerpt or a log at level WARN shows the exit, but not the role that the server had.
   whyNotJoined(outage, cluster) {
     const failure = outage.lostRole.role === 'unknown' ? failuresIn(outage.server, outage).at(-1) : undefined;
-    return failure && OWN_EXIT.test(failure.text) ? describe(failure, outage, cluster, true) : undefined;
+    return failure && RUNTIME_EXIT.test(failure.text) ? describe(failure, outage, cluster, true) : undefined;
   },
 };
 
-/** Lines with which a running server exits. Other fatal errors are those of a start, or have rules of their own. */
-const OWN_EXIT = /^Exiting JVM with code| but next pending txn /;
+/**
+ * Matches the lines that a running server logs as it exits. Other fatal errors occur at startup, or have
+ * their own rules.
+ */
+const RUNTIME_EXIT = /^Exiting JVM with code| but next pending txn /;
 
 async function describe(
   failure: TroubleMessage,

@@ -10,7 +10,7 @@ import { stopped } from './stopped.ts';
 import { endedUnclear } from './unclear.ts';
 import { unresponsive } from './unresponsive.ts';
 
-/** The process ends. */
+/** Rules for a process that exits, or does not start. */
 export const endedRules: readonly Rule[] = [
   probeRestart,
   jvmCrash,

@@ -3,7 +3,7 @@ import { kernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { endEvidence, quietEndOf } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './quietEnd.ts';
 
 export const killed: Rule = {
   id: 'ended/killed',
@@ -15,7 +15,7 @@ export const killed: Rule = {
     fix: 'Look for the OOM killer in `dmesg`, for `OOMKilled` in `kubectl describe pod`, and for `zookeeper.out` and `hs_err_pid*.log`.',
   },
   async whyDown(outage, cluster) {
-    const end = await quietEndOf(outage, cluster);
+    const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'killed' || end.silentSince !== undefined) return undefined;
     const finding: Finding = {
       certainty: 'proven',

@@ -3,10 +3,10 @@ import { restartIfStillOut } from '../../../advice/restart.ts';
 import { quotedLine, type RawLine } from '../../../facts/attachments/attachments.ts';
 import { type ConsoleOutput, lastOutputOf } from '../../../facts/ends/consoleOutput.ts';
 import { serverName } from '../../../facts/names.ts';
-import { describeError, type FaultTexts, printedProblems } from '../../errorRule.ts';
+import { describeError, type ErrorTexts, consoleProblems } from '../../errorRule.ts';
 import type { Rule } from '../../rule.ts';
 
-/** What is printed, what it means, and what to do. The first that matches counts. */
+/** Launch errors, each with its meaning and its fix. The first match wins. */
 const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: () => string])[] = [
   [
     /pthread_create failed \(EPERM/,
@@ -79,8 +79,8 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: () 
   ],
 ];
 
-/** A stack trace or a usage text may follow the error. */
-const LAST_LINES = 40;
+/** How many last lines of the output are searched. A stack trace or a usage text may follow the error. */
+const MAX_TRAILING_LINES = 40;
 
 export const notLaunched: Rule = {
   id: 'ended/not-launched',
@@ -95,7 +95,7 @@ export const notLaunched: Rule = {
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
-    const line = (await lastOutputOf(outage, cluster)).map(failureIn).find(Boolean);
+    const line = (await lastOutputOf(outage, cluster)).map(findFailureLine).find(Boolean);
     const texts = line && describe({ reason: line.text });
     if (!texts) return undefined;
     const title = t('{0} failed to start', serverName(server));
@@ -107,15 +107,15 @@ export const notLaunched: Rule = {
       evidence: [quotedLine(line, title, { server })],
     };
   },
-  problems: (cluster) => printedProblems(cluster, failureIn, describe, () => true),
+  problems: (cluster) => consoleProblems(cluster, findFailureLine, describe, () => true),
 };
 
-function failureIn({ lines }: ConsoleOutput): RawLine | undefined {
-  const last = lines.slice(-LAST_LINES);
+function findFailureLine({ lines }: ConsoleOutput): RawLine | undefined {
+  const last = lines.slice(-MAX_TRAILING_LINES);
   return FAILURES.map(([pattern]) => last.find(({ text }) => pattern.test(text))).find(Boolean);
 }
 
-function describe({ reason }: { readonly reason: string }): FaultTexts | undefined {
+function describe({ reason }: { readonly reason: string }): ErrorTexts | undefined {
   const [, why, fix] = FAILURES.find(([pattern]) => pattern.test(reason)) ?? [];
   return (
     why &&

@@ -12,13 +12,17 @@ import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import type { Finding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
-export interface QuietEnd extends ProcessEnd {
-  /** Where systemd or Kubernetes reports the signal that ended it. */
+/** The end of a process that logged no error. */
+export interface ExitWithoutError extends ProcessEnd {
+  /** The report of the signal that ended the process, from systemd or Kubernetes. */
   readonly signal?: EndReport;
 }
 
-/** Finds out how a process ended if no error, pause, full heap or other file shows why. */
-export async function quietEndOf(outage: ServerOutage, cluster: Cluster): Promise<QuietEnd | undefined> {
+/** Finds how a process ended. Undefined if an error, a pause, a full heap or another file explains why. */
+export async function findExitWithoutError(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<ExitWithoutError | undefined> {
   const end = await processEndOf(outage, cluster);
   if (!end || end.failure || (await findCausingPause(outage, cluster))) return undefined;
   if (end.how !== 'stopped' && (await findFullHeap(outage))) return undefined;
@@ -30,10 +34,13 @@ export async function quietEndOf(outage: ServerOutage, cluster: Cluster): Promis
   return { ...end, how: report.how === 'sigkill' ? 'killed' : 'stopped', signal: report };
 }
 
-/** The lines that show such an end: the exit or the next start, the JVM's shutdown, or else the last line before it. */
+/**
+ * Returns the evidence for such an exit: the exit line or the next start, and the JVM's shutdown or else the
+ * last log line.
+ */
 export async function endEvidence(
   outage: ServerOutage,
-  { how, jvmEnd, silentSince, signal }: QuietEnd,
+  { how, jvmEnd, silentSince, signal }: ExitWithoutError,
   cluster: Cluster,
 ): Promise<Pick<Finding, 'evidence' | 'moreEvidence'>> {
   const { server, nextRole, from } = outage;

@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import { launcherLog } from '../../../advice/inspect.ts';
-import { startIfMeant } from '../../../advice/restart.ts';
+import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, quietEndOf } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './quietEnd.ts';
 
 export const stopped: Rule = {
   id: 'ended/stopped',
@@ -15,7 +15,7 @@ export const stopped: Rule = {
     fix: 'If the stop was not planned, find out who sent SIGTERM: `journalctl`, or the events of the pod.',
   },
   async whyDown(outage, cluster) {
-    const end = await quietEndOf(outage, cluster);
+    const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'stopped' || end.silentSince !== undefined) return undefined;
     return {
       certainty: 'proven',
@@ -37,10 +37,11 @@ export const stopped: Rule = {
             serverName(outage.server),
           ),
         ),
-        startIfMeant(deployment, servers),
+        startUnlessStopIntended(deployment, servers),
       ],
       restart: 'yes',
-      // Only a second process logged anything before, so the log does not show how long this one ran.
+      // The preceding lines are from a second process that failed to start, so only the GC log shows when
+      // this one ended.
       ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
       ...(await endEvidence(outage, end, cluster)),
     };

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import { launcherLog } from '../../../advice/inspect.ts';
-import { startIfMeant } from '../../../advice/restart.ts';
+import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, quietEndOf } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './quietEnd.ts';
 
 export const endedUnclear: Rule = {
   id: 'ended/unclear',
@@ -17,7 +17,7 @@ export const endedUnclear: Rule = {
     fix: 'ZooKeeper logs nothing on SIGTERM or SIGKILL. `journalctl`, `zookeeper.out` or `kubectl describe pod` show what ended it.',
   },
   async whyDown(outage, cluster) {
-    const end = await quietEndOf(outage, cluster);
+    const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'unclear' || end.silentSince !== undefined) return undefined;
     const isInferred = peerReportOf(outage) !== undefined;
     return {
@@ -37,7 +37,7 @@ export const endedUnclear: Rule = {
             serverName(outage.server),
           ),
         ),
-        startIfMeant(deployment, servers),
+        startUnlessStopIntended(deployment, servers),
       ],
       restart: 'maybe',
       ...(await endEvidence(outage, end, cluster)),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, quietEndOf } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './quietEnd.ts';
 
 export const unresponsive: Rule = {
   id: 'ended/unresponsive',
@@ -13,7 +13,7 @@ export const unresponsive: Rule = {
     fix: 'Check the uptime and the system log of the host.',
   },
   async whyDown(outage, cluster) {
-    const end = await quietEndOf(outage, cluster);
+    const end = await findExitWithoutError(outage, cluster);
     if (end?.silentSince === undefined) return undefined;
     return {
       certainty: 'proven',

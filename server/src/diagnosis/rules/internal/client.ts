@@ -23,7 +23,7 @@ export const clientError: Rule = {
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
     for (const client of cluster.ensemble.clients ?? []) {
-      const line = (await bugIn(client, client.span, cluster))?.signature;
+      const line = (await findClientBug(client, client.span, cluster))?.signature;
       if (!line) continue;
       problems.push({
         certainty: 'proven',
@@ -42,7 +42,7 @@ export const clientError: Rule = {
   },
   async whyDisrupted(disruption, cluster) {
     const { client, outcome } = disruption;
-    const match = client && outcome !== 'survived' && (await bugIn(client, disruption, cluster));
+    const match = client && outcome !== 'survived' && (await findClientBug(client, disruption, cluster));
     if (!match) return undefined;
     return {
       certainty: match.certainty,
@@ -55,7 +55,11 @@ export const clientError: Rule = {
   },
 };
 
-async function bugIn(client: ClientLog, span: Interval, cluster: Cluster): Promise<BugMatch | undefined> {
+async function findClientBug(
+  client: ClientLog,
+  span: Interval,
+  cluster: Cluster,
+): Promise<BugMatch | undefined> {
   for (const bug of clientBugs.filter(({ causes }) => causes.includes(ID))) {
     const match = await matchBug(bug, { cluster, servers: [], clients: [client], span });
     if (match) return match;

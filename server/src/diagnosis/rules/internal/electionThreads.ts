@@ -11,14 +11,14 @@ import { lastInRun, listenerStops, voteReceiverDeaths } from '../../../facts/pee
 import { isRunning } from '../../../facts/peers/peers.ts';
 import { runAt } from '../../../facts/setup/banners.ts';
 import { shift } from '../../../log/instant.ts';
-import { sentence } from '../../errorRule.ts';
-import { problemOf, repeatsOf } from '../../repeats.ts';
+import { serverSentence } from '../../errorRule.ts';
+import { problemFields, repeatsOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 interface LostThread extends Pick<Rule, 'id' | 'doc'> {
   readonly find: (server: Server) => Promise<Message[]>;
   readonly label: () => string;
-  /** What the server did, to follow its name. */
+  /** A verb phrase that follows the server's name. */
   readonly verbPhrase: () => string;
 }
 
@@ -46,7 +46,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
         servers: [server],
         label: label(),
         verbPhrase: t('found no leader because it {0}', verbPhrase()),
-        fix: restartIfNeeded(line),
+        fix: restartUnlessRestarted(line),
         evidence: [asEvidence(line, titleOf(server))],
       };
     },
@@ -59,15 +59,15 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
         const lines = repeatsOf(await find(server), false);
         if (!lines) continue;
         problems.push({
-          ...problemOf(lines, titleOf(server)),
+          ...problemFields(lines, titleOf(server)),
           certainty: 'proven',
           label: label(),
           text: t(
             '{0} {1}',
-            sentence(serverName(server), verbPhrase()),
+            serverSentence(serverName(server), verbPhrase()),
             t('Until a restart, it may fail to rejoin after an election.'),
           ),
-          fix: restartIfNeeded(lines.last),
+          fix: restartUnlessRestarted(lines.last),
         });
       }
       return problems;
@@ -75,7 +75,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
   };
 }
 
-const restartIfNeeded =
+const restartUnlessRestarted =
   ({ server, at }: Message): Advice =>
   (deployment) =>
     runAt(server, at) === runAt(server, undefined)

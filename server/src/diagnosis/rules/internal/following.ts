@@ -12,10 +12,10 @@ import {
 } from '../../../facts/outages/fatalErrors.ts';
 import { persists } from '../../../facts/peers/joinLog.ts';
 import { describeError } from '../../errorRule.ts';
-import { findRepeats, problemOf } from '../../repeats.ts';
+import { findRepeats, problemFields } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
-const isLoss = ({ kind }: Message): boolean => kind === 'learner-lost-leader';
+const isLeaderLoss = ({ kind }: Message): boolean => kind === 'learner-lost-leader';
 
 export const followingError: Rule = {
   id: 'internal-error/following',
@@ -27,12 +27,12 @@ export const followingError: Rule = {
     fix: "See the [known bugs](#known-bugs), or search ZooKeeper's issue tracker for the first frames of the stack trace.",
   },
   async whyDown(outage) {
-    const losses = (await errorsAtOnset(outage)).filter(isLoss);
+    const losses = (await errorsAtOnset(outage)).filter(isLeaderLoss);
     // Only the first loss began the outage. The others ended attempts to rejoin.
     return losses[0] && isDefect(losses[0]) ? findingOf(losses.filter(isDefect), outage.server) : undefined;
   },
   async whyNotJoined(outage) {
-    const losses = (await errorsDuring(outage)).filter(isLoss);
+    const losses = (await errorsDuring(outage)).filter(isLeaderLoss);
     const errors = losses.filter(isDefect);
     // A server that got past these errors stayed out for another reason.
     return errors.at(-1) === losses.at(-1) && persists(errors, outage)
@@ -44,7 +44,7 @@ export const followingError: Rule = {
     if (!errors) return [];
     return [
       {
-        ...problemOf(errors, t('an attempt to follow the leader failed')),
+        ...problemFields(errors, t('an attempt to follow the leader failed')),
         certainty: 'proven',
         label: t('Internal error'),
         text: t(
@@ -52,13 +52,13 @@ export const followingError: Rule = {
           t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
           describeError(withReason(errors.first).reason),
         ),
-        fix: searchTracker,
+        fix: searchIssueTracker,
       },
     ];
   },
 };
 
-const searchTracker = (): string =>
+const searchIssueTracker = (): string =>
   t("Search ZooKeeper's issue tracker for the first frames of that stack trace.");
 
 const verbPhrase = (): string => t('failed to follow the leader because of an internal error');
@@ -72,7 +72,7 @@ function findingOf(errors: readonly FatalError[], server: Server): Finding | und
       label: t('Internal error'),
       verbPhrase: verbPhrase(),
       detail: describeError(last.reason),
-      fix: searchTracker,
+      fix: searchIssueTracker,
       evidence: [
         asEvidence(
           last,

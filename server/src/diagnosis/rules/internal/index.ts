@@ -3,7 +3,7 @@ import { clientError } from './client.ts';
 import { listenerStopped, voteReceiverDied } from './electionThreads.ts';
 import { followingError } from './following.ts';
 
-/** ZooKeeper's own code fails. */
+/** Rules for errors in ZooKeeper's own code. */
 export const internalRules: readonly Rule[] = [
   followingError,
   voteReceiverDied,

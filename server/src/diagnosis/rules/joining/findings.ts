@@ -16,20 +16,29 @@ import { settingsOf } from '../../../facts/setup/settings.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
 
-/** The last of some lines, representing all that its server logged. `title` gets the name of that server. */
-export function lastOf(lines: readonly Message[], title: (name: string) => string): Evidence | undefined {
+/**
+ * Makes evidence of the last of some lines, with the count of those that its server logged. `title` receives
+ * that server's name.
+ */
+export function lastLineEvidence(
+  lines: readonly Message[],
+  title: (name: string) => string,
+): Evidence | undefined {
   const last = lines.at(-1);
   const count = lines.filter(({ server }) => server === last?.server).length;
   return last && asEvidence(last, title(serverName(last.server)), count);
 }
 
 export const dialEvidence = (dials: readonly Dial[]): Evidence | undefined =>
-  lastOf(dials, (name) => t('{0} could not connect', name));
+  lastLineEvidence(dials, (name) => t('{0} could not connect', name));
 
 export const listenerEvidence = (listener: Listener | undefined): Evidence | undefined =>
-  lastOf(listener ? [listener] : [], (name) => t('{0} listens on this address', name));
+  lastLineEvidence(listener ? [listener] : [], (name) => t('{0} listens on this address', name));
 
-/** The `server.N` line of one server in the zoo.cfg of another, or a setting. */
+/**
+ * Makes evidence of a line in a server's zoo.cfg: the setting named `key`, or the `server.N` line if `key` is
+ * a server.
+ */
 export function configEvidence(
   server: Server,
   key: Server | string | undefined,
@@ -48,27 +57,30 @@ export function configEvidence(
   );
 }
 
-/** A sentence that quotes an error. By default that is the innermost `Caused by` that has a message. */
+/** Quotes an error in a sentence. By default, it quotes the innermost `Caused by` that has a message. */
 export function errorSentence({ server, text, exceptions }: Message, reason?: string): string {
   const quoted = reason ?? exceptions.findLast(({ message }) => message !== '')?.message ?? text;
   return t('The log of {0} says {1}.', serverName(server), quoteLog(quoted.replace(/\.$/, '')));
 }
 
-/** What all findings of an error at start have in common. */
-export const failedStart = (
+/** Returns the fields that all findings for a failed start share. */
+export const failedStartFields = (
   errors: readonly Message[],
   { server, lostRole }: ServerOutage,
   config?: Evidence,
 ): Pick<Finding, 'kind' | 'certainty' | 'servers' | 'evidence'> => ({
-  // A restart keeps the `kind` of earlier releases, whatever kept the server from coming back.
+  // For compatibility of the JSON, a failed restart has the kind `ended`, whatever its cause.
   ...(lostRole.role !== 'unknown' && errors[0]?.kind === 'start-failed' && { kind: 'ended' }),
   certainty: 'proven',
   servers: [server],
-  evidence: [lastOf(errors, (name) => t('{0} failed to start', name)), config],
+  evidence: [lastLineEvidence(errors, (name) => t('{0} failed to start', name)), config],
 });
 
-/** The server, and those of its peers that may be unavailable too: the fault may then be at either end. */
-export function suspectsAtEitherEnd(
+/**
+ * Returns the server, and its peers that may be unavailable too. Without a leader, the fault may be at either
+ * end.
+ */
+export function suspectedServers(
   outage: ServerOutage,
   peers: readonly (Server | undefined)[],
   cluster: Cluster,
@@ -80,14 +92,14 @@ export function suspectsAtEitherEnd(
   return [...new Set([server, ...peers.flatMap((peer) => (peer && mayBeOut(peer) ? peer : []))])];
 }
 
-/** What a server did, given why its handshakes failed. */
-export const failedHandshake = (outage: ServerOutage, reason: string): string =>
+/** Returns the verb phrase for a server whose handshakes failed for `reason`. */
+export const handshakeVerbPhrase = (outage: ServerOutage, reason: string): string =>
   isOnlySuspected(outage)
     ? t('failed a handshake with a peer, because {0}', reason)
     : t('could not join, because {0}', reason);
 
 export const handshakeEvidence = (lines: readonly Message[]): Evidence | undefined =>
-  lastOf(lines, (name) => t('Failed handshake on {0}', name));
+  lastLineEvidence(lines, (name) => t('Failed handshake on {0}', name));
 
 export const openPortsFix =
   (from: Server, address: PeerAddress): Advice =>
@@ -98,7 +110,10 @@ export const openPortsFix =
     checkPort(from, address),
   ];
 
-/** Names of pods resolve only while the pod is ready, unless the service says otherwise. */
+/**
+ * Adds advice for Kubernetes if the hosts may be pods. By default, a pod's name resolves only while the pod
+ * is ready.
+ */
 export const podNameNote = (deployment: Deployment, hosts: readonly string[]): string | false =>
   (hosts.length === 0 ||
     hosts.some((host) => /\.svc\b|-\d+\./.test(host)) ||

@@ -34,7 +34,10 @@ import { certificateUntrusted } from './security/untrusted.ts';
 import { initLimitExceeded } from './sync/initLimit.ts';
 import { slowSync } from './sync/slowSync.ts';
 
-/** What keeps a server from starting or joining. A cause comes before those that it can look like. */
+/**
+ * Rules for what keeps a server from starting or joining. Each cause precedes those that it can be mistaken
+ * for.
+ */
 export const joiningRules: readonly Rule[] = [
   duplicateId,
   portsMixedUp,

@@ -24,7 +24,7 @@ export const reconfiguration: Rule = {
   },
   async whyDown(outage, cluster) {
     const { stated, reconfiguration: change } = handoverOf(outage, cluster) ?? {};
-    if (!stated && !change) return afterUnknownChange(outage, cluster);
+    if (!stated && !change) return findPossibleRemoval(outage, cluster);
     const { server } = outage;
     return {
       certainty: stated ? 'proven' : 'likely',
@@ -44,7 +44,7 @@ export const reconfiguration: Rule = {
   },
 };
 
-async function afterUnknownChange(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findPossibleRemoval(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const change = outage.lostRole.role === 'leading' ? undefined : possibleRemoval(outage, cluster);
   return (
     change && {

@@ -44,7 +44,10 @@ export const standalone: Rule = {
   },
 };
 
-/** Servers that are numbered alike and ran side by side were probably meant to be one ensemble. */
+/**
+ * Reports servers that all ran standalone at the same time. With names that differ only by a number, they
+ * were probably meant to be one ensemble.
+ */
 async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
   const { servers } = cluster;
   const runs = servers.flatMap((server) => {
@@ -75,7 +78,7 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
   ];
 }
 
-/** A process says why it runs standalone at most this long before it does, in ms. */
+/** A process logs why it runs standalone at most this long before it starts serving. */
 const STARTING_MS = 30_000;
 
 async function findingOf(
@@ -85,7 +88,7 @@ async function findingOf(
 ): Promise<Finding> {
   const name = serverName(server);
   const starting = { from: shift(period.from, -STARTING_MS), to: period.from };
-  const stated = (await messagesOf(server, ['standalone-for-want-of-quorum'], starting)).at(-1);
+  const warning = (await messagesOf(server, ['standalone-for-want-of-quorum'], starting)).at(-1);
   return {
     // Without the other servers' logs, the ensemble may have been given up on purpose.
     certainty: availableOthers.length > 0 ? 'proven' : 'possible',
@@ -99,17 +102,20 @@ async function findingOf(
     fix: (deployment) => [
       availableOthers.length === 0 &&
         t('Check whether the other servers still run and list {0}. If they do not, nothing is wrong.', name),
-      rejoin(deployment, server),
+      rejoinSteps(deployment, server),
     ],
     evidence: [
-      asEvidence(stated ?? (await lineOfRole(period, cluster)), t('{0} started in standalone mode', name)),
+      asEvidence(warning ?? (await lineOfRole(period, cluster)), t('{0} started in standalone mode', name)),
       was && asEvidence(await lineOfRole(was, cluster), t('{0} was a member of the ensemble', name)),
     ],
   };
 }
 
-/** Its own data may be the only copy, so it is not emptied without a quorum to sync from. */
-function rejoin(deployment: Deployment, server: Server): Steps {
+/**
+ * Brings a standalone server back into its ensemble. Its data may be the only copy, so it is emptied only if
+ * there is a quorum to sync from.
+ */
+function rejoinSteps(deployment: Deployment, server: Server): Steps {
   const [name, servers] = [serverName(server), [server]];
   const last = server.periods.findLast((period) => period.role === 'standalone' || isServing(period));
   if (last?.role !== 'standalone') return leaveData(deployment, servers);
@@ -131,7 +137,10 @@ function rejoin(deployment: Deployment, server: Server): Steps {
   ];
 }
 
-/** Two empty servers would elect a leader, and that one would wipe the data of the third. */
+/**
+ * Turns standalone servers into an ensemble. The order matters: two empty servers would elect a leader, which
+ * would wipe the data of the third.
+ */
 const formEnsemble: Advice = (deployment, servers) => [
   t('If they should be one ensemble, choose the server whose data you keep. Their data cannot be merged.'),
   { text: t('Stop them all. Clients have no service until two run again.'), risk: 'outage', servers },

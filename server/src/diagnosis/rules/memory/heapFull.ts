@@ -3,9 +3,9 @@ import { growHeap } from '../../../advice/memory.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { serverName } from '../../../facts/names.ts';
 import { type FullHeap, findFullHeap, fullHeapsOf } from '../../../facts/pauses/fullHeap.ts';
-import { sentence } from '../../errorRule.ts';
+import { serverSentence } from '../../errorRule.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
-import { heapRaisedAfter } from './heapRaised.ts';
+import { repairByLargerHeap } from './heapRaised.ts';
 import { heapEvidence } from './memoryTexts.ts';
 
 export const heapFull: Rule = {
@@ -31,7 +31,7 @@ export const heapFull: Rule = {
       label: t('Heap full'),
       verbPhrase: t('ran out of memory'),
       detail: heapDetail(heap),
-      ...(await heapRaisedAfter(heap.to, server)),
+      ...(await repairByLargerHeap(heap.to, server)),
       fix: (deployment) => growHeap(deployment, [server], heap.capacityMb),
       evidence: [heapEvidence(heap, name)],
     };
@@ -43,7 +43,7 @@ export const heapFull: Rule = {
       const [heap] = (await fullHeapsOf(server)).sort((a, b) => b.to - a.to);
       if (!heap) continue;
       const { from, count } = heap;
-      // It lasts until the outage that follows from it, so that both are reported as one.
+      // The problem is extended to the outage that follows from it, so that both are reported as one.
       const next = server.periods.find((period) => period.from >= heap.to)?.from ?? heap.to;
       const to = next - heap.to <= server.timeoutMs ? next : heap.to;
       problems.push({
@@ -53,9 +53,9 @@ export const heapFull: Rule = {
         to,
         count,
         ...(heap.isCut && { atLeast: true }),
-        ...(await heapRaisedAfter(heap.to, server)),
+        ...(await repairByLargerHeap(heap.to, server)),
         label: t('Heap full'),
-        text: t('{0} {1}', sentence(name, t('had almost no free heap')), heapDetail(heap)),
+        text: t('{0} {1}', serverSentence(name, t('had almost no free heap')), heapDetail(heap)),
         fix: (deployment) => growHeap(deployment, [server], heap.capacityMb),
         evidence: [heapEvidence(heap, name)],
       });

@@ -4,5 +4,5 @@ import { nativeMemory } from './nativeMemory.ts';
 import { oomKilled } from './oomKilled.ts';
 import { outOfMemory } from './outOfMemory.ts';
 
-/** The JVM or its container lacks memory. */
+/** Rules for a JVM or container that runs out of memory. */
 export const memoryRules: readonly Rule[] = [outOfMemory, oomKilled, nativeMemory, heapFull];

@@ -13,13 +13,13 @@ import { isRunning } from '../../../facts/peers/peers.ts';
 import { nextPeriod } from '../../../facts/roles/periods.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
 import { type EndTexts, fromEndReports } from '../../endTexts.ts';
-import { describeError, sentence } from '../../errorRule.ts';
-import { findRepeats, problemOf, repeatsOf } from '../../repeats.ts';
+import { describeError, serverSentence } from '../../errorRule.ts';
+import { findRepeats, problemFields, repeatsOf } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { heapRaisedAfter } from './heapRaised.ts';
+import { repairByLargerHeap } from './heapRaised.ts';
 import { heapEvidence } from './memoryTexts.ts';
 
-const printed = fromEndReports('java-memory', ({ line, server, at }: EndReport, name) =>
+const fromConsole = fromEndReports('java-memory', ({ line, server, at }: EndReport, name) =>
   describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at),
 );
 
@@ -40,18 +40,20 @@ export const outOfMemory: Rule = {
     const onset = onsetOf(outage);
     // The other servers time out on a JVM that is busy with GCs before it reports the error.
     const start = nextPeriod(server, 'starting', from);
-    const isLate = heap !== undefined || !isInOwnLog(outage);
-    const until = isLate ? Math.min(to, start?.from ?? Infinity, from + 3 * server.timeoutMs) : onset.to;
+    const mayBeLoggedLate = heap !== undefined || !isInOwnLog(outage);
+    const until = mayBeLoggedLate
+      ? Math.min(to, start?.from ?? Infinity, from + 3 * server.timeoutMs)
+      : onset.to;
     const logged = stall
       ? undefined
-      : await loggedIn({ ...onset, to: instant(Math.max(until, onset.to)) }, outage);
-    const found = logged ?? (await printed.whyDown(outage, cluster));
-    return found && { ...found, evidence: [...found.evidence, heapEvidence(heap, serverName(server))] };
+      : await findLoggedError({ ...onset, to: instant(Math.max(until, onset.to)) }, outage);
+    const finding = logged ?? (await fromConsole.whyDown(outage, cluster));
+    return finding && { ...finding, evidence: [...finding.evidence, heapEvidence(heap, serverName(server))] };
   },
   whyNotJoined: async (outage, cluster) =>
-    (await loggedIn(outage, outage)) ?? leaderOutOfThreads(outage, cluster),
+    (await findLoggedError(outage, outage)) ?? leaderOutOfThreads(outage, cluster),
   async problems(cluster) {
-    const problems = await printed.problems(cluster);
+    const problems = await fromConsole.problems(cluster);
     const repeats = await findRepeats(
       cluster,
       (server) => messagesWith(server, 'MemoryError'),
@@ -72,10 +74,10 @@ export const outOfMemory: Rule = {
       );
       const title = t('{server} {did}', { server: name, did: verbPhrase });
       problems.push({
-        ...problemOf(serverRepeats, title),
+        ...problemFields(serverRepeats, title),
         certainty: 'proven',
         ...texts,
-        text: t('{0} {1}', sentence(name, verbPhrase), detail ?? ''),
+        text: t('{0} {1}', serverSentence(name, verbPhrase), detail ?? ''),
       });
     }
     return problems;
@@ -89,7 +91,7 @@ function errorOf({ exceptions }: Message): string | undefined {
 
 const isOutOfMemory = (message: Message): boolean => errorOf(message) !== undefined;
 
-async function loggedIn(span: Interval, { server }: ServerOutage): Promise<Finding | undefined> {
+async function findLoggedError(span: Interval, { server }: ServerOutage): Promise<Finding | undefined> {
   const errors = (await messagesWith(server, 'MemoryError', span)).filter(isOutOfMemory);
   const [first] = errors;
   if (!first) return undefined;
@@ -105,8 +107,8 @@ async function loggedIn(span: Interval, { server }: ServerOutage): Promise<Findi
 }
 
 /**
- * A leader starts threads for each server that connects. One that cannot keeps leading, but lets no server
- * join.
+ * Finds a leader that cannot create threads. It keeps leading, but no server can join, because each needs new
+ * threads.
  */
 async function leaderOutOfThreads(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const { server, to } = outage;
@@ -163,7 +165,7 @@ async function describe(
     label: t('Out of memory'),
     verbPhrase: t('ran out of memory'),
     detail,
-    ...(option === undefined && server && at !== undefined && (await heapRaisedAfter(at, server))),
+    ...(option === undefined && server && at !== undefined && (await repairByLargerHeap(at, server))),
     fix: (deployment, servers) =>
       option === undefined
         ? growHeap(deployment, servers, heapMb)

@@ -16,8 +16,8 @@ export const keptRunning = async (outage: ServerOutage, cluster: Cluster): Promi
   !(await findCausingPause(outage, cluster)) &&
   !findCausingSlowFsync(outage, cluster);
 
-/** Finds the link to the leader if that timed out waiting for a running server, and no packet got through meanwhile. */
-export async function timedOutLink(
+/** Finds the leader that timed out waiting for a running server, if no packet got through meanwhile. */
+export async function findTimedOutLink(
   outage: ServerOutage,
   cluster: Cluster,
 ): Promise<{ readonly [Key in 'leader' | 'lost']: NonNullable<LeaderLink[Key]> } | undefined> {
@@ -27,20 +27,24 @@ export async function timedOutLink(
 }
 
 /** What a packet capture shows of a link that failed. */
-export interface CapturedCut extends Pick<Finding, 'evidence'> {
+export interface CapturedFailure extends Pick<Finding, 'evidence'> {
   readonly peer: Server;
   /** False if the server's host may have been down instead. */
   readonly isLinkCut: boolean;
   readonly text: string;
 }
 
-/** Packets that are quoted as evidence. */
+/** The maximum number of packets that are quoted as evidence. */
 const MAX_PACKETS = 2;
 
-export async function capturedCut(outage: ServerOutage, cluster: Cluster): Promise<CapturedCut | undefined> {
+/** Finds a packet capture that shows the server and a peer losing contact during an outage. */
+export async function findCapturedFailure(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<CapturedFailure | undefined> {
   if (!(await keptRunning(outage, cluster))) return undefined;
   const { lost, leaderWentOn } = leaderLinkOf(outage, cluster);
-  const wasRunning = leaderWentOn === true || (await timedOutLink(outage, cluster)) !== undefined;
+  const wasRunning = leaderWentOn === true || (await findTimedOutLink(outage, cluster)) !== undefined;
   for (const silence of await capturedSilences(outage, cluster)) {
     if (silence.kind === 'process-stopped') continue;
     const [silent, other] = [serverAt(silence.silent, cluster), serverAt(silence.other, cluster)];
@@ -61,4 +65,5 @@ export async function capturedCut(outage: ServerOutage, cluster: Cluster): Promi
   return undefined;
 }
 
+/** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
 export const cutOffFromLeader = (): string => t('were cut off from the leader');

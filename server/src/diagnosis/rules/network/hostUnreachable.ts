@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { kernelLog } from '../../../advice/inspect.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { capturedCut, cutOffFromLeader } from './brokenLink.ts';
+import { findCapturedFailure, cutOffFromLeader } from './brokenLink.ts';
 
 export const hostUnreachable: Rule = {
   id: 'network/host-unreachable',
@@ -14,15 +14,18 @@ export const hostUnreachable: Rule = {
     fix: 'Check the uptime of the host, and the state of its network link.',
   },
   async whyDown(outage, cluster) {
-    const cut = await capturedCut(outage, cluster);
-    if (!cut || cut.isLinkCut) return undefined;
+    const failure = await findCapturedFailure(outage, cluster);
+    if (!failure || failure.isLinkCut) return undefined;
     return {
       certainty: 'proven',
       servers: [outage.server],
       label: t('Unreachable'),
-      verbPhrase: t('became unreachable from {0} (its network link or host was down)', serverName(cut.peer)),
+      verbPhrase: t(
+        'became unreachable from {0} (its network link or host was down)',
+        serverName(failure.peer),
+      ),
       verbPhraseForAll: cutOffFromLeader,
-      text: cut.text,
+      text: failure.text,
       fix: () =>
         kernelLog(
           t(
@@ -31,7 +34,7 @@ export const hostUnreachable: Rule = {
           ),
           [outage.server],
         ),
-      evidence: cut.evidence,
+      evidence: failure.evidence,
     };
   },
 };

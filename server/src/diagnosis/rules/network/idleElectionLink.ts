@@ -29,18 +29,21 @@ export const idleElectionLink: Rule = {
     if (!election || beganWithSilence(outage)) return undefined;
     // The two begin and end their elections a little apart.
     const span = { from: election.from, to: shift(election.to, -server.pingMs) };
-    const unheard: { peer: Server; vote: Message; ownVote: Message }[] = [];
+    const isolatedPeers: { peer: Server; vote: Message; ownVote: Message }[] = [];
     for (const peer of cluster.servers) {
       const period = peer === server ? undefined : periodAt(peer, shift(span.from, server.timeoutMs));
       if (period?.role !== 'looking' || period.from > span.from + server.pingMs) continue;
-      const both = { from: span.from, to: period.to < span.to ? period.to : span.to };
-      if (both.to - both.from < server.timeoutMs) continue;
-      const [ownVote, vote] = [await lonelyVote(server, peer, both), await lonelyVote(peer, server, both)];
-      if (ownVote && vote) unheard.push({ peer, vote, ownVote });
+      const overlap = { from: span.from, to: period.to < span.to ? period.to : span.to };
+      if (overlap.to - overlap.from < server.timeoutMs) continue;
+      const [ownVote, vote] = [
+        await lastUnansweredVote(server, peer, overlap),
+        await lastUnansweredVote(peer, server, overlap),
+      ];
+      if (ownVote && vote) isolatedPeers.push({ peer, vote, ownVote });
     }
-    const [first] = unheard;
+    const [first] = isolatedPeers;
     if (!first) return undefined;
-    const peers = unheard.map(({ peer }) => peer);
+    const peers = isolatedPeers.map(({ peer }) => peer);
     return {
       certainty: 'likely',
       servers: [server, ...peers],
@@ -66,7 +69,7 @@ export const idleElectionLink: Rule = {
   },
 };
 
-const KINDS = [
+const ELECTION_MESSAGE_KINDS = [
   'vote-received',
   'peer-unreachable',
   'peer-connection-broken',
@@ -75,9 +78,16 @@ const KINDS = [
   'election-handshake-failed',
 ] as const;
 
-/** The last vote that a server got from itself, if it logged nothing about a peer, nor about a connection that may be the peer's. */
-async function lonelyVote(server: Server, peer: Server, span: Interval): Promise<Message | undefined> {
-  const lines = await messagesOf(server, KINDS, span);
+/**
+ * Returns the last vote that a server received from itself, if it logged nothing about the peer or a
+ * connection that may be the peer's.
+ */
+async function lastUnansweredVote(
+  server: Server,
+  peer: Server,
+  span: Interval,
+): Promise<Message | undefined> {
+  const lines = await messagesOf(server, ELECTION_MESSAGE_KINDS, span);
   if (lines.isSample || lines.some((line) => (peerIdOf(line) ?? peer.myid) === peer.myid)) return undefined;
   const votes = lines.filter((line) => line.kind === 'vote-received' && peerIdOf(line) === server.myid);
   // A frozen server does not repeat its vote.

@@ -10,7 +10,7 @@ import { connectionReset } from './reset.ts';
 import { stalledDirection } from './stalledDirection.ts';
 import { networkTimeout } from './timeout.ts';
 
-/** Packets between running servers are lost. */
+/** Rules for packets that are lost between running servers. */
 export const networkRules: readonly Rule[] = [
   packetLoss,
   hostUnreachable,

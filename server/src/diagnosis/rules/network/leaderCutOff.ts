@@ -49,40 +49,41 @@ export const leaderCutOff: Rule = {
       ({ lostRole, isOwnFault, cause }) =>
         lostRole.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
     );
-    const cut = outages.filter(
+    const cutOff = outages.filter(
       ({ cause, server }) => cause.kind === 'network' && server !== leader?.server && isVoter(server),
     );
     // Only the leader's log shows followers that have no log.
-    const unheard = outages.filter(
+    const timedOut = outages.filter(
       (outage) => isVoter(outage.server) && peerReportOf(outage)?.how === 'silence',
     );
-    const lost = [...cut, ...unheard].map(({ server }) => server);
-    if (!leader || !cut[0] || !isQuorum(lost, cut[0].from, cluster)) return undefined;
-    const since = shift(cut[0].from, -cut[0].server.timeoutMs);
-    const measured = outages.find(
+    const lost = [...cutOff, ...timedOut].map(({ server }) => server);
+    if (!leader || !cutOff[0] || !isQuorum(lost, cutOff[0].from, cluster)) return undefined;
+    const since = shift(cutOff[0].from, -cutOff[0].server.timeoutMs);
+    const provenCause = outages.find(
       ({ cause }) => cause.kind === 'network' && cause.certainty === 'proven',
     )?.cause;
-    const isUnsure = !measured && (await areAllSilent(cluster.servers, { from: since, to: cut[0].from }));
+    const mayAllHaveFrozen =
+      !provenCause && (await areAllSilent(cluster.servers, { from: since, to: cutOff[0].from }));
     return {
       outage: leader,
-      effects: outages.filter((outage) => outage.cause.kind === 'network' || unheard.includes(outage)),
-      certainty: measured ? 'proven' : isUnsure ? 'possible' : 'likely',
+      effects: outages.filter((outage) => outage.cause.kind === 'network' || timedOut.includes(outage)),
+      certainty: provenCause ? 'proven' : mayAllHaveFrozen ? 'possible' : 'likely',
       servers: [leader.server],
       label: leader.cause.kind === 'network' ? leader.cause.label : t('Network timeout'),
-      verbPhrase: isUnsure
+      verbPhrase: mayAllHaveFrozen
         ? t('was cut off from its followers, or all servers froze (none logged anything)')
         : t('was cut off from its followers (both sides timed out)'),
       verbPhraseForAll: cutOffFromLeader,
-      text: isUnsure
+      text: mayAllHaveFrozen
         ? t(
             'the leader and its followers timed out waiting for each other; no server logged anything, so all may have frozen',
           )
         : t('the leader and its followers timed out waiting for each other'),
       fix: (deployment) => [
         t('Check the network link and the firewall of the host of {0}.', serverName(leader.server)),
-        !measured && capturePackets(deployment, [leader.server]),
+        !provenCause && capturePackets(deployment, [leader.server]),
       ],
-      evidence: [leader.cause.evidence[0], ...(measured?.evidence.slice(1) ?? [])],
+      evidence: [leader.cause.evidence[0], ...(provenCause?.evidence.slice(1) ?? [])],
       since,
     };
   },

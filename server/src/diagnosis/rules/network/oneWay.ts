@@ -8,7 +8,7 @@ import { serverName } from '../../../facts/names.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { cutOffFromLeader, timedOutLink } from './brokenLink.ts';
+import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
 
 export const oneWay: Rule = {
   id: 'network/one-way',
@@ -22,7 +22,7 @@ export const oneWay: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server, to } = outage;
-    const link = await timedOutLink(outage, cluster);
+    const link = await findTimedOutLink(outage, cluster);
     if (!link) return undefined;
     const { request, reply } = await votesAfterLoss(outage, link.leader);
     if (!request || reply) return undefined;

@@ -6,7 +6,7 @@ import { retransmissionsBefore } from '../../../facts/links/leaderLink.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { capturedCut, cutOffFromLeader, timedOutLink } from './brokenLink.ts';
+import { findCapturedFailure, cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
 
 export const packetLoss: Rule = {
   id: 'network/packet-loss',
@@ -18,9 +18,12 @@ export const packetLoss: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server } = outage;
-    const cut = await capturedCut(outage, cluster);
-    if (cut) return cut.isLinkCut ? describeLoss(server, cut.peer, cut.text, cut.evidence) : undefined;
-    const link = await timedOutLink(outage, cluster);
+    const failure = await findCapturedFailure(outage, cluster);
+    if (failure)
+      return failure.isLinkCut
+        ? describeLoss(server, failure.peer, failure.text, failure.evidence)
+        : undefined;
+    const link = await findTimedOutLink(outage, cluster);
     if (!link) return undefined;
     const { first, last = first } = await retransmissionsBefore(link.lost, server, cluster);
     if (!first || !last) return undefined;

@@ -38,14 +38,14 @@ export const proxy: Rule = {
       )
         continue;
       const peer = cluster.servers.find((other) => other.myid === myid && !other.hasOnlyExcerpts);
-      const seen = peer && (await seenByPeer(peer, { from: first.at, to: last.at }));
-      if (seen === 'own-fault') continue;
-      const other = t('server {0}', myid);
+      const peerView = peer && (await peerViewOf(peer, { from: first.at, to: last.at }));
+      if (peerView === 'own-fault') continue;
+      const peerName = t('server {0}', myid);
       return {
-        certainty: seen === 'nothing' || sidecar ? 'likely' : 'possible',
+        certainty: peerView === 'nothing' || sidecar ? 'likely' : 'possible',
         servers: peer ? [server, peer] : [server],
         label: t('Proxy or service mesh'),
-        verbPhrase: t('was cut off from {0} by a proxy or service mesh', other),
+        verbPhrase: t('was cut off from {0} by a proxy or service mesh', peerName),
         detail: t(
           'Its election connection was accepted and then closed {0} times, and no vote arrived.',
           peerMessages.length,
@@ -53,14 +53,14 @@ export const proxy: Rule = {
         fix: (deployment, servers) => [
           t(
             'Exclude the quorum and election ports from the service mesh or proxy, or set quorumListenOnAllIPs=true on all servers. If there is no proxy, the log of {0} shows why it closes the connections.',
-            other,
+            peerName,
           ),
           restartChangedServers(deployment, servers),
         ],
         evidence: [
           asEvidence(
             first,
-            t('the connection from {0} to {1} was closed', serverName(server), other),
+            t('the connection from {0} to {1} was closed', serverName(server), peerName),
             peerMessages.length,
           ),
           asEvidence(sidecar, t('a connection came through an Istio sidecar')),
@@ -75,8 +75,11 @@ const wasClosedByPeer = ({ kind, exceptions: [thrown] }: Message): boolean =>
   kind === 'peer-connection-broken' &&
   (thrown?.type === 'EOFException' || thrown?.message.startsWith('Connection reset') === true);
 
-/** What the peer saw of the connections. If it was down, or received them and closed them itself, no proxy is to blame. */
-async function seenByPeer(peer: Server, span: Interval): Promise<'own-fault' | 'nothing' | undefined> {
+/**
+ * Returns what the peer's log shows of the connections. If it was down, or received them and closed them
+ * itself, no proxy is to blame.
+ */
+async function peerViewOf(peer: Server, span: Interval): Promise<'own-fault' | 'nothing' | undefined> {
   const periods = peer.periods.filter(({ from, to }) => from <= span.to && to >= span.from);
   if (periods.some(({ role }) => role === 'down')) return 'own-fault';
   const received = await messagesOf(peer, ['peer-connecting', 'election-handshake-failed'], span);

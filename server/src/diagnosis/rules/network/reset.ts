@@ -16,7 +16,7 @@ import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Rule } from '../../rule.ts';
 import { keptRunning } from './brokenLink.ts';
 
-/** The host's own kernel ended the connection, as it does for `ss --kill` or a network agent. */
+/** Whether the host's own kernel closed the connection, as it does for `ss --kill` or a network agent. */
 const wasAborted = ({ text }: TroubleMessage): boolean =>
   /connection abort|connection was aborted/.test(text);
 
@@ -27,7 +27,7 @@ const wasReset = (trouble: TroubleMessage): boolean =>
 const SAME_RESET_MS = 100;
 
 /** Finds where a learner logged a reset of the connection that it lost, in the reading thread or in one that was writing. */
-async function resetOf(lost: TroubleMessage, server: Server): Promise<LineLocation | undefined> {
+async function findResetLine(lost: TroubleMessage, server: Server): Promise<LineLocation | undefined> {
   if (wasReset(lost)) return lost;
   if (!/EOFException|Socket closed/.test(lost.text)) return undefined;
   const span = { from: shift(lost.at, -SAME_RESET_MS), to: shift(lost.at, SAME_RESET_MS) };
@@ -39,38 +39,41 @@ async function resetOf(lost: TroubleMessage, server: Server): Promise<LineLocati
 }
 
 /** A learner's leader, and the error with which each of them lost the connection. */
-interface Ends {
+interface LinkErrors {
   readonly leader?: Server | undefined;
-  readonly lost?: TroubleMessage | undefined;
-  readonly other?: TroubleMessage | undefined;
+  readonly learnerError?: TroubleMessage | undefined;
+  readonly leaderError?: TroubleMessage | undefined;
 }
 
-function endsOf(outage: ServerOutage, cluster: Cluster): Ends {
+function linkErrorsOf(outage: ServerOutage, cluster: Cluster): LinkErrors {
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
   if (!leader || !lost || leaderTimeout) return {};
   const span = { from: shift(lost.at, -NEAR_MS), to: shift(lost.at, NEAR_MS) };
   return {
     leader,
-    lost,
-    other: troublesBetween(leader, span).find(
+    learnerError: lost,
+    leaderError: troublesBetween(leader, span).find(
       ({ learnerId }) => learnerId !== undefined && learnerId === outage.server.myid,
     ),
   };
 }
 
-function endsInWarnLogs({ server, lostRole, dropout }: ServerOutage, cluster: Cluster): Ends {
-  const [own, leaders] = [
+function linkErrorsInWarnLogs({ server, lostRole, dropout }: ServerOutage, cluster: Cluster): LinkErrors {
+  const [learnerLine, leaderLine] = [
     dropout?.simultaneous[0]?.learnerLines[0],
     dropout?.simultaneous[0]?.leaderLines[0],
   ];
-  if (!own || !leaders || dropout?.isOneOfSeveral || lostRole.role === 'leading') return {};
-  if (Math.abs(own.at - leaders.at) > NEAR_MS || ![own, leaders].every(({ uri }) => isWarnLog(uri, cluster)))
+  if (!learnerLine || !leaderLine || dropout?.isOneOfSeveral || lostRole.role === 'leading') return {};
+  if (
+    Math.abs(learnerLine.at - leaderLine.at) > NEAR_MS ||
+    ![learnerLine, leaderLine].every(({ uri }) => isWarnLog(uri, cluster))
+  )
     return {};
   const errorOn = (writer: Server | undefined, line: LinkLine): TroubleMessage | undefined =>
     writer &&
     troublesBetween(writer, { from: line.at, to: line.at }).find((trouble) => isSameLine(trouble, line));
-  const leader = cluster.servers.find(({ node }) => node === leaders.node);
-  return { leader, lost: errorOn(server, own), other: errorOn(leader, leaders) };
+  const leader = cluster.servers.find(({ node }) => node === leaderLine.node);
+  return { leader, learnerError: errorOn(server, learnerLine), leaderError: errorOn(leader, leaderLine) };
 }
 
 export const connectionReset: Rule = {
@@ -86,14 +89,14 @@ export const connectionReset: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server } = outage;
-    const { leader, lost, other } = outage.dropout
-      ? endsInWarnLogs(outage, cluster)
-      : endsOf(outage, cluster);
-    if (!leader || !lost || !other) return undefined;
-    const reset = wasReset(other) && (await resetOf(lost, server));
+    const { leader, learnerError, leaderError } = outage.dropout
+      ? linkErrorsInWarnLogs(outage, cluster)
+      : linkErrorsOf(outage, cluster);
+    if (!leader || !learnerError || !leaderError) return undefined;
+    const reset = wasReset(leaderError) && (await findResetLine(learnerError, server));
     if (!reset || !(await keptRunning(outage, cluster))) return undefined;
     const [name, leaderName] = [serverName(server), serverName(leader)];
-    const aborting = wasAborted(lost) ? name : wasAborted(other) ? leaderName : undefined;
+    const abortingHost = wasAborted(learnerError) ? name : wasAborted(leaderError) ? leaderName : undefined;
     return {
       certainty: 'likely',
       servers: [server],
@@ -106,10 +109,10 @@ export const connectionReset: Rule = {
         t('lost their connections to the leader, probably because a firewall, NAT or proxy reset them'),
       detail: t('Both kept running, and neither closed the connection.'),
       fix: (deployment) => [
-        aborting !== undefined
+        abortingHost !== undefined
           ? t(
               'The connection was aborted on the host of {0}. Look there for a firewall, network plugin or security agent that closes sockets.',
-              aborting,
+              abortingHost,
             )
           : t(
               'Look for a firewall, NAT or proxy between {0} and {1} that was changed, restarted or failed over at that time.',
@@ -120,7 +123,7 @@ export const connectionReset: Rule = {
       ],
       evidence: [
         asEvidence(reset, t('the connection was reset on {0}', name)),
-        asEvidence(other, t('the connection was reset on {0}', leaderName)),
+        asEvidence(leaderError, t('the connection was reset on {0}', leaderName)),
       ],
     };
   },

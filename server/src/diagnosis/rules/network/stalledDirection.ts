@@ -61,10 +61,12 @@ function stallOf(outage: ServerOutage, cluster: Cluster): Stall | undefined {
   if (!leader || !lost) return undefined;
   // A leader that loses several learners at once may be stuck itself.
   const around = { from: shift(lost.at, -leader.timeoutMs), to: shift(lost.at, 4 * leader.pingMs) };
-  const losses = troublesBetween(leader, around).filter(({ category }) => category.startsWith('learner-'));
+  const learnerErrors = troublesBetween(leader, around).filter(({ category }) =>
+    category.startsWith('learner-'),
+  );
   if (
     periodAt(leader, shift(lost.at, -AT_ONCE_MS))?.role !== 'leading' ||
-    losses.some(({ learnerId }) => learnerId !== server.myid)
+    learnerErrors.some(({ learnerId }) => learnerId !== server.myid)
   )
     return undefined;
   const isAtOnce = (timeout: TroubleMessage, closed: TroubleMessage): boolean =>
@@ -75,6 +77,6 @@ function stallOf(outage: ServerOutage, cluster: Cluster): Stall | undefined {
       ? { sender: server, receiver: leader, timeout: leaderTimeout, closed: lost }
       : undefined;
   const hasMissedPings = lost.category === 'leader-silence' && server.timeoutMs > 2 * leader.pingMs;
-  const closed = hasMissedPings ? losses.find((loss) => isAtOnce(lost, loss)) : undefined;
+  const closed = hasMissedPings ? learnerErrors.find((loss) => isAtOnce(lost, loss)) : undefined;
   return closed && { sender: leader, receiver: server, timeout: lost, closed };
 }

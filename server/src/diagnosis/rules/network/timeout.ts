@@ -8,7 +8,7 @@ import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { cutOffFromLeader, keptRunning, timedOutLink } from './brokenLink.ts';
+import { cutOffFromLeader, keptRunning, findTimedOutLink } from './brokenLink.ts';
 
 export const networkTimeout: Rule = {
   id: 'network/timeout',
@@ -22,8 +22,8 @@ export const networkTimeout: Rule = {
     fix: 'Check firewalls and the network between the two hosts. A [capture](#collect-evidence) of the quorum ports shows which packets are lost.',
   },
   async whyDown(outage, cluster) {
-    const link = await timedOutLink(outage, cluster);
-    if (!link) return inWarnLogs(outage, cluster);
+    const link = await findTimedOutLink(outage, cluster);
+    if (!link) return findTimeoutInWarnLogs(outage, cluster);
     const [name, leader] = [serverName(outage.server), serverName(link.leader)];
     const { reply } = await votesAfterLoss(outage, link.leader);
     const isQuorumPortOnly =
@@ -53,14 +53,17 @@ export const networkTimeout: Rule = {
   },
 };
 
-/** Logs at level WARN show both timeouts too. If several learners have them, the leader may be at fault. */
-async function inWarnLogs(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+/**
+ * Finds both timeouts in logs at level WARN. If several learners timed out, the leader may be at fault
+ * instead.
+ */
+async function findTimeoutInWarnLogs(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const { server, lostRole, dropout } = outage;
-  const writer = dropout?.simultaneous[0]?.leaderLines[0]?.node;
-  const leader = cluster.servers.find(({ node }) => node === writer);
+  const leaderNode = dropout?.simultaneous[0]?.leaderLines[0]?.node;
+  const leader = cluster.servers.find(({ node }) => node === leaderNode);
   if (!leader || dropout?.isOneOfSeveral || lostRole.role === 'leading') return undefined;
-  const isCut = (await timedOutAtBothEnds(outage, cluster)) && (await keptRunning(outage, cluster));
-  return isCut ? bothTimedOut(server, leader) : undefined;
+  const wasCutOff = (await timedOutAtBothEnds(outage, cluster)) && (await keptRunning(outage, cluster));
+  return wasCutOff ? bothTimedOut(server, leader) : undefined;
 }
 
 function bothTimedOut(server: Server, leader: Server): Finding {

@@ -28,7 +28,7 @@ function findPauses({ name, events }: ClientLog): ProblemFinding[] {
   const [first, last] = [pauses[0], pauses.at(-1)];
   if (!first || !last) return [];
   const longest = pauses.reduce((a, b) => ((b.ms ?? 0) > (a.ms ?? 0) ? b : a));
-  const span = formatDuration(longest.ms ?? 0);
+  const duration = formatDuration(longest.ms ?? 0);
   const quoted = (
     { uri, line, text, at }: ClientEvent,
     title: string,
@@ -52,11 +52,11 @@ function findPauses({ name, events }: ClientLog): ProblemFinding[] {
       subject: name,
       label: t('Application pause'),
       text: longest.isGc
-        ? t('The JVM of {0} paused for {1} (GC).', name, span)
-        : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', name, span),
+        ? t('The JVM of {0} paused for {1} (GC).', name, duration)
+        : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', name, duration),
       fix: () => t("Check the application's GC log, and whether its host swaps or is short of CPU."),
       evidence: [
-        quoted(longest, t('{0} reports a pause of {1}', name, span)),
+        quoted(longest, t('{0} reports a pause of {1}', name, duration)),
         timeout && quoted(timeout, t('its ZooKeeper client timed out')),
       ],
     },

@@ -31,7 +31,7 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
   const pauses = inSeries((await pausesWithoutOutage(server)).filter(({ cause }) => cause !== 'gc'));
   const longest = longestOf(pauses);
   if (!longest) return [];
-  const [name, span] = [serverName(server), formatDuration(longest.to - longest.from)];
+  const [name, duration] = [serverName(server), formatDuration(longest.to - longest.from)];
   return [
     {
       ...spanOfPauses(pauses),
@@ -55,7 +55,7 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
         verifyLogsAreClean(),
       ],
       evidence: [
-        asEvidence(longest.at, t('{0} detected a JVM or host pause of {1}', name, span), pauses.length),
+        asEvidence(longest.at, t('{0} detected a JVM or host pause of {1}', name, duration), pauses.length),
       ],
     },
   ];

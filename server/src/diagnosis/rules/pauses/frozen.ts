@@ -16,8 +16,8 @@ import { longestPause, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
-/** A learner logs the end of its sync within this time after its silence, in ms. */
-const SYNCED_MS = 500;
+/** If a learner logs the end of a sync this soon after a silence, the silence was the sync. */
+const SYNC_LOGGED_WITHIN_MS = 500;
 
 export const frozen: ExcerptRule = {
   id: 'frozen/process',
@@ -33,8 +33,8 @@ export const frozen: ExcerptRule = {
     const { server, nextRole } = outage;
     const pause = await findCausingPause(outage, cluster);
     if (!pause || pause.cause === 'gc') return undefined;
-    // A learner logs nothing while it receives a snapshot, and then that it has it.
-    const resumed = { from: pause.to, to: shift(pause.to, SYNCED_MS) };
+    // A learner logs nothing while it receives a snapshot, so that silence is not a freeze.
+    const resumed = { from: pause.to, to: shift(pause.to, SYNC_LOGGED_WITHIN_MS) };
     if (
       !pause.at &&
       (await messagesOf(server, ['epoch-accepted'], resumed)).some(({ at }) => at < nextRole.from)
@@ -42,7 +42,7 @@ export const frozen: ExcerptRule = {
       return undefined;
     const finding = await describeFreeze(pause, server);
     const end = await processEndOf(outage, cluster);
-    const [name, span] = [serverName(server), longestPause([finding])];
+    const [name, duration] = [serverName(server), longestPause([finding])];
     const moreEvidence: Finding['moreEvidence'] = async () => [
       end || outage.stall
         ? undefined
@@ -59,8 +59,11 @@ export const frozen: ExcerptRule = {
         restart: 'no',
         verbPhrase:
           pause.to === nextRole.from
-            ? t('stopped responding for {0}, then its process ended (it hung, or its host went down)', span)
-            : t('froze for {0}, and then its process ended', span),
+            ? t(
+                'stopped responding for {0}, then its process ended (it hung, or its host went down)',
+                duration,
+              )
+            : t('froze for {0}, and then its process ended', duration),
       }),
     };
   },
@@ -92,14 +95,14 @@ export const frozen: ExcerptRule = {
 };
 
 async function describeFreeze(pause: ServerPause, server: Server): Promise<Finding> {
-  const [name, span] = [serverName(server), longestPause([{ pause }])];
+  const [name, duration] = [serverName(server), longestPause([{ pause }])];
   // Only a GC log can rule out a GC pause.
   const hasGcLog = await hasGcLogAt(pause.from, server);
   return {
     certainty: pause.at ? 'proven' : 'likely',
     servers: [server],
     label: t('Freeze'),
-    verbPhrase: hasGcLog ? t('froze for {0}', span) : t('paused or froze for {0}', span),
+    verbPhrase: hasGcLog ? t('froze for {0}', duration) : t('paused or froze for {0}', duration),
     verbPhraseForAll: (findings) =>
       hasGcLog
         ? t('froze for up to {0}', upperBoundOfPauses(findings))

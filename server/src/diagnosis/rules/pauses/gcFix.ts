@@ -11,7 +11,10 @@ import { formatDuration } from '../../../protocol/spans.ts';
 
 /** A full GC that leaves this share of the heap in use had too little to free. */
 const FULL_SHARE = 0.8;
-/** One GC thread that runs without a break uses as much CPU time as real time. With less than this share, the JVM was kept waiting. */
+/**
+ * A single busy GC thread uses as much CPU time as real time. Below this share, the JVM was waiting for the
+ * CPU.
+ */
 const MIN_CPU_SHARE = 0.5;
 /** Any collector that gets CPU time is far faster than this, in MB of heap per second. */
 const MIN_MB_PER_S = 20;
@@ -22,7 +25,10 @@ const ZGC_JDK = 15;
 export const stalledThread = ({ title = '' }: ServerPause): string | undefined =>
   /^Allocation Stall \(“(.+)”\)$/.exec(title)?.[1];
 
-/** Advice for a GC pause, by what made it long: a full heap, a JVM without CPU, a requested GC, or a slow collector. */
+/**
+ * Chooses the advice for a GC pause by what made it long: a full heap, a lack of CPU, an explicit GC, or a
+ * slow collector.
+ */
 export async function gcFix(pause: ServerPause): Promise<Advice> {
   const profile = await gcProfileOf(pause);
   const { server, title = '' } = pause;
@@ -44,7 +50,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
         ),
         gcLogging(deployment, servers),
       ];
-    const starved = starvedStep(profile, server);
+    const cpuStep = cpuStarvationStep(profile, server);
     const { heap, isFull } = profile;
     // The log has the committed size, which a JVM may still grow.
     const maxMb = Math.max(
@@ -53,7 +59,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
     );
     if (isFull && heap && heap.usedMb >= FULL_SHARE * maxMb)
       return [
-        starved,
+        cpuStep,
         growHeap(
           deployment,
           servers,
@@ -61,7 +67,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
           t('The heap is full: {0} of {1} MB were still in use after the GC.', heap.usedMb, maxMb),
         ),
       ];
-    if (starved) return [starved, checkPauses()];
+    if (cpuStep) return [cpuStep, checkPauses()];
     if (isTooLongForHeap(profile, pause)) return [smallHeapStep(server), checkPauses()];
     if (/System\.gc|Heap (?:Dump|Inspection)|Diagnostic Command/.test(title))
       return [
@@ -75,11 +81,11 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
   };
 }
 
-/** The share of a pause below which its CPU time is almost none. */
+/** Below this ratio of CPU time to real time, a GC got almost no CPU. */
 const STARVED_SHARE = 0.2;
 
 /** Says that the collector is not to blame for a pause, if the GC log shows that. */
-export async function starvedSentence(pause: ServerPause): Promise<string | undefined> {
+export async function cpuStarvationSentence(pause: ServerPause): Promise<string | undefined> {
   const profile = await gcProfileOf(pause);
   const { user = 0, system = 0, real = 0 } = profile?.cpu ?? {};
   return profile && gotNoCpu(profile) && user + system < STARVED_SHARE * real
@@ -90,7 +96,10 @@ export async function starvedSentence(pause: ServerPause): Promise<string | unde
 const gotNoCpu = ({ cpu }: GcProfile): boolean =>
   cpu !== undefined && cpu.user + cpu.system < MIN_CPU_SHARE * cpu.real;
 
-/** Without CPU times, only the size of the heap shows that a GC had little to do. */
+/**
+ * Whether a pause is too long for the heap size. This is the only sign of CPU starvation if the log has no
+ * CPU times.
+ */
 const isTooLongForHeap = ({ cpu, heap }: GcProfile, { from, to }: ServerPause): boolean =>
   !cpu && heap !== undefined && heap.capacityMb < (MIN_MB_PER_S * (to - from)) / 1000;
 
@@ -105,7 +114,7 @@ const smallHeapStep = (server: Server): AdviceStep => ({
 
 const checkPauses = (): string => t('It worked if the GC log no longer has pauses of a second or more.');
 
-function starvedStep(profile: GcProfile, server: Server): AdviceStep | undefined {
+function cpuStarvationStep(profile: GcProfile, server: Server): AdviceStep | undefined {
   if (!profile.cpu) return undefined;
   const { user, system, real } = profile.cpu;
   const host = { command: 'vmstat 5 3', servers: [server] };

@@ -8,7 +8,7 @@ import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { gcFix, stalledThread, starvedSentence } from './gcFix.ts';
+import { gcFix, stalledThread, cpuStarvationSentence } from './gcFix.ts';
 
 export const gcPause: Rule = {
   id: 'jvm-pause/gc',
@@ -40,7 +40,7 @@ async function describeGcPause(pause: ServerPause, server: Server): Promise<Find
           longestPause([{ pause }]),
           quoteLog(thread),
         );
-  const detail = await starvedSentence(pause);
+  const detail = await cpuStarvationSentence(pause);
   return {
     certainty: 'proven',
     servers: [server],

@@ -17,7 +17,7 @@ import { pauseName } from '../../pauseTexts.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { gcFix } from './gcFix.ts';
 
-/** A pause of one default tick delays every client of the server, and with a leader every write. In ms. */
+/** One default tick. Such a pause delays every client of the server, and on a leader every write. */
 const LONG_MS = 2_000;
 
 export const gcPausesWithoutOutage: ExcerptRule = {
@@ -33,7 +33,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
   async inExcerpt(server) {
     const pause = await longestReportedPause(server);
     if (!pause?.isGc) return undefined;
-    const [name, span] = [serverName(server), formatDuration(pause.ms)];
+    const [name, duration] = [serverName(server), formatDuration(pause.ms)];
     return {
       certainty: 'proven',
       servers: [server],
@@ -41,7 +41,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
       to: pause.at,
       count: 1,
       label: t('GC pauses'),
-      text: t('A GC paused {0} for {1}.', name, span),
+      text: t('A GC paused {0} for {1}.', name, duration),
       fix: (deployment) => [
         t(
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
@@ -49,7 +49,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
         ),
         gcLogging(deployment, [server]),
       ],
-      evidence: [asEvidence(pause, t('A GC paused {0} for {1}.', name, span))],
+      evidence: [asEvidence(pause, t('A GC paused {0} for {1}.', name, duration))],
     };
   },
 };
@@ -60,8 +60,8 @@ async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
   const pauses = all.filter((pause) => series.has(pause) || pause.to - pause.from >= LONG_MS);
   const longest = longestOf(pauses);
   if (!longest) return [];
-  const [name, span] = [serverName(server), formatDuration(longest.to - longest.from)];
-  const verbPhrase = t('paused for {0} ({1})', span, pauseName(longest));
+  const [name, duration] = [serverName(server), formatDuration(longest.to - longest.from)];
+  const verbPhrase = t('paused for {0} ({1})', duration, pauseName(longest));
   return [
     {
       ...spanOfPauses(pauses),
@@ -71,10 +71,10 @@ async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
       label: t('GC pauses'),
       text:
         pauses.length === 1
-          ? t('A GC paused {0} for {1}. It kept its role.', name, span)
+          ? t('A GC paused {0} for {1}. It kept its role.', name, duration)
           : t(
               'GC paused {0} {1} times, for {2} in total. The longest pause took {3}.',
-              ...[name, pauses.length, formatDuration(totalMs(pauses)), span],
+              ...[name, pauses.length, formatDuration(totalMs(pauses)), duration],
             ),
       fix: await gcFix(longest),
       evidence: [

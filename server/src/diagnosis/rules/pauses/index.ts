@@ -7,7 +7,7 @@ import { gcPausesWithoutOutage } from './gcPausesWithoutOutage.ts';
 import { slowPing } from './slowPing.ts';
 import { stillSilent } from './stillSilent.ts';
 
-/** The process runs, but does nothing for a while. */
+/** Rules for a process that pauses or freezes. */
 export const pauseRules: readonly Rule[] = [
   gcPause,
   slowPing,

@@ -13,7 +13,7 @@ import { formatSpan } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
-/** How many timeouts before the outage slow pings count. */
+/** Slow pings count if they are at most this many timeouts before the outage. */
 const TIMEOUTS_BEFORE = 3;
 
 export const slowPing: Rule = {
@@ -44,22 +44,22 @@ export const slowPing: Rule = {
     const [slowest] = pings;
     if (!slowest || (await processEndOf(outage, cluster)) || (await findCausingPause(outage, cluster))?.at)
       return undefined;
-    const [name, took] = [serverName(server), formatSpan(slowest.to - slowest.from)];
-    const isEnough = totalMs(pings.filter(({ to }) => to >= from - timeoutMs)) >= timeoutMs / 2;
-    const gc = (await hasGcLogAt(slowest.from, server))
+    const [name, duration] = [serverName(server), formatSpan(slowest.to - slowest.from)];
+    const explainsTimeout = totalMs(pings.filter(({ to }) => to >= from - timeoutMs)) >= timeoutMs / 2;
+    const gcNote = (await hasGcLogAt(slowest.from, server))
       ? t('No GC pause explains it.')
       : t('No GC log was found to rule out a GC pause.');
-    const collisions = t(
+    const collisionNote = t(
       '{0} of its session ids have colliding hash codes, which is a possible cause.',
       collidingSessions,
     );
     return {
-      certainty: isEnough ? 'likely' : 'possible',
+      certainty: explainsTimeout ? 'likely' : 'possible',
       servers: [server],
       label: t('Slow pings'),
-      verbPhrase: t('dropped out because of slow ping replies (up to {0})', took),
+      verbPhrase: t('dropped out because of slow ping replies (up to {0})', duration),
       verbPhraseForAll: () => t('dropped out because of slow ping replies'),
-      detail: collidingSessions > 0 ? t('{0} {1}', gc, collisions) : gc,
+      detail: collidingSessions > 0 ? t('{0} {1}', gcNote, collisionNote) : gcNote,
       fix: () => [
         threadDump(
           t('Take several thread dumps of {0} to see what its QuorumPeer thread does in ping().', name),
@@ -70,7 +70,7 @@ export const slowPing: Rule = {
         ),
       ],
       evidence: [
-        asEvidence(slowest.line, t('{0} took {1} to answer a ping', name, took), pings.length),
+        asEvidence(slowest.line, t('{0} took {1} to answer a ping', name, duration), pings.length),
         troubleEvidence(leaderTimeout ?? lost, cluster),
       ],
     };

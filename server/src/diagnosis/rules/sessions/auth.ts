@@ -47,7 +47,10 @@ export const sessionAuth: Rule = {
   },
 };
 
-/** Without the client's log: its server rejected some client one timeout before the expiry. That line has no session id. */
+/**
+ * Finds a client that the session's server rejected one timeout before the expiry. The line has no session
+ * id, so this is used only without the client's log.
+ */
 async function rejectionBeforeExpiry(disruption: Disruption, cluster: Cluster): Promise<Message | undefined> {
   const { client, server, from } = disruption;
   if (client || !expiryOf(disruption) || refusalOf(disruption)) return undefined;

@@ -25,20 +25,22 @@ export const clientEnded: Rule = {
     );
     const hasLogEnded = client !== undefined && client.span.to <= from + 2 * TICK_MS;
     const since = hangUp?.at ?? from;
-    const isBack = life.some(({ kind, at }) => at > since && /^(?:moved|renewing|established)$/.test(kind));
-    if (isBack || (!hangUp && !hasLogEnded)) return undefined;
+    const hasReconnected = life.some(
+      ({ kind, at }) => at > since && /^(?:moved|renewing|established)$/.test(kind),
+    );
+    if (hasReconnected || (!hangUp && !hasLogEnded)) return undefined;
     // A client that is still running tries the other servers, which only their logs show.
-    const isGone =
+    const isKnownGone =
       hasLogEnded || cluster.servers.filter(({ logs }) => logs.length > 0).length >= cluster.voters;
     return {
-      certainty: hangUp && isGone ? 'likely' : 'possible',
+      certainty: hangUp && isKnownGone ? 'likely' : 'possible',
       servers: [],
       label: t('Client ended'),
       text: t('the client ended without closing its session'),
       ...(hasLogEnded && { detail: t('Its log ends before the expiry.') }),
-      ...(!isGone && { detail: t('A proxy or firewall may also have closed its connection.') }),
+      ...(!isKnownGone && { detail: t('A proxy or firewall may also have closed its connection.') }),
       fix: () => [
-        !isGone &&
+        !isKnownGone &&
           t(
             "Check whether the client's process kept running. If it did, check what lies between it and the servers.",
           ),

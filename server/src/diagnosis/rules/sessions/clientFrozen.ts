@@ -17,9 +17,9 @@ import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
 
 /** A running client notices its read timeout within this time, even on a busy host, in ms. */
-const LATE_MS = 400;
+const MIN_LATENESS_MS = 400;
 /** A client that resumes logs its lines within this time, in ms. */
-const WAKING_MS = 1_500;
+const RESUME_MS = 1_500;
 
 export const clientFrozen: Rule = {
   id: 'client-frozen/late',
@@ -34,7 +34,7 @@ export const clientFrozen: Rule = {
   },
   async whyDisrupted(disruption, cluster) {
     const { client, from } = disruption;
-    const freeze = freezeIn(disruption, cluster);
+    const freeze = findFreeze(disruption, cluster);
     if (!client || !freeze) return undefined;
     const { certainty, length, line, since } = freeze;
     const gcMs = (await findCausingGcPauses(disruption)).reduce(
@@ -44,13 +44,13 @@ export const clientFrozen: Rule = {
     if (gcMs >= (disruption.timeoutMs ?? 6_000) / 3) return undefined;
     const isJava = client.library === 'Java' || client.library === 'Curator';
     const mayBeGc = isJava && !(await hasGcLogAt(from, client));
-    const what = mayBeGc ? t('the client paused or froze') : t('the client froze');
+    const summary = mayBeGc ? t('the client paused or froze') : t('the client froze');
     return {
       certainty,
       servers: [],
       ...(since !== undefined && { since }),
       label: mayBeGc ? t('Client paused or frozen') : t('Client frozen'),
-      text: length === undefined ? what : t('{0} for {1}', what, length),
+      text: length === undefined ? summary : t('{0} for {1}', summary, length),
       ...(isJava && !mayBeGc && { detail: t('Its GC log has no pause that explains this.') }),
       fix: () =>
         mayBeGc
@@ -74,26 +74,29 @@ interface Freeze {
   readonly since?: Instant;
 }
 
-/** Detects a freeze if the session timeout is unknown: a running Java client never waits twice as long as at first. */
-function lateTimeout(events: readonly ClientEvent[]): Freeze | undefined {
+/**
+ * Detects a freeze when the session timeout is unknown. A running Java client never waits twice as long as in
+ * its first timeout.
+ */
+function freezeFromLateTimeout(events: readonly ClientEvent[]): Freeze | undefined {
   // From 3.9.3 the times add up over several attempts.
   const isNewClient = events.some(
     ({ kind, text }) => kind === 'expiry-injected' || text.includes('Client connection timed out'),
   );
   const [first, ...later] = events.filter(({ library, ms }) => library === 'Java' && ms !== undefined);
-  const line = later.find(({ ms = 0 }) => ms > 2 * (first?.ms ?? 0) + WAKING_MS);
+  const line = later.find(({ ms = 0 }) => ms > 2 * (first?.ms ?? 0) + RESUME_MS);
   if (isNewClient || !line?.ms) return undefined;
   return { certainty: 'likely', line, length: t('up to {0}', formatDuration(line.ms)) };
 }
 
-function freezeIn(disruption: Disruption, cluster: Cluster): Freeze | undefined {
+function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefined {
   const { events, client, timeoutMs } = disruption;
   const [loss, ...later] = events;
   if (!loss || loss.kind === 'closed') return undefined;
   const reported = client?.events.find(
     ({ kind, at, ms = 0 }) =>
       (kind === 'paused' || kind === 'deadline-exceeded') &&
-      Math.abs(at - loss.at) <= WAKING_MS + loss.resolutionMs &&
+      Math.abs(at - loss.at) <= RESUME_MS + loss.resolutionMs &&
       ms >= (timeoutMs ?? 6_000) / 3,
   );
   if (reported?.ms)
@@ -103,11 +106,11 @@ function freezeIn(disruption: Disruption, cluster: Cluster): Freeze | undefined 
       length: t('at least {0}', formatDuration(reported.ms)),
       since: shift(reported.at, -reported.ms),
     };
-  if (!timeoutMs && loss.kind === 'read-timeout') return lateTimeout(events);
+  if (!timeoutMs && loss.kind === 'read-timeout') return freezeFromLateTimeout(events);
   if (timeoutMs && loss.kind === 'read-timeout' && loss.ms !== undefined && loss.library !== 'C') {
     const lateMs = loss.ms - READ_TIMEOUT_SHARE * timeoutMs;
-    if (lateMs < LATE_MS) return undefined;
-    const certainty = lateMs > Math.max(WAKING_MS, timeoutMs / 4) ? 'proven' : 'likely';
+    if (lateMs < MIN_LATENESS_MS) return undefined;
+    const certainty = lateMs > Math.max(RESUME_MS, timeoutMs / 4) ? 'proven' : 'likely';
     return { certainty, line: loss, length: t('up to {0}', formatDuration(loss.ms)) };
   }
   // A follower that has lost its leader still answers pings for a while.
@@ -116,6 +119,6 @@ function freezeIn(disruption: Disruption, cluster: Cluster): Freeze | undefined 
   // A running client gives up a silent connection well before its session expires.
   if (expiry) return expiry.at < loss.at ? { certainty: 'likely', line: loss } : undefined;
   const expired = later.find(({ kind }) => kind === 'expired');
-  const isAtOnce = loss.kind === 'connection-closed' && expired && expired.at - loss.at <= 2 * WAKING_MS;
+  const isAtOnce = loss.kind === 'connection-closed' && expired && expired.at - loss.at <= 2 * RESUME_MS;
   return isAtOnce ? { certainty: 'possible', line: loss } : undefined;
 }

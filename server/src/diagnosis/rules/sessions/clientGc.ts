@@ -23,7 +23,8 @@ export const clientGc: Rule = {
         ? []
         : await findCausingGcPauses(disruption);
     const ms = pauses.reduce((sum, { from, to }) => sum + to - from, 0);
-    // A third of the timeout passes between two pings, and another one trips the read timeout.
+    // The client pings after a third of the session timeout and times out after two thirds, so a shorter
+    // pause is harmless.
     if (!client || !pauses[0] || ms < (timeoutMs ?? 6_000) / 3) return undefined;
     const isProven = timeoutMs !== undefined && (outcome !== 'expired' || ms >= timeoutMs / 2);
     const longest = pauses.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, MAX_QUOTED);

@@ -18,17 +18,17 @@ export const clientLink: Rule = {
     const [loss, ...later] = disruption.events;
     const timeouts = later.filter(({ kind }) => kind === 'connect-timeout');
     if (loss?.kind !== 'read-timeout' || findCausingOutages(disruption, cluster).length > 0) return undefined;
-    const other = timeouts.find(({ server }) => server !== loss.server);
-    const attempt = other ?? timeouts[0];
+    const onOtherServer = timeouts.find(({ server }) => server !== loss.server);
+    const attempt = onOtherServer ?? timeouts[0];
     if (!attempt) return undefined;
     const hasServerLogs = cluster.servers.some(({ periods }) => (periods[0]?.from ?? Infinity) <= loss.at);
     // Without the timeout, nothing shows that the client gave up on time and so kept running.
-    if (!hasServerLogs && (!other || !disruption.timeoutMs)) return undefined;
+    if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
     const fix = t(
       "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
     );
     return {
-      certainty: other && hasServerLogs ? 'likely' : 'possible',
+      certainty: onOtherServer && hasServerLogs ? 'likely' : 'possible',
       servers: [],
       label: t('Client cut off'),
       text: t('the client was cut off from the servers'),

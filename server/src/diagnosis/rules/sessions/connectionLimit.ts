@@ -21,17 +21,17 @@ export const connectionLimit: Rule = {
     const { messages } = await messagesAboutClient(disruption, cluster, ['too-many-connections-of-client']);
     const [first] = messages;
     if (!first) return undefined;
-    const isByTime = client?.address === undefined;
+    const matchesOnlyByTime = client?.address === undefined;
     return {
-      certainty: isByTime ? 'possible' : 'proven',
+      certainty: matchesOnlyByTime ? 'possible' : 'proven',
       servers: [],
       label: t('Too many connections'),
       text: t("the client's host had reached maxClientCnxns ({0})", Number(first.fields['limit'])),
-      ...(isByTime && {
+      ...(matchesOnlyByTime && {
         detail: t('The refusal matches only by its time, and may be that of another client.'),
       }),
       fix: () => [
-        isByTime && t("Check that the refused address is that of the client's host."),
+        matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
         t(
           "Find the application on the client's host that opens connections without closing them. Raise maxClientCnxns only if that many clients really share the address.",
         ),

@@ -13,7 +13,7 @@ import { sessionRequestTooLarge } from './requestTooLarge.ts';
 import { sessionResponseTooLarge } from './responseTooLarge.ts';
 import { serverPaused } from './serverPaused.ts';
 
-/** Why a session was disrupted. */
+/** Rules for why a session was disrupted. */
 export const sessionRules: readonly Rule[] = [
   closedCleanly,
   sessionAuth,

@@ -18,17 +18,17 @@ export const newerZxid: Rule = {
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
     if (!first) return undefined;
-    const isByTime = !isExact && disruption.client?.address === undefined;
+    const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     return {
-      certainty: isExact ? 'proven' : isByTime ? 'possible' : 'likely',
+      certainty: isExact ? 'proven' : matchesOnlyByTime ? 'possible' : 'likely',
       servers: [...new Set(messages.map(({ server }) => server))],
       label: t('Client ahead of the server'),
       text: t('the client has seen a newer zxid than the servers have'),
-      detail: isByTime
+      detail: matchesOnlyByTime
         ? t('The refusal matches only by its time, and may be that of another client.')
         : t('The servers probably lost their data.'),
       fix: () => [
-        isByTime && t("Check that the refused address is that of the client's host."),
+        matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
         t(
           'If the data was lost by accident, restore it first. Then restart the client, or it retries for ever.',
         ),

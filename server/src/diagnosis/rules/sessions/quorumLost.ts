@@ -56,7 +56,10 @@ export const quorumLost: Rule = {
   },
 };
 
-/** Without the servers' logs: servers that are down refuse, and those without a leader close the connection. */
+/**
+ * Infers a lost quorum from the client's log alone: servers that are down refuse connections, and those
+ * without a leader close them.
+ */
 function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionFinding | undefined {
   const { events } = disruption;
   const failed = events.filter(

@@ -4,10 +4,10 @@ import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption
 import { connectionErrors, fullText } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
 import { frameLength, MAX_PLAUSIBLE_BYTES } from '../clients/frameLength.ts';
-import { sendLess } from '../clients/requestTooLarge.ts';
+import { requestTooLargeFix } from '../clients/requestTooLarge.ts';
 
-/** Connections that are accepted and closed in a row before that is a pattern. */
-const MIN_LOOPS = 3;
+/** This many connections in a row must be accepted and then closed. */
+const MIN_CLOSED_CONNECTIONS = 3;
 
 export const sessionRequestTooLarge: Rule = {
   id: 'packet-too-large/session-request',
@@ -32,7 +32,7 @@ export const sessionRequestTooLarge: Rule = {
         ...common,
         certainty: 'proven',
         text: t('a request of {0} bytes exceeded jute.maxbuffer', frameLength(first)),
-        fix: sendLess(frameLength(first)),
+        fix: requestTooLargeFix(frameLength(first)),
         evidence: [
           asEvidence(first, t('a request was too large'), errors.length),
           lossEvidence(disruption),
@@ -42,7 +42,7 @@ export const sessionRequestTooLarge: Rule = {
     const closes = disruption.events.filter(
       ({ kind, wasConnected }) => wasConnected && kind === 'connection-closed',
     );
-    if (cluster.servers.length > 0 || closes.length < MIN_LOOPS) return undefined;
+    if (cluster.servers.length > 0 || closes.length < MIN_CLOSED_CONNECTIONS) return undefined;
     return {
       ...common,
       certainty: 'possible',

@@ -53,7 +53,7 @@ export const serverPaused: Rule = {
   },
 };
 
-/** One server did not answer, and the next one did. */
+/** Infers a pause from the client's log alone: one server did not answer, and the next one did. */
 function findSilentServer(disruption: Disruption): SessionFinding | undefined {
   const { events, server } = disruption;
   const [loss] = events;

@@ -42,16 +42,16 @@ async function findInOutage(outage: ServerOutage, cluster: Cluster): Promise<Fin
   return dump && describe(dump);
 }
 
-const describe = ({ server, at, deadlock: found }: ThreadDump): Finding => ({
+const describe = ({ server, at, deadlock: report }: ThreadDump): Finding => ({
   certainty: 'proven',
   servers: [server],
   label: t('Deadlock'),
-  verbPhrase: t('had a deadlock between the threads {0}', quoteLog(found?.threads.join(', ') ?? '')),
+  verbPhrase: t('had a deadlock between the threads {0}', quoteLog(report?.threads.join(', ') ?? '')),
   fix: (deployment, servers) => [
     t(
       "Keep the thread dump, and search ZooKeeper's issue tracker for its methods. Most known deadlocks are fixed in later releases.",
     ),
     restart(deployment, servers),
   ],
-  evidence: [quotedLine(found?.line, t('the thread dump reports a deadlock'), { server, at })],
+  evidence: [quotedLine(report?.line, t('the thread dump reports a deadlock'), { server, at })],
 });

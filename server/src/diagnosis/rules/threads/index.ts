@@ -2,5 +2,5 @@ import type { Rule } from '../../rule.ts';
 import { deadlock } from './deadlock.ts';
 import { stuckOnDisk } from './stuckOnDisk.ts';
 
-/** A thread dump shows why a running server does nothing. */
+/** Rules for a hung server, based on its thread dumps. */
 export const threadRules: readonly Rule[] = [deadlock, stuckOnDisk];

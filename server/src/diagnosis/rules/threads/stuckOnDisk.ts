@@ -19,7 +19,7 @@ export const stuckOnDisk: Rule = {
       'A thread dump that catches an ordinary write. A dump from outside the outage does not count, and one with an idle SyncThread rules a hang out.',
     fix: 'Check `dmesg` for hung tasks and I/O errors, and the state of the volume that holds `dataLogDir`. [Restart](#restart) the server once the volume works.',
   },
-  whyDown: find,
+  whyDown: findBlockedSyncThread,
 };
 
 /** The class is FileChannelImpl up to JDK 6, and UnixFileDispatcherImpl from JDK 20. */
@@ -30,7 +30,7 @@ const diskCallIn = ({ threads }: ThreadDump): ThreadDump['threads'][number]['fra
   threads.find(({ name, frames }) => name === 'SyncThread' && DISK_CALL.test(frames[0]?.text ?? ''))
     ?.frames[0];
 
-async function find(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findBlockedSyncThread(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const dumps = await dumpsDuring(outage, cluster);
   const [first] = dumps;
   if (!first || !dumps.every(diskCallIn)) return undefined;

@@ -26,17 +26,18 @@ export const pingTooRare: Rule = {
     if (!leader || lost?.category !== 'leader-silence') return undefined;
     const { at } = lost;
     const serverSyncLimit = await limitAt('syncLimit', { server, at }, cluster);
-    const leaders = serverSyncLimit && (await limitAt('syncLimit', { server: leader, at }, cluster));
-    if (!serverSyncLimit || !leaders || serverSyncLimit.ms > leaders.tickMs / 2) return undefined;
+    const leaderSyncLimit = serverSyncLimit && (await limitAt('syncLimit', { server: leader, at }, cluster));
+    if (!serverSyncLimit || !leaderSyncLimit || serverSyncLimit.ms > leaderSyncLimit.tickMs / 2)
+      return undefined;
     if (periodAt(leader, shift(at, serverSyncLimit.ms))?.role !== 'leading') return undefined;
-    const lower: Server[] = [];
+    const withShorterTick: Server[] = [];
     for (const other of cluster.servers) {
       const limit = await limitAt(
         'syncLimit',
         { server: other, at: other.periods.at(-1)?.to ?? at },
         cluster,
       );
-      if (limit && limit.tickMs < leaders.tickMs) lower.push(other);
+      if (limit && limit.tickMs < leaderSyncLimit.tickMs) withShorterTick.push(other);
     }
     return {
       certainty: 'proven',
@@ -51,13 +52,16 @@ export const pingTooRare: Rule = {
         serverSyncLimit.tickMs,
         serverSyncLimit.ticks,
         serverName(leader),
-        formatDuration(leaders.tickMs / 2),
-        leaders.tickMs,
+        formatDuration(leaderSyncLimit.tickMs / 2),
+        leaderSyncLimit.tickMs,
       ),
       fix: (deployment) =>
-        lower.length === 0
+        withShorterTick.length === 0
           ? t('The tickTime has been changed since. Keep it the same on all servers.')
-          : [setting(deployment, lower, 'tickTime', leaders.tickMs), restart(deployment, lower)],
+          : [
+              setting(deployment, withShorterTick, 'tickTime', leaderSyncLimit.tickMs),
+              restart(deployment, withShorterTick),
+            ],
       evidence: [
         troubleEvidence(lost, cluster),
         asEvidence(
@@ -65,8 +69,8 @@ export const pingTooRare: Rule = {
           t('{0} waits {1} for a ping', serverName(server), formatDuration(serverSyncLimit.ms)),
         ),
         asEvidence(
-          leaders.line,
-          t('{0} pings every {1}', serverName(leader), formatDuration(leaders.tickMs / 2)),
+          leaderSyncLimit.line,
+          t('{0} pings every {1}', serverName(leader), formatDuration(leaderSyncLimit.tickMs / 2)),
         ),
       ],
     };

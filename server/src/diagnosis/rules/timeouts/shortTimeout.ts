@@ -30,8 +30,8 @@ export const shortTimeout: Rule = {
     const isDelay = cause.pause !== undefined || cause.id.startsWith('network/') || isUnknownCause(cause);
     const isBrief = ({ from, to, isOpen, isEndUnknown }: DiagnosedOutage): boolean =>
       !isOpen && !isEndUnknown && to - from < USUAL_TIMING.timeoutMs / 2;
-    if (!isDelay || !outages.every((each) => isBrief(each) && !each.cause.restart)) return undefined;
-    const timeout = outages.map((each) => timeoutOf(each, cluster)).find(Boolean);
+    if (!isDelay || !outages.every((other) => isBrief(other) && !other.cause.restart)) return undefined;
+    const timeout = outages.map((other) => timeoutOf(other, cluster)).find(Boolean);
     const limit = timeout && (await limitAt('syncLimit', timeout, cluster));
     if (!timeout || !limit || limit.ms >= ORDINARY_DELAY_MS) return undefined;
     const verbPhrase = (): string =>

@@ -20,13 +20,13 @@ export const lostConnection: Rule = {
   whyDown(outage, cluster) {
     const { server, lostRole, dropout } = outage;
     const { lost, leader } = leaderLinkOf(outage, cluster);
-    const { leader: followed, keptLeading } = cluster.followed.get(lostRole) ?? {};
+    const { leader: leaderId, keptLeading } = cluster.followed.get(lostRole) ?? {};
     const isLeader = lostRole.role === 'leading';
     const reason = isLeader ? undefined : /java\.lang\.\w{0,60}Exception: (.+)/.exec(lost?.text ?? '')?.[1];
     const peers = allServers(cluster).filter((other) => other !== server);
     const isOtherEnd = (peer: Server): boolean =>
-      isLeader || peer === leader || (followed !== undefined && peer.myid === followed);
-    const ends = [server, ...(peers.some(isOtherEnd) ? peers.filter(isOtherEnd) : peers)];
+      isLeader || peer === leader || (leaderId !== undefined && peer.myid === leaderId);
+    const involved = [server, ...(peers.some(isOtherEnd) ? peers.filter(isOtherEnd) : peers)];
     const verbPhrase = isLeader
       ? t('lost its followers')
       : dropout?.isConnectFailed
@@ -41,25 +41,25 @@ export const lostConnection: Rule = {
       label: isLeader ? t('Leader lost') : t('Dropped out'),
       verbPhrase,
       fix: (deployment) => [
-        askForFiles(ends, 'gc', {
+        askForFiles(involved, 'gc', {
           outage,
           cluster,
-          hasUnknownPeers: ends.length === 1 && cluster.servers.length < 2,
+          hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
         }),
-        pauseMonitor(deployment, ends),
-        recordNextTime(deployment, ends),
+        pauseMonitor(deployment, involved),
+        recordNextTime(deployment, involved),
       ],
       evidence: [
         troubleEvidence(lost, cluster) ??
           asEvidence(dropout?.line, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
       ],
     };
-    if (followed === undefined || !keptLeading)
+    if (leaderId === undefined || !keptLeading)
       return { ...finding, isEffect: true, ...(reason !== undefined && { label: t('Disconnected') }) };
     return {
       ...finding,
       servers: [server],
-      verbPhrase: t('lost the connection to server {0}, which remained the leader', followed),
+      verbPhrase: t('lost the connection to server {0}, which remained the leader', leaderId),
     };
   },
 };

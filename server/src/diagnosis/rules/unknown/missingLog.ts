@@ -71,7 +71,10 @@ function noticedText({ how, reporter }: PeerReport): string {
   }
 }
 
-/** Whether a server was available at a moment, and for longer than a leader needs to notice that all have left it. */
+/**
+ * Whether a server stays available after `at` for longer than a leader needs to notice that all followers
+ * have left.
+ */
 function keepsServing(server: Server, at: Instant): boolean {
   const period = periodAt(server, at);
   return period !== undefined && isServing(period) && period.to - at > 2 * server.pingMs + 1_000;

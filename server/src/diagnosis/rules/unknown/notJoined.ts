@@ -12,7 +12,7 @@ import { fullText } from '../../../facts/peers/joinLog.ts';
 import { impliedLeaderships } from '../../../facts/roles/impliedLeader.ts';
 import { allServers, leaderDuring } from '../../../facts/roles/leaders.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import { problemOf, repeatsOf } from '../../repeats.ts';
+import { problemFields, repeatsOf } from '../../repeats.ts';
 import type { Finding } from '../../rule.ts';
 
 export const notJoined: ExcerptRule = {
@@ -48,10 +48,10 @@ export const notJoined: ExcerptRule = {
     const election = longestElection(outage);
     if (!election || election.to - election.from < server.timeoutMs)
       return outage.lostRole.role === 'unknown'
-        ? { ...finding, ...(await withoutElection(outage)) }
+        ? { ...finding, ...(await describeWithoutElection(outage)) }
         : undefined;
     const leader = leaderDuring(election, server.timeoutMs, cluster);
-    // A log that cannot be read is named in the answer.
+    // A read error is ignored here, because the answer lists unreadable logs separately.
     const warning = await firstWarning(server, election).catch(() => undefined);
     return {
       ...finding,
@@ -70,7 +70,7 @@ export const notJoined: ExcerptRule = {
     ]);
     // With leaderServes=no, the leader refuses clients in the same words.
     const ledUntil = (await impliedLeaderships(server, cluster)).at(-1)?.to ?? -Infinity;
-    const found = repeatsOf(
+    const refusals = repeatsOf(
       closed.filter(
         (message) =>
           /ZooKeeperServer not running|ZK down|server is not/.test(fullText(message)) &&
@@ -78,10 +78,10 @@ export const notJoined: ExcerptRule = {
       ),
       false,
     );
-    if (!found) return undefined;
+    if (!refusals) return undefined;
     const name = serverName(server);
     return {
-      ...problemOf(found, t('{0} turned a client away', name)),
+      ...problemFields(refusals, t('{0} turned a client away', name)),
       certainty: 'proven',
       label: t('Not serving'),
       text: t(
@@ -99,8 +99,8 @@ export const notJoined: ExcerptRule = {
   },
 };
 
-/** Describes a server whose roles show no long election. */
-async function withoutElection(
+/** Describes a server that did not join, although its log shows no long election. */
+async function describeWithoutElection(
   outage: ServerOutage,
 ): Promise<Pick<Finding, 'verbPhrase' | 'verbPhraseForAll' | 'evidence'> & Partial<Pick<Finding, 'fix'>>> {
   const { server, nextRole } = outage;
@@ -117,11 +117,11 @@ async function withoutElection(
   const wait = (await messagesOf(server, ['election-waiting'], outage)).find(
     ({ fields }) => Number(fields['durationMs']) >= server.timeoutMs,
   );
-  const waited = asEvidence(wait, t('{0} received no votes', name));
+  const waitEvidence = asEvidence(wait, t('{0} received no votes', name));
   return {
     verbPhrase: wait ? t('found no leader') : t('was not serving clients'),
     verbPhraseForAll: notServing,
-    evidence: [asEvidence(warning, t('{0} failed to join', name)) ?? waited],
+    evidence: [asEvidence(warning, t('{0} failed to join', name)) ?? waitEvidence],
   };
 }
 

@@ -6,7 +6,7 @@ import { asEvidence } from '../../../../facts/evidence.ts';
 import { isSuperseded, neverJoined, joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { claimedId, twinsOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
-import { lastOf } from '../findings.ts';
+import { lastLineEvidence } from '../findings.ts';
 
 export const duplicateId: Rule = {
   id: 'duplicate-id/myid',
@@ -23,27 +23,29 @@ export const duplicateId: Rule = {
     const { server } = outage;
     const { own } = await joinLogOf(outage, cluster);
     const warnings = filterByKind(own, 'duplicate-myid').filter((line) => !isSuperseded(line, outage));
-    const { myid, line: claim } = await claimedId(outage, cluster);
-    const twins = await twinsOf(outage, cluster);
-    const hasChanged = myid !== server.myid;
-    if (warnings.length === 0 && (twins.length === 0 || !(hasChanged || neverJoined(outage))))
+    const { myid, line: myidLine } = await claimedId(outage, cluster);
+    const serversWithSameId = await twinsOf(outage, cluster);
+    const hasIdChanged = myid !== server.myid;
+    if (warnings.length === 0 && (serversWithSameId.length === 0 || !(hasIdChanged || neverJoined(outage))))
       return undefined;
     const id = myid ?? '?';
-    const nodes = [server, ...twins].map(({ node }) => node).join(t(', '));
+    const nodes = [server, ...serversWithSameId].map(({ node }) => node).join(t(', '));
     // Each sign alone has other explanations.
-    const signs = [warnings.length > 0, twins.length > 0, hasChanged].filter(Boolean).length;
-    const mayDialItself = twins.length === 0 && !hasChanged;
+    const signCount = [warnings.length > 0, serversWithSameId.length > 0, hasIdChanged].filter(
+      Boolean,
+    ).length;
+    const mayConnectToItself = serversWithSameId.length === 0 && !hasIdChanged;
     return {
-      certainty: signs > 1 ? 'proven' : mayDialItself ? 'possible' : 'likely',
-      servers: [server, ...twins.filter(({ periods }) => !periods.some(isServing))],
+      certainty: signCount > 1 ? 'proven' : mayConnectToItself ? 'possible' : 'likely',
+      servers: [server, ...serversWithSameId.filter(({ periods }) => !periods.some(isServing))],
       label: t('Duplicate myid'),
       verbPhrase: t('ran with the same myid ({0}) as another server', id),
       verbPhraseForAll: () => t('ran with the same myid ({0})', id),
-      ...(twins.length > 0
+      ...(serversWithSameId.length > 0
         ? { detail: t('These logs show myid {0}: {1}.', id, nodes) }
-        : !hasChanged && { detail: t("Its own address may also be in another server's server.N line.") }),
+        : !hasIdChanged && { detail: t("Its own address may also be in another server's server.N line.") }),
       fix: (deployment, servers) => [
-        mayDialItself &&
+        mayConnectToItself &&
           t(
             'Compare the myid files of all servers. If no two are equal, leave them, and correct the server.N line of a peer that leads back to this server.',
           ),
@@ -54,8 +56,8 @@ export const duplicateId: Rule = {
         restart(deployment, servers),
       ],
       evidence: [
-        lastOf(warnings, (name) => t('{0} got a connection with its own id', name)),
-        asEvidence(claim, t('{0} uses myid {1}', server.node, id)),
+        lastLineEvidence(warnings, (name) => t('{0} got a connection with its own id', name)),
+        asEvidence(myidLine, t('{0} uses myid {1}', server.node, id)),
       ],
     };
   },

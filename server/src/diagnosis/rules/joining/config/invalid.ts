@@ -9,9 +9,9 @@ import { serverName } from '../../../../facts/names.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedStart } from '../findings.ts';
+import { errorSentence, failedStartFields } from '../findings.ts';
 
-/** What to do about the errors whose own text misleads or says too little. */
+/** Chooses the advice by the error text, which often misleads or says too little. */
 function fixFor(text: string, deployment: Deployment, servers: readonly Server[]): Steps {
   if (/participants/.test(text))
     return editServerLines(
@@ -65,7 +65,7 @@ export const invalidConfig: Rule = {
     const text = fullText(last);
     if (PATH_AS_PORT.test(text))
       return {
-        ...failedStart(errors, outage, undefined),
+        ...failedStartFields(errors, outage, undefined),
         label: t('Extra argument'),
         verbPhrase: t(
           'could not start, because it was given an extra argument, and read the path of its configuration as a port',
@@ -87,7 +87,7 @@ export const invalidConfig: Rule = {
         ([key, { value }]) => text.includes(`"${value}"`) || text.includes(` ${key} `),
       )?.[1];
     return {
-      ...failedStart(
+      ...failedStartFields(
         errors,
         outage,
         asEvidence(line, t('the setting that the error of {0} names', serverName(server))),

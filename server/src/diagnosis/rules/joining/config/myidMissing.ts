@@ -4,7 +4,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { isServing } from '../../../../facts/cluster.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStart } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findings.ts';
 
 export const myidMissing: Rule = {
   id: 'config-mismatch/myid-missing',
@@ -26,11 +26,11 @@ export const myidMissing: Rule = {
     const last = errors.at(-1);
     if (!last) return undefined;
     const isMissing = fullText(last).includes('is missing');
-    // If the server was available before, it lost its data.
+    // A server that was available before has lost its data, which `data-damaged/wiped` reports.
     if (isMissing && server.periods.some((period) => isServing(period) && period.from < last.at))
       return undefined;
     return {
-      ...failedStart(errors, outage, configEvidence(server, 'dataDir', cluster)),
+      ...failedStartFields(errors, outage, configEvidence(server, 'dataDir', cluster)),
       // The line does not show whether only the file is missing, or all the data.
       ...(isMissing && { certainty: 'likely' }),
       label: isMissing ? t('myid missing') : t('Invalid myid'),

@@ -5,7 +5,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { failedStart } from '../findings.ts';
+import { failedStartFields } from '../findings.ts';
 
 const NOT_LISTED = /My id (-?\d+) not in the peer list/;
 
@@ -24,12 +24,12 @@ export const myidNotListed: Rule = {
     if (id === undefined) return undefined;
     // The collected zoo.cfg may have been corrected since.
     const entries = settingsOf(server, cluster)?.servers ?? [];
-    const list = entries.some((entry) => String(entry.id) === id) ? undefined : entries[0];
+    const firstEntry = entries.some((entry) => String(entry.id) === id) ? undefined : entries[0];
     return {
-      ...failedStart(
+      ...failedStartFields(
         errors,
         outage,
-        asEvidence(list, t('the server list of {0} lacks server.{1}', serverName(server), id)),
+        asEvidence(firstEntry, t('the server list of {0} lacks server.{1}', serverName(server), id)),
       ),
       label: t('myid not listed'),
       verbPhrase: t('could not start, because its configuration has no server.{0} line for its myid', id),

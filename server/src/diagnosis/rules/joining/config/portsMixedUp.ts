@@ -8,7 +8,7 @@ import { boundAddress, filterByKind, startErrors, fullText } from '../../../../f
 import { startupOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { failedStart } from '../findings.ts';
+import { failedStartFields } from '../findings.ts';
 
 export const portsMixedUp: Rule = {
   id: 'config-mismatch/client-port',
@@ -23,12 +23,12 @@ export const portsMixedUp: Rule = {
   async whyNotJoined(outage, cluster) {
     const { server, to } = outage;
     const settings = settingsOf(server, cluster);
-    const bound = filterByKind(await startupOf(server, to), 'client-port-bound')[0];
+    const bindLine = filterByKind(await startupOf(server, to), 'client-port-bound')[0];
     const clientPort =
-      lastAddressIn(bound?.text ?? '')?.port ?? Number(settings?.values.get('clientPort')?.value);
+      lastAddressIn(bindLine?.text ?? '')?.port ?? Number(settings?.values.get('clientPort')?.value);
     const errors = await startErrors(outage, cluster, /BindException|port must be different/);
     const last = errors.at(-1);
-    const isStated =
+    const isShownByError =
       last !== undefined &&
       (last.kind === 'start-failed'
         ? fullText(last).includes('must be different')
@@ -36,14 +36,14 @@ export const portsMixedUp: Rule = {
     const entry = settings?.servers.find(({ quorumPort, electionPort }) =>
       [quorumPort, electionPort].includes(clientPort),
     );
-    if (!isStated && !(entry && outage.isOpen && !outage.isEarlierRun)) return undefined;
+    if (!isShownByError && !(entry && outage.isOpen && !outage.isEarlierRun)) return undefined;
     return {
-      ...failedStart(
-        isStated ? errors : [],
+      ...failedStartFields(
+        isShownByError ? errors : [],
         outage,
         asEvidence(entry, t('{0} has its client port in a server.N line', serverName(server))),
       ),
-      certainty: isStated ? 'proven' : 'likely',
+      certainty: isShownByError ? 'proven' : 'likely',
       label: t('Ports mixed up'),
       verbPhrase: t('could not join, because zoo.cfg uses one port for two purposes'),
       fix: (deployment, servers) => [

@@ -19,7 +19,7 @@ import {
 import { firstExtra, findOutliers, type VoterList, voterLists } from '../../../../facts/peers/serverLists.ts';
 import { nextPeriod } from '../../../../facts/roles/periods.ts';
 import type { Rule } from '../../../rule.ts';
-import { lastOf } from '../findings.ts';
+import { lastLineEvidence } from '../findings.ts';
 
 /** Either list may be the intended one, so the operator chooses. */
 const fix: Advice = (deployment, servers) => [
@@ -41,21 +41,26 @@ const listsEvidence = (a: VoterList, b: VoterList): (Evidence | undefined)[] =>
     asEvidence(firstExtra(list, other), t('{0} lists the voters {1}', serverName(list.server), list.ids)),
   );
 
-/** Finds the votes of a leader that a server keeps ignoring, since it counts on more voters than answer. */
-async function ignoredLeader(outage: ServerOutage, cluster: Cluster): Promise<Message[]> {
+/** Finds the leader's votes that a server keeps ignoring, because it waits for more voters than answer. */
+async function ignoredLeaderVotes(outage: ServerOutage, cluster: Cluster): Promise<Message[]> {
   const { server } = outage;
   const { votes } = await joinLogOf(outage, cluster);
-  const leading = votes.filter(isFromLeader);
-  const since = leading[0]?.at ?? Infinity;
+  const leaderVotes = votes.filter(isFromLeader);
+  const since = leaderVotes[0]?.at ?? Infinity;
   const hasFollowed =
-    (nextPeriod(server, 'following', since + 1)?.from ?? Infinity) < (leading.at(-1)?.at ?? 0);
-  const heard = new Set(votes.map(peerIdOf));
-  const missing = peersOf((await dialsOf(outage, cluster)).election).filter(({ myid }) => !heard.has(myid));
-  const lacksQuorum = heard.size <= (heard.size + missing.length + 1) / 2;
+    (nextPeriod(server, 'following', since + 1)?.from ?? Infinity) < (leaderVotes.at(-1)?.at ?? 0);
+  const votingIds = new Set(votes.map(peerIdOf));
+  const missing = peersOf((await dialsOf(outage, cluster)).election).filter(
+    ({ myid }) => !votingIds.has(myid),
+  );
+  const lacksQuorum = votingIds.size <= (votingIds.size + missing.length + 1) / 2;
   // A leader with a single follower or none shows nothing about the list.
-  const isShown = heard.size > 1 && lacksQuorum && missing.every(({ logs }) => logs.length === 0);
-  return isShown && !hasFollowed && spanOf(leading) >= server.timeoutMs && persists(leading, outage)
-    ? leading
+  const showsLongerList = votingIds.size > 1 && lacksQuorum && missing.every(({ logs }) => logs.length === 0);
+  return showsLongerList &&
+    !hasFollowed &&
+    spanOf(leaderVotes) >= server.timeoutMs &&
+    persists(leaderVotes, outage)
+    ? leaderVotes
     : [];
 }
 
@@ -82,35 +87,37 @@ export const serverLists: Rule = {
       ),
     ].sort((a, b) => a.at - b.at);
     const rejected = rejections.length > 1 && persists(rejections, outage) ? rejections : [];
-    const ignored = await ignoredLeader(outage, cluster);
+    const ignored = await ignoredLeaderVotes(outage, cluster);
     const lists = voterLists(cluster);
     const ownList = lists.find((list) => list.server.node === server.node);
     const otherList = findOutliers(
       lists.filter(({ ids }) => ids !== ownList?.ids),
       ({ ids }) => ids,
     ).usual;
-    const differ = ownList && otherList;
+    const listsDiffer = ownList && otherList;
     const isLogged = rejected.length + ignored.length > 0;
     const isCurrent = outage.isOpen && !outage.isEarlierRun;
-    const isOdd = differ && isCurrent && findOutliers(lists, ({ ids }) => ids).odd.includes(ownList);
+    const isOutlier = listsDiffer && isCurrent && findOutliers(lists, ({ ids }) => ids).odd.includes(ownList);
     const areEqual = ownList && lists.length > 1 && !otherList;
-    if (!isOdd && (!isLogged || (areEqual && isCurrent && rejected.length === 0))) return undefined;
-    const rejecting = rejected.filter(({ kind }) => kind !== 'vote-ignored').map((line) => line.server);
+    if (!isOutlier && (!isLogged || (areEqual && isCurrent && rejected.length === 0))) return undefined;
+    const rejectingServers = rejected
+      .filter(({ kind }) => kind !== 'vote-ignored')
+      .map((line) => line.server);
     return {
-      certainty: differ && isLogged ? 'proven' : isLogged ? 'likely' : 'possible',
-      servers: [...new Set([server, ...rejecting])],
+      certainty: listsDiffer && isLogged ? 'proven' : isLogged ? 'likely' : 'possible',
+      servers: [...new Set([server, ...rejectingServers])],
       label: t('Server lists differ'),
       verbPhrase: t('could not join because the servers have different server lists'),
-      ...(differ
+      ...(listsDiffer
         ? { detail: listsSentence(ownList, otherList) }
         : ignored.length > 0 && {
             detail: t('It heard from the leader, but waited for more voters than answered.'),
           }),
       fix,
       evidence: [
-        ...(differ ? listsEvidence(ownList, otherList) : []),
-        lastOf(rejected, (name) => t('{0} does not know this server id', name)),
-        lastOf(ignored, (name) => t('{0} received votes, but kept looking for a leader', name)),
+        ...(listsDiffer ? listsEvidence(ownList, otherList) : []),
+        lastLineEvidence(rejected, (name) => t('{0} does not know this server id', name)),
+        lastLineEvidence(ignored, (name) => t('{0} received votes, but kept looking for a leader', name)),
       ],
     };
   },

@@ -18,10 +18,13 @@ import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import { isSameNetwork } from '../../../../facts/peers/sightings.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Finding, Rule } from '../../../rule.ts';
-import { configEvidence, dialEvidence, lastOf, listenerEvidence } from '../findings.ts';
+import { configEvidence, dialEvidence, lastLineEvidence, listenerEvidence } from '../findings.ts';
 import { natCheck, natSentence } from '../nat.ts';
 
-/** The election address in a server's own zoo.cfg, for a log that begins after its start. */
+/**
+ * Returns the election address in a server's own zoo.cfg. It is needed if the log begins after the server's
+ * start.
+ */
 function configuredAddress(server: Server, cluster: Cluster): PeerAddress | undefined {
   const settings = settingsOf(server, cluster);
   const [entry, second] = settings?.isOwn ? settings.servers.filter(({ id }) => id === server.myid) : [];
@@ -41,7 +44,7 @@ export const wrongAddress: Rule = {
   },
   async whyNotJoined(outage, cluster) {
     const dials = await dialsToLivePeers(outage, cluster);
-    for (const dial of new Map(dials.map((each) => [each.peer, each])).values()) {
+    for (const dial of new Map(dials.map((attempt) => [attempt.peer, attempt])).values()) {
       const { server, peer, address, kind } = dial;
       const failed = dials.filter((other) => other.peer === peer);
       if (!peer || spanOf(failed) < server.timeoutMs) continue;
@@ -89,11 +92,11 @@ export const wrongAddress: Rule = {
         ],
       };
     }
-    return findSwapped(outage, cluster);
+    return findSwappedAddresses(outage, cluster);
   },
 };
 
-/** Whether a third server has the peer at the address on which it listens, so that no NAT is in between. */
+/** Whether a third server's zoo.cfg lists the address on which the peer listens, which rules out NAT. */
 const isListedElsewhere = ({ server, peer }: Dial, { ip, port }: PeerAddress, cluster: Cluster): boolean =>
   cluster.servers.some((other) => {
     const settings = other === server || other === peer ? undefined : settingsOf(other, cluster);
@@ -101,40 +104,45 @@ const isListedElsewhere = ({ server, peer }: Dial, { ip, port }: PeerAddress, cl
     return entry?.electionPort === port && (ip === WILDCARD || entry.host === ip);
   });
 
-/** A vote is logged under the id that was dialed. A leader votes for itself, so its vote shows which server really answered. */
-async function findSwapped(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+/**
+ * Detects swapped addresses. A vote is logged under the id that was dialed, but a leader votes for itself,
+ * which shows who really answered.
+ */
+async function findSwappedAddresses(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const { server } = outage;
   const { votes } = await joinLogOf(outage, cluster);
-  const crossed = votes.filter((vote) => isFromLeader(vote) && vote.fields['votedMyid'] !== peerIdOf(vote));
-  const last = crossed.at(-1);
-  const [dialed, answered] = [last && peerIdOf(last), last?.fields['votedMyid']];
-  if (dialed === undefined || typeof answered !== 'number') return undefined;
+  const mismatchedVotes = votes.filter(
+    (vote) => isFromLeader(vote) && vote.fields['votedMyid'] !== peerIdOf(vote),
+  );
+  const last = mismatchedVotes.at(-1);
+  const [dialedId, answeringId] = [last && peerIdOf(last), last?.fields['votedMyid']];
+  if (dialedId === undefined || typeof answeringId !== 'number') return undefined;
   // A server that has just won may still send its previous vote.
-  if (spanOf(crossed) < server.timeoutMs || !persists(crossed, outage)) return undefined;
+  if (spanOf(mismatchedVotes) < server.timeoutMs || !persists(mismatchedVotes, outage)) return undefined;
   return {
     certainty: 'likely',
     servers: [server],
     label: t('Wrong peer address'),
     verbPhrase: t('could not join because of a wrong address in zoo.cfg'),
-    detail: t('Server {0} answered at the address in its server.{1} line.', answered, dialed),
+    detail: t('Server {0} answered at the address in its server.{1} line.', answeringId, dialedId),
     fix: (deployment) => [
       editServerLines(
         deployment,
         [server],
         t(
           'Compare the server.{0} and server.{1} lines on {2} with those of the other servers, and correct them. If they are the same, check what their host names resolve to.',
-          dialed,
-          answered,
+          dialedId,
+          answeringId,
           serverName(server),
         ),
       ),
       restart(deployment, [server]),
     ],
     evidence: [
-      lastOf(crossed, (name) =>
-        t('{0} got a vote for server {1} from the address of server {2}', name, answered, dialed),
+      lastLineEvidence(mismatchedVotes, (name) =>
+        t('{0} got a vote for server {1} from the address of server {2}', name, answeringId, dialedId),
       ),
-      configEvidence(server, serverWithId(dialed, cluster), cluster),
+      configEvidence(server, serverWithId(dialedId, cluster), cluster),
     ],
   };
 }

@@ -10,15 +10,18 @@ import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { DNS_SETTLING_MS, failedCallbacks } from '../../../../facts/peers/dials.ts';
 import { boundAddress, neverJoined, matching, spanOf, startErrors } from '../../../../facts/peers/joinLog.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
-import { configEvidence, dialEvidence, failedStart, podNameNote } from '../findings.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findings.ts';
 
-/** The listener gives up after a few tries while the process runs on, so correct DNS alone changes nothing. */
+/**
+ * The advice includes a restart, because the listener gives up after a few tries while the process keeps
+ * running.
+ */
 const fixFor =
   (name: string | undefined): Advice =>
   (deployment, servers) => {
     const hosts = name === undefined ? [] : [name];
-    const resolve =
+    const resolveText =
       name === undefined || servers.length > 1
         ? t(
             'Make the name in each server.N line resolve on all servers (DNS or /etc/hosts), or correct it there.',
@@ -28,7 +31,7 @@ const fixFor =
             name,
           );
     return [
-      lookUp(sentences(resolve, podNameNote(deployment, hosts)), hosts, servers),
+      lookUp(sentences(resolveText, podNameNote(deployment, hosts)), hosts, servers),
       supports(deployment, 'electionPortBindRetry', servers) === true &&
         setting(deployment, servers, 'electionPortBindRetry', 0, {
           note: t('It then keeps trying while its name does not resolve.'),
@@ -48,12 +51,12 @@ export const ownNameUnresolved: ExcerptRule = {
   },
   async inExcerpt(server) {
     const errors = await messagesWhileOut(server, ['quorum-port-taken']);
-    const found = repeatsOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
-    if (!found) return undefined;
+    const unresolved = repeatsOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
+    if (!unresolved) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
-    const fix = fixFor(lastAddressIn(found.last.text)?.name);
-    return { ...problemOf(found, text), certainty: 'proven', label: t('DNS failure'), text, fix };
+    const fix = fixFor(lastAddressIn(unresolved.last.text)?.name);
+    return { ...problemFields(unresolved, text), certainty: 'proven', label: t('DNS failure'), text, fix };
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
@@ -73,7 +76,7 @@ export const ownNameUnresolved: ExcerptRule = {
       !server.periods.some(({ role, from }) => role === 'starting' && from > error.at && from <= outage.to);
     if (error && !hasRetried)
       return {
-        ...failedStart(errors, outage, config),
+        ...failedStartFields(errors, outage, config),
         label,
         verbPhrase: t('could not resolve its own host name (DNS), so it could not open its port'),
         verbPhraseForAll: () => t('could not resolve their own host names (DNS)'),

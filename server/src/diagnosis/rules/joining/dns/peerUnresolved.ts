@@ -9,7 +9,7 @@ import { blockingDials, dialsToLivePeers, peersOf } from '../../../../facts/peer
 import { spanOf } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, dialEvidence, podNameNote } from '../findings.ts';
 
@@ -62,7 +62,7 @@ export const peerUnresolved: Rule = {
     const { server } = failures.first;
     return [
       {
-        ...problemOf(failures, t('{0} could not connect', serverName(server))),
+        ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('DNS failure'),
         text: t(
@@ -76,7 +76,7 @@ export const peerUnresolved: Rule = {
   },
 };
 
-/** A server may need every one of these names for a quorum, or to reach the leader. */
+/** The advice lists all host names, because a server may need each for a quorum, or to reach the leader. */
 const fixFor =
   (hosts: readonly string[], werePeersUp: boolean): Advice =>
   (deployment, servers) => [

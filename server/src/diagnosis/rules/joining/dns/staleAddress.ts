@@ -25,9 +25,9 @@ export const staleAddress: Rule = {
   async whyNotJoined(outage, cluster) {
     const dials = await dialsToLivePeers(outage, cluster);
 
-    // An address that was corrected is no longer the last one dialed.
+    // Checks only the last attempt of each server on each name, so that a corrected address is not reported.
     for (const dial of new Map(
-      dials.map((each) => [`${each.server.node} ${each.address.name}`, each]),
+      dials.map((attempt) => [`${attempt.server.node} ${attempt.address.name}`, attempt]),
     ).values()) {
       const { server, peer, address } = dial;
       const { name, ip } = address;

@@ -8,9 +8,9 @@ import { spanOf } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import { shift } from '../../../../log/instant.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectsAtEitherEnd, listenerEvidence, openPortsFix } from '../findings.ts';
+import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findings.ts';
 
 export const electionBlocked: Rule = {
   id: 'unreachable-port/election',
@@ -38,19 +38,19 @@ export const electionBlocked: Rule = {
     if (!last) return undefined;
     const { port } = last.address;
     const peers = peersOf(outgoing);
-    const isUp = outgoing.length === 0 || peers.every((peer) => isRunning(peer, last.at));
-    const isLikely = isUp && spanOf(dials) >= server.timeoutMs;
+    const werePeersRunning = outgoing.length === 0 || peers.every((peer) => isRunning(peer, last.at));
+    const isLikely = werePeersRunning && spanOf(dials) >= server.timeoutMs;
     const reason = isLikely ? t('probably because of a firewall') : t('possibly because of a firewall');
     return {
       certainty: isLikely ? 'likely' : 'possible',
-      servers: suspectsAtEitherEnd(outage, peers, cluster),
+      servers: suspectedServers(outage, peers, cluster),
       label: t('Port {0} blocked', port),
       verbPhrase:
         outgoing.length === 0
           ? t('could not be reached on its election port {0}, {1}', port, reason)
           : t('could not reach the election port {0} of {1}, {2}', port, formatServerList(peers), reason),
       verbPhraseForAll: () => t('could not reach their peers on the election port {0}, {1}', port, reason),
-      detail: isUp ? t('Both ends were running.') : t('The hosts may also have been down.'),
+      detail: werePeersRunning ? t('Both ends were running.') : t('The hosts may also have been down.'),
       fix: openPortsFix(last.server, last.address),
       evidence: [dialEvidence(dials), listenerEvidence(await listenerOf(last.peer, last.at))],
     };
@@ -62,7 +62,7 @@ export const electionBlocked: Rule = {
     const { server } = failures.first;
     return [
       {
-        ...problemOf(failures, t('{0} could not connect', serverName(server))),
+        ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('Port {0} blocked', address.port),
         text: t(
@@ -76,7 +76,7 @@ export const electionBlocked: Rule = {
   },
 };
 
-/** Whether the target had opened the very address that was dialed, and had not failed to. */
+/** Whether the peer had successfully bound exactly the address that was dialed. */
 async function isListening({ peer, at, address }: Dial): Promise<boolean> {
   const listener = await listenerOf(peer, at);
   if (!listener || listener.at > at || listener.address.port !== address.port) return false;

@@ -9,7 +9,7 @@ import { dialsOf, dialsToLivePeers, peersOf, unansweredCalls } from '../../../..
 import { joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
 import { configEvidence, dialEvidence, listenerEvidence } from '../findings.ts';
 
 export const loopback: ExcerptRule = {
@@ -27,13 +27,13 @@ export const loopback: ExcerptRule = {
     const { own, others } = await joinLogOf(outage, cluster);
     const { election, quorum } = await dialsOf(outage, cluster);
     const refused = (await dialsToLivePeers(outage, cluster)).filter(({ failure }) => failure === 'refused');
-    const callers = filterByKind([...own, ...others], 'peer-connecting').map(
+    const incomingIps = filterByKind([...own, ...others], 'peer-connecting').map(
       ({ text }) => lastAddressIn(text)?.ip,
     );
-    const hosts = [...election, ...quorum].flatMap(({ address }) => address.ip ?? []);
-    const isSpread = [...hosts, ...callers].some((ip) => ip !== undefined && !isLoopback(ip));
+    const dialedIps = [...election, ...quorum].flatMap(({ address }) => address.ip ?? []);
+    const hasRemotePeers = [...dialedIps, ...incomingIps].some((ip) => ip !== undefined && !isLoopback(ip));
     // Servers on one host reach each other over loopback.
-    if (hosts.some(isLoopback) || (!isSpread && callers.length > 0)) return undefined;
+    if (dialedIps.some(isLoopback) || (!hasRemotePeers && incomingIps.length > 0)) return undefined;
     const unanswered = await unansweredCalls(outage, cluster);
     const isStuck = refused.length > 0 || unanswered.length > 0;
     const lastFailure = refused.at(-1) ?? unanswered.at(-1);
@@ -44,10 +44,10 @@ export const loopback: ExcerptRule = {
       const address = listener?.address ?? dials.at(-1)?.address;
       if (!address || !isLoopback(address.ip)) continue;
       const hasRealName = address.name !== undefined && !isLoopback(address.name);
-      if (!isSpread && !hasRealName) continue;
+      if (!hasRemotePeers && !hasRealName) continue;
       const name = serverName(candidate);
       return {
-        certainty: isSpread && listener ? 'proven' : 'likely',
+        certainty: hasRemotePeers && listener ? 'proven' : 'likely',
         servers: [candidate],
         label: t('Listening on loopback'),
         verbPhrase:
@@ -102,7 +102,7 @@ export const loopback: ExcerptRule = {
       return undefined;
     const name = serverName(server);
     return {
-      ...problemOf(lines, t('{0} listened on {1}', name, showAddress(address))),
+      ...problemFields(lines, t('{0} listened on {1}', name, showAddress(address))),
       certainty:
         peers.length > 0 || (address.name !== undefined && !isLoopback(address.name)) ? 'likely' : 'possible',
       label: t('Listening on loopback'),

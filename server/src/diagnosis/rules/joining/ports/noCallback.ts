@@ -6,7 +6,7 @@ import { dialsOf, failedCallbacks, unansweredCalls } from '../../../../facts/pee
 import { neverJoined, peerIdOf } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, lastOf, listenerEvidence, openPortsFix } from '../findings.ts';
+import { dialEvidence, lastLineEvidence, listenerEvidence, openPortsFix } from '../findings.ts';
 
 export const noCallback: Rule = {
   id: 'unreachable-port/no-callback',
@@ -29,7 +29,7 @@ export const noCallback: Rule = {
     const { callbacks } = await dialsOf(outage, cluster);
     const refusal = (await failedCallbacks(outage, cluster, 'refused')).at(-1);
     const listener = refusal && (await listenerOf(server, refusal.at));
-    // The port is open at the address that the peers dial, so something in between refuses.
+    // The port is open at the address that the peers dial, so something in between rejects the connections.
     if (refusal && listener && showAddress(listener.address) === showAddress(refusal.address))
       return {
         certainty: 'likely',
@@ -60,7 +60,7 @@ export const noCallback: Rule = {
         checkServing(deployment, servers),
       ],
       evidence: [
-        lastOf(calls, (name) => t('{0} waits for its peers to connect', name)),
+        lastLineEvidence(calls, (name) => t('{0} waits for its peers to connect', name)),
         dialEvidence(callbacks),
       ],
     };

@@ -6,7 +6,7 @@ import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { boundAddress, NOT_LOCAL, startErrors } from '../../../../facts/peers/joinLog.ts';
 import { twinsOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStart } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findings.ts';
 
 export const notLocal: Rule = {
   id: 'bind-address/not-local',
@@ -20,12 +20,13 @@ export const notLocal: Rule = {
     const { server } = outage;
     const errors = await startErrors(outage, cluster, NOT_LOCAL);
     const last = errors.at(-1);
-    // With another server's myid, it tried that server's address.
+    // A server with another server's myid tries to bind that server's address. `duplicate-id/myid` reports
+    // that.
     if (!last || (await twinsOf(outage, cluster)).length > 0) return undefined;
     const address = await boundAddress(last, outage, cluster);
     const isClientPort = last.kind === 'start-failed';
     return {
-      ...failedStart(
+      ...failedStartFields(
         errors,
         outage,
         configEvidence(server, isClientPort ? 'clientPortAddress' : server, cluster),

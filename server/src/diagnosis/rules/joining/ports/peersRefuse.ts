@@ -17,10 +17,10 @@ import {
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findings.ts';
 
-/** The system words the error in its own language, and uses the same exception for a timeout. */
+/** The operating system localises the message, and a timeout has the same exception type. */
 const REFUSED =
   /ConnectException: .{0,40}(?:refus|拒绝|拒絕|拒否|거부|abgelehnt|verweigert|rehusada|recusada|rifiutata|отказано)/;
 
@@ -76,7 +76,7 @@ export const peersRefuse: ExcerptRule = {
     };
   },
   async inExcerpt(server, cluster) {
-    const dials = await withoutOvercome(await messagesWhileOut(server, ['peer-unreachable']), cluster);
+    const dials = await withoutThoseBeforeJoin(await messagesWhileOut(server, ['peer-unreachable']), cluster);
     const refused = repeatsOf(
       dials.filter((dial) => REFUSED.test(fullText(dial))),
       false,
@@ -88,7 +88,7 @@ export const peersRefuse: ExcerptRule = {
     const name = serverName(server);
     const [address] = addresses;
     return {
-      ...problemOf(refused, t('{0} could not reach {1}', name, peers)),
+      ...problemFields(refused, t('{0} could not reach {1}', name, peers)),
       certainty: 'possible',
       servers: [],
       label: t('Peers not listening'),
@@ -115,8 +115,11 @@ export const peersRefuse: ExcerptRule = {
   },
 };
 
-/** Leaves out the dials after which either end followed a leader. At level WARN, only its first proposal shows that. */
-async function withoutOvercome(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
+/**
+ * Drops the attempts after which either server joined a leader. At level WARN, only the warning about its
+ * first proposal shows a join.
+ */
+async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
   const joinedAt = new Map<number | undefined, number>();
   for (const server of servers) {
     const joined = (await messagesOf(server, ['zxid-expected-after-joining'], ALL_TIME)).at(-1);

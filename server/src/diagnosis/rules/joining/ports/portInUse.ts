@@ -4,11 +4,11 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { configName } from '../../../../advice/settings.ts';
 import { boundAddress, startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStart } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findings.ts';
 
 /**
- * The error text is in the system's language. Binding an unprivileged port on all addresses can fail only
- * because it is in use.
+ * The operating system localises the message. A failure to bind an unprivileged port on all addresses also
+ * counts, because it has no other cause.
  */
 const IN_USE =
   /Address (?:already )?in use|地址已在?使用|地址已被使用|이미 사용 중|既に使用中|bereits verwendet|déjà utilisée|ya se está usando|já em uso|già in uso|уже используется|Only one usage of each socket address|Failed to bind to (?:\S+$|\S{0,20}0\.0\.0\.0:\d{4}(?![^]*(?:denied|forbidden)))/;
@@ -23,11 +23,11 @@ export const portInUse: Rule = {
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
-    const stated = await startErrors(outage, cluster, IN_USE);
+    const explicitErrors = await startErrors(outage, cluster, IN_USE);
     // A paste may end before the "Caused by" that gives the reason.
     const errors =
-      stated.length > 0
-        ? stated
+      explicitErrors.length > 0
+        ? explicitErrors
         : (await startErrors(outage, cluster, /Problem starting AdminServer/)).filter(
             ({ exceptions }) => exceptions.length < 2,
           );
@@ -36,17 +36,17 @@ export const portInUse: Rule = {
     const port = (await boundAddress(last, outage, cluster))?.port;
     const isAdmin = fullText(last).includes('AdminServer');
     const key = isAdmin ? 'admin.serverPort' : last.kind === 'start-failed' ? 'clientPort' : server;
-    const which = port === undefined ? t('one of its ports') : t('port {0}', port);
+    const portText = port === undefined ? t('one of its ports') : t('port {0}', port);
     return {
-      ...failedStart(errors, outage, configEvidence(server, key, cluster)),
-      ...(stated.length === 0 && { certainty: 'possible' }),
+      ...failedStartFields(errors, outage, configEvidence(server, key, cluster)),
+      ...(explicitErrors.length === 0 && { certainty: 'possible' }),
       label: t('Port in use'),
       verbPhrase:
-        stated.length === 0
-          ? t('could not start its AdminServer, possibly because {0} was in use', which)
+        explicitErrors.length === 0
+          ? t('could not start its AdminServer, possibly because {0} was in use', portText)
           : isAdmin
-            ? t('could not start its AdminServer, because {0} was in use', which)
-            : t('could not listen on {0}, which was in use', which),
+            ? t('could not start its AdminServer, because {0} was in use', portText)
+            : t('could not listen on {0}, which was in use', portText),
       verbPhraseForAll: () => t('could not listen on a port that was in use'),
       fix: (deployment, servers) => [
         isAdmin
@@ -57,7 +57,7 @@ export const portInUse: Rule = {
           : findListener(
               t(
                 'Find the process that uses {0}. If it is this ZooKeeper, already running, leave it alone. Otherwise move that program to another port, or stop it.',
-                which,
+                portText,
               ),
               port,
               servers,

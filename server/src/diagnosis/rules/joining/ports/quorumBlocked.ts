@@ -13,7 +13,7 @@ import {
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectsAtEitherEnd, lastOf, openPortsFix } from '../findings.ts';
+import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findings.ts';
 
 export const quorumBlocked: Rule = {
   id: 'unreachable-port/quorum',
@@ -46,23 +46,26 @@ export const quorumBlocked: Rule = {
     const hasConnected = filterByKind(own, 'leader-connected', 'getting-diff', 'getting-snapshot').some(
       ({ at }) => at > first.at && (at < last.at || neverJoined(outage)),
     );
-    const isHostCut = election.some((dial) => dial.at > last.at && dial.address.ip === address.ip);
-    const votesPass = laterVotes.some(
+    const isWholeHostUnreachable = election.some(
+      (dial) => dial.at > last.at && dial.address.ip === address.ip,
+    );
+    const didVotesArrive = laterVotes.some(
       (vote) => vote.at < last.at || (neverJoined(outage) && isFromLeader(vote)),
     );
-    // Dialing the leader anew takes an election, so this shows votes in a log without INFO lines.
+    // Each new attempt on the leader follows an election, which shows that votes arrive even in a log without
+    // INFO lines.
     const wasElectedAgain =
       first.address.ip === address.ip &&
       spanOf(dials) >= server.timeoutMs &&
       filterByKind(own, 'learner-lost-leader').some(({ at }) => at > first.at && at < last.at);
-    if (!(votesPass || wasElectedAgain) || hasConnected || isHostCut) return undefined;
+    if (!(didVotesArrive || wasElectedAgain) || hasConnected || isWholeHostUnreachable) return undefined;
     // A name may lead to an old address, and a refusal may come from a wrong port.
     const isRightHost = !address.name || (await listenerOf(peer, last.at))?.address.ip === address.ip;
     const isProven = isRightHost && last.failure === 'blocked' && isRunning(peer, last.at) === true;
     const leader = peer ? serverName(peer) : t('the leader');
     return {
       certainty: isProven ? 'proven' : isRightHost ? 'likely' : 'possible',
-      servers: suspectsAtEitherEnd(outage, [peer], cluster),
+      servers: suspectedServers(outage, [peer], cluster),
       label: t('Port {0} blocked', address.port),
       verbPhrase: isProven
         ? t('could not reach the quorum port {0} of {1}', address.port, leader)
@@ -90,7 +93,7 @@ export const quorumBlocked: Rule = {
       ],
       evidence: [
         dialEvidence(dials),
-        lastOf(laterVotes, (name) => t('{0} still received votes on the election port', name)),
+        lastLineEvidence(laterVotes, (name) => t('{0} still received votes on the election port', name)),
       ],
     };
   },

@@ -3,7 +3,7 @@ import { checkServing } from '../../../../advice/restart.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { matching } from '../../../../facts/peers/joinLog.ts';
-import { findRepeats, problemOf, repeatsOf } from '../../../repeats.ts';
+import { findRepeats, problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 
 /** Other starts in the same period may have failed before they got to a port. */
@@ -29,16 +29,16 @@ export const secondStart: Rule = {
       (server) => messagesOf(server, ['start-failed']),
       isWhileServerRuns,
     );
-    const found = repeatsOf(matching(failures?.all ?? [], PORT_TAKEN), failures?.isSample ?? false);
-    if (!found) return [];
+    const portConflicts = repeatsOf(matching(failures?.all ?? [], PORT_TAKEN), failures?.isSample ?? false);
+    if (!portConflicts) return [];
     return [
       {
-        ...problemOf(found, t('a second process failed to start')),
+        ...problemFields(portConflicts, t('a second process failed to start')),
         certainty: 'likely',
         label: t('Second start'),
         text: t(
           'A second process failed to start, probably because {0} was already running. That does not interrupt the first process.',
-          formatServerList(found.servers),
+          formatServerList(portConflicts.servers),
         ),
         fix: (deployment, servers) => [
           t(

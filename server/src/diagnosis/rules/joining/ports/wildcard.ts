@@ -9,7 +9,7 @@ import { joinLogOf } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, lastOf, listenerEvidence } from '../findings.ts';
+import { configEvidence, lastLineEvidence, listenerEvidence } from '../findings.ts';
 
 export const wildcard: Rule = {
   id: 'bind-address/wildcard',
@@ -57,7 +57,7 @@ export const wildcard: Rule = {
       ],
       evidence: [
         configEvidence(server, server, cluster),
-        lastOf(calls, (name) => t('{0} waits for its peers to connect', name)),
+        lastLineEvidence(calls, (name) => t('{0} waits for its peers to connect', name)),
         listenerEvidence(listener),
       ],
     };

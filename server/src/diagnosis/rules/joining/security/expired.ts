@@ -5,7 +5,7 @@ import { formatServerList } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedHandshake, handshakeEvidence } from '../findings.ts';
+import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
 
 export const certificateExpired: Rule = {
   id: 'tls/quorum-certificate-expired',
@@ -30,8 +30,8 @@ export const certificateExpired: Rule = {
       servers: owners,
       label: isEarly ? t('Certificate not yet valid') : t('Certificate expired'),
       verbPhrase: isEarly
-        ? failedHandshake(outage, t('a TLS certificate was not yet valid'))
-        : failedHandshake(outage, t('a TLS certificate had expired')),
+        ? handshakeVerbPhrase(outage, t('a TLS certificate was not yet valid'))
+        : handshakeVerbPhrase(outage, t('a TLS certificate had expired')),
       detail: errorSentence(last),
       fix: (deployment) => [
         listCertificates(

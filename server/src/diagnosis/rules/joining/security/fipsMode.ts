@@ -7,7 +7,7 @@ import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
 import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disruption.ts';
 import type { ProblemFinding, Rule } from '../../../rule.ts';
-import { failedHandshake, lastOf } from '../findings.ts';
+import { handshakeVerbPhrase, lastLineEvidence } from '../findings.ts';
 
 /** The client warns as it connects, and fails once it has a session, in ms. */
 const CONNECTING_MS = 60_000;
@@ -44,7 +44,7 @@ export const fipsMode: Rule = {
       certainty: 'proven',
       servers: [server],
       label: t('FIPS mode forbids DIGEST-MD5'),
-      verbPhrase: failedHandshake(outage, reason()),
+      verbPhrase: handshakeVerbPhrase(outage, reason()),
       fix: (deployment, servers) => [
         setting(deployment, servers, 'zookeeper.fips-mode', false, {
           isAvailable: true,
@@ -55,7 +55,7 @@ export const fipsMode: Rule = {
         }),
         restart(deployment, servers),
       ],
-      evidence: [lastOf(refusals, () => t('FIPS mode forbids DIGEST-MD5'))],
+      evidence: [lastLineEvidence(refusals, () => t('FIPS mode forbids DIGEST-MD5'))],
     };
   },
   whyDisrupted(disruption) {

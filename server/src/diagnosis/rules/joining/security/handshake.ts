@@ -3,7 +3,7 @@ import { restartChangedServers } from '../../../../advice/restart.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { suspectsAtEitherEnd, errorSentence, handshakeEvidence } from '../findings.ts';
+import { suspectedServers, errorSentence, handshakeEvidence } from '../findings.ts';
 
 /** Errors that mean that the two ends have no protocol or cipher suite in common. */
 const MISMATCH =
@@ -26,7 +26,7 @@ export const handshakeFailed: Rule = {
     const isMismatch = lines.some((line) => MISMATCH.test(fullText(line)));
     return {
       certainty: isMismatch ? 'likely' : 'possible',
-      servers: suspectsAtEitherEnd(
+      servers: suspectedServers(
         outage,
         lines.map(({ peer }) => peer),
         cluster,

@@ -4,7 +4,7 @@ import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { quoteLog } from '../../../../protocol/quoteLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedHandshake, handshakeEvidence } from '../findings.ts';
+import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
 
 export const hostNameMismatch: Rule = {
   id: 'tls/quorum-host-name',
@@ -20,15 +20,15 @@ export const hostNameMismatch: Rule = {
       await tlsFailures(outage, cluster),
       /Failed to verify|subject alternative|No name matching/,
     );
-    const named = filterByKind(lines, 'host-name-unverified');
-    const last = named.at(-1) ?? lines.at(-1);
+    const linesWithHost = filterByKind(lines, 'host-name-unverified');
+    const last = linesWithHost.at(-1) ?? lines.at(-1);
     if (!last) return undefined;
     const { host } = last.fields;
     return {
       certainty: 'proven',
       servers: [...new Set(lines.map((line) => line.peer ?? line.server))],
       label: t('TLS host name mismatch'),
-      verbPhrase: failedHandshake(outage, t('TLS host name verification failed')),
+      verbPhrase: handshakeVerbPhrase(outage, t('TLS host name verification failed')),
       detail: errorSentence(last),
       fix: (deployment, servers) => [
         t(
@@ -37,7 +37,7 @@ export const hostNameMismatch: Rule = {
         ),
         restartChangedServers(deployment, servers),
       ],
-      evidence: [handshakeEvidence(named.length > 0 ? named : lines)],
+      evidence: [handshakeEvidence(linesWithHost.length > 0 ? linesWithHost : lines)],
     };
   },
 };

@@ -11,9 +11,9 @@ import {
   fullText,
 } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, errorSentence, lastOf } from '../findings.ts';
+import { configEvidence, errorSentence, lastLineEvidence } from '../findings.ts';
 
-const UNUSABLE =
+const UNUSABLE_STORE =
   /(?:Key|Trust)Manager(?:Exception|$)|SSLContextException|[Kk]ey[Ss]tore (?:password|was tampered|format)|trustAnchors/m;
 
 export const keystore: Rule = {
@@ -30,9 +30,9 @@ export const keystore: Rule = {
     const { own } = await joinLogOf(outage, cluster);
     const failures = matching(
       filterByKind(own, 'peer-unreachable', 'leader-unreachable', 'election-handshake-failed'),
-      UNUSABLE,
+      UNUSABLE_STORE,
     );
-    const errors = persists(failures, outage) ? failures : await startErrors(outage, cluster, UNUSABLE);
+    const errors = persists(failures, outage) ? failures : await startErrors(outage, cluster, UNUSABLE_STORE);
     const last = errors.at(-1);
     if (!last) return undefined;
     const store = /TrustManager|trustAnchors/.test(fullText(last)) ? 'trustStore' : 'keyStore';
@@ -42,7 +42,7 @@ export const keystore: Rule = {
       servers: [server],
       label: t('Unusable TLS {0}', store),
       verbPhrase: t('could not load the TLS {0}', store),
-      // The innermost cause of a wrong password speaks only of padding.
+      // For a wrong password, the innermost cause mentions only bad padding.
       detail: errorSentence(
         last,
         /[Kk]eystore (?:password was incorrect|was tampered with.*)/.exec(fullText(last))?.[0],
@@ -61,7 +61,7 @@ export const keystore: Rule = {
         restartIfStillOut(deployment, servers),
       ],
       evidence: [
-        lastOf(errors, (name) => t('TLS setup failed on {0}', name)),
+        lastLineEvidence(errors, (name) => t('TLS setup failed on {0}', name)),
         configEvidence(server, `${prefix}.location`, cluster),
       ],
     };

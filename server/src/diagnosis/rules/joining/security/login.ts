@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedStart } from '../findings.ts';
+import { errorSentence, failedStartFields } from '../findings.ts';
 
 function fixFor(text: string): string {
   if (/JAAS configuration|login configuration|Configuration Error|No such file/.test(text))
@@ -35,7 +35,7 @@ export const loginFailed: Rule = {
     // The reason follows a long preamble.
     const reason = fullText(last).split('\n').at(-1)?.split('Exception: ').at(-1) ?? '';
     return {
-      ...failedStart(errors, outage),
+      ...failedStartFields(errors, outage),
       label: t('SASL login failed'),
       verbPhrase: t('could not start, because the SASL login (JAAS or Kerberos) failed'),
       detail: errorSentence(last, reason),

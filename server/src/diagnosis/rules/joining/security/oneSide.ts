@@ -12,16 +12,16 @@ import { startupOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Instant } from '../../../../log/instant.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, suspectsAtEitherEnd, failedHandshake, handshakeEvidence } from '../findings.ts';
+import { configEvidence, suspectedServers, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
 
 /** Whether a server uses TLS towards its peers, and the line that shows it. */
-interface Mode {
+interface TlsMode {
   readonly server: Server;
   readonly isOn: boolean;
   readonly evidence: Evidence | undefined;
 }
 
-async function modeOf(server: Server, at: Instant, cluster: Cluster): Promise<Mode | undefined> {
+async function tlsModeOf(server: Server, at: Instant, cluster: Cluster): Promise<TlsMode | undefined> {
   const line = (await startupOf(server, at)).findLast(({ text }) => text.endsWith('quorum communication'));
   if (line)
     return {
@@ -34,8 +34,11 @@ async function modeOf(server: Server, at: Instant, cluster: Cluster): Promise<Mo
   return settings?.isOwn ? { server, isOn, evidence: undefined } : undefined;
 }
 
-/** Whether a failure shows that the server which logged it uses TLS and its peer does not, or the reverse. */
-function showsTlsOn(line: HandshakeFailure): boolean | undefined {
+/**
+ * True if a failure shows TLS only on the server that logged it, false if only on its peer. Undefined if it
+ * shows neither.
+ */
+function loggerUsesTls(line: HandshakeFailure): boolean | undefined {
   if (isTlsHello(line)) return false;
   return /nrecognized SSL message|Blocked insecure/.test(fullText(line)) ? true : undefined;
 }
@@ -61,29 +64,34 @@ export const tlsOneSide: Rule = {
       filterByKind(own, 'peer-connection-yielded', 'peer-connection-broken').length > 2;
     if (failures.length === 0 && !isStuck) return undefined;
     const at = failures.at(-1)?.at ?? outage.to;
-    const ownMode = await modeOf(server, at, cluster);
-    const modes = await Promise.all(cluster.servers.map((other) => modeOf(other, at, cluster)));
+    const ownMode = await tlsModeOf(server, at, cluster);
+    const modes = await Promise.all(cluster.servers.map((other) => tlsModeOf(other, at, cluster)));
     const differing = modes.flatMap((mode) => (ownMode && mode && mode.isOn !== ownMode.isOn ? mode : []));
-    const signs = failures.filter((line) => showsTlsOn(line) !== undefined);
-    const sign = signs.at(-1);
-    if (differing.length === 0 && (!sign || signs.length < 2)) return undefined;
-    const isOn = sign ? showsTlsOn(sign) === (sign.server === server) : ownMode?.isOn;
+    const mismatchLines = failures.filter((line) => loggerUsesTls(line) !== undefined);
+    const lastMismatch = mismatchLines.at(-1);
+    if (differing.length === 0 && (!lastMismatch || mismatchLines.length < 2)) return undefined;
+    const isOn = lastMismatch
+      ? loggerUsesTls(lastMismatch) === (lastMismatch.server === server)
+      : ownMode?.isOn;
     // A plain TCP probe from a peer's host looks the same, and a scanner may try TLS.
     if (ownMode && ownMode.isOn !== isOn) return undefined;
     const peers =
       differing.length > 0
         ? differing.map((mode) => mode.server)
-        : signs.flatMap((line) => (line.server === server ? (line.peer ?? []) : line.server));
+        : mismatchLines.flatMap((line) => (line.server === server ? (line.peer ?? []) : line.server));
     const names = [
       serverName(server),
       peers.length > 0 ? formatServerList([...new Set(peers)]) : t('its peer'),
     ];
-    const [on = '', off = ''] = isOn ? names : names.reverse();
+    const [nameWithTls = '', nameWithoutTls = ''] = isOn ? names : names.reverse();
     return {
       certainty: failures.length > 0 && peers.length > 0 ? 'proven' : 'likely',
-      servers: suspectsAtEitherEnd(outage, peers, cluster),
+      servers: suspectedServers(outage, peers, cluster),
       label: t('TLS on one side only'),
-      verbPhrase: failedHandshake(outage, t('TLS is on at {0} and off at {1}', on, off)),
+      verbPhrase: handshakeVerbPhrase(
+        outage,
+        t('TLS is on at {0} and off at {1}', nameWithTls, nameWithoutTls),
+      ),
       fix: (deployment, servers) => {
         const isOnlyOneDown =
           unavailableAmong(deployment, servers).length === 1 &&
@@ -95,7 +103,7 @@ export const tlsOneSide: Rule = {
         );
       },
       evidence: [
-        handshakeEvidence(sign ? signs : failures),
+        handshakeEvidence(lastMismatch ? mismatchLines : failures),
         ownMode?.evidence,
         differing[0]?.evidence,
         configEvidence(server, 'sslQuorum', cluster),

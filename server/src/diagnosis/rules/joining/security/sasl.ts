@@ -3,7 +3,7 @@ import { restartChangedServers } from '../../../../advice/restart.ts';
 import { handshakeFailuresOf } from '../../../../facts/peers/handshakes.ts';
 import { matching, persists, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { suspectsAtEitherEnd, errorSentence, failedHandshake, handshakeEvidence } from '../findings.ts';
+import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
 
 function fixFor(reasons: string): string {
   if (/Clock skew/.test(reasons))
@@ -42,22 +42,22 @@ export const quorumSasl: Rule = {
     );
     if (!persists(lines, outage)) return undefined;
     const reasons = matching(lines, /DIGEST|GSS|Kerberos|not trying/);
-    const [dialed, reason] = [lines.filter(({ isOutgoing }) => isOutgoing), reasons.at(-1)];
+    const [outgoing, reason] = [lines.filter(({ isOutgoing }) => isOutgoing), reasons.at(-1)];
     return {
       certainty: 'proven',
-      servers: suspectsAtEitherEnd(
+      servers: suspectedServers(
         outage,
         lines.map(({ peer }) => peer),
         cluster,
       ),
       label: t('SASL authentication failed'),
-      verbPhrase: failedHandshake(outage, t('SASL authentication between the servers failed')),
+      verbPhrase: handshakeVerbPhrase(outage, t('SASL authentication between the servers failed')),
       ...(reason && { detail: errorSentence(reason) }),
       fix: (deployment, servers) => [
         fixFor(reasons.map(fullText).join()),
         restartChangedServers(deployment, servers),
       ],
-      evidence: [handshakeEvidence(reasons), handshakeEvidence(dialed.length > 0 ? dialed : lines)],
+      evidence: [handshakeEvidence(reasons), handshakeEvidence(outgoing.length > 0 ? outgoing : lines)],
     };
   },
 };

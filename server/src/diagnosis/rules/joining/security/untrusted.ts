@@ -6,9 +6,9 @@ import { matching } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import {
   configEvidence,
-  suspectsAtEitherEnd,
+  suspectedServers,
   errorSentence,
-  failedHandshake,
+  handshakeVerbPhrase,
   handshakeEvidence,
 } from '../findings.ts';
 
@@ -27,28 +27,28 @@ export const certificateUntrusted: Rule = {
     );
     const last = lines.at(-1);
     if (!last) return undefined;
-    const [owner, checker] =
+    const [owner, verifier] =
       certificateOwner(last) === last.server ? [last.server, last.peer] : [last.peer, last.server];
-    const [ownerName = '', checkerName = ''] = [owner, checker].map((end) =>
+    const [ownerName = '', verifierName = ''] = [owner, verifier].map((end) =>
       end ? serverName(end) : t('its peer'),
     );
     return {
       certainty: 'proven',
-      servers: suspectsAtEitherEnd(outage, [owner, checker], cluster),
+      servers: suspectedServers(outage, [owner, verifier], cluster),
       label: t('Certificate not trusted'),
-      verbPhrase: failedHandshake(outage, t('a TLS certificate was not trusted')),
+      verbPhrase: handshakeVerbPhrase(outage, t('a TLS certificate was not trusted')),
       detail: errorSentence(last),
       fix: (deployment, servers) => [
         t(
           'Add the CA that signed the certificate of {0} to ssl.quorum.trustStore.location on {1}, or issue a certificate from the common CA.',
           ownerName,
-          checkerName,
+          verifierName,
         ),
         restartChangedServers(deployment, servers),
       ],
       evidence: [
         handshakeEvidence(lines),
-        configEvidence(checker ?? outage.server, 'ssl.quorum.trustStore.location', cluster),
+        configEvidence(verifier ?? outage.server, 'ssl.quorum.trustStore.location', cluster),
       ],
     };
   },

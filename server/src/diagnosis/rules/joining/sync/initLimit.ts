@@ -16,13 +16,13 @@ import { lastPeriod } from '../../../../facts/roles/periods.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import { formatDuration } from '../../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { momentOn } from '../../../repairs.ts';
-import { problemOf, repeatsOf } from '../../../repeats.ts';
+import { formatServerTime } from '../../../repairs.ts';
+import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Repair } from '../../../rule.ts';
-import { configEvidence, lastOf } from '../findings.ts';
+import { configEvidence, lastLineEvidence } from '../findings.ts';
 
 /** The limit also covers the steps before the transfer, so the transfer itself may get less. */
-const MIN_SHARE = 0.75;
+const MIN_SHARE_OF_LIMIT = 0.75;
 
 export const initLimitExceeded: ExcerptRule = {
   id: 'sync-timeout/init-limit',
@@ -39,14 +39,14 @@ export const initLimitExceeded: ExcerptRule = {
     const { server } = outage;
     // No limit is long enough for data that does not arrive.
     if ((await stalledSyncs(outage, cluster)).length > 1) return undefined;
-    const keepLong = async (all: readonly Sync[]): Promise<Sync[]> => {
+    const onlyLongSyncs = async (all: readonly Sync[]): Promise<Sync[]> => {
       const limits = await Promise.all(all.map(({ end }) => limitAt('initLimit', end, cluster)));
       return all.filter(
-        (sync, index) => durationOf(sync) >= MIN_SHARE * (limits[index]?.ms ?? server.timeoutMs),
+        (sync, index) => durationOf(sync) >= MIN_SHARE_OF_LIMIT * (limits[index]?.ms ?? server.timeoutMs),
       );
     };
-    const abandoned = await keepLong(await abandonedSyncs(outage, cluster));
-    const lost = (await keepLong(await ownSyncs(outage, cluster, 'learner-lost-leader'))).filter(
+    const abandoned = await onlyLongSyncs(await abandonedSyncs(outage, cluster));
+    const lost = (await onlyLongSyncs(await ownSyncs(outage, cluster, 'learner-lost-leader'))).filter(
       // A timeout at the learner means that nothing arrived at all.
       (sync) => !fullText(sync.end).includes('timed out') && !isDefect(sync.end),
     );
@@ -79,7 +79,7 @@ export const initLimitExceeded: ExcerptRule = {
       ...(limit && {
         detail: t('That limit is {0} ({1} × {2} ms).', formatDuration(limit.ms), limit.ticks, limit.tickMs),
       }),
-      repair: limit && (await raisedAfter(end, limit.ms, cluster)),
+      repair: limit && (await repairByRaisedLimit(end, limit.ms, cluster)),
       fix: (deployment) =>
         isRaised && unavailableAmong(deployment, [learner]).length === 0
           ? t('initLimit has been raised to {0} since, and {1} has joined.', configured, serverName(learner))
@@ -93,8 +93,8 @@ export const initLimitExceeded: ExcerptRule = {
               restart(deployment, 'all'),
             ],
       evidence: [
-        lastOf(
-          syncs.map((each) => each.end),
+        lastLineEvidence(
+          syncs.map((attempt) => attempt.end),
           (name) => t('The sync ended on {0}', name),
         ),
         asEvidence(sync.start, t('The sync began')),
@@ -106,11 +106,11 @@ export const initLimitExceeded: ExcerptRule = {
     const timeouts: Message[] = [];
     for (const message of await messagesOf(server, 'warnings', ALL_TIME))
       if (await isJoinTimeout(message)) timeouts.push(message);
-    const found = repeatsOf(timeouts, false);
-    if (!found) return undefined;
+    const repeats = repeatsOf(timeouts, false);
+    if (!repeats) return undefined;
     const name = serverName(server);
     return {
-      ...problemOf(found, t('The sync ended on {0}', name)),
+      ...problemFields(repeats, t('The sync ended on {0}', name)),
       certainty: 'possible',
       label: t('Sync exceeded initLimit'),
       text: t(
@@ -142,8 +142,12 @@ async function isJoinTimeout(message: Message): Promise<boolean> {
   );
 }
 
-/** Detects that a limit was fixed: the server that timed out has been restarted and all servers now run with a longer one. */
-async function raisedAfter(end: Message, limitMs: number, cluster: Cluster): Promise<Repair | undefined> {
+/** Finds the repair: the server that timed out was restarted, and all servers now run with a longer limit. */
+async function repairByRaisedLimit(
+  end: Message,
+  limitMs: number,
+  cluster: Cluster,
+): Promise<Repair | undefined> {
   const at = cluster.span?.to ?? end.at;
   const start = lastPeriod(end.server, 'starting', at);
   if (!start || start.from <= end.at) return undefined;
@@ -158,7 +162,7 @@ async function raisedAfter(end: Message, limitMs: number, cluster: Cluster): Pro
       'initLimit was raised to {0} ({1}) at {2}.',
       serverLimit.ticks,
       formatDuration(serverLimit.ms),
-      momentOn(end.server, start.from),
+      formatServerTime(end.server, start.from),
     ),
   };
 }

@@ -5,8 +5,10 @@ import type { ProblemFinding } from '../../rule.ts';
 
 type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
 
-/** Makes one problem of similar lines of a client, if there are any. `title` says what the first one shows. */
-export function problemOfLines(
+/**
+ * Reports similar lines of a client as one problem, if there are any. `title` is the title of the first line.
+ */
+export function clientProblem(
   client: ClientLog,
   lines: readonly ClientNotice[],
   title: string,
@@ -15,7 +17,7 @@ export function problemOfLines(
   const [first, last] = [lines[0], lines.at(-1)];
   if (!first || !last) return [];
   const evidence = clientEvidence(first, { client }, title);
-  const isCut = lines.filter(({ code }) => code !== undefined).length >= MAX_FAILED_REQUESTS;
+  const isTruncated = lines.filter(({ code }) => code !== undefined).length >= MAX_FAILED_REQUESTS;
   return [
     {
       certainty: 'proven',
@@ -24,7 +26,7 @@ export function problemOfLines(
       from: first.at,
       to: last.at,
       count: lines.length,
-      ...(isCut && { atLeast: true as const }),
+      ...(isTruncated && { atLeast: true as const }),
       evidence: [evidence && { ...evidence, count: lines.length }],
       ...describe(first),
     },
