@@ -1,10 +1,10 @@
 import { describe, it } from 'node:test';
-import { MEANINGS as CAUSES } from '../../server/src/formats/gc/causes.ts';
+import { CAUSE_MEANINGS as CAUSES } from '../../server/src/formats/gc/causes.ts';
 import { CLUES } from '../../server/src/formats/gc/clues.ts';
 import { DETAILS } from '../../server/src/formats/gc/details.ts';
 import { SPACES } from '../../server/src/formats/gc/explain.ts';
-import { MEANINGS as PHASES } from '../../server/src/formats/gc/phases.ts';
-import { MEANINGS as SAFEPOINTS } from '../../server/src/formats/gc/safepoints.ts';
+import { PHASE_MEANINGS as PHASES } from '../../server/src/formats/gc/phases.ts';
+import { SAFEPOINT_MEANINGS as SAFEPOINTS } from '../../server/src/formats/gc/safepoints.ts';
 import { TOPICS } from '../../server/src/formats/gc/unified/tags.ts';
 import { DECORATORS } from '../../server/src/formats/gc/unified/tokens.ts';
 import { checkTranslated } from '../support/inChinese.ts';

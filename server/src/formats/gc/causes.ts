@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { lookUp } from '../lookUp.ts';
 
 /** A one-sentence explanation, for operators, of each GC cause that HotSpot prints (`gcCause.cpp`). */
-export const MEANINGS: Readonly<Record<string, string>> = {
+export const CAUSE_MEANINGS: Readonly<Record<string, string>> = {
   'Allocation Failure': 'There was no room for a new object. This is the usual GC trigger.',
   Ergonomics: 'Parallel GC chose a full GC because the old generation was nearly full.',
   'System.gc()': 'The application or an agent called System.gc(). -XX:+DisableExplicitGC ignores such calls.',
@@ -30,6 +30,6 @@ export const MEANINGS: Readonly<Record<string, string>> = {
 
 /** Explains a GC cause. Undefined if the cause is unknown. */
 export const causeMeaning = (cause: string): string | undefined => {
-  const meaning = lookUp(MEANINGS, cause);
+  const meaning = lookUp(CAUSE_MEANINGS, cause);
   return meaning && t(meaning);
 };

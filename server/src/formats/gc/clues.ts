@@ -17,10 +17,10 @@ export const CLUES: readonly (readonly [what: string, pattern: RegExp])[] = [
 export function cluesIn(lines: readonly string[]): Clue[] {
   const clues: Clue[] = [];
   lines.forEach((text, line) => {
-    for (const [what, pattern] of CLUES) {
+    for (const [name, pattern] of CLUES) {
       const value = pattern.exec(text)?.[1];
-      if (value === undefined || clues.some((clue) => clue.what === what && clue.value === value)) continue;
-      clues.push({ what, value, line });
+      if (value === undefined || clues.some((clue) => clue.what === name && clue.value === value)) continue;
+      clues.push({ what: name, value, line });
     }
   });
   return clues;

@@ -3,7 +3,7 @@ import type { Recognition } from '../../log/format.ts';
 import { cluesIn } from './clues.ts';
 import { type ColourRule, overlay, paint, colouredPart, rule } from '../colourRules.ts';
 
-const DECORATOR = [
+const DECORATOR_RULES = [
   rule(/\[(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}) *\]/dg, 'timestamp'),
   rule(/\[(\d{1,12}[.,]\d{3}s|\d{1,20}(?:ms|ns)) *\]/dg, 'timestamp'),
   rule(/\[(?:(error)|(warning)|(info|debug|trace)) *\]/dg, 'error', 'warning', 'quiet'),
@@ -14,21 +14,21 @@ const DECORATOR = [
   rule(/\[([\w.,:+-]+) *\]/dg, 'quiet'),
 ];
 
-const HEADS = [
+const PREFIX_RULES = [
   rule(
     /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) (GC log file (?:created|has reached the maximum size\.)|GC log rotation request has been received\.)/dg,
     'timestamp',
     'keyword',
   ),
   rule(/^(CommandLine flags):/dg, 'keyword'),
-  rule(/^(?!\[(?:CMS|GC|Full)\b)((?:\[[\w.,:+-]+ *\])+)(?= |$)/dg, { rules: DECORATOR }),
+  rule(/^(?!\[(?:CMS|GC|Full)\b)((?:\[[\w.,:+-]+ *\])+)(?= |$)/dg, { rules: DECORATOR_RULES }),
   rule(/(?<!\d)(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}):?/dg, 'timestamp'),
   rule(/(?<![\d.,])(\d{1,12}[.,]\d{3,4}):(?= )/dg, 'timestamp'),
   rule(/(?<!\S)(#\d{1,12}):(?= )/dg, 'number'),
   rule(/(?<![\w[])(GC)\((\d{1,12})\)/dg, 'function', 'number'),
 ];
 
-const TROUBLE = [
+const TROUBLE_RULES = [
   rule(
     /(?<![\w-])(?:promotion failed|concurrent mode (?:failure|interrupted)|[Tt]o-space (?:exhausted|overflow)|Evacuation Failure|Pause Degenerated GC|Cancelling GC|Failed to allocate)(?![\w-])/dg,
     'warning',
@@ -36,7 +36,7 @@ const TROUBLE = [
   rule(/(?<!\w)((?:Allocation|Relocation) Stall) \(([^()]{1,200})\)/dg, 'warning', 'thread'),
 ];
 
-const COLLECTIONS = [
+const EVENT_RULES = [
   rule(/(?<=\[)(?:GC concurrent-|CMS-concurrent-|Concurrent )[^\][]*/dg, 'quiet'),
   rule(/(?<![\w([-])Concurrent [A-Za-z].*$/dg, 'quiet'),
   rule(/(?<![\w([-])(?:Garbage|Minor|Major) Collection(?= \()/dg, 'function'),
@@ -60,7 +60,7 @@ const COLLECTIONS = [
   rule(/\((young|mixed|partial|initial-mark|warm-up|process weakrefs|unload classes|update refs)\)/dg, 'tag'),
 ];
 
-const MEMORY = [
+const MEMORY_RULES = [
   rule(
     /(?<=\[)(?:ParNew|ASParNew|DefNew|Tenured|PSYoungGen|PSOldGen|ParOldGen|PSPermGen|CMS Perm|CMS|Perm|Metaspace|Eden|Heap)(?= ?[:(]| $|$)/dg,
     'class',
@@ -75,7 +75,7 @@ const MEMORY = [
   ),
 ];
 
-const VALUES = [
+const VALUE_RULES = [
   rule(/(?<=\[)Times(?=:)/dg, 'function'),
   rule(
     /(?<!\w)(user|sys|real|User|Sys|Real)(=)(\d{1,12}[.,]\d{1,9})(?: ?(secs|s))?(?!\w)/dg,
@@ -95,27 +95,33 @@ const VALUES = [
   rule(/(?<![\w.,-])\d{1,20}(?:[.,]\d{1,9})?(?!\w|-(?!>)|[.,]\d)/dg, 'number'),
 ];
 
-const RULES: readonly ColourRule[] = [...HEADS, ...TROUBLE, ...COLLECTIONS, ...MEMORY, ...VALUES];
+const RULES: readonly ColourRule[] = [
+  ...PREFIX_RULES,
+  ...TROUBLE_RULES,
+  ...EVENT_RULES,
+  ...MEMORY_RULES,
+  ...VALUE_RULES,
+];
 
 /**
- * The thresholds of the record levels: a pause that takes a tenth of a 2000 ms tick, and one that can expire
- * a session.
+ * A notable pause takes a tenth of a 2000 ms tick, and a severe one can expire a session. describe.ts uses
+ * the same thresholds for record levels.
  */
 const NOTABLE_MS = 200;
 const SEVERE_MS = 2000;
 
 /** Colours a line as syntaxes/gc-log.tmLanguage.json does, and marks pauses that are too long. */
-export function gcColours(written: string): Colour[] {
-  const line = colouredPart(written);
+export function gcColours(fullLine: string): Colour[] {
+  const line = colouredPart(fullLine);
   const colours = paint(line, RULES);
   return overlay(
     colours,
-    colours.flatMap((colour, index) => tooLong(line, colour, colours[index + 1])),
+    colours.flatMap((colour, index) => highlightLongPause(line, colour, colours[index + 1])),
   );
 }
 
 /** Highlights the duration of a pause and its unit, if the pause is too long. */
-function tooLong(line: string, { start, end, kind }: Colour, unit: Colour | undefined): Colour[] {
+function highlightLongPause(line: string, { start, end, kind }: Colour, unit: Colour | undefined): Colour[] {
   if (kind !== 'duration' || unit?.kind !== 'unit') return [];
   const ms =
     Number(line.slice(start, end).replace(',', '.')) * (line.startsWith('ms', unit.start) ? 1 : 1000);
@@ -123,8 +129,8 @@ function tooLong(line: string, { start, end, kind }: Colour, unit: Colour | unde
   return [{ start, end: unit.end, kind: ms >= SEVERE_MS ? 'severe' : 'notable' }];
 }
 
-/** Adds the colours, and the reader of JVM startup information, to a recognised dialect. */
-export const withColours = (recognition: Recognition): Recognition =>
+/** Adds `colours` and `clues` to a recognised dialect. */
+export const withColoursAndClues = (recognition: Recognition): Recognition =>
   recognition.dialect
     ? {
         ...recognition,

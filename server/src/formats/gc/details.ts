@@ -1,12 +1,17 @@
 import { t } from '@vscode/l10n';
 import type { Explanation } from '../../log/token.ts';
-import { BEGINNING } from './details/beginning.ts';
-import type { Detail } from './details/detail.ts';
-import { HEAP } from './details/heap.ts';
-import { POLICY } from './details/policy.ts';
-import { STEPS } from './details/steps.ts';
+import type { DetailPattern } from './details/detailPattern.ts';
+import { HEAP_DETAILS } from './details/heap.ts';
+import { POLICY_DETAILS } from './details/policy.ts';
+import { STARTUP_DETAILS } from './details/startup.ts';
+import { STEP_DETAILS } from './details/steps.ts';
 
-export const DETAILS: readonly Detail[] = [...STEPS, ...HEAP, ...BEGINNING, ...POLICY];
+export const DETAILS: readonly DetailPattern[] = [
+  ...STEP_DETAILS,
+  ...HEAP_DETAILS,
+  ...STARTUP_DETAILS,
+  ...POLICY_DETAILS,
+];
 
 /**
  * Explains a detail line, such as `Eden regions: 51->0(44)`, `Heap Region Size: 1M`, or

@@ -5,71 +5,70 @@ import { lookUp } from '../lookUp.ts';
 import { causeMeaning } from './causes.ts';
 import {
   CLASS_DATA,
-  type Collection,
+  type GcEvent,
   type CpuTimes,
   type Generation,
   type HeapChange,
   OLD_GENERATION,
-} from './collection.ts';
-import { eventSpan } from './describe.ts';
+} from './gcEvent.ts';
 import { phaseMeaning } from './phases.ts';
 import { formatChange, formatDuration, formatKilobytes } from './quantities.ts';
+import { eventSpan } from './records.ts';
 import { safepointMeaning } from './safepoints.ts';
 
 const STALL = /^(?:Allocation|Relocation) Stall$/;
 
 /** Explains a GC, a concurrent phase or a safepoint. `stamp` is its printed timestamp. */
-export function explainCollection(collection: Collection, stamp: Stamp): Explanation {
-  const eventPeriod = eventSpan(collection, stamp);
-  const phase = phaseMeaning(collection.name);
+export function explainGcEvent(event: GcEvent, stamp: Stamp): Explanation {
+  const eventPeriod = eventSpan(event, stamp);
+  const phase = phaseMeaning(event.name);
   const notes = [
     ...(phase === undefined ? [] : [phase]),
-    ...(STALL.test(collection.name)
+    ...(STALL.test(event.name)
       ? [t('Only the allocating thread was blocked. Other threads kept running.')]
       : []),
-    ...cpuNotes(collection.cpu),
-    ...troubleNotes(collection),
+    ...cpuNotes(event.cpu),
+    ...troubleNotes(event),
   ];
   return {
-    title: titleOf(collection),
-    rows: rowsOf(collection),
+    title: titleOf(event),
+    rows: rowsOf(event),
     ...(notes.length > 0 && { notes }),
     ...(eventPeriod && { eventPeriod }),
   };
 }
 
-/** `Full GC (Ergonomics): 1.188 s stop-the-world pause`. */
-function titleOf(collection: Collection): string {
-  const name =
-    collection.cause === undefined ? collection.title : `${collection.title} (${collection.cause})`;
-  const duration = collection.durationMs === undefined ? '' : formatDuration(collection.durationMs);
-  if (collection.kind === 'concurrent')
+/** Builds a hover's title: `Full GC (Ergonomics): 1.188 s stop-the-world pause`. */
+function titleOf(event: GcEvent): string {
+  const name = event.cause === undefined ? event.title : `${event.title} (${event.cause})`;
+  const duration = event.durationMs === undefined ? '' : formatDuration(event.durationMs);
+  if (event.kind === 'concurrent')
     return duration === ''
       ? t('{0}: concurrent, not a pause', name)
       : t('{0}: {1}, concurrent, not a pause', name, duration);
-  if (collection.kind === 'pause') return t('{0}: {1} stop-the-world pause', name, duration);
+  if (event.kind === 'pause') return t('{0}: {1} stop-the-world pause', name, duration);
   return duration === '' ? name : t('{0}: {1}', name, duration);
 }
 
-function rowsOf(collection: Collection): ExplanationRow[] {
+function rowsOf(event: GcEvent): ExplanationRow[] {
   const rows: ExplanationRow[] = [];
-  const { cause, heap, cpu } = collection;
-  if (collection.timeToSafepointMs !== undefined)
-    rows.push([t('Time to safepoint'), formatDuration(collection.timeToSafepointMs)]);
+  const { cause, heap, cpu } = event;
+  if (event.timeToSafepointMs !== undefined)
+    rows.push([t('Time to safepoint'), formatDuration(event.timeToSafepointMs)]);
   // The title names the cause already.
-  const isStop = collection.kind === 'stop';
+  const isStop = event.kind === 'stop';
   const meaning = cause === undefined ? undefined : (isStop ? safepointMeaning : causeMeaning)(cause);
   if (meaning !== undefined) rows.push([isStop ? t('Operation') : t('Cause'), meaning]);
-  if (collection.remarks.length > 0) rows.push([t('Remarks'), collection.remarks.join(t(', '))]);
+  if (event.remarks.length > 0) rows.push([t('Remarks'), event.remarks.join(t(', '))]);
   if (heap) rows.push([t('Heap'), formatChangeAndFreed(heap)]);
-  for (const generation of collection.generations) {
+  for (const generation of event.generations) {
     if (OLD_GENERATION.test(generation.name)) rows.push([t('Old generation'), formatChange(generation)]);
   }
   if (cpu) rows.push([t('CPU'), formatCpu(cpu)]);
   return rows;
 }
 
-/** `1427 MB → 1344 MB of 1603 MB, 83 MB freed`. */
+/** Formats a heap change: `1427 MB → 1344 MB of 1603 MB, 83 MB freed`. */
 function formatChangeAndFreed(change: HeapChange): string {
   const freedKb = change.beforeKb - change.afterKb;
   return freedKb > 0
@@ -88,7 +87,7 @@ export const SPACES: Readonly<Record<string, string>> = {
 /** Explains a bracket such as `[DefNew: 144922K->4957K(157376K), 0.0059715 secs]`. */
 export function explainGeneration(generation: Generation): Explanation {
   const { name, durationMs } = generation;
-  const what = OLD_GENERATION.test(name)
+  const description = OLD_GENERATION.test(name)
     ? 'old generation'
     : CLASS_DATA.test(name)
       ? 'class metadata'
@@ -96,7 +95,7 @@ export function explainGeneration(generation: Generation): Explanation {
   const rows: ExplanationRow[] = [[t('Memory'), formatChangeAndFreed(generation)]];
   if (durationMs !== undefined)
     rows.push([t('Duration'), t('{0} (part of the pause)', formatDuration(durationMs))]);
-  return { title: t('{0}: {1}', name, t(what)), rows };
+  return { title: t('{0}: {1}', name, t(description)), rows };
 }
 
 /** Explains `[Times: user=0.14 sys=0.06, real=0.21 secs]`. */
@@ -140,19 +139,19 @@ function cpuNotes(cpu: CpuTimes | undefined): string[] {
   return notes;
 }
 
-function troubleNotes(collection: Collection): string[] {
+function troubleNotes(event: GcEvent): string[] {
   const notes: string[] = [];
-  if (collection.remarks.includes('promotion failed')) {
+  if (event.remarks.includes('promotion failed')) {
     notes.push(t('Promotion failed: the old generation had no room for the surviving objects.'));
   }
-  if (collection.remarks.some((remark) => remark.startsWith('concurrent mode'))) {
+  if (event.remarks.some((remark) => remark.startsWith('concurrent mode'))) {
     notes.push(
       t(
         'The concurrent CMS cycle did not finish, so the old generation was collected in a stop-the-world pause.',
       ),
     );
   }
-  if (collection.remarks.some((remark) => remark.startsWith('to-space'))) {
+  if (event.remarks.some((remark) => remark.startsWith('to-space'))) {
     notes.push(t('G1 ran out of free regions for surviving objects. A full GC may follow.'));
   }
   return notes;
@@ -161,9 +160,9 @@ function troubleNotes(collection: Collection): string[] {
 /** Explains an uptime: `2 d 02:20:51.642`. `at` is given if the log's timestamps are uptimes too. */
 export function explainUptime(ms: number, at?: Stamp): Explanation {
   const days = Math.floor(ms / 86_400_000);
-  const clock = new Date(ms % 86_400_000).toISOString().slice(11, 23);
+  const timeText = new Date(ms % 86_400_000).toISOString().slice(11, 23);
   return {
-    title: t('JVM uptime {0}', `${days > 0 ? `${days} d ` : ''}${clock}`),
+    title: t('JVM uptime {0}', `${days > 0 ? `${days} d ` : ''}${timeText}`),
     rows: [],
     ...(at !== undefined && { at }),
   };

@@ -2,9 +2,9 @@ import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format
 import { type Collector, sourceFilter, sourceReader } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
-import { collectedDialect, collectorOf, gcStart } from './collected.ts';
-import { withColours } from './colours.ts';
+import { withColoursAndClues } from './colours.ts';
 import { measureOfGc } from './heapAfter.ts';
+import { withLogCollector, learnGcLogCollector, gcTextStart } from './logCollector.ts';
 import { recognise } from './recognise.ts';
 
 /** The GC log of a HotSpot JVM: the legacy bracket format up to JDK 8, and the unified format since JDK 9. */
@@ -15,13 +15,13 @@ export const gc: LogFormat = {
   marks: ['] GC(', '[GC ', '[Full GC'],
   ownFiles: /gc/i,
   recognise(head) {
-    const collector = collectorOf(head.lines);
-    return (collector && recogniseCollected(collector, head)) ?? recogniseOwn(head);
+    const collector = learnGcLogCollector(head.lines);
+    return (collector && recogniseCollected(collector, head)) ?? recogniseUnwrapped(head);
   },
 };
 
-function recogniseOwn(head: FileHead): Recognition {
-  const { dialect, ...recognition } = withColours({ format: gc, ...recognise(head) });
+function recogniseUnwrapped(head: FileHead): Recognition {
+  const { dialect, ...recognition } = withColoursAndClues({ format: gc, ...recognise(head) });
   return dialect
     ? { ...recognition, dialect: { ...dialect, isFromServerProcess: true, measure: measureOfGc } }
     : recognition;
@@ -29,25 +29,28 @@ function recogniseOwn(head: FileHead): Recognition {
 
 /** Recognises GC logs that a log collector wrote into one file. Each source is recognised separately. */
 function recogniseCollected(collector: Collector, { name, lines }: FileHead): Recognition | undefined {
-  const all = lines.map(collector);
-  const marks = [...new Set(all.filter(({ text }) => gcStart(text) === 0).map(({ source }) => source))];
-  const nonBlank = all.filter(({ text }) => /\S/.test(text));
-  // Some other kind of text that only quotes a few GC lines.
-  if (nonBlank.filter(({ source }) => marks.includes(source)).length * 2 < nonBlank.length) return undefined;
-  const names = marks.length > 1 ? distinctNames(marks) : [''];
+  const unwrapped = lines.map(collector);
+  const sourceIds = [
+    ...new Set(unwrapped.filter(({ text }) => gcTextStart(text) === 0).map(({ source }) => source)),
+  ];
+  const nonBlank = unwrapped.filter(({ text }) => /\S/.test(text));
+  // If most lines are from sources without GC output, the text only quotes a few GC lines.
+  if (nonBlank.filter(({ source }) => sourceIds.includes(source)).length * 2 < nonBlank.length)
+    return undefined;
+  const names = sourceIds.length > 1 ? distinctNames(sourceIds) : [''];
   const sourceOf = sourceReader(collector);
   return recogniseSources(
-    marks.flatMap((mark, index): SourceLog[] => {
-      const sourceLines = all.filter(({ source }) => source === mark).map(({ text }) => text);
-      const recognition = recogniseOwn({ name, lines: sourceLines });
-      if (!isKnown(recognition)) return [];
-      const dialect = collectedDialect(recognition.dialect, collector);
-      const isOwn = sourceFilter(sourceOf, mark);
-      return [{ name: names[index] ?? mark, recognition: { ...recognition, dialect }, isOwn }];
+    sourceIds.flatMap((sourceId, index): SourceLog[] => {
+      const sourceLines = unwrapped.filter(({ source }) => source === sourceId).map(({ text }) => text);
+      const recognition = recogniseUnwrapped({ name, lines: sourceLines });
+      if (!hasDialect(recognition)) return [];
+      const dialect = withLogCollector(recognition.dialect, collector);
+      const isOwn = sourceFilter(sourceOf, sourceId);
+      return [{ name: names[index] ?? sourceId, recognition: { ...recognition, dialect }, isOwn }];
     }),
-    marks.some(Boolean) ? sourceOf : undefined,
+    sourceIds.some(Boolean) ? sourceOf : undefined,
   );
 }
 
-const isKnown = (found: Recognition): found is Recognition & { readonly dialect: Dialect } =>
-  found.dialect !== undefined;
+const hasDialect = (recognition: Recognition): recognition is Recognition & { readonly dialect: Dialect } =>
+  recognition.dialect !== undefined;

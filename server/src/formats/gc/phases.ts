@@ -5,7 +5,7 @@ import { t } from '@vscode/l10n';
  * `shenandoahPhaseTimings.hpp`, `zStat.cpp`, `g1ConcurrentMarkThread.cpp`,
  * `concurrentMarkSweepGeneration.cpp`.
  */
-export const MEANINGS: readonly (readonly [name: RegExp, meaning: string])[] = [
+export const PHASE_MEANINGS: readonly (readonly [name: RegExp, meaning: string])[] = [
   [/^Pause Init Mark/, 'Starts a Shenandoah cycle and prepares concurrent marking.'],
   [/^Pause Final Mark/, 'Finishes Shenandoah marking and selects the regions to evacuate.'],
   [/^Pause Init Update Refs/, 'Shenandoah starts updating references to moved objects.'],
@@ -48,6 +48,6 @@ export const MEANINGS: readonly (readonly [name: RegExp, meaning: string])[] = [
 
 /** Explains a phase or pause. Undefined if its name is self-explanatory. */
 export const phaseMeaning = (name: string): string | undefined => {
-  const meaning = MEANINGS.find(([pattern]) => pattern.test(name))?.[1];
+  const meaning = PHASE_MEANINGS.find(([pattern]) => pattern.test(name))?.[1];
   return meaning && t(meaning);
 };

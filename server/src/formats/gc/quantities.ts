@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { HeapChange } from './collection.ts';
+import type { HeapChange } from './gcEvent.ts';
 
 /** A decimal number in a GC log. Some locales use a comma. */
 export const DECIMAL = String.raw`\d{1,20}(?:[.,]\d{1,20})?`;
@@ -17,47 +17,57 @@ const USED = new RegExp(String.raw`(?<!\d)(${SIZE})\s{0,9}\((${SIZE})\)`, 'g');
 const KIB: Record<string, number> = { B: 1 / 1024, K: 1, M: 1024, G: 1024 ** 2, T: 1024 ** 3 };
 
 /** Parses a number with a decimal point or comma. */
-export const decimal = (text: string): number => Number(text.replace(',', '.'));
+export const parseDecimal = (text: string): number => Number(text.replace(',', '.'));
 
 /** Converts seconds to milliseconds, without floating-point noise. */
-export const secondsToMs = (text: string): number => Math.round(decimal(text) * 1e9) / 1e6;
+export const secondsToMs = (text: string): number => Math.round(parseDecimal(text) * 1e9) / 1e6;
 
 /** Converts a {@link SIZE} to KiB. */
-export function kilobytes(text: string): number {
-  return decimal(text.slice(0, -1)) * (KIB[text.slice(-1)] ?? NaN);
+export function parseKilobytes(text: string): number {
+  return parseDecimal(text.slice(0, -1)) * (KIB[text.slice(-1)] ?? NaN);
 }
 
-/** The last `before->after(capacity)` in `text`, as `8700K->954K(97216K)` or `17.2M(256.0M)->3758.6K(13.0M)`. */
-export function lastChange(text: string): HeapChange | undefined {
+/**
+ * The last `before->after(capacity)` in `text`, as `8700K->954K(97216K)` or `17.2M(256.0M)->3758.6K(13.0M)`.
+ */
+export function lastHeapChange(text: string): HeapChange | undefined {
   if (!text.includes('->')) return undefined;
   const match = [...text.matchAll(CHANGE)].at(-1);
   if (!match) return undefined;
   const [, before = '', , after = '', capacity = ''] = match;
-  return { beforeKb: kilobytes(before), afterKb: kilobytes(after), capacityKb: kilobytes(capacity) };
+  return {
+    beforeKb: parseKilobytes(before),
+    afterKb: parseKilobytes(after),
+    capacityKb: parseKilobytes(capacity),
+  };
 }
 
 /** The last `used(capacity)` in `text`, which CMS prints for pauses that free nothing. */
-export function lastUsed(text: string): HeapChange | undefined {
+export function lastHeapUsage(text: string): HeapChange | undefined {
   const match = [...text.matchAll(USED)].at(-1);
   if (!match) return undefined;
   const [, used = '', capacity = ''] = match;
-  return { beforeKb: kilobytes(used), afterKb: kilobytes(used), capacityKb: kilobytes(capacity) };
+  return {
+    beforeKb: parseKilobytes(used),
+    afterKb: parseKilobytes(used),
+    capacityKb: parseKilobytes(capacity),
+  };
 }
 
-/** `1.188 s`, `6.1 ms` or `0.05 ms`. */
+/** Formats a duration: `1.188 s`, `6.1 ms` or `0.05 ms`. */
 export function formatDuration(ms: number): string {
   if (ms >= 99.95) return `${(ms / 1000).toFixed(3)} s`;
   return ms >= 0.95 ? `${ms.toFixed(1)} ms` : `${Number(ms.toPrecision(2))} ms`;
 }
 
-/** `1427 MB`, `4.8 MB` or `954 KB`: units of 1024, as the JVM means them. */
+/** Formats a size in units of 1024, as the JVM does: `1427 MB`, `4.8 MB` or `954 KB`. */
 export function formatKilobytes(kb: number): string {
   if (Math.abs(kb) < 1024) return `${Math.round(kb)} KB`;
   const mb = kb / 1024;
   return Math.abs(mb) < 10 ? `${mb.toFixed(1)} MB` : `${Math.round(mb)} MB`;
 }
 
-/** `1427 MB → 1344 MB of 1603 MB`. */
+/** Formats a heap change: `1427 MB → 1344 MB of 1603 MB`. */
 export function formatChange(change: HeapChange): string {
   const { beforeKb, afterKb, capacityKb } = change;
   const [before, after] = [formatKilobytes(beforeKb), formatKilobytes(afterKb)];

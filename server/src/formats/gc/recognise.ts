@@ -2,10 +2,10 @@ import { t } from '@vscode/l10n';
 import type { Dialect, TimeBase, FileHead } from '../../log/format.ts';
 import { formatOffset, isOffset } from '../../log/zone.ts';
 import { layoutText } from '../layoutNames.ts';
-import { continues, type DialectEvidence, syntaxOf } from './evidence.ts';
-import { legacyDialect } from './legacy/dialect.ts';
 import { isRestart, LegacyClock, type LegacyTimeBase } from './legacy/clock.ts';
-import { LegacyHeads } from './legacy/heads.ts';
+import { legacyDialect } from './legacy/dialect.ts';
+import { LegacyHeaderFinder } from './legacy/headerFinder.ts';
+import { mayContinue, type LineSyntax, syntaxOf } from './lineSyntax.ts';
 import { StampReader } from './stamps.ts';
 import { decoratorsOf, type DecoratorLayout, layoutOf } from './unified/decorators.ts';
 import { unifiedDialect } from './unified/dialect.ts';
@@ -16,11 +16,11 @@ export interface GcDetection {
   readonly confidence: number;
   readonly reason: string;
   readonly dialect?: Dialect;
-  /** As in `Recognition`. */
+  /** Set if only some of the lines are GC output. */
   readonly isPartialMatch?: true;
 }
 
-/** For tracking brackets where timestamps do not matter. */
+/** A clock for tracking brackets where timestamps do not matter. */
 const NO_CLOCK = new LegacyClock('none');
 
 /** How many lines inside an open bracket are accepted without further proof. */
@@ -36,24 +36,24 @@ const MIN_PROOFS = 3;
 
 /** Recognises a GC log and its format from the first lines. The file name is ignored. */
 export function recognise(head: FileHead): GcDetection {
-  const tally = count(head.lines);
-  const { legacy, unified, foreign, covered, total } = tally;
+  const counts = countLines(head.lines);
+  const { legacy, unified, foreign, gcLines, total } = counts;
   const proofs = Math.max(legacy, unified.length);
   if (proofs === 0) return { confidence: 0, reason: reasonForNoEvents(head, foreign) };
-  const share = covered / total;
+  const share = gcLines / total;
   if (share < MIN_SHARE && !(proofs >= MIN_PROOFS && share >= MIN_SHARE_WITH_PROOFS)) {
     const reason =
       foreign > 0
-        ? t('only {0} of {1} lines are GC output, and {2} are from another log', covered, total, foreign)
-        : t('only {0} of {1} lines are GC output', covered, total);
+        ? t('only {0} of {1} lines are GC output, and {2} are from another log', gcLines, total, foreign)
+        : t('only {0} of {1} lines are GC output', gcLines, total);
     return { confidence: 0, reason, isPartialMatch: true };
   }
   const baseConfidence = proofs >= MIN_PROOFS ? 0.4 : 0.3;
   const confidence = Math.min(1, baseConfidence + 0.6 * share);
-  const dialect = unified.length > legacy ? unifiedFrom(unified) : legacyFrom(head.lines);
+  const dialect = unified.length > legacy ? unifiedDialectFor(unified) : legacyDialectFor(head.lines);
   return {
     confidence,
-    reason: t('{0} of {1} lines are GC output: {2}', covered, total, layoutText(dialect.name)),
+    reason: t('{0} of {1} lines are GC output: {2}', gcLines, total, layoutText(dialect.name)),
     dialect,
   };
 }
@@ -64,38 +64,38 @@ interface LineCounts {
   readonly unified: string[];
   foreign: number;
   /** Lines that prove a GC log or follow one that does. */
-  covered: number;
+  gcLines: number;
   /** Lines that are not blank. */
   total: number;
 }
 
-function count(lines: readonly string[]): LineCounts {
-  const tally: LineCounts = { legacy: 0, unified: [], foreign: 0, covered: 0, total: 0 };
-  let syntax: DialectEvidence = 'none';
-  let heads = new LegacyHeads(NO_CLOCK);
-  let unproved = 0;
+function countLines(lines: readonly string[]): LineCounts {
+  const counts: LineCounts = { legacy: 0, unified: [], foreign: 0, gcLines: 0, total: 0 };
+  let syntax: LineSyntax = 'none';
+  let finder = new LegacyHeaderFinder(NO_CLOCK);
+  let linesSinceProof = 0;
   const encoder = new TextEncoder();
   for (const line of lines) {
     if (line.trim() === '') continue;
-    tally.total++;
+    counts.total++;
     const evidence = syntaxOf(line);
-    unproved = evidence === 'none' ? unproved + 1 : 0;
-    const inside = heads.depth > 0 && unproved <= MAX_EVENT_LINES;
-    if (evidence === 'legacy' || inside) {
+    linesSinceProof = evidence === 'none' ? linesSinceProof + 1 : 0;
+    const isInBracket = finder.depth > 0 && linesSinceProof <= MAX_EVENT_LINES;
+    if (evidence === 'legacy' || isInBracket) {
       const bytes = encoder.encode(line);
-      heads.beginsAt(bytes, 0, bytes.length);
+      finder.startsRecord(bytes, 0, bytes.length);
     }
     if (evidence !== 'none') {
       syntax = evidence;
-      if (evidence === 'unified') tally.unified.push(line);
-      else tally[evidence]++;
-    } else if (!inside && !continues(syntax, line)) {
+      if (evidence === 'unified') counts.unified.push(line);
+      else counts[evidence]++;
+    } else if (!isInBracket && !mayContinue(syntax, line)) {
       syntax = 'none';
     }
-    if (evidence === 'foreign') heads = new LegacyHeads(NO_CLOCK);
-    if (syntax === 'legacy' || syntax === 'unified') tally.covered++;
+    if (evidence === 'foreign') finder = new LegacyHeaderFinder(NO_CLOCK);
+    if (syntax === 'legacy' || syntax === 'unified') counts.gcLines++;
   }
-  return tally;
+  return counts;
 }
 
 function reasonForNoEvents({ lines }: FileHead, foreign: number): string {
@@ -106,11 +106,11 @@ function reasonForNoEvents({ lines }: FileHead, foreign: number): string {
   return t('no GC events found, the first line is "{0}"', shown);
 }
 
-function legacyFrom(lines: readonly string[]): Dialect {
+function legacyDialectFor(lines: readonly string[]): Dialect {
   const reader = new StampReader();
   const encoder = new TextEncoder();
-  let dated = 0;
-  let timed = 0;
+  let dateCount = 0;
+  let uptimeCount = 0;
   let offset = NaN;
   let startedAt = NaN;
   let uptime = -Infinity;
@@ -119,27 +119,27 @@ function legacyFrom(lines: readonly string[]): Dialect {
     const bytes = encoder.encode(line);
     if (!reader.readPrefix(bytes, 0, bytes.length)) continue;
     if (!Number.isNaN(reader.date)) {
-      dated++;
+      dateCount++;
       if (Number.isNaN(offset)) offset = reader.offsetMinutes;
       if (Number.isNaN(startedAt) && !restarted) startedAt = reader.date - reader.uptime;
     }
     if (Number.isNaN(reader.uptime)) continue;
-    timed++;
+    uptimeCount++;
     // After a restart, it is unknown which run the lines before the first date belong to.
     if (isRestart(uptime, reader.uptime)) restarted = true;
     uptime = reader.uptime;
   }
-  const timeBase = legacyTimeBase(lines, dated, timed, offset);
+  const timeBase = legacyTimeBase(lines, dateCount, uptimeCount, offset);
   const writtenOffset = isOffset(offset) ? formatOffset(offset) : undefined;
   return legacyDialect({
-    name: `JDK 8 and before, ${STAMPED[timeBase]}${writtenOffset === undefined ? '' : ` ${writtenOffset}`}`,
+    name: `JDK 8 and before, ${TIME_BASE_NAMES[timeBase]}${writtenOffset === undefined ? '' : ` ${writtenOffset}`}`,
     timeBase,
     ...(writtenOffset !== undefined && { writtenOffset }),
     startedAt,
   });
 }
 
-const STAMPED: Record<LegacyTimeBase, string> = {
+const TIME_BASE_NAMES: Record<LegacyTimeBase, string> = {
   utc: 'dates with their offset',
   local: 'dates without a zone',
   uptime: 'uptime only',
@@ -149,18 +149,18 @@ const STAMPED: Record<LegacyTimeBase, string> = {
 /** Chooses the timestamp type. Before the first event, only the flags in the banner show it. */
 function legacyTimeBase(
   lines: readonly string[],
-  dated: number,
-  timed: number,
+  dateCount: number,
+  uptimeCount: number,
   offset: number,
 ): LegacyTimeBase {
-  if (dated > 0) return Number.isNaN(offset) ? 'local' : 'utc';
-  if (timed > 0) return 'uptime';
+  if (dateCount > 0) return Number.isNaN(offset) ? 'local' : 'utc';
+  if (uptimeCount > 0) return 'uptime';
   const flags = lines.find((line) => line.startsWith('CommandLine flags:')) ?? '';
   if (flags.includes('-XX:+PrintGCDateStamps')) return 'utc';
   return flags.includes('-XX:+PrintGCTimeStamps') ? 'uptime' : 'none';
 }
 
-const TIME_BASES: Record<NonNullable<DecoratorLayout['stamped']>['form'], TimeBase> = {
+const TIME_BASES: Record<NonNullable<DecoratorLayout['timestamp']>['form'], TimeBase> = {
   date: 'utc',
   epochMillis: 'utc',
   uptime: 'uptime',
@@ -171,23 +171,23 @@ const TIME_BASES: Record<NonNullable<DecoratorLayout['stamped']>['form'], TimeBa
 /** How many evenly spaced lines are sampled to learn the decorators. */
 const LAYOUT_SAMPLES = 40;
 
-/** `lines` are those that prove the unified format by themselves. */
-function unifiedFrom(lines: readonly string[]): Dialect {
+/** Creates the unified dialect. `lines` are those that prove the unified format by themselves. */
+function unifiedDialectFor(lines: readonly string[]): Dialect {
   const layouts = new Map<string, { layout: DecoratorLayout; lines: string[] }>();
   const step = Math.ceil(lines.length / LAYOUT_SAMPLES);
   for (const line of lines.filter((_, index) => index % step === 0)) {
     const layout = layoutOf(decoratorsOf(line));
-    const same = layouts.get(layout.words);
-    if (same) same.lines.push(line);
-    else layouts.set(layout.words, { layout, lines: [line] });
+    const group = layouts.get(layout.description);
+    if (group) group.lines.push(line);
+    else layouts.set(layout.description, { layout, lines: [line] });
   }
-  const [usual] = [...layouts.values()].sort((a, b) => b.lines.length - a.lines.length);
-  const layout = usual?.layout ?? { stamped: undefined, words: '' };
-  const timeBase = layout.stamped ? TIME_BASES[layout.stamped.form] : 'none';
-  const writtenOffset = offsetIn(usual?.lines[0] ?? '');
+  const [commonest] = [...layouts.values()].sort((a, b) => b.lines.length - a.lines.length);
+  const layout = commonest?.layout ?? { timestamp: undefined, description: '' };
+  const timeBase = layout.timestamp ? TIME_BASES[layout.timestamp.form] : 'none';
+  const writtenOffset = offsetIn(commonest?.lines[0] ?? '');
   return unifiedDialect({
     isDetailed: lines.some((line) => /\[gc,(?:init|heap|metaspace)/.test(line)),
-    name: `JDK 9 and later, ${layout.words === '' ? 'no decorators' : layout.words}`,
+    name: `JDK 9 and later, ${layout.description === '' ? 'no decorators' : layout.description}`,
     timeBase,
     ...(writtenOffset !== undefined && { writtenOffset }),
     layout,

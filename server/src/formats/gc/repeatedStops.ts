@@ -3,7 +3,7 @@ import type { LogRecord } from '../../log/record.ts';
 /** The number of lines within which the JVM prints a GC's start, end, CPU times and safepoint. */
 export const LINES_AROUND = 128;
 
-/** A stop that exceeds the GCs inside it by less than this only repeats them. */
+/** A stop (a safepoint of all threads) adds nothing if it outlasts the GCs inside it by less than this. */
 const MIN_EXCESS_MS = 50;
 
 /**
@@ -15,26 +15,26 @@ export function hideRepeatedStops(records: readonly LogRecord[]): LogRecord[] {
   return records.map((record) => {
     if (record.kind === 'pause') recent = [...recent.slice(-3), record];
     if (record.kind !== 'stop') return record;
-    const excess = lengthOf(record) - recent.reduce((sum, pause) => sum + overlap(record, pause), 0);
+    const excess = durationOf(record) - recent.reduce((sum, pause) => sum + overlap(record, pause), 0);
     if (excess >= MIN_EXCESS_MS) return record;
-    const quiet: Omit<LogRecord, 'landmark'> & { landmark?: string } = {
+    const demoted: Omit<LogRecord, 'landmark'> & { landmark?: string } = {
       ...record,
       level: 'DEBUG',
       detail: true,
     };
-    delete quiet.landmark;
-    return quiet;
+    delete demoted.landmark;
+    return demoted;
   });
 }
 
-const lengthOf = ({ fields }: LogRecord): number => Number(fields['durationMs'] ?? 0);
+const durationOf = ({ fields }: LogRecord): number => Number(fields['durationMs'] ?? 0);
 
 /**
  * Returns the overlap in milliseconds. Without timestamps, it relies on a stop being printed right after its
  * GC.
  */
 function overlap(stop: LogRecord, pause: LogRecord): number {
-  if (!stop.eventPeriod || !pause.eventPeriod) return stop.line - pause.endLine <= 1 ? lengthOf(pause) : 0;
+  if (!stop.eventPeriod || !pause.eventPeriod) return stop.line - pause.endLine <= 1 ? durationOf(pause) : 0;
   const start = Math.max(stop.eventPeriod.start, pause.eventPeriod.start);
   return Math.max(0, Math.min(stop.eventPeriod.end, pause.eventPeriod.end) - start);
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 
 /** One-sentence explanations of VM operations, by name prefix (`vmOperation.hpp`, JDK 8 to 21). */
-export const MEANINGS: readonly (readonly [begin: string, meaning: string])[] = [
+export const SAFEPOINT_MEANINGS: readonly (readonly [prefix: string, meaning: string])[] = [
   [
     'BulkRevokeBias',
     'Revoked biased locks for a whole class. Biased locking is off by default since JDK 15.',
@@ -48,6 +48,6 @@ export const MEANINGS: readonly (readonly [begin: string, meaning: string])[] = 
 
 /** Explains why the JVM stopped all threads. Undefined if the operation is unknown. */
 export const safepointMeaning = (operation: string): string | undefined => {
-  const meaning = MEANINGS.find(([prefix]) => operation.startsWith(prefix))?.[1];
+  const meaning = SAFEPOINT_MEANINGS.find(([prefix]) => operation.startsWith(prefix))?.[1];
   return meaning && t(meaning);
 };

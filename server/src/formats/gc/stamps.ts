@@ -24,8 +24,8 @@ export class StampReader {
   offsetMinutes = NaN;
   /** The last uptime read, in milliseconds. */
   uptime = NaN;
-  /** Where reading stopped. */
-  next = 0;
+  /** The position after the last value read. */
+  position = 0;
 
   /**
    * Reads `2023-10-24T17:51:04.410+0800`. Returns false and changes nothing if there is no such date at `at`.
@@ -55,7 +55,7 @@ export class StampReader {
     if (separator === COMMA && Number.isNaN(offset)) return false;
     this.date = seconds + millis - (Number.isNaN(offset) ? 0 : offset * 60_000);
     this.offsetMinutes = offset;
-    this.next = next;
+    this.position = next;
     return true;
   }
 
@@ -76,7 +76,7 @@ export class StampReader {
     }
     if (next - decimals < 3 || next - decimals > 9) return false;
     this.uptime = integerPart * 1000 + (fraction * 1000) / scale;
-    this.next = next;
+    this.position = next;
     return true;
   }
 
@@ -85,7 +85,7 @@ export class StampReader {
     let next = at;
     let value = 0;
     while (next < end && isDigit(bytes[next])) value = value * 10 + (bytes[next++] as number) - ZERO;
-    this.next = next;
+    this.position = next;
     return next === at ? NaN : value;
   }
 
@@ -94,38 +94,38 @@ export class StampReader {
    * false if there is neither a date nor an uptime.
    */
   readPrefix(bytes: Uint8Array, start: number, end: number): boolean {
-    this.next = start;
+    this.position = start;
     this.date = NaN;
     this.uptime = NaN;
     this.offsetMinutes = NaN;
     let at = bytes[start] === SPACE ? start + 1 : start;
-    let isStamped = false;
-    while (this.readDate(bytes, at, end) && bytes[this.next] === COLON) {
+    let hasTimestamp = false;
+    while (this.readDate(bytes, at, end) && bytes[this.position] === COLON) {
       at = this.afterColon(bytes, end);
-      isStamped = true;
+      hasTimestamp = true;
     }
-    if (!isStamped) {
+    if (!hasTimestamp) {
       this.date = NaN;
       this.offsetMinutes = NaN;
     }
     if (this.readSeconds(bytes, at, end)) {
-      if (bytes[this.next] === COLON) {
+      if (bytes[this.position] === COLON) {
         at = this.afterColon(bytes, end);
-        isStamped = true;
+        hasTimestamp = true;
       } else {
         this.uptime = NaN;
       }
     }
-    if (isStamped && bytes[at] === HASH) {
+    if (hasTimestamp && bytes[at] === HASH) {
       this.readInteger(bytes, at + 1, end);
-      if (bytes[this.next] === COLON) at = this.afterColon(bytes, end);
+      if (bytes[this.position] === COLON) at = this.afterColon(bytes, end);
     }
-    this.next = isStamped ? at : start;
-    return isStamped;
+    this.position = hasTimestamp ? at : start;
+    return hasTimestamp;
   }
 
   private afterColon(bytes: Uint8Array, end: number): number {
-    let at = this.next + 1;
+    let at = this.position + 1;
     while (at < end && bytes[at] === SPACE) at++;
     return at;
   }

@@ -1,7 +1,7 @@
-import type { Detail } from './detail.ts';
+import type { DetailPattern } from './detailPattern.ts';
 
 /** Lines about the contents of each part of the heap. */
-export const HEAP: readonly Detail[] = [
+export const HEAP_DETAILS: readonly DetailPattern[] = [
   [/^Eden regions:/, 'Eden regions: before → after (target for the next GC)', ''],
   [/^Survivor regions:/, 'Survivor regions: before → after (maximum)', ''],
   [/^Old regions:/, 'Old regions: before → after', 'The count normally grows until a mixed GC runs.'],

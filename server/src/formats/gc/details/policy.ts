@@ -1,7 +1,7 @@
-import type { Detail } from './detail.ts';
+import type { DetailPattern } from './detailPattern.ts';
 
 /** Lines about the collector's decisions and failures. */
-export const POLICY: readonly Detail[] = [
+export const POLICY_DETAILS: readonly DetailPattern[] = [
   [
     /^To-space exhausted/,
     'G1 ran out of free regions',

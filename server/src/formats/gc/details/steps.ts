@@ -1,10 +1,13 @@
-import type { Detail } from './detail.ts';
+import type { DetailPattern } from './detailPattern.ts';
 
-const SPREAD =
+const WORKER_STATISTICS_NOTE =
   'Min, Avg, Max, Diff and Sum are across the GC workers. A large Diff means the work was uneven.';
 
-/** The steps of a collection (`g1GCPhaseTimes.cpp`, `psParallelCompact.cpp`, `genMarkSweep.cpp`, CMS of JDK 8). */
-export const STEPS: readonly Detail[] = [
+/**
+ * The steps of a collection (`g1GCPhaseTimes.cpp`, `psParallelCompact.cpp`, `genMarkSweep.cpp`, CMS of JDK
+ * 8).
+ */
+export const STEP_DETAILS: readonly DetailPattern[] = [
   [/^Phase 1: |^Marking Phase/, 'Full GC phase 1: mark live objects', ''],
   [/^Phase 2: |^Summary Phase/, 'Full GC phase 2: compute new object addresses', ''],
   [/^Phase 3: |^Adjust (?:Roots|Pointers)/i, 'Full GC phase 3: adjust pointers', ''],
@@ -22,19 +25,27 @@ export const STEPS: readonly Detail[] = [
     'Usually the largest part of the pause.',
   ],
   [/^Post Evacuate (?:Collection Set|Cleanup)/, 'G1 cleans up after evacuation', ''],
-  [/^Parallel Time:/, 'Parallel part of the pause', SPREAD],
-  [/^GC Worker (?:Start|End|Total|Other)/, 'Start time, end time or duration of the GC workers', SPREAD],
-  [/^Ext Root Scanning/, 'GC workers scan roots, such as thread stacks', SPREAD],
-  [/^SATB Filtering/, 'GC workers filter the SATB buffers of concurrent marking', SPREAD],
+  [/^Parallel Time:/, 'Parallel part of the pause', WORKER_STATISTICS_NOTE],
+  [
+    /^GC Worker (?:Start|End|Total|Other)/,
+    'Start time, end time or duration of the GC workers',
+    WORKER_STATISTICS_NOTE,
+  ],
+  [/^Ext Root Scanning/, 'GC workers scan roots, such as thread stacks', WORKER_STATISTICS_NOTE],
+  [/^SATB Filtering/, 'GC workers filter the SATB buffers of concurrent marking', WORKER_STATISTICS_NOTE],
   [
     /^(?:Update RS|Scan RS|Scan HCC|Processed Buffers|Merge RS|Logged Cards|Scan Heap Roots)/,
     'GC workers process remembered sets (references from other regions)',
-    SPREAD,
+    WORKER_STATISTICS_NOTE,
   ],
-  [/^Code Root/, 'GC workers process references in compiled code', SPREAD],
+  [/^Code Root/, 'GC workers process references in compiled code', WORKER_STATISTICS_NOTE],
   [/^Object Copy/, 'GC workers copy live objects', 'The time grows with the amount of surviving data.'],
-  [/^Termination Attempts/, 'Number of times GC workers ran out of work and tried to terminate', SPREAD],
-  [/^Termination/, 'Idle GC workers wait for the others to finish', SPREAD],
+  [
+    /^Termination Attempts/,
+    'Number of times GC workers ran out of work and tried to terminate',
+    WORKER_STATISTICS_NOTE,
+  ],
+  [/^Termination/, 'Idle GC workers wait for the others to finish', WORKER_STATISTICS_NOTE],
   [/^(?:Clear CT|Clear Card Table)/, 'G1 clears the card table', ''],
   [
     /^(?:Ref Proc|Reference Processing)/,
@@ -54,9 +65,9 @@ export const STEPS: readonly Detail[] = [
   [
     /^(?:Queue Fixup|Mark Stack Scanning|GC Worker(?: Times)? \(ms\)|Evacuation )/,
     'GC phase with one value per worker',
-    SPREAD,
+    WORKER_STATISTICS_NOTE,
   ],
-  [/^(?:Avg|Min|Max): /, 'Statistics across the GC workers', SPREAD],
+  [/^(?:Avg|Min|Max): /, 'Statistics across the GC workers', WORKER_STATISTICS_NOTE],
   [
     /^(?:SATB Drain|Parallel Other|Expand Heap After|Verify|Preserve CM|Young Free|Non-Young Free|Queue$|Table$|Last Exec|Inspected|Skipped|Hashed|Known|New|Deduplicated|Young:|Old:|Total Exec)/,
     'G1 subphase or counter',

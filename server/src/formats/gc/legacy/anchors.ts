@@ -13,7 +13,7 @@ const MAX_HEADING_LENGTH = 512;
  * The first and last line that rotation writes into a file (`gcLogFileStream`, JDK 7u2 to 8). It has a local
  * date in whole seconds, and no uptime.
  */
-const HEADING =
+const ROTATION_HEADING =
   /^(?<day>\d{4}-\d\d-\d\d) (?<time>\d\d:\d\d:\d\d) GC log (?<what>file created|file has reached|rotation request has been received)/;
 
 const reader = new StampReader();
@@ -22,8 +22,8 @@ const decoder = new TextDecoder('latin1');
 /** Reads the wall-clock time from a line with both date and uptime, or from a rotation heading. */
 export function anchorAt(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
   const separator = bytes[start + 10];
-  if (separator === SPACE && end - start > DATE_LENGTH) return headingIn(bytes, start, end);
-  if (separator !== LETTER_T && bytes[start + 11] !== LETTER_T) return zingStart(bytes, start, end);
+  if (separator === SPACE && end - start > DATE_LENGTH) return headingAnchor(bytes, start, end);
+  if (separator !== LETTER_T && bytes[start + 11] !== LETTER_T) return zingStartAnchor(bytes, start, end);
   if (!reader.readPrefix(bytes, start, end)) return undefined;
   const { date, uptime, offsetMinutes } = reader;
   if (Number.isNaN(date) || Number.isNaN(uptime)) return undefined;
@@ -31,16 +31,20 @@ export function anchorAt(bytes: Uint8Array, start: number, end: number): Anchor 
   return { wall: stamp(date), timeBase, resolution: 1, stamp: stamp(uptime), position: 'before' };
 }
 
-/** One of the first lines that Azul's Zing writes: `0.092: [GCHH : start time ms : 1698214219967 ]`. */
+/**
+ * Matches the JVM's start time, in one of the first lines of Azul Zing:
+ * `0.092: [GCHH : start time ms : 1698214219967 ]`.
+ */
 const ZING_START = /^GCHH *: *start time ms *: *(\d{13}) *\]/;
-const OPEN = 0x5b;
+const OPEN_BRACKET = 0x5b;
 const LETTER_H = 0x48;
 
-function zingStart(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
+function zingStartAnchor(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
   if (!reader.readPrefix(bytes, start, end)) return undefined;
-  const { next, uptime } = reader;
-  if (bytes[next] !== OPEN || bytes[next + 3] !== LETTER_H || Number.isNaN(uptime)) return undefined;
-  const text = decoder.decode(bytes.subarray(next + 1, Math.min(end, next + MAX_HEADING_LENGTH)));
+  const { position, uptime } = reader;
+  if (bytes[position] !== OPEN_BRACKET || bytes[position + 3] !== LETTER_H || Number.isNaN(uptime))
+    return undefined;
+  const text = decoder.decode(bytes.subarray(position + 1, Math.min(end, position + MAX_HEADING_LENGTH)));
   const startTime = ZING_START.exec(text)?.[1];
   if (startTime === undefined) return undefined;
   return {
@@ -52,9 +56,9 @@ function zingStart(bytes: Uint8Array, start: number, end: number): Anchor | unde
   };
 }
 
-function headingIn(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
+function headingAnchor(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
   const text = decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_HEADING_LENGTH)));
-  const { day, time, what } = HEADING.exec(text)?.groups ?? {};
+  const { day, time, what } = ROTATION_HEADING.exec(text)?.groups ?? {};
   if (day === undefined || time === undefined) return undefined;
   const wall = stamp(Date.parse(`${day}T${time}Z`));
   if (Number.isNaN(wall)) return undefined;

@@ -4,13 +4,13 @@ export interface Bracket {
   readonly open: number;
   /** The offset of `]`, or the text's length if the bracket is never closed. */
   readonly close: number;
-  readonly closed: boolean;
+  readonly isClosed: boolean;
   readonly inner: readonly Bracket[];
 }
 
 interface OpenBracket extends Bracket {
   close: number;
-  closed: boolean;
+  isClosed: boolean;
   inner: OpenBracket[];
 }
 
@@ -21,38 +21,38 @@ const HISTOGRAM_ROW = /^ *\d+: +\d+ {2}/;
 const MAX_DEPTH = 32;
 
 /**
- * Returns the outermost brackets of `text`. As in heads.ts, it ignores address ranges `[0x…, 0x…)`, class
- * histogram rows, and an unmatched `]`.
+ * Returns the outermost brackets of `text`. Like headerFinder.ts, it ignores address ranges `[0x…, 0x…)`,
+ * class histogram rows, and an unmatched `]`.
  */
 export function bracketsOf(text: string): Bracket[] {
   const outermost: OpenBracket[] = [];
   const stack: OpenBracket[] = [];
   let lineStart = 0;
-  let ignored = 0;
+  let ignoredDepth = 0;
   for (const line of text.split('\n')) {
     if (!HISTOGRAM_ROW.test(line)) {
       for (let column = 0; column < line.length; column++) {
-        const letter = line.charCodeAt(column);
-        if (letter === 0x5b && line.startsWith('0x', column + 1)) {
-          column = afterRange(line, column);
-        } else if (letter === 0x5b && stack.length >= MAX_DEPTH) {
-          ignored++;
-        } else if (letter === 0x5b) {
+        const code = line.charCodeAt(column);
+        if (code === 0x5b && line.startsWith('0x', column + 1)) {
+          column = lastColumnOfRange(line, column);
+        } else if (code === 0x5b && stack.length >= MAX_DEPTH) {
+          ignoredDepth++;
+        } else if (code === 0x5b) {
           const bracket: OpenBracket = {
             open: lineStart + column,
             close: text.length,
-            closed: false,
+            isClosed: false,
             inner: [],
           };
           (stack.at(-1)?.inner ?? outermost).push(bracket);
           stack.push(bracket);
-        } else if (letter === 0x5d && ignored > 0) {
-          ignored--;
-        } else if (letter === 0x5d) {
+        } else if (code === 0x5d && ignoredDepth > 0) {
+          ignoredDepth--;
+        } else if (code === 0x5d) {
           const bracket = stack.pop();
           if (bracket) {
             bracket.close = lineStart + column;
-            bracket.closed = true;
+            bracket.isClosed = true;
           }
         }
       }
@@ -65,15 +65,15 @@ export function bracketsOf(text: string): Bracket[] {
 /**
  * Returns the column of the last character of the address range at `column`. The range ends in `)` or `]`.
  */
-function afterRange(line: string, column: number): number {
-  RANGE.lastIndex = column;
-  return column + (RANGE.exec(line)?.[0].length ?? 1) - 1;
+function lastColumnOfRange(line: string, column: number): number {
+  ADDRESS_RANGE.lastIndex = column;
+  return column + (ADDRESS_RANGE.exec(line)?.[0].length ?? 1) - 1;
 }
 
-const RANGE = /\[[0-9a-fx, ]*[)\]]?/y;
+const ADDRESS_RANGE = /\[[0-9a-fx, ]*[)\]]?/y;
 
 /** Returns the text of a bracket, with each nested bracket replaced by a space. */
-export function ownText(text: string, bracket: Bracket): string {
+export function textWithoutNested(text: string, bracket: Bracket): string {
   let bracketText = '';
   let from = bracket.open + 1;
   for (const inner of bracket.inner) {

@@ -1,6 +1,9 @@
 import { type Stamp, stamp, UNDATED } from '../../../log/instant.ts';
 
-/** Which timestamp of a legacy line is used: its date, or its uptime. */
+/**
+ * Which timestamp of a legacy line is used: its date (`utc` with an offset, `local` without), its uptime, or
+ * none.
+ */
 export type LegacyTimeBase = 'utc' | 'local' | 'uptime' | 'none';
 
 /**
@@ -13,7 +16,8 @@ const TOLERANCE_MS = 1000;
  * Whether the uptime went back far enough since the previous line to prove a JVM restart. Both are in
  * milliseconds.
  */
-export const isRestart = (before: number, uptime: number): boolean => uptime < before - TOLERANCE_MS;
+export const isRestart = (previousUptime: number, uptime: number): boolean =>
+  uptime < previousUptime - TOLERANCE_MS;
 
 /**
  * The JVM start times seen in a file, used to date lines that print only the uptime.
@@ -44,7 +48,7 @@ export class JvmStarts {
    * Records the start time from a line with date and uptime. Returns the same value for all lines of a run,
    * in whatever order they are read.
    */
-  learn(startedAt: number): number {
+  addStart(startedAt: number): number {
     for (const start of this.starts) if (Math.abs(start - startedAt) <= TOLERANCE_MS) return start;
     this.starts.push(startedAt);
     if (this.starts.length > 1) this.hasSeveralRuns = true;
@@ -52,17 +56,16 @@ export class JvmStarts {
   }
 
   /** Records that the uptime went back. */
-  restarted(): void {
+  noteRestart(): void {
     this.hasSeveralRuns = true;
   }
 }
 
 /**
- * Assigns timestamps to the lines of one pass or section, in order.
- *
- * A line may have a date, an uptime or both: in some JDK 6 logs only concurrent records have dates. Date minus
- * uptime is the JVM's start time, which dates the other lines. A line that may belong to a different run than
- * the last dated line gets no date.
+ * Assigns timestamps to the lines of one pass or section, in order. A line may have a date, an uptime or
+ * both: in some JDK 6 logs only concurrent records have dates. Date minus uptime is the JVM's start time,
+ * which dates the other lines. A line that may belong to a different run than the last dated line gets no
+ * date.
  */
 export class LegacyClock {
   /** The JVM start time for the most recent line. NaN if unknown. */
@@ -83,10 +86,10 @@ export class LegacyClock {
   next(date: number, uptime: number): Stamp {
     if (!Number.isNaN(uptime) && (this.timeBase === 'utc' || this.timeBase === 'local')) {
       if (!Number.isNaN(date)) {
-        this.startedAt = this.starts.learn(date - uptime);
+        this.startedAt = this.starts.addStart(date - uptime);
       } else if (isRestart(this.uptime, uptime)) {
         this.startedAt = NaN;
-        this.starts.restarted();
+        this.starts.noteRestart();
       }
       this.uptime = uptime;
     }
@@ -96,7 +99,7 @@ export class LegacyClock {
   /** Returns the timestamp for a date and an uptime, given that the JVM started at `startedAt`. */
   stampOf(date: number, uptime: number, startedAt: number): Stamp {
     if (this.timeBase === 'none') return UNDATED;
-    const moment = this.timeBase === 'uptime' ? uptime : !Number.isNaN(date) ? date : startedAt + uptime;
-    return !Number.isNaN(moment) ? stamp(moment) : UNDATED;
+    const ms = this.timeBase === 'uptime' ? uptime : !Number.isNaN(date) ? date : startedAt + uptime;
+    return !Number.isNaN(ms) ? stamp(ms) : UNDATED;
   }
 }

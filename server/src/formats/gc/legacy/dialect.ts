@@ -1,15 +1,15 @@
 import type { Dialect, Section } from '../../../log/format.ts';
 import type { Stamp } from '../../../log/instant.ts';
 import type { LogRecord } from '../../../log/record.ts';
-import type { Collection } from '../collection.ts';
-import { recordOf } from '../describe.ts';
+import type { GcEvent } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
+import { recordOf } from '../records.ts';
 import { hideRepeatedStops, LINES_AROUND } from '../repeatedStops.ts';
 import { anchorAt } from './anchors.ts';
 import { LegacyClock, type LegacyTimeBase, JvmStarts } from './clock.ts';
 import { eventsIn, type LegacyEvent } from './events.ts';
-import { LegacyHeads } from './heads.ts';
-import { type Joined, joinLines, lineAt } from './joined.ts';
+import { LegacyHeaderFinder } from './headerFinder.ts';
+import { type JoinedLines, joinLines, lineAt } from './joinLines.ts';
 import { prefixBefore, prefixLength } from './prefix.ts';
 import { tokensOf } from './tokens.ts';
 
@@ -31,7 +31,7 @@ export function legacyDialect(traits: LegacyTraits): Dialect {
     timeBase: traits.timeBase,
     resolution: 1,
     ...(traits.writtenOffset !== undefined && { writtenOffset: traits.writtenOffset }),
-    headerFinder: () => new LegacyHeads(clock()),
+    headerFinder: () => new LegacyHeaderFinder(clock()),
     hasPauses: true,
     linesAround: LINES_AROUND,
     anchorAt,
@@ -42,15 +42,17 @@ export function legacyDialect(traits: LegacyTraits): Dialect {
 
 /** A head line and its continuation lines. */
 interface LineGroup {
+  /** The index of its first line in the section. */
   readonly from: number;
   readonly stamp: Stamp;
   /** The JVM start time, which dates nested events. */
   readonly startedAt: number;
-  readonly open: boolean[];
+  /** For each line, whether a bracket is open at its end. */
+  readonly endsInBracket: boolean[];
 }
 
 function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
-  const heads = new LegacyHeads(clock);
+  const finder = new LegacyHeaderFinder(clock);
   const encoder = new TextEncoder();
   const records: LogRecord[] = [];
   let group: LineGroup | undefined;
@@ -59,11 +61,11 @@ function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
   };
   section.lines.forEach((line, index) => {
     const bytes = encoder.encode(line);
-    if (heads.beginsAt(bytes, 0, bytes.length)) {
+    if (finder.startsRecord(bytes, 0, bytes.length)) {
       finish();
-      group = { from: index, stamp: heads.stamp, startedAt: clock.startedAt, open: [] };
+      group = { from: index, stamp: finder.stamp, startedAt: clock.startedAt, endsInBracket: [] };
     }
-    group?.open.push(heads.depth > 0);
+    group?.endsInBracket.push(finder.depth > 0);
   });
   finish();
   return records;
@@ -74,47 +76,55 @@ function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
  * line of a nested event as a continuation.
  */
 function recordsOf(section: Section, group: LineGroup, clock: LegacyClock): LogRecord[] {
-  const lines = section.lines.slice(group.from, group.from + group.open.length).map(limitLine);
-  const joined = joinLines(lines, group.open);
+  const lines = section.lines.slice(group.from, group.from + group.endsInBracket.length).map(limitLine);
+  const joined = joinLines(lines, group.endsInBracket);
   const line = section.firstLine + group.from;
   const byteOffset = section.offsets[group.from] ?? 0;
-  const placed = (through: number) => ({ line, endLine: line + lineAt(joined, through), byteOffset });
+  const positionUpTo = (lastOffset: number) => ({
+    line,
+    endLine: line + lineAt(joined, lastOffset),
+    byteOffset,
+  });
   const events = eventsIn(joined.text);
   const records = events.map((event) => {
-    const stamp = isAtHead(joined, event)
+    const stamp = startsHeaderLine(joined, event)
       ? group.stamp
       : clock.stampOf(event.prefix.date, event.prefix.uptime, group.startedAt);
-    const text = joined.text.slice(event.open, event.end).split('\n', 1)[0] ?? '';
+    const text = joined.text.slice(event.start, event.end).split('\n', 1)[0] ?? '';
     return recordOf(
-      event.collection,
-      placed(event.through - 1),
+      event.gcEvent,
+      positionUpTo(event.detailsEnd - 1),
       stamp,
-      event.collection.detail ? text : undefined,
+      event.gcEvent.isDetail ? text : undefined,
     );
   });
-  if (events.some((event) => isAtHead(joined, event))) return records;
-  return [plainRecord(joined, placed(0), group.stamp), ...records];
+  if (events.some((event) => startsHeaderLine(joined, event))) return records;
+  return [plainRecord(joined, positionUpTo(0), group.stamp), ...records];
 }
 
 /** Whether the group's head line starts with `event`. */
-const isAtHead = ({ text }: Joined, { prefix }: LegacyEvent): boolean =>
+const startsHeaderLine = ({ text }: JoinedLines, { prefix }: LegacyEvent): boolean =>
   /^ *$/.test(text.slice(0, prefix.start));
 
 /** Creates the record of a head line without a known event: `4.567: Application time: 0.4720950 seconds`. */
-function plainRecord({ text }: Joined, place: Parameters<typeof recordOf>[1], stamp: Stamp): LogRecord {
+function plainRecord(
+  { text }: JoinedLines,
+  position: Parameters<typeof recordOf>[1],
+  stamp: Stamp,
+): LogRecord {
   const line = text.split('\n', 1)[0] ?? '';
   const prefix = prefixLength(line);
   const { uptime } = prefixBefore(line, prefix);
-  const collection: Collection = {
+  const gcEvent: GcEvent = {
     kind: 'other',
     name: '',
     title: '',
     remarks: [],
-    full: false,
+    isFull: false,
     generations: [],
     ...(!Number.isNaN(uptime) && { uptimeS: uptime / 1000 }),
-    stamped: 'start',
-    detail: true,
+    timestampMarks: 'start',
+    isDetail: true,
   };
-  return recordOf(collection, place, stamp, line.slice(prefix));
+  return recordOf(gcEvent, position, stamp, line.slice(prefix));
 }

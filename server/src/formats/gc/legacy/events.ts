@@ -1,21 +1,21 @@
 import { t } from '@vscode/l10n';
 import { merged } from '../../../log/merged.ts';
-import type { Collection, CpuTimes } from '../collection.ts';
-import { DECIMAL, decimal, lastChange, secondsToMs, SIZE } from '../quantities.ts';
-import { type Bracket, bracketsOf, ownText } from './brackets.ts';
+import type { GcEvent, CpuTimes } from '../gcEvent.ts';
+import { DECIMAL, parseDecimal, lastHeapChange, secondsToMs, SIZE } from '../quantities.ts';
+import { type Bracket, bracketsOf, textWithoutNested } from './brackets.ts';
 import { closingDuration, pauseOf } from './pauses.ts';
 import { type EventPrefix, prefixBefore } from './prefix.ts';
 
 /** One event in the legacy format, with its position in the text. */
 export interface LegacyEvent {
-  readonly collection: Collection;
+  readonly gcEvent: GcEvent;
   readonly prefix: EventPrefix;
-  /** Offset of its bracket, or of its first word. */
-  readonly open: number;
+  /** The offset of its opening bracket, or of its first word. */
+  readonly start: number;
   /** The offset after its closing bracket. */
   readonly end: number;
   /** The offset after the last bracket that adds detail to it: `[Times: …]`, `[Parallel Time: …]`. */
-  readonly through: number;
+  readonly detailsEnd: number;
 }
 
 type MutableEvent = { -readonly [Key in keyof LegacyEvent]: LegacyEvent[Key] };
@@ -25,7 +25,10 @@ export const TIMES = new RegExp(
 );
 export const CONCURRENT =
   /^(?<name>CMS-concurrent-[a-z-]+?|GC concurrent-[a-z-]+?)(?:-end)?(?<start>-start)?(?=$|[:,\s])/;
-/** Shenandoah's backport to JDK 8 prints milliseconds, and its timestamp marks the end. */
+/**
+ * Matches an event of Shenandoah's backport to JDK 8. It prints milliseconds, and its timestamp marks the
+ * end.
+ */
 const SHENANDOAH = new RegExp(
   String.raw`^(?<name>(?:Pause|Concurrent) [A-Za-z -]{1,60}?)(?:\s{0,9}\((?<kind>[^()]{0,100})\))?(?:\s{1,9}${SIZE}->${SIZE}\(${SIZE}\))?, (?:(?<ms>${DECIMAL}) ms|start)$`,
 );
@@ -37,48 +40,56 @@ export const STOPPED = new RegExp(
 /** Returns the events in `text`, ordered by their start. The text holds the lines of one or a few records. */
 export function eventsIn(text: string): LegacyEvent[] {
   const events: MutableEvent[] = [];
-  walk(text, bracketsOf(text), events, true);
+  collectEvents(text, bracketsOf(text), events, true);
   for (const match of text.matchAll(STOPPED)) events.push(stopOf(text, match));
-  return events.sort((a, b) => a.open - b.open);
+  return events.sort((a, b) => a.start - b.start);
 }
 
 /**
  * Adds the events among `brackets`. At the outermost level, any non-event bracket adds detail to the event
  * before it. Inside another event only CPU times do, because the rest belongs to the enclosing event.
  */
-function walk(text: string, brackets: readonly Bracket[], events: MutableEvent[], outermost: boolean): void {
+function collectEvents(
+  text: string,
+  brackets: readonly Bracket[],
+  events: MutableEvent[],
+  outermost: boolean,
+): void {
   let latest: MutableEvent | undefined;
   for (const bracket of brackets) {
-    const bracketText = ownText(text, bracket);
-    const collection = pauseOf(text, bracket) ?? concurrentOf(bracketText) ?? shenandoahOf(bracketText);
-    if (collection) {
-      latest = eventAt(text, collection, bracket);
+    const bracketText = textWithoutNested(text, bracket);
+    const gcEvent = pauseOf(text, bracket) ?? concurrentOf(bracketText) ?? shenandoahOf(bracketText);
+    if (gcEvent) {
+      latest = eventAt(text, gcEvent, bracket);
       events.push(latest);
     } else if (latest && (outermost || cpuOf(bracketText))) {
-      latest.collection = withDetail(latest.collection, bracketText);
-      latest.through = bracket.close + 1;
+      latest.gcEvent = withDetail(latest.gcEvent, bracketText);
+      latest.detailsEnd = bracket.close + 1;
     }
-    walk(text, bracket.inner, events, false);
+    collectEvents(text, bracket.inner, events, false);
   }
 }
 
-function eventAt(text: string, collection: Collection, { open, close }: Bracket): MutableEvent {
-  const prefix = prefixBefore(text, open);
+function eventAt(text: string, gcEvent: GcEvent, { open: start, close }: Bracket): MutableEvent {
+  const prefix = prefixBefore(text, start);
   const { uptime, gcId } = prefix;
-  const more = {
+  const prefixFields = {
     ...(!Number.isNaN(uptime) && { uptimeS: uptime / 1000 }),
     ...(gcId !== undefined && { gcId }),
   };
-  return { collection: merged(collection, more), prefix, open, end: close + 1, through: close + 1 };
+  return { gcEvent: merged(gcEvent, prefixFields), prefix, start, end: close + 1, detailsEnd: close + 1 };
 }
 
-/** Adds the contents of the following bracket `bracketText` to an event: the CPU times, or G1's total heap sizes. */
-function withDetail(collection: Collection, bracketText: string): Collection {
+/**
+ * Adds the contents of the following bracket `bracketText` to an event: the CPU times, or G1's total heap
+ * sizes.
+ */
+function withDetail(gcEvent: GcEvent, bracketText: string): GcEvent {
   const cpu = cpuOf(bracketText);
-  if (cpu) return merged(collection, { cpu });
+  if (cpu) return merged(gcEvent, { cpu });
   const sizes = bracketText.indexOf('Heap:');
-  const heap = sizes >= 0 ? lastChange(bracketText.slice(sizes)) : undefined;
-  return heap && collection.kind === 'pause' ? merged(collection, { heap }) : collection;
+  const heap = sizes >= 0 ? lastHeapChange(bracketText.slice(sizes)) : undefined;
+  return heap && gcEvent.kind === 'pause' ? merged(gcEvent, { heap }) : gcEvent;
 }
 
 /** Parses `Times: user=0.14 sys=0.06, real=0.21 secs`. Undefined for any other text. */
@@ -86,13 +97,13 @@ export function cpuOf(bracketText: string): CpuTimes | undefined {
   const match = TIMES.exec(bracketText);
   if (!match) return undefined;
   const [, user = '', sys = '', real = ''] = match;
-  return { userS: decimal(user), sysS: decimal(sys), realS: decimal(real) };
+  return { userS: parseDecimal(user), sysS: parseDecimal(sys), realS: parseDecimal(real) };
 }
 
 /**
  * Parses `CMS-concurrent-mark: 0.042/0.044 secs` (CPU time, wall time) or `GC concurrent-mark-end, 0.01 sec`.
  */
-function concurrentOf(bracketText: string): Collection | undefined {
+function concurrentOf(bracketText: string): GcEvent | undefined {
   const groups = CONCURRENT.exec(bracketText)?.groups;
   const name = groups?.['name'];
   if (name === undefined) return undefined;
@@ -102,51 +113,51 @@ function concurrentOf(bracketText: string): Collection | undefined {
     name,
     title: name,
     remarks: [],
-    full: false,
+    isFull: false,
     ...(durationMs !== undefined && { durationMs }),
     generations: [],
-    stamped: 'end',
-    detail: durationMs === undefined,
+    timestampMarks: 'end',
+    isDetail: durationMs === undefined,
   };
 }
 
-function shenandoahOf(bracketText: string): Collection | undefined {
+function shenandoahOf(bracketText: string): GcEvent | undefined {
   const groups = SHENANDOAH.exec(bracketText)?.groups;
   const name = groups?.['name'];
   if (name === undefined) return undefined;
   const { ms, kind } = groups ?? {};
-  const heap = lastChange(bracketText);
+  const heap = lastHeapChange(bracketText);
   return {
     kind: ms === undefined ? 'other' : name.startsWith('Pause') ? 'pause' : 'concurrent',
     name,
     title: name,
     remarks: kind === undefined ? [] : [kind],
-    full: name === 'Pause Full',
-    ...(ms !== undefined && { durationMs: decimal(ms) }),
+    isFull: name === 'Pause Full',
+    ...(ms !== undefined && { durationMs: parseDecimal(ms) }),
     ...(heap && { heap }),
     generations: [],
-    stamped: 'end',
-    detail: ms === undefined,
+    timestampMarks: 'end',
+    isDetail: ms === undefined,
   };
 }
 
 function stopOf(text: string, match: RegExpMatchArray): MutableEvent {
   const { stop = '', reach } = match.groups ?? {};
-  const open = match.index ?? 0;
-  const prefix = prefixBefore(text, open);
-  const end = open + match[0].length;
-  const collection: Collection = {
+  const start = match.index ?? 0;
+  const prefix = prefixBefore(text, start);
+  const end = start + match[0].length;
+  const gcEvent: GcEvent = {
     kind: 'stop',
     name: 'Stop',
     title: t('All threads stopped'),
     remarks: [],
-    full: false,
+    isFull: false,
     durationMs: secondsToMs(stop),
     ...(reach !== undefined && { timeToSafepointMs: secondsToMs(reach) }),
     generations: [],
     ...(!Number.isNaN(prefix.uptime) && { uptimeS: prefix.uptime / 1000 }),
-    stamped: 'end',
-    detail: false,
+    timestampMarks: 'end',
+    isDetail: false,
   };
-  return { collection, prefix, open, end, through: end };
+  return { gcEvent, prefix, start, end, detailsEnd: end };
 }

@@ -1,22 +1,22 @@
 import { t } from '@vscode/l10n';
-import { CLASS_DATA, type Collection, type Generation, OLD_GENERATION } from '../collection.ts';
-import { DECIMAL, lastChange, lastUsed, secondsToMs } from '../quantities.ts';
-import { type Bracket, ownText } from './brackets.ts';
+import { CLASS_DATA, type GcEvent, type Generation, OLD_GENERATION } from '../gcEvent.ts';
+import { DECIMAL, lastHeapChange, lastHeapUsage, secondsToMs } from '../quantities.ts';
+import { type Bracket, textWithoutNested } from './brackets.ts';
 
 /**
  * Matches the start of a pause's bracket. JDK 7 prints the next timestamp directly after the word
  * (`[GC11.487: [ParNew`). `[GC concurrent-…`, `[GC Worker Start` and `[GC ref-proc` are not pauses.
  */
-export const PAUSE_HEAD =
-  /^(?<head>Full GC|Inc GC|GC)(?=$|[\s\d(,:#[{-]|Adaptive|Before|PSYoung|TLAB)(?!\s?concurrent| Worker| ref-proc)/;
+export const PAUSE_START =
+  /^(?<name>Full GC|Inc GC|GC)(?=$|[\s\d(,:#[{-]|Adaptive|Before|PSYoung|TLAB)(?!\s?concurrent| Worker| ref-proc)/;
 
 const GENERATION =
   /^(?<name>DefNew|ParNew|ASParNew|PSYoungGen|Tenured|Train|CMS Perm|CMS|ASCMS|ParOldGen|PSOldGen|PSPermGen|Perm|Metaspace)(?![A-Za-z-])/;
 const PARENTHESIS = /\((?<inside>(?:[^()]|\(\)){0,200})\)/g;
-/** The pause types that follow a G1 head in parentheses, in any order. */
+/** The pause types that G1 prints in parentheses after `GC pause`, in any order. */
 const G1_KIND = /^(?:young|mixed|partial|initial-mark|to-space (?:exhausted|overflow))$/;
-const CLOSING = new RegExp(String.raw`(?<!\d)(${DECIMAL})\s{0,9}secs?$`);
-/** Longer than any match of {@link CLOSING}. */
+const CLOSING_DURATION = new RegExp(String.raw`(?<!\d)(${DECIMAL})\s{0,9}secs?$`);
+/** Longer than any match of {@link CLOSING_DURATION}. */
 const MAX_CLOSING_LENGTH = 80;
 const TROUBLE = /promotion failed|concurrent mode (?:failure|interrupted)|to-space (?:exhausted|overflow)/g;
 
@@ -24,77 +24,86 @@ const TROUBLE = /promotion failed|concurrent mode (?:failure|interrupted)|to-spa
  * Returns the duration at the end of a bracket's text (`…, 0.0060672 secs`) in milliseconds, if there is one.
  */
 export function closingDuration(bracketText: string): number | undefined {
-  const seconds = CLOSING.exec(bracketText.trimEnd().slice(-MAX_CLOSING_LENGTH))?.[1];
+  const seconds = CLOSING_DURATION.exec(bracketText.trimEnd().slice(-MAX_CLOSING_LENGTH))?.[1];
   return seconds === undefined ? undefined : secondsToMs(seconds);
 }
 
 /** Parses the pause in a bracket. Undefined if the bracket is not a pause. */
-export function pauseOf(text: string, bracket: Bracket): Collection | undefined {
-  const bracketText = ownText(text, bracket);
-  const head = PAUSE_HEAD.exec(bracketText)?.groups?.['head'];
-  if (head === undefined) return undefined;
-  const inners = bracket.inner.map((inner) => ownText(text, inner));
-  const generations = inners.flatMap((inner) => generationOf(inner) ?? []);
-  const whole = bracketText.slice(head.length);
-  const parentheses = [...whole.matchAll(PARENTHESIS)].map((match) => match.groups?.['inside'] ?? '');
+export function pauseOf(text: string, bracket: Bracket): GcEvent | undefined {
+  const bracketText = textWithoutNested(text, bracket);
+  const pauseName = PAUSE_START.exec(bracketText)?.groups?.['name'];
+  if (pauseName === undefined) return undefined;
+  const nestedTexts = bracket.inner.map((inner) => textWithoutNested(text, inner));
+  const generations = nestedTexts.flatMap((inner) => generationOf(inner) ?? []);
+  const afterName = bracketText.slice(pauseName.length);
+  const parentheses = [...afterName.matchAll(PARENTHESIS)].map((match) => match.groups?.['inside'] ?? '');
   const kinds = parentheses.filter((inside) => G1_KIND.test(inside));
-  const cause = causeIn(whole, parentheses);
-  const full = head === 'Full GC';
-  const mark = inners.map((inner) => /^1 (CMS-[a-z-]+)/.exec(inner)?.[1]).find((name) => name !== undefined);
+  const cause = causeIn(afterName, parentheses);
+  const isFull = pauseName === 'Full GC';
+  const cmsPhase = nestedTexts
+    .map((inner) => /^1 (CMS-[a-z-]+)/.exec(inner)?.[1])
+    .find((name) => name !== undefined);
   const young = generations.find(({ name }) => !OLD_GENERATION.test(name) && !CLASS_DATA.test(name));
   const includesOld = generations.some(({ name }) => OLD_GENERATION.test(name));
-  const names = nameOf(bracketText, { full, mark, young: young?.name, kinds });
-  const heap = lastChange(bracketText) ?? lastUsed(bracketText);
+  const names = nameOf(bracketText, { isFull, cmsPhase, young: young?.name, kinds });
+  const heap = lastHeapChange(bracketText) ?? lastHeapUsage(bracketText);
   const durationMs = closingDuration(bracketText);
-  const remarks = new Set([bracketText, ...inners].flatMap((part) => part.match(TROUBLE) ?? []));
+  const remarks = new Set([bracketText, ...nestedTexts].flatMap((part) => part.match(TROUBLE) ?? []));
   if (kinds.includes('initial-mark')) remarks.add('initial mark');
-  if (includesOld && !full) remarks.add(t('also collected the old generation'));
+  if (includesOld && !isFull) remarks.add(t('also collected the old generation'));
   return {
-    kind: bracket.closed && durationMs !== undefined ? 'pause' : 'other',
+    kind: bracket.isClosed && durationMs !== undefined ? 'pause' : 'other',
     ...names,
     ...(cause !== undefined && { cause }),
-    remarks: bracket.closed ? [...remarks] : [...remarks, t('entry truncated')],
-    full,
-    ...((full || generations.length > 0) && { fullByEffect: full || (includesOld && young !== undefined) }),
+    remarks: bracket.isClosed ? [...remarks] : [...remarks, t('entry truncated')],
+    isFull,
+    ...((isFull || generations.length > 0) && {
+      collectsWholeHeap: isFull || (includesOld && young !== undefined),
+    }),
     ...(durationMs !== undefined && { durationMs }),
     ...(heap && { heap }),
     generations,
-    stamped: 'start',
-    detail: false,
+    timestampMarks: 'start',
+    isDetail: false,
   };
 }
 
 /** Parses the sizes of one generation from a bracket inside a pause. Undefined for any other bracket. */
 export function generationOf(bracketText: string): Generation | undefined {
   const name = GENERATION.exec(bracketText)?.groups?.['name'];
-  const change = lastChange(bracketText);
+  const change = lastHeapChange(bracketText);
   if (name === undefined || !change) return undefined;
   const durationMs = closingDuration(bracketText);
   return { name, ...change, ...(durationMs !== undefined && { durationMs }) };
 }
 
 /**
- * Returns the cause: the first parenthesis after the head, unless that is a G1 pause type or a CMS failure.
+ * Returns the cause: the first parenthesis after the pause's name, unless that is a G1 pause type or a CMS
+ * failure.
  */
-function causeIn(afterHead: string, parentheses: readonly string[]): string | undefined {
+function causeIn(afterName: string, parentheses: readonly string[]): string | undefined {
   const cause = parentheses[0];
-  if (cause === undefined || !/^(?:--)?\s*(?:pause\s*)?\(/.test(afterHead)) return undefined;
+  if (cause === undefined || !/^(?:--)?\s*(?:pause\s*)?\(/.test(afterName)) return undefined;
   return G1_KIND.test(cause) || /^[\d.,]+[BKMGT]?$|^(?:promotion|concurrent mode)/.test(cause)
     ? undefined
     : cause;
 }
 
-interface Naming {
-  readonly full: boolean;
-  readonly mark: string | undefined;
+interface NameParts {
+  readonly isFull: boolean;
+  readonly cmsPhase: string | undefined;
   readonly young: string | undefined;
   readonly kinds: readonly string[];
 }
 
 /** Returns a pause's name in the log, and its display title. */
-function nameOf(bracketText: string, { full, mark, young, kinds }: Naming): { name: string; title: string } {
-  if (full) return { name: 'Full GC', title: 'Full GC' };
-  if (mark !== undefined) return { name: mark, title: mark.replace('CMS-', 'CMS ').replace('-', ' ') };
+function nameOf(
+  bracketText: string,
+  { isFull, cmsPhase, young, kinds }: NameParts,
+): { name: string; title: string } {
+  if (isFull) return { name: 'Full GC', title: 'Full GC' };
+  if (cmsPhase !== undefined)
+    return { name: cmsPhase, title: cmsPhase.replace('CMS-', 'CMS ').replace('-', ' ') };
   const step = /^GC (remark|cleanup)/.exec(bracketText)?.[1];
   if (step !== undefined) return { name: `GC ${step}`, title: `G1 ${step}` };
   if (/^GC pause/.test(bracketText)) {

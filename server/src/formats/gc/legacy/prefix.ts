@@ -1,11 +1,11 @@
-import { decimal } from '../quantities.ts';
+import { parseDecimal } from '../quantities.ts';
 import { parseGcDate } from '../stamps.ts';
 
 /** The optional values printed before an event: `DATE: UPTIME: #ID: `. */
 export interface EventPrefix {
-  /** Offset where it begins. */
+  /** The offset at which the prefix begins. */
   readonly start: number;
-  /** Milliseconds; NaN when missing. */
+  /** The date in milliseconds. NaN if missing. */
   readonly date: number;
   /** Milliseconds since the JVM started; NaN when missing. */
   readonly uptime: number;
@@ -28,7 +28,7 @@ export function prefixBefore(text: string, end: number): EventPrefix {
   return {
     start: from + (match?.index ?? end - from),
     date: date === undefined ? NaN : parseGcDate(date),
-    uptime: uptime === undefined ? NaN : decimal(uptime) * 1000,
+    uptime: uptime === undefined ? NaN : parseDecimal(uptime) * 1000,
     ...(id !== undefined && { gcId: Number(id) }),
   };
 }

@@ -1,16 +1,16 @@
 import { stamp as stampOf } from '../../../log/instant.ts';
 import type { Explanation, Token } from '../../../log/token.ts';
 import { explainDetail } from '../details.ts';
-import { explainCollection, explainCpu, explainGeneration, explainId, explainUptime } from '../explain.ts';
+import { explainGcEvent, explainCpu, explainGeneration, explainId, explainUptime } from '../explain.ts';
 import { limitLine } from '../limitLine.ts';
-import { LinePaint } from '../paint.ts';
-import { decimal } from '../quantities.ts';
+import { parseDecimal } from '../quantities.ts';
 import { parseGcDate } from '../stamps.ts';
-import { type Bracket, bracketsOf, ownText } from './brackets.ts';
+import { TokenPainter } from '../tokenPainter.ts';
+import { type Bracket, bracketsOf, textWithoutNested } from './brackets.ts';
 import type { LegacyClock } from './clock.ts';
 import { cpuOf, eventsIn } from './events.ts';
-import { LegacyHeads } from './heads.ts';
-import { joinLines } from './joined.ts';
+import { LegacyHeaderFinder } from './headerFinder.ts';
+import { joinLines } from './joinLines.ts';
 import { generationOf } from './pauses.ts';
 import { prefixLength } from './prefix.ts';
 
@@ -18,50 +18,52 @@ const DATE = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d\d:?\d\d(?=: )/g;
 const GC_ID = /#\d{1,10}(?=: )/g;
 const UPTIME = /(?<![\d.,])\d{1,10}[.,]\d{3,9}(?=: )/g;
 
-/** Finds the tokens on line `index` of a record. {@link LinePaint} resolves nested spans. */
+/** Finds the tokens on line `index` of a record. {@link TokenPainter} resolves nested spans. */
 export function tokensOf(lines: readonly string[], index: number, clock: LegacyClock): Token[] {
   const line = limitLine(lines[index] ?? '');
   const joined = joinLines(lines.map(limitLine), openAtEnds(lines, clock));
-  const lineStart = joined.starts[index] ?? 0;
-  const spans: ExplainedSpan[] = eventsIn(joined.text).flatMap(({ collection, prefix, open, end }) => {
+  const lineStart = joined.lineStarts[index] ?? 0;
+  const spans: ExplainedSpan[] = eventsIn(joined.text).flatMap(({ gcEvent, prefix, start, end }) => {
     const stamp = clock.stampOf(prefix.date, prefix.uptime, clock.startedAt);
-    return collection.detail ? [] : [{ open, end, explanation: explainCollection(collection, stamp) }];
+    return gcEvent.isDetail ? [] : [{ start, end, explanation: explainGcEvent(gcEvent, stamp) }];
   });
-  const events = new Set(spans.map(({ open }) => open));
-  spans.push(...innerSpans(joined.text, bracketsOf(joined.text)).filter(({ open }) => !events.has(open)));
-  spans.sort((a, b) => a.open - b.open);
-  const paint = new LinePaint(line);
-  const plain = line.slice(prefixLength(line));
+  const eventStarts = new Set(spans.map(({ start }) => start));
+  spans.push(
+    ...innerSpans(joined.text, bracketsOf(joined.text)).filter(({ start }) => !eventStarts.has(start)),
+  );
+  spans.sort((a, b) => a.start - b.start);
+  const painter = new TokenPainter(line);
+  const message = line.slice(prefixLength(line));
   // A line without brackets is identified by its start.
-  const detail = /^ *\[/.test(plain) ? undefined : explainDetail(plain);
-  for (const { open, end, explanation } of spans) {
-    paint.stroke(open - lineStart, end - lineStart, { kind: 'fact', explanation });
+  const detail = /^ *\[/.test(message) ? undefined : explainDetail(message);
+  for (const { start, end, explanation } of spans) {
+    painter.paint(start - lineStart, end - lineStart, { kind: 'fact', explanation });
   }
   if (detail) {
-    const from = line.length - plain.length;
-    const nextSpanStart = spans.find(({ open }) => open >= lineStart + from)?.open ?? Infinity;
-    paint.stroke(from, Math.min(line.length, nextSpanStart - lineStart), {
+    const from = line.length - message.length;
+    const nextSpanStart = spans.find(({ start }) => start >= lineStart + from)?.start ?? Infinity;
+    painter.paint(from, Math.min(line.length, nextSpanStart - lineStart), {
       kind: 'fact',
       explanation: detail,
     });
   }
   for (const { 0: text, index: at } of line.matchAll(UPTIME)) {
-    const ms = decimal(text) * 1000;
+    const ms = parseDecimal(text) * 1000;
     const explanation = explainUptime(ms, clock.timeBase === 'uptime' ? stampOf(ms) : undefined);
-    paint.stroke(at, at + text.length, { kind: 'fact', explanation });
+    painter.paint(at, at + text.length, { kind: 'fact', explanation });
   }
   for (const { 0: text, index: at } of line.matchAll(GC_ID)) {
-    paint.stroke(at, at + text.length, { kind: 'fact', explanation: explainId(Number(text.slice(1))) });
+    painter.paint(at, at + text.length, { kind: 'fact', explanation: explainId(Number(text.slice(1))) });
   }
   for (const { 0: text, index: at } of line.matchAll(DATE)) {
-    paint.stroke(at, at + text.length, { kind: 'timestamp', stamp: stampOf(parseGcDate(text)) });
+    painter.paint(at, at + text.length, { kind: 'timestamp', stamp: stampOf(parseGcDate(text)) });
   }
-  return paint.tokens();
+  return painter.tokens();
 }
 
 /** A part of the joined text with its explanation. */
 interface ExplainedSpan {
-  readonly open: number;
+  readonly start: number;
   readonly end: number;
   readonly explanation: Explanation;
 }
@@ -69,7 +71,7 @@ interface ExplainedSpan {
 /** Returns the spans of brackets that describe part of an event: a generation, or the CPU times. */
 function innerSpans(text: string, brackets: readonly Bracket[]): ExplainedSpan[] {
   return brackets.flatMap((bracket) => {
-    const bracketText = ownText(text, bracket);
+    const bracketText = textWithoutNested(text, bracket);
     const generation = generationOf(bracketText);
     const cpu = cpuOf(bracketText);
     const explanation = generation
@@ -78,17 +80,17 @@ function innerSpans(text: string, brackets: readonly Bracket[]): ExplainedSpan[]
         ? explainCpu(cpu)
         : explainDetail(bracketText);
     const inner = innerSpans(text, bracket.inner);
-    return explanation ? [{ open: bracket.open, end: bracket.close + 1, explanation }, ...inner] : inner;
+    return explanation ? [{ start: bracket.open, end: bracket.close + 1, explanation }, ...inner] : inner;
   });
 }
 
 /** Returns, for each line, whether a bracket is open at its end. */
 function openAtEnds(lines: readonly string[], clock: LegacyClock): boolean[] {
-  const heads = new LegacyHeads(clock);
+  const finder = new LegacyHeaderFinder(clock);
   const encoder = new TextEncoder();
   return lines.map((line) => {
     const bytes = encoder.encode(line);
-    heads.beginsAt(bytes, 0, bytes.length);
-    return heads.depth > 0;
+    finder.startsRecord(bytes, 0, bytes.length);
+    return finder.depth > 0;
   });
 }

@@ -22,7 +22,7 @@ export interface Decorator {
 export interface DecoratedLine {
   readonly decorators: readonly Decorator[];
   /** Column where the message begins. */
-  readonly messageAt: number;
+  readonly messageStart: number;
 }
 
 /** The number of decorators that -Xlog supports. */
@@ -39,7 +39,7 @@ export function decoratorsOf(line: string): DecoratedLine {
     decorators.push({ kind: kindOf(text), text, start: at + 1, end: close });
     at = close + 1;
   }
-  return { decorators, messageAt: line[at] === ' ' ? at + 1 : at };
+  return { decorators, messageStart: line[at] === ' ' ? at + 1 : at };
 }
 
 const FORMS: readonly (readonly [DecoratorKind, RegExp])[] = [
@@ -67,9 +67,9 @@ export type StampForm = (typeof TIME_DECORATORS)[number];
  * the order.
  */
 export interface DecoratorLayout {
-  readonly stamped: { readonly column: number; readonly form: StampForm } | undefined;
-  /** The decorators by name: `[date][uptime][level][tags]`. */
-  readonly words: string;
+  readonly timestamp: { readonly column: number; readonly form: StampForm } | undefined;
+  /** The names of the decorators: `[date][uptime][level][tags]`. */
+  readonly description: string;
 }
 
 /**
@@ -77,16 +77,16 @@ export interface DecoratorLayout {
  * unknown origin.
  */
 export function layoutOf({ decorators }: DecoratedLine): DecoratorLayout {
-  const words = decorators.map(({ kind }) => `[${WORDS[kind]}]`).join('');
+  const description = decorators.map(({ kind }) => `[${DECORATOR_NAMES[kind]}]`).join('');
   for (const form of TIME_DECORATORS) {
     const columns = decorators.flatMap(({ kind }, column) => (kind === form ? [column] : []));
     const column = form === 'nanos' ? columns.at(-1) : columns[0];
-    if (column !== undefined) return { stamped: { column, form }, words };
+    if (column !== undefined) return { timestamp: { column, form }, description };
   }
-  return { stamped: undefined, words };
+  return { timestamp: undefined, description };
 }
 
-const WORDS: Record<DecoratorKind, string> = {
+const DECORATOR_NAMES: Record<DecoratorKind, string> = {
   date: 'time',
   epochMillis: 'timemillis',
   uptime: 'uptime',

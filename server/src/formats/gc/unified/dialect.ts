@@ -1,16 +1,16 @@
 import { t } from '@vscode/l10n';
 import { type Dialect, ENDING, type TimeBase, type Purpose, type Section } from '../../../log/format.ts';
 import { type Stamp, stamp as stampOf } from '../../../log/instant.ts';
-import type { LogRecord } from '../../../log/record.ts';
 import { merged } from '../../../log/merged.ts';
-import type { Collection, CpuTimes } from '../collection.ts';
-import { eventSpan, recordOf } from '../describe.ts';
+import type { LogRecord } from '../../../log/record.ts';
+import type { GcEvent, CpuTimes } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
-import { decimal } from '../quantities.ts';
+import { parseDecimal } from '../quantities.ts';
+import { eventSpan, recordOf } from '../records.ts';
 import { hideRepeatedStops, LINES_AROUND } from '../repeatedStops.ts';
-import { isExit } from './exit.ts';
 import { type DecoratedLine, decoratorsOf, type DecoratorLayout } from './decorators.ts';
-import { UnifiedHeads } from './heads.ts';
+import { isExit } from './exit.ts';
+import { UnifiedHeaderFinder } from './headerFinder.ts';
 import { landmarkOf } from './landmarks.ts';
 import { type GcMessage, messageOf } from './messages.ts';
 import { tokensOf } from './tokens.ts';
@@ -21,7 +21,7 @@ export interface UnifiedTraits {
   readonly timeBase: TimeBase;
   readonly writtenOffset?: string;
   readonly layout: DecoratorLayout;
-  /** Whether it also holds what `-Xlog:gc*` adds, such as the heap at the end of the process. */
+  /** Whether the file also has the lines of `-Xlog:gc*`, such as the heap summary at exit. */
   readonly isDetailed?: boolean;
 }
 
@@ -38,7 +38,7 @@ export function unifiedDialect(traits: UnifiedTraits): Dialect {
     timeBase: traits.timeBase,
     resolution: 1,
     ...(traits.writtenOffset !== undefined && { writtenOffset: traits.writtenOffset }),
-    headerFinder: () => new UnifiedHeads(traits.layout),
+    headerFinder: () => new UnifiedHeaderFinder(traits.layout),
     hasPauses: true,
     linesAround: LINES_AROUND,
     ...(traits.isDetailed && { logsShutdown: true as const }),
@@ -54,8 +54,10 @@ interface SectionLine {
   readonly decorated: DecoratedLine;
   readonly message: GcMessage;
   readonly text: string;
+  /** The index of its last continuation line. */
   endIndex: number;
   cpu?: CpuTimes;
+  /** The exact start of a pause, from the line that announced it. */
   start?: Stamp;
   /** The VM operation of a safepoint, if another line names it. */
   operation?: string | undefined;
@@ -63,8 +65,11 @@ interface SectionLine {
 
 const ENTERING = 'Entering safepoint region: ';
 
-/** Matches every line of a pause, safepoint, stall or heap change. Nine of ten lines of `-Xlog:gc*` are details. */
-const COLLECTION =
+/**
+ * Matches every line of a pause, safepoint, stall or heap change. Nine of ten lines of `-Xlog:gc*` are
+ * details.
+ */
+const EVENT_LINE =
   /Pause |Safepoint "|Total time|Entering safepoint| Stall \(|(?:Concurrent|Collection|Generation) .{0,200}->/;
 
 function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose | undefined): LogRecord[] {
@@ -72,41 +77,43 @@ function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose
   linkSummaries(lines);
   return lines.map((line) => {
     const { index, endIndex, stamp, text } = line;
-    const place = {
+    const position = {
       line: section.firstLine + index,
       endLine: section.firstLine + endIndex,
       byteOffset: section.offsets[index] ?? 0,
     };
-    const record = recordOf(collectionOn(line), place, stamp, text);
+    const record = recordOf(eventOnLine(line), position, stamp, text);
     const tags = line.decorated.decorators.find(({ kind }) => kind === 'tags')?.text;
-    const landmark = landmarkOf(line.message.collection, tags);
-    const quiet =
+    const landmark = landmarkOf(line.message.gcEvent, tags);
+    const adjusted =
       record.kind === 'other'
         ? merged(record, { ...levelOf(line), ...(landmark !== undefined && { landmark }) })
         : record;
-    return line.start === undefined ? quiet : { ...quiet, eventPeriod: { start: line.start, end: stamp } };
+    return line.start === undefined
+      ? adjusted
+      : { ...adjusted, eventPeriod: { start: line.start, end: stamp } };
   });
 }
 
 function linesIn(section: Section, layout: DecoratorLayout, skipsDetails: boolean): SectionLine[] {
-  const heads = new UnifiedHeads(layout);
+  const finder = new UnifiedHeaderFinder(layout);
   const encoder = new TextEncoder();
   const lines: SectionLine[] = [];
-  section.lines.forEach((written, index) => {
-    if (skipsDetails && !COLLECTION.test(written)) return;
-    const bytes = encoder.encode(written);
-    const stamp = heads.stampAt(bytes, 0, bytes.length);
+  section.lines.forEach((fullLine, index) => {
+    if (skipsDetails && !EVENT_LINE.test(fullLine)) return;
+    const bytes = encoder.encode(fullLine);
+    const stamp = finder.stampAt(bytes, 0, bytes.length);
     if (Number.isNaN(stamp)) {
       const latest = lines.at(-1);
       if (latest) latest.endIndex = index;
       return;
     }
-    const truncated = limitLine(written);
+    const truncated = limitLine(fullLine);
     const decorated = decoratorsOf(truncated);
-    const text = truncated.slice(decorated.messageAt);
+    const text = truncated.slice(decorated.messageStart);
     const tags = decorated.decorators.find(({ kind }) => kind === 'tags')?.text;
     const message = messageOf(text, tags);
-    const shownText = message.announces ? t('{0} (start)', text.trimEnd()) : text;
+    const shownText = message.isAnnouncement ? t('{0} (start)', text.trimEnd()) : text;
     lines.push({ index, endIndex: index, stamp, decorated, message, text: shownText });
   });
   return lines;
@@ -114,47 +121,47 @@ function linesIn(section: Section, layout: DecoratorLayout, skipsDetails: boolea
 
 /** Adds to each summary the exact start and the CPU times from other lines with the same GC id. */
 function linkSummaries(lines: readonly SectionLine[]): void {
-  const announced = new Map<string, Stamp>();
-  const ended = new Map<number, SectionLine>();
+  const announcedStarts = new Map<string, Stamp>();
+  const summariesById = new Map<number, SectionLine>();
   let operation: string | undefined;
   for (const line of lines) {
-    const { collection, key, announces, cpu } = line.message;
+    const { gcEvent, key, isAnnouncement, cpu } = line.message;
     // JDK 9 to 12 name the operation on a line before the stop.
-    if (collection.kind === 'other' && collection.name.startsWith(ENTERING))
-      operation = collection.name.slice(ENTERING.length);
-    if (collection.kind === 'stop' && collection.cause === undefined) {
+    if (gcEvent.kind === 'other' && gcEvent.name.startsWith(ENTERING))
+      operation = gcEvent.name.slice(ENTERING.length);
+    if (gcEvent.kind === 'stop' && gcEvent.cause === undefined) {
       line.operation = operation;
       operation = undefined;
     }
-    if (announces) announced.set(key, line.stamp);
-    if (collection.kind === 'pause') {
-      const start = announced.get(key);
-      const computed = eventSpan(collection, line.stamp)?.start;
+    if (isAnnouncement) announcedStarts.set(key, line.stamp);
+    if (gcEvent.kind === 'pause') {
+      const start = announcedStarts.get(key);
+      const computed = eventSpan(gcEvent, line.stamp)?.start;
       if (start !== undefined && computed !== undefined && Math.abs(start - computed) <= START_TOLERANCE_MS) {
         line.start = start;
       }
-      if (collection.gcId !== undefined) ended.set(collection.gcId, line);
+      if (gcEvent.gcId !== undefined) summariesById.set(gcEvent.gcId, line);
     }
-    const owner = cpu && collection.gcId !== undefined ? ended.get(collection.gcId) : undefined;
-    if (cpu && owner) {
-      owner.cpu = cpu;
-      ended.delete(collection.gcId as number);
+    const summary = cpu && gcEvent.gcId !== undefined ? summariesById.get(gcEvent.gcId) : undefined;
+    if (cpu && summary) {
+      summary.cpu = cpu;
+      summariesById.delete(gcEvent.gcId as number);
     }
   }
 }
 
-function collectionOn({ message, decorated, cpu, operation }: SectionLine): Collection {
+function eventOnLine({ message, decorated, cpu, operation }: SectionLine): GcEvent {
   const uptimeMs = uptimeOf(decorated);
-  let { collection } = message;
-  if (operation !== undefined) collection = merged(collection, { cause: operation });
-  if (uptimeMs !== undefined) collection = merged(collection, { uptimeS: uptimeMs / 1000 });
-  return cpu ? merged(collection, { cpu }) : collection;
+  let { gcEvent } = message;
+  if (operation !== undefined) gcEvent = merged(gcEvent, { cause: operation });
+  if (uptimeMs !== undefined) gcEvent = merged(gcEvent, { uptimeS: uptimeMs / 1000 });
+  return cpu ? merged(gcEvent, { cpu }) : gcEvent;
 }
 
 /** Returns the JVM's uptime in milliseconds, if a decorator gives it. */
 export function uptimeOf({ decorators }: DecoratedLine): Stamp | undefined {
   for (const { kind, text } of decorators) {
-    if (kind === 'uptime') return stampOf(Math.round(decimal(text.slice(0, -1)) * 1e6) / 1e3);
+    if (kind === 'uptime') return stampOf(Math.round(parseDecimal(text.slice(0, -1)) * 1e6) / 1e3);
     if (kind === 'uptimeMillis') return stampOf(Number(text.slice(0, -2)));
   }
   return undefined;
@@ -164,6 +171,6 @@ export function uptimeOf({ decorators }: DecoratedLine): Stamp | undefined {
 function levelOf({ decorated, message }: SectionLine): Partial<LogRecord> {
   const level = decorated.decorators.find(({ kind }) => kind === 'level')?.text.trim();
   if (level === 'error') return { level: 'ERROR', detail: false };
-  if (level === 'warning' || !message.collection.detail) return { level: 'WARN', detail: false };
+  if (level === 'warning' || !message.gcEvent.isDetail) return { level: 'WARN', detail: false };
   return { level: 'DEBUG' };
 }

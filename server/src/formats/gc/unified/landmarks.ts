@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Collection } from '../collection.ts';
+import type { GcEvent } from '../gcEvent.ts';
 import { formatDuration } from '../quantities.ts';
 
 /** A thread that waits this long for memory noticeably delays a request. */
@@ -10,14 +10,15 @@ const LONG_STALL_MS = 200;
  * for other lines.
  */
 export function landmarkOf(
-  { kind, name, durationMs, gcId, detail }: Collection,
+  { kind, name, durationMs, gcId, isDetail }: GcEvent,
   tags = '',
 ): string | undefined {
   if (kind !== 'other') return undefined;
-  const started = gcId === undefined ? /^Using (.{1,60})$/.exec(name)?.[1] : undefined;
-  if (started !== undefined && !/\d/.test(started.charAt(0))) return t('JVM started: {0}', started);
+  const collectorName = gcId === undefined ? /^Using (.{1,60})$/.exec(name)?.[1] : undefined;
+  if (collectorName !== undefined && !/\d/.test(collectorName.charAt(0)))
+    return t('JVM started: {0}', collectorName);
   if (name === 'Heap' && tags.includes('exit')) return t('JVM exited');
-  if (detail) return undefined;
+  if (isDetail) return undefined;
   if (durationMs === undefined) return name;
   return durationMs >= LONG_STALL_MS ? `${name} ${formatDuration(durationMs)}` : undefined;
 }

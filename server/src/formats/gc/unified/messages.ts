@@ -1,15 +1,15 @@
 import { t } from '@vscode/l10n';
 import { merged } from '../../../log/merged.ts';
-import type { Collection, CollectionKind, CpuTimes, HeapChange } from '../collection.ts';
-import { DECIMAL, decimal, kilobytes, lastChange, SIZE } from '../quantities.ts';
+import type { GcEvent, GcEventKind, CpuTimes, HeapChange } from '../gcEvent.ts';
+import { DECIMAL, parseDecimal, parseKilobytes, lastHeapChange, SIZE } from '../quantities.ts';
 
 /** A message of the unified log, without its decorators. */
 export interface GcMessage {
-  readonly collection: Collection;
+  readonly gcEvent: GcEvent;
   /** Links an announcement to its summary: the GC id, the part of a cycle and the name. */
   readonly key: string;
   /** Whether it announces the start of a pause. Its timestamp is then the exact start. */
-  readonly announces: boolean;
+  readonly isAnnouncement: boolean;
   /** The CPU times of the GC with this id, which are printed on their own line. */
   readonly cpu?: CpuTimes;
   /** The length of the id `GC(5)`, or 0 if there is none. */
@@ -18,21 +18,23 @@ export interface GcMessage {
 
 const ID = /^GC\((?<id>\d{1,15})\) (?:(?<part>[yYO]): )?/;
 /** The duration that ends a summary. CHANGE matches the heap change that may precede it. */
-const DURATION = new RegExp(`^(?<long>${DECIMAL})(?<unit>ms|s)$`);
+const DURATION = new RegExp(`^(?<amount>${DECIMAL})(?<unit>ms|s)$`);
 const CHANGE = new RegExp(String.raw`^${SIZE}(?:\(\d+%\))?->${SIZE}\(\d{0,20}(?:[.,]\d{1,20})?[BKMGT%]+\)$`);
 /** The cycles of ZGC: `Minor Collection (Allocation Rate)`. Only generational ZGC prints a duration. */
 const CYCLE =
   /^(?<name>(?:Garbage|Minor|Major) Collection|(?:Young|Old) Generation)(?: \((?<cause>(?:[^()]|\(\)){1,100})\))?(?= |$)/;
 /** The heap use of a ZGC cycle, with percentages. */
-const SHARES = new RegExp(String.raw`(?<!\d)(?<before>${SIZE})\(\d{1,3}%\)->(?<after>${SIZE})\(\d{1,3}%\)`);
+const HEAP_PERCENTAGES = new RegExp(
+  String.raw`(?<!\d)(?<before>${SIZE})\(\d{1,3}%\)->(?<after>${SIZE})\(\d{1,3}%\)`,
+);
 /** G1's pause types since JDK 11. They follow `Pause Young` and are not causes. */
 const YOUNG_KIND = /^(?:Normal|Concurrent Start|Prepare Mixed|Mixed)$/;
 /** Shenandoah and ZGC print in parentheses what a pause did, not its cause. */
-const NO_CAUSE = /^Pause (?:Init |Final|Degenerated|Mark|Relocate)/;
+const PAUSE_WITHOUT_CAUSE = /^Pause (?:Init |Final|Degenerated|Mark|Relocate)/;
 /** Important messages that are not GCs: exhausted memory, or an abandoned concurrent cycle. */
 const TROUBLE =
   /^(?:To-space exhausted|Out Of Memory|Failed to allocate |Cancelling |Concurrent Mark Abort|Concurrent .{0,60}(?:cancelled|aborted)|Relocation failed|Evacuation Failure)/i;
-/** ZGC let one thread wait: for memory, or for an object to be moved. */
+/** Matches a ZGC stall, in which one thread waits for memory or for an object to be moved. */
 const STALLED = new RegExp(
   String.raw`^(?<name>(?:Allocation|Relocation) Stall) \(.{0,200}\) (?<ms>${DECIMAL})ms$`,
 );
@@ -53,18 +55,18 @@ export function messageOf(line: string, tags: string | undefined): GcMessage {
   const gcId = id?.groups?.['id'];
   const part = id?.groups?.['part'] ?? '';
   const cpu = cpuIn(text);
-  const found = collectionIn(text, tags, idLength > 0);
-  const collection = gcId === undefined ? found : merged(found, { gcId: Number(gcId) });
+  const parsed = parseEvent(text, tags, idLength > 0);
+  const gcEvent = gcId === undefined ? parsed : merged(parsed, { gcId: Number(gcId) });
   return {
-    collection,
-    key: `${gcId ?? ''}${part}${collection.name}`,
-    announces: collection.kind === 'other' && text.startsWith('Pause '),
+    gcEvent,
+    key: `${gcId ?? ''}${part}${gcEvent.name}`,
+    isAnnouncement: gcEvent.kind === 'other' && text.startsWith('Pause '),
     ...(cpu && { cpu }),
     idLength,
   };
 }
 
-function collectionIn(text: string, tags: string | undefined, hasId: boolean): Collection {
+function parseEvent(text: string, tags: string | undefined, hasId: boolean): GcEvent {
   // Most lines are details, so the expensive patterns run only on lines with a matching start.
   if (!hasId) {
     const stopped = stopIn(text);
@@ -74,30 +76,30 @@ function collectionIn(text: string, tags: string | undefined, hasId: boolean): C
   } else if (text.startsWith('Concurrent ')) {
     const { name, durationMs } = splitDuration(text);
     if (durationMs !== undefined && !name.includes(':')) {
-      return collectionOf('concurrent', name, {
+      return createEvent('concurrent', name, {
         text,
         durationMs,
-        detail: tags !== undefined && tags.trim() !== 'gc',
+        isDetail: tags !== undefined && tags.trim() !== 'gc',
       });
     }
   } else if (text.includes('->')) {
     const { name, cause } = CYCLE.exec(text)?.groups ?? {};
     if (name !== undefined) {
       const { durationMs } = splitDuration(text);
-      return collectionOf('concurrent', name, { text, durationMs, cause });
+      return createEvent('concurrent', name, { text, durationMs, cause });
     }
   }
   const stalled = text.includes(' Stall (') ? STALLED.exec(text)?.groups : undefined;
   if (stalled) {
     const { name = '', ms = '' } = stalled;
-    return collectionOf('other', name, {
+    return createEvent('other', name, {
       text,
-      durationMs: decimal(ms),
-      detail: name.startsWith('Relocation'),
+      durationMs: parseDecimal(ms),
+      isDetail: name.startsWith('Relocation'),
     });
   }
-  const troubled = TROUBLE.test(text);
-  return collectionOf('other', text, { text, detail: !troubled });
+  const isTrouble = TROUBLE.test(text);
+  return createEvent('other', text, { text, isDetail: !isTrouble });
 }
 
 /**
@@ -106,12 +108,12 @@ function collectionIn(text: string, tags: string | undefined, hasId: boolean): C
  */
 function splitDuration(text: string): { name: string; durationMs: number | undefined } {
   const [before, last] = lastWord(text);
-  const { long, unit } = DURATION.exec(last)?.groups ?? {};
-  if (before === '' || long === undefined) return { name: text, durationMs: undefined };
+  const { amount, unit } = DURATION.exec(last)?.groups ?? {};
+  if (before === '' || amount === undefined) return { name: text, durationMs: undefined };
   const [name, change] = lastWord(before);
   return {
     name: name !== '' && CHANGE.test(change) ? name : before,
-    durationMs: decimal(long) * (unit === 's' ? 1000 : 1),
+    durationMs: parseDecimal(amount) * (unit === 's' ? 1000 : 1),
   };
 }
 
@@ -122,10 +124,10 @@ function lastWord(text: string): [before: string, word: string] {
 }
 
 /** Parses a pause's announcement, or its summary if it has a duration. */
-function pauseFrom(text: string): Collection {
-  const { name: written, durationMs } = splitDuration(text);
-  const parentheses = [...written.matchAll(PARENTHESIS)].map(([, inside = '']) => inside);
-  let name = written.replace(PARENTHESIS, '').trim();
+function pauseFrom(text: string): GcEvent {
+  const { name: printedName, durationMs } = splitDuration(text);
+  const parentheses = [...printedName.matchAll(PARENTHESIS)].map(([, inside = '']) => inside);
+  let name = printedName.replace(PARENTHESIS, '').trim();
   let cause: string | undefined;
   const remarks: string[] = [];
   for (const inside of parentheses) {
@@ -133,16 +135,16 @@ function pauseFrom(text: string): Collection {
       name += ` (${inside})`;
       if (inside !== 'Normal' && inside !== 'Mixed') remarks.push(inside.toLowerCase());
     } else if (/^Evacuation Failure/.test(inside)) remarks.push('evacuation failure');
-    else if (NO_CAUSE.test(written)) name += ` (${inside})`;
+    else if (PAUSE_WITHOUT_CAUSE.test(printedName)) name += ` (${inside})`;
     else cause ??= inside;
   }
-  const full = name.startsWith('Pause Full');
-  return collectionOf(durationMs === undefined ? 'other' : 'pause', name, {
+  const isFull = name.startsWith('Pause Full');
+  return createEvent(durationMs === undefined ? 'other' : 'pause', name, {
     text,
     durationMs,
     cause,
     remarks,
-    full,
+    isFull,
   });
 }
 
@@ -151,38 +153,41 @@ interface MessageDetails {
   readonly durationMs?: number | undefined;
   readonly cause?: string | undefined;
   readonly remarks?: readonly string[];
-  readonly full?: boolean;
+  readonly isFull?: boolean;
   /** Defaults to true for the kind `other`. */
-  readonly detail?: boolean;
+  readonly isDetail?: boolean;
 }
 
-function collectionOf(kind: CollectionKind, name: string, parts: MessageDetails): Collection {
-  const { text, durationMs, cause, full = false } = parts;
-  const heap = lastChange(text) ?? sharesIn(text);
+function createEvent(kind: GcEventKind, name: string, parts: MessageDetails): GcEvent {
+  const { text, durationMs, cause, isFull = false } = parts;
+  const heap = lastHeapChange(text) ?? heapChangeWithPercentages(text);
   return {
     kind,
     name,
     title: titleOf(name),
     ...(cause !== undefined && { cause }),
     remarks: parts.remarks ?? [],
-    full,
-    ...(full && { fullByEffect: true }),
+    isFull,
+    ...(isFull && { collectsWholeHeap: true }),
     ...(durationMs !== undefined && { durationMs: Math.round(durationMs * 1e6) / 1e6 }),
     ...(heap && { heap }),
     generations: [],
-    stamped: 'end',
-    detail: parts.detail ?? kind === 'other',
+    timestampMarks: 'end',
+    isDetail: parts.isDetail ?? kind === 'other',
   };
 }
 
 /** Parses `68M(71%)->18M(19%)`, which does not give the heap's capacity. */
-function sharesIn(text: string): HeapChange | undefined {
-  const { before, after } = SHARES.exec(text)?.groups ?? {};
+function heapChangeWithPercentages(text: string): HeapChange | undefined {
+  const { before, after } = HEAP_PERCENTAGES.exec(text)?.groups ?? {};
   if (before === undefined || after === undefined) return undefined;
-  return { beforeKb: kilobytes(before), afterKb: kilobytes(after) };
+  return { beforeKb: parseKilobytes(before), afterKb: parseKilobytes(after) };
 }
 
-/** `Full GC` for `Pause Full`, `Young GC` for `Pause Young (Normal)`; others keep their name. */
+/**
+ * Returns `Full GC` for `Pause Full`, and `Young GC` for `Pause Young (Normal)`. Other events keep their
+ * name.
+ */
 function titleOf(name: string): string {
   if (name.startsWith('Pause Degenerated GC')) return name.slice('Pause '.length);
   const [, kind, extra] = /^Pause (Young|Mixed|Full)(?: \((.*)\))?$/.exec(name) ?? [];
@@ -190,33 +195,33 @@ function titleOf(name: string): string {
   return extra === 'Mixed' ? 'Mixed GC' : `${kind} GC`;
 }
 
-function stopIn(text: string): Collection | undefined {
+function stopIn(text: string): GcEvent | undefined {
   if (!text.startsWith('Safepoint "') && !text.startsWith('Total time')) return undefined;
   const cause = SAFEPOINT.exec(text)?.groups?.['name'];
   if (cause !== undefined) {
     const [reaching, reachNs] = REACHING.exec(text) ?? [];
     const totalNs = reaching && TOTAL.exec(text.slice(text.indexOf(reaching) + reaching.length))?.[1];
     if (totalNs === undefined) return undefined;
-    return { ...stop(Number(totalNs) / 1e6, Number(reachNs) / 1e6), cause };
+    return { ...createStop(Number(totalNs) / 1e6, Number(reachNs) / 1e6), cause };
   }
   const [, total, reach] = STOPPED.exec(text) ?? [];
   if (total === undefined) return undefined;
-  return stop(decimal(total) * 1000, reach === undefined ? undefined : decimal(reach) * 1000);
+  return createStop(parseDecimal(total) * 1000, reach === undefined ? undefined : parseDecimal(reach) * 1000);
 }
 
-function stop(totalMs: number, timeToSafepointMs: number | undefined): Collection {
+function createStop(totalMs: number, timeToSafepointMs: number | undefined): GcEvent {
   const round = (ms: number): number => Math.round(ms * 1e6) / 1e6;
   return {
     kind: 'stop',
     name: 'Stop',
     title: t('All threads stopped'),
     remarks: [],
-    full: false,
+    isFull: false,
     durationMs: round(totalMs),
     ...(timeToSafepointMs !== undefined && { timeToSafepointMs: round(timeToSafepointMs) }),
     generations: [],
-    stamped: 'end',
-    detail: false,
+    timestampMarks: 'end',
+    isDetail: false,
   };
 }
 
@@ -224,5 +229,5 @@ function cpuIn(text: string): CpuTimes | undefined {
   if (!text.startsWith('User=')) return undefined;
   const [, user, sys, real] = CPU.exec(text) ?? [];
   if (user === undefined || sys === undefined || real === undefined) return undefined;
-  return { userS: decimal(user), sysS: decimal(sys), realS: decimal(real) };
+  return { userS: parseDecimal(user), sysS: parseDecimal(sys), realS: parseDecimal(real) };
 }

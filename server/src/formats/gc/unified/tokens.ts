@@ -1,63 +1,70 @@
 import { t } from '@vscode/l10n';
 import { stamp as stampOf } from '../../../log/instant.ts';
 import type { Token } from '../../../log/token.ts';
-import type { Collection } from '../collection.ts';
 import { explainDetail } from '../details.ts';
-import { explainCollection, explainCpu, explainGeneration, explainId, explainUptime } from '../explain.ts';
+import { explainGcEvent, explainCpu, explainGeneration, explainId, explainUptime } from '../explain.ts';
+import type { GcEvent } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
-import { LinePaint } from '../paint.ts';
-import { decimal, kilobytes, SIZE } from '../quantities.ts';
+import { parseDecimal, parseKilobytes, SIZE } from '../quantities.ts';
 import { parseGcDate } from '../stamps.ts';
+import { TokenPainter } from '../tokenPainter.ts';
 import { type Decorator, decoratorsOf, type DecoratorLayout } from './decorators.ts';
-import { UnifiedHeads } from './heads.ts';
+import { UnifiedHeaderFinder } from './headerFinder.ts';
 import { messageOf } from './messages.ts';
 import { explainTags } from './tags.ts';
 
 /** Finds the tokens on a line of the unified log: its decorators, its GC id and the event. */
 export function tokensOf(fullLine: string, layout: DecoratorLayout): Token[] {
   const line = limitLine(fullLine);
-  const { decorators, messageAt } = decoratorsOf(line);
-  const paint = new LinePaint(line);
-  const stampedColumn = layout.stamped?.column;
-  decorators.forEach((decorator, column) => paintDecorator(paint, decorator, column === stampedColumn));
+  const { decorators, messageStart } = decoratorsOf(line);
+  const painter = new TokenPainter(line);
+  const timestampColumn = layout.timestamp?.column;
+  decorators.forEach((decorator, column) => paintDecorator(painter, decorator, column === timestampColumn));
   const tags = decorators.find(({ kind }) => kind === 'tags')?.text;
-  const message = messageOf(line.slice(messageAt), tags);
-  const { collection, cpu, idLength } = message;
-  if (collection.gcId !== undefined) {
-    paint.stroke(messageAt, messageAt + idLength, { kind: 'fact', explanation: explainId(collection.gcId) });
+  const message = messageOf(line.slice(messageStart), tags);
+  const { gcEvent, cpu, idLength } = message;
+  if (gcEvent.gcId !== undefined) {
+    painter.paint(messageStart, messageStart + idLength, {
+      kind: 'fact',
+      explanation: explainId(gcEvent.gcId),
+    });
   }
   const bytes = new TextEncoder().encode(line);
-  const stamp = new UnifiedHeads(layout).stampAt(bytes, 0, bytes.length);
-  const from = messageAt + idLength;
+  const stamp = new UnifiedHeaderFinder(layout).stampAt(bytes, 0, bytes.length);
+  const from = messageStart + idLength;
   if (cpu) {
-    paint.stroke(from, line.length, { kind: 'fact', explanation: explainCpu(cpu) });
-  } else if (message.announces) {
-    paint.stroke(from, line.length, { kind: 'fact', explanation: explainAnnouncement(collection) });
-  } else if (collection.kind !== 'other' || collection.durationMs !== undefined) {
-    paint.stroke(from, line.length, { kind: 'fact', explanation: explainCollection(collection, stamp) });
+    painter.paint(from, line.length, { kind: 'fact', explanation: explainCpu(cpu) });
+  } else if (message.isAnnouncement) {
+    painter.paint(from, line.length, { kind: 'fact', explanation: explainAnnouncement(gcEvent) });
+  } else if (gcEvent.kind !== 'other' || gcEvent.durationMs !== undefined) {
+    painter.paint(from, line.length, { kind: 'fact', explanation: explainGcEvent(gcEvent, stamp) });
   } else {
     const explanation = explainDetail(line.slice(from).replace(/^[yYO]: /, '')) ?? explainTags(tags ?? '');
-    if (explanation) paint.stroke(from, line.length, { kind: 'fact', explanation });
-    paintGenerations(paint, line, from);
+    if (explanation) painter.paint(from, line.length, { kind: 'fact', explanation });
+    paintGenerations(painter, line, from);
   }
-  return paint.tokens();
+  return painter.tokens();
 }
 
 /** `isTimestamp` is set for the decorator that holds the file's timestamps. */
-function paintDecorator(paint: LinePaint, { kind, text, start, end }: Decorator, isTimestamp: boolean): void {
-  if (kind === 'date') paint.stroke(start, end, { kind: 'timestamp', stamp: stampOf(parseGcDate(text)) });
+function paintDecorator(
+  painter: TokenPainter,
+  { kind, text, start, end }: Decorator,
+  isTimestamp: boolean,
+): void {
+  if (kind === 'date') painter.paint(start, end, { kind: 'timestamp', stamp: stampOf(parseGcDate(text)) });
   if (kind === 'epochMillis') {
-    paint.stroke(start, end, { kind: 'timestamp', stamp: stampOf(Number(text.slice(0, -2))) });
+    painter.paint(start, end, { kind: 'timestamp', stamp: stampOf(Number(text.slice(0, -2))) });
   }
   if (kind === 'uptime' || kind === 'uptimeMillis') {
-    const ms = kind === 'uptime' ? decimal(text.slice(0, -1)) * 1000 : Number(text.slice(0, -2));
+    const ms = kind === 'uptime' ? parseDecimal(text.slice(0, -1)) * 1000 : Number(text.slice(0, -2));
     const explanation = explainUptime(ms, isTimestamp ? stampOf(ms) : undefined);
-    paint.stroke(start, end, { kind: 'fact', explanation });
+    painter.paint(start, end, { kind: 'fact', explanation });
   }
   const meaning = DECORATORS[kind];
   if (meaning) {
     const explanation = { title: t(meaning.title), rows: [], notes: [t(meaning.note)] };
-    paint.stroke(start, end, { kind: 'fact', explanation });
+    painter.paint(start, end, { kind: 'fact', explanation });
   }
 }
 
@@ -86,21 +93,21 @@ const GENERATION = new RegExp(
 );
 
 /** Explains each generation in `DefNew: 18043K(19648K)->712K(19648K) Eden: …` separately. */
-function paintGenerations(paint: LinePaint, line: string, from: number): void {
+function paintGenerations(painter: TokenPainter, line: string, from: number): void {
   for (const match of line.slice(from).matchAll(GENERATION)) {
     const { name = '', before = '', after = '', capacity = '' } = match.groups ?? {};
     const change = {
-      beforeKb: kilobytes(before),
-      afterKb: kilobytes(after),
-      capacityKb: kilobytes(capacity),
+      beforeKb: parseKilobytes(before),
+      afterKb: parseKilobytes(after),
+      capacityKb: parseKilobytes(capacity),
     };
     const start = from + match.index;
     const explanation = explainGeneration({ name, ...change });
-    paint.stroke(start, start + match[0].length, { kind: 'fact', explanation });
+    painter.paint(start, start + match[0].length, { kind: 'fact', explanation });
   }
 }
 
-const explainAnnouncement = ({ title, cause }: Collection) => ({
+const explainAnnouncement = ({ title, cause }: GcEvent) => ({
   title: t('{0}: start of the pause', cause === undefined ? title : `${title} (${cause})`),
   rows: [],
   notes: [t('A later line with the same GC ID gives the duration.')],

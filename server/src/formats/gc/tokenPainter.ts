@@ -8,8 +8,9 @@ export type SpanMeaning = Token extends infer T
   : never;
 
 /**
- * Lays explanations over a line, the later over the earlier. An event can be painted whole, and the dates and
- * brackets inside it afterwards:
+ * Builds the tokens of a line from spans that may overlap. A later span covers an earlier one, so an event can
+ * be painted whole, and the dates and
+ brackets inside it afterwards:
  * ```
  * [GC (Allocation Failure) 85165.817: [DefNew: 1K->0K(2K), 0.1 secs] 3K->1K(4K), 0.2 secs]
  * ^^^^^^^^^^^^^^^^^^^^^^^^ pause                                      ^^^^^^^^^^^^^^^^^^^^^ pause
@@ -17,9 +18,9 @@ export type SpanMeaning = Token extends infer T
  *                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ generation
  * ```
  */
-export class LinePaint {
+export class TokenPainter {
   private readonly line: string;
-  private readonly strokes: SpanMeaning[] = [];
+  private readonly meanings: SpanMeaning[] = [];
   private readonly columns: Int32Array;
 
   constructor(line: string) {
@@ -28,21 +29,21 @@ export class LinePaint {
   }
 
   /** Paints the columns from `start` up to `end`. The range may extend beyond the line. */
-  stroke(start: number, end: number, meaning: SpanMeaning): void {
-    this.strokes.push(meaning);
-    this.columns.fill(this.strokes.length, Math.max(0, start), Math.max(0, Math.min(end, this.line.length)));
+  paint(start: number, end: number, meaning: SpanMeaning): void {
+    this.meanings.push(meaning);
+    this.columns.fill(this.meanings.length, Math.max(0, start), Math.max(0, Math.min(end, this.line.length)));
   }
 
   /**
-   * Returns the visible parts of all strokes by column. Parts are trimmed, and those with only punctuation
-   * are dropped.
+   * Returns the visible parts of all spans, by column. Parts are trimmed, and those with only punctuation are
+   * dropped.
    */
   tokens(): Token[] {
     const tokens: Token[] = [];
     let start = 0;
     for (let column = 1; column <= this.columns.length; column++) {
       if (column < this.columns.length && this.columns[column] === this.columns[start]) continue;
-      const meaning = this.strokes[(this.columns[start] ?? 0) - 1];
+      const meaning = this.meanings[(this.columns[start] ?? 0) - 1];
       if (meaning) this.add(tokens, start, column, meaning);
       start = column;
     }

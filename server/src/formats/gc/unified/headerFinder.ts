@@ -4,8 +4,8 @@ import { StampReader } from '../stamps.ts';
 import type { DecoratorLayout, StampForm } from './decorators.ts';
 
 const SPACE = 0x20;
-const OPEN = 0x5b;
-const CLOSE = 0x5d;
+const OPEN_BRACKET = 0x5b;
+const CLOSE_BRACKET = 0x5d;
 const LETTER_M = 0x6d;
 const LETTER_N = 0x6e;
 const LETTER_S = 0x73;
@@ -14,24 +14,24 @@ const LETTER_S = 0x73;
  * Finds the record heads of a unified log: lines with a timestamp, or all non-blank lines if the log has no
  * timestamps.
  */
-export class UnifiedHeads implements HeaderFinder {
+export class UnifiedHeaderFinder implements HeaderFinder {
   private readonly reader = new StampReader();
   private readonly column: number;
   private readonly form: StampForm | undefined;
 
-  constructor({ stamped }: DecoratorLayout) {
-    this.column = stamped?.column ?? -1;
-    this.form = stamped?.form;
+  constructor({ timestamp }: DecoratorLayout) {
+    this.column = timestamp?.column ?? -1;
+    this.form = timestamp?.form;
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
     if (this.form === undefined) return isBlank(bytes, start, end) ? NO_STAMP : UNDATED;
-    if (start >= end || bytes[start] !== OPEN) return NO_STAMP;
+    if (start >= end || bytes[start] !== OPEN_BRACKET) return NO_STAMP;
     let at = start;
     for (let column = 0; column < this.column; column++) {
-      while (at < end && bytes[at] !== CLOSE) at++;
+      while (at < end && bytes[at] !== CLOSE_BRACKET) at++;
       at++;
-      if (at >= end || bytes[at] !== OPEN) return NO_STAMP;
+      if (at >= end || bytes[at] !== OPEN_BRACKET) return NO_STAMP;
     }
     return stamp(this.valueAt(bytes, at + 1, end, this.form));
   }
@@ -39,17 +39,18 @@ export class UnifiedHeads implements HeaderFinder {
   private valueAt(bytes: Uint8Array, at: number, end: number, form: StampForm): number {
     const { reader } = this;
     if (form === 'date') {
-      return reader.readDate(bytes, at, end) && closes(bytes, reader.next, end) ? reader.date : NaN;
+      return reader.readDate(bytes, at, end) && isClosedAt(bytes, reader.position, end) ? reader.date : NaN;
     }
     if (form === 'uptime') {
-      if (!reader.readSeconds(bytes, at, end) || bytes[reader.next] !== LETTER_S) return NaN;
-      return closes(bytes, reader.next + 1, end) ? reader.uptime : NaN;
+      if (!reader.readSeconds(bytes, at, end) || bytes[reader.position] !== LETTER_S) return NaN;
+      return isClosedAt(bytes, reader.position + 1, end) ? reader.uptime : NaN;
     }
     const value = reader.readInteger(bytes, at, end);
-    const { next } = reader;
-    if (next - at > MAX_DIGITS[form]) return NaN;
-    if (bytes[next] !== (form === 'nanos' ? LETTER_N : LETTER_M) || bytes[next + 1] !== LETTER_S) return NaN;
-    if (!closes(bytes, next + 2, end)) return NaN;
+    const { position } = reader;
+    if (position - at > MAX_DIGITS[form]) return NaN;
+    if (bytes[position] !== (form === 'nanos' ? LETTER_N : LETTER_M) || bytes[position + 1] !== LETTER_S)
+      return NaN;
+    if (!isClosedAt(bytes, position + 2, end)) return NaN;
     return form === 'nanos' ? value / 1e6 : value;
   }
 }
@@ -63,4 +64,5 @@ function isBlank(bytes: Uint8Array, start: number, end: number): boolean {
   return at === end;
 }
 
-const closes = (bytes: Uint8Array, at: number, end: number): boolean => at < end && bytes[at] === CLOSE;
+const isClosedAt = (bytes: Uint8Array, at: number, end: number): boolean =>
+  at < end && bytes[at] === CLOSE_BRACKET;

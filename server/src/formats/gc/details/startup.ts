@@ -1,7 +1,7 @@
-import type { Detail } from './detail.ts';
+import type { DetailPattern } from './detailPattern.ts';
 
 /** Lines written at JVM startup and at log rotation. */
-export const BEGINNING: readonly Detail[] = [
+export const STARTUP_DETAILS: readonly DetailPattern[] = [
   [/^Using Serial/, 'Serial collector', 'Collects with one thread in stop-the-world pauses.'],
   [
     /^Using Parallel/,

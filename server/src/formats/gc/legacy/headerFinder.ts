@@ -6,25 +6,25 @@ import type { LegacyClock } from './clock.ts';
 const SPACE = 0x20;
 const COLON = 0x3a;
 const COMMA = 0x2c;
-const CLOSE_ROUND = 0x29;
-const SMALL_A = 0x61;
-const SMALL_F = 0x66;
-const OPEN = 0x5b;
-const CLOSE = 0x5d;
+const CLOSE_PARENTHESIS = 0x29;
+const LOWER_A = 0x61;
+const LOWER_F = 0x66;
+const OPEN_BRACKET = 0x5b;
+const CLOSE_BRACKET = 0x5d;
 const ZERO = 0x30;
 const NINE = 0x39;
-const SMALL_X = 0x78;
+const LOWER_X = 0x78;
 
 /** An event that is still open after this many lines is treated as truncated. */
 const MAX_OPEN_LINES = 200;
 
 const bytesOf = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-const HEADS = ['[GC', '[Full GC', '[Inc GC'].map(bytesOf);
-/** Text that may follow a head without a space: `[GCAdaptiveSizePolicy::…`, `[GCBefore GC:`. */
-const GLUED = ['Adaptive', 'Before', 'PSYoung', 'TLAB'].map(bytesOf);
-/** Text after which a bracket that starts like a head is not one. */
-const NO_HEADS = ['concurrent', ' concurrent', ' Worker', ' ref-proc'].map(bytesOf);
-const AFTER_HEAD = bytesOf(' \t\r(,:#-[{0123456789');
+const PAUSE_STARTS = ['[GC', '[Full GC', '[Inc GC'].map(bytesOf);
+/** Text that may follow the start of a pause without a space: `[GCAdaptiveSizePolicy::…`, `[GCBefore GC:`. */
+const ADJACENT_WORDS = ['Adaptive', 'Before', 'PSYoung', 'TLAB'].map(bytesOf);
+/** Text after `[GC` that shows that the bracket is not a pause. */
+const NON_PAUSE_WORDS = ['concurrent', ' concurrent', ' Worker', ' ref-proc'].map(bytesOf);
+const PAUSE_DELIMITERS = bytesOf(' \t\r(,:#-[{0123456789');
 const STOPPED = bytesOf('Total time for which');
 const RUNNING = bytesOf('Application time:');
 const ERGONOMICS = bytesOf('[G1Ergonomics');
@@ -34,7 +34,7 @@ const YOUNG_OCCUPANCY = bytesOf('[YG occ');
  * Finds the lines on which legacy events start. A line inside an open bracket continues its event whatever it
  * starts with, because other threads print into the middle of events.
  */
-export class LegacyHeads implements HeaderFinder {
+export class LegacyHeaderFinder implements HeaderFinder {
   /** The timestamp of the most recent head line, or UNDATED if it has none. */
   stamp: Stamp = NO_STAMP;
   /** The number of open brackets at the end of the most recent line. */
@@ -49,18 +49,20 @@ export class LegacyHeads implements HeaderFinder {
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-    return this.beginsAt(bytes, start, end) ? this.stamp : NO_STAMP;
+    return this.startsRecord(bytes, start, end) ? this.stamp : NO_STAMP;
   }
 
   /** Whether the line starts a record, with or without a timestamp. */
-  beginsAt(bytes: Uint8Array, start: number, end: number): boolean {
+  startsRecord(bytes: Uint8Array, start: number, end: number): boolean {
     const { reader } = this;
-    const stamped = reader.readPrefix(bytes, start, end);
-    const at = reader.next;
-    const begins =
-      this.depth === 0 ? opens(bytes, at, end, stamped) : this.interrupts(bytes, at, end, stamped);
-    if (begins) {
-      this.stamp = stamped ? this.clock.next(reader.date, reader.uptime) : UNDATED;
+    const hasTimestamp = reader.readPrefix(bytes, start, end);
+    const at = reader.position;
+    const isStart =
+      this.depth === 0
+        ? startsOutsideBrackets(bytes, at, end, hasTimestamp)
+        : this.interrupts(bytes, at, end, hasTimestamp);
+    if (isStart) {
+      this.stamp = hasTimestamp ? this.clock.next(reader.date, reader.uptime) : UNDATED;
       this.depth = 0;
       this.linesOpen = 0;
       this.inCmsRemark = isCmsRemark(bytes, at, end);
@@ -68,36 +70,38 @@ export class LegacyHeads implements HeaderFinder {
       this.linesOpen++;
     }
     this.depth = depthAfter(bytes, start, end, this.depth);
-    return begins;
+    return isStart;
   }
 
   /**
    * Whether a line inside an open bracket proves that the bracket was truncated. A GC cannot start within
    * another, except the young GC that CMS runs inside its remark (-XX:+CMSScavengeBeforeRemark).
    */
-  private interrupts(bytes: Uint8Array, at: number, end: number, stamped: boolean): boolean {
-    if (!stamped && !(this.clock.timeBase === 'none' && isPauseHead(bytes, at, end))) return false;
+  private interrupts(bytes: Uint8Array, at: number, end: number, hasTimestamp: boolean): boolean {
+    if (!hasTimestamp && !(this.clock.timeBase === 'none' && isPauseStart(bytes, at, end))) return false;
     if (this.linesOpen >= MAX_OPEN_LINES || startsWith(bytes, STOPPED, at, end)) return true;
-    return !this.inCmsRemark && isPauseHead(bytes, at, end);
+    return !this.inCmsRemark && isPauseStart(bytes, at, end);
   }
 }
 
 /** Whether a line outside all brackets starts a record. `at` is the end of its prefix, if it has one. */
-function opens(bytes: Uint8Array, at: number, end: number, stamped: boolean): boolean {
-  if (stamped) return !startsWith(bytes, ERGONOMICS, at, end);
+function startsOutsideBrackets(bytes: Uint8Array, at: number, end: number, hasTimestamp: boolean): boolean {
+  if (hasTimestamp) return !startsWith(bytes, ERGONOMICS, at, end);
   const first = bytes[at];
-  if (first === OPEN) return isPauseHead(bytes, at, end);
+  if (first === OPEN_BRACKET) return isPauseStart(bytes, at, end);
   return startsWith(bytes, STOPPED, at, end) || startsWith(bytes, RUNNING, at, end);
 }
 
-/** Whether the bracket at `at` opens a pause. This is `PAUSE_HEAD` of pauses.ts, for bytes. */
-function isPauseHead(bytes: Uint8Array, at: number, end: number): boolean {
-  for (const head of HEADS) {
-    if (!startsWith(bytes, head, at, end)) continue;
-    const next = at + head.length;
+/** Whether the bracket at `at` opens a pause. It tests the same as `PAUSE_START` in pauses.ts, on bytes. */
+function isPauseStart(bytes: Uint8Array, at: number, end: number): boolean {
+  for (const pauseStart of PAUSE_STARTS) {
+    if (!startsWith(bytes, pauseStart, at, end)) continue;
+    const next = at + pauseStart.length;
     if (next === end) return true;
-    if (startsWithAny(bytes, NO_HEADS, next, end)) return false;
-    return AFTER_HEAD.includes(bytes[next] as number) || startsWithAny(bytes, GLUED, next, end);
+    if (startsWithAny(bytes, NON_PAUSE_WORDS, next, end)) return false;
+    return (
+      PAUSE_DELIMITERS.includes(bytes[next] as number) || startsWithAny(bytes, ADJACENT_WORDS, next, end)
+    );
   }
   return false;
 }
@@ -111,11 +115,11 @@ function depthAfter(bytes: Uint8Array, start: number, end: number, depth: number
   let open = depth;
   for (let at = start; at < end; at++) {
     const byte = bytes[at] as number;
-    if (byte < OPEN || byte > CLOSE) continue;
-    if (byte === OPEN) {
-      if (bytes[at + 1] === ZERO && bytes[at + 2] === SMALL_X) at = lastOfRange(bytes, at, end);
+    if (byte < OPEN_BRACKET || byte > CLOSE_BRACKET) continue;
+    if (byte === OPEN_BRACKET) {
+      if (bytes[at + 1] === ZERO && bytes[at + 2] === LOWER_X) at = lastOfRange(bytes, at, end);
       else open++;
-    } else if (byte === CLOSE && open > 0) {
+    } else if (byte === CLOSE_BRACKET && open > 0) {
       open--;
     }
   }
@@ -126,13 +130,13 @@ function depthAfter(bytes: Uint8Array, start: number, end: number, depth: number
 function lastOfRange(bytes: Uint8Array, from: number, end: number): number {
   let at = from + 1;
   while (at < end && isRangeByte(bytes[at] as number)) at++;
-  return at < end && (bytes[at] === CLOSE || bytes[at] === CLOSE_ROUND) ? at : at - 1;
+  return at < end && (bytes[at] === CLOSE_BRACKET || bytes[at] === CLOSE_PARENTHESIS) ? at : at - 1;
 }
 
 const isRangeByte = (byte: number): boolean =>
   (byte >= ZERO && byte <= NINE) ||
-  (byte >= SMALL_A && byte <= SMALL_F) ||
-  byte === SMALL_X ||
+  (byte >= LOWER_A && byte <= LOWER_F) ||
+  byte === LOWER_X ||
   byte === COMMA ||
   byte === SPACE;
 
@@ -172,12 +176,12 @@ function startsWithAny(bytes: Uint8Array, words: readonly Uint8Array[], at: numb
 }
 
 /**
- * Whether the head at `at` is CMS's remark, judging by its first nested bracket:
+ * Whether the pause at `at` is CMS's remark, judging by its first nested bracket:
  * `[GC (CMS Final Remark) [YG occupancy: …`.
  */
 function isCmsRemark(bytes: Uint8Array, at: number, end: number): boolean {
   let inner = at + 1;
   const limit = Math.min(end, at + 40);
-  while (inner < limit && bytes[inner] !== OPEN) inner++;
+  while (inner < limit && bytes[inner] !== OPEN_BRACKET) inner++;
   return startsWith(bytes, YOUNG_OCCUPANCY, inner, end);
 }

@@ -4,13 +4,13 @@ import type { Collector } from '../layouts/collector.ts';
 import { learnCollector } from '../layouts/learnCollector.ts';
 import { jsonStart } from '../layouts/loggerTextStart.ts';
 import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
-import { FOREIGN } from './evidence.ts';
 import { prefixBefore } from './legacy/prefix.ts';
+import { FOREIGN_LINE } from './lineSyntax.ts';
 
 /** The maximum length of a log collector's prefix before a GC line. */
 const MAX_PREFIX_LENGTH = 400;
 
-/** Identifies a unified GC line: its tags or its GC id, after the other decorators. */
+/** Matches the decorators of a unified GC line, which end with its tags or precede its GC id. */
 const UNIFIED =
   /(?:\[[^\][]{1,100}\]){0,20}(?:\[(?:gc|safepoint)(?:,[a-z0-9_]{1,30})* *\](?= |$)|\[[^\][]{1,100}\](?= ?GC\(\d+\) ))/;
 /** Matches the start of an event in the legacy format. */
@@ -20,9 +20,10 @@ const LEGACY =
 /**
  * Returns the column at which the JVM's own part of a GC line starts, or undefined if it is not recognisable.
  */
-export function gcStart(line: string): number | undefined {
+export function gcTextStart(line: string): number | undefined {
   const beginning = line.slice(0, MAX_PREFIX_LENGTH);
-  if (!/GC|\[gc|\[safepoint|stopped: |time: /.test(beginning) || FOREIGN.test(beginning)) return undefined;
+  if (!/GC|\[gc|\[safepoint|stopped: |time: /.test(beginning) || FOREIGN_LINE.test(beginning))
+    return undefined;
   const unified = UNIFIED.exec(beginning)?.index;
   const event = unified === undefined ? LEGACY.exec(beginning)?.index : undefined;
   const start = unified ?? (event === undefined ? undefined : prefixBefore(beginning, event).start);
@@ -30,17 +31,17 @@ export function gcStart(line: string): number | undefined {
 }
 
 /** Learns what a log collector wrapped around GC lines. Undefined if the lines are as the JVM wrote them. */
-export function collectorOf(lines: readonly string[]): Collector | undefined {
-  const starts = lines.map(gcStart).filter((start) => start !== undefined);
+export function learnGcLogCollector(lines: readonly string[]): Collector | undefined {
+  const starts = lines.map(gcTextStart).filter((start) => start !== undefined);
   if (starts.filter((start) => start > 0).length * 2 <= starts.length) return undefined;
-  return learnCollector(lines, (line) => jsonStart(line) ?? gcStart(line));
+  return learnCollector(lines, (line) => jsonStart(line) ?? gcTextStart(line));
 }
 
 /**
  * Reads GC lines that a log collector wrapped. If the JVM prints only uptimes, the collector's dates give its
  * start time.
  */
-export function collectedDialect(dialect: Dialect, collector: Collector): Dialect {
+export function withLogCollector(dialect: Dialect, collector: Collector): Dialect {
   const mapping: LineMapping = {
     mapLine: collector,
     mapBytes: (bytes, start, end) => encoder.encode(collector(textOf(bytes, start, end)).text),

@@ -29,11 +29,11 @@ export interface CpuTimes {
  * - `stop`: a safepoint, for any reason.
  * - `other`: anything else.
  */
-export type CollectionKind = 'pause' | 'concurrent' | 'stop' | 'other';
+export type GcEventKind = 'pause' | 'concurrent' | 'stop' | 'other';
 
 /** One event of a GC log, in the legacy or the unified format. */
-export interface Collection {
-  readonly kind: CollectionKind;
+export interface GcEvent {
+  readonly kind: GcEventKind;
   /** The name in the log: `DefNew`, `Full GC`, `Pause Young (Normal)`, `CMS-initial-mark`. */
   readonly name: string;
   /** The name to display: `Young GC`. */
@@ -42,12 +42,12 @@ export interface Collection {
   readonly cause?: string;
   /** Short phrases for failures and special conditions: `promotion failed`. */
   readonly remarks: readonly string[];
-  /** Whether the log calls it a full GC. */
-  readonly full: boolean;
+  /** Whether the log calls the event a full GC. */
+  readonly isFull: boolean;
   /**
    * Whether both the young and the old generation were collected, whatever the name. Undefined if unknown.
    */
-  readonly fullByEffect?: boolean;
+  readonly collectsWholeHeap?: boolean;
   /** Undefined for an instantaneous event and for a truncated one. */
   readonly durationMs?: number;
   /** The time to safepoint: the part of a stop spent waiting for all threads to reach it. */
@@ -59,9 +59,9 @@ export interface Collection {
   readonly uptimeS?: number;
   readonly gcId?: number;
   /** Which end of the event its timestamp marks: the start for legacy pauses, the end for everything else. */
-  readonly stamped: 'start' | 'end';
-  /** Whether it only adds detail to a neighbouring event. */
-  readonly detail: boolean;
+  readonly timestampMarks: 'start' | 'end';
+  /** Whether the event only adds detail to a neighbouring one. */
+  readonly isDetail: boolean;
 }
 
 /** The generations that hold old objects; permanent generation and metaspace do not count. */

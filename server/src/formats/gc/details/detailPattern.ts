@@ -1,2 +1,2 @@
 /** A kind of detail line: the pattern of its start, its title, and a one-sentence note or ''. */
-export type Detail = readonly [form: RegExp, title: string, note: string];
+export type DetailPattern = readonly [pattern: RegExp, title: string, note: string];
