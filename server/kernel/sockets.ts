@@ -5,8 +5,8 @@ import { moreDigits, moreFixedDigits, numberIn, setPowers, varintBits } from './
 
 // Kinds of a socket's fields, as FieldKind in src/tcpmon/socketFields.ts.
 const UNKNOWN: i32 = 0;
-const WHOLE: i32 = 1;
-const WIDE: i32 = 2;
+const UINT32: i32 = 1;
+const INT64: i32 = 2;
 const FIXED: i32 = 3;
 const STATE: i32 = 5;
 const LOCAL: i32 = 6;
@@ -122,9 +122,9 @@ export function measureSocket(stop: usize): bool {
           const bits = varintBits(value);
           p += <usize>(bits >> 3);
           value = numberIn(value, bits);
-          if (bits >= 64 || (kind == WHOLE && value >= LIMIT_32)) return false;
+          if (bits >= 64 || (kind == UINT32 && value >= LIMIT_32)) return false;
         }
-        if (kind <= WIDE) more += moreDigits(value);
+        if (kind <= INT64) more += moreDigits(value);
         else if (kind == STATE) {
           if (value >= stateCount) return false;
           more += <i32>load<i8>(stateLengthsAt + <usize>value);

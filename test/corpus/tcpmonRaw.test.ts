@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
-import { NET, NIC } from '../../server/src/tcpmon/counters.ts';
+import { HOST_COUNTERS, INTERFACE_COUNTERS } from '../../server/src/tcpmon/counters.ts';
 import { SOCKET_FIELDS } from '../../server/src/tcpmon/socketFields.ts';
 import { readAll } from '../support/memorySource.ts';
 import { dataUrl } from './dataFolder.ts';
@@ -91,9 +91,9 @@ describe('raw samples', () => {
       SOCKET_FIELDS.map(({ name }) => name),
       tcp.filter((name) => name !== 'Timer'),
     );
-    assert.deepEqual(NIC.names, nic);
-    assert.deepEqual(NET.names, net);
+    assert.deepEqual(INTERFACE_COUNTERS.names, nic);
+    assert.deepEqual(HOST_COUNTERS.names, net);
     const numbers = schema.messages.NetstatMetric.slice(2).map(([, number]) => number);
-    assert.deepEqual([...NET.indexByField.keys()], numbers);
+    assert.deepEqual([...HOST_COUNTERS.indexByField.keys()], numbers);
   });
 });

@@ -5,22 +5,22 @@ import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { firstStampOf } from '../../server/src/files/packed/packedLog.ts';
 import { packets } from '../../server/src/formats/packets/index.ts';
-import { packetAtPlace, timeIndexOfPackets, placeOfPacket } from '../../server/src/packets/packetIndex.ts';
+import { packetForKey, packetKey, timeIndexOfPackets } from '../../server/src/packets/packetIndex.ts';
 import { LINE_BYTES } from '../../server/src/packets/packetLine.ts';
 import { PacketPrinter } from '../../server/src/packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../server/src/packets/packetProbe.ts';
 import { PacketText } from '../../server/src/packets/packetText.ts';
 import { firstSection } from '../../server/src/packets/sections.ts';
 import {
-  type StampWindow,
   lookAround,
   type Neighbourhood,
+  type StampWindow,
 } from '../../server/src/reading/around/neighbourhood.ts';
 import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
 import { longCapture, type LongCaptureFormat } from '../support/longCapture.ts';
 import { MemorySource } from '../support/memorySource.ts';
-import { readCapture, type DecodedCapture } from '../support/packetText.ts';
+import { type DecodedCapture, readCapture } from '../support/packetText.ts';
 import { dialectOf } from '../support/section.ts';
 
 const START = Date.UTC(2026, 11, 18);
@@ -72,7 +72,7 @@ async function checkInstant(
   assert.ok(part, `a part around ${new Date(stamp).toISOString()}`);
   const text = new PacketText(new MemorySource(bytes), new PacketPrinter(part.index, part.layout));
   const found = await lookAround(text, dialect, timeIndexOfPackets(part.index, LINE_BYTES), around);
-  const lineOf = (byte: number): number => packetAtPlace(index, placeOfPacket(part.index, byte / LINE_BYTES));
+  const lineOf = (byte: number): number => packetForKey(index, packetKey(part.index, byte / LINE_BYTES));
   assert.deepEqual(
     shown(found, lineOf),
     shown(whole, (byte) => byte / LINE_BYTES),

@@ -198,6 +198,6 @@ describe('a capture as text', () => {
       await open().read(part, position);
       assert.equal(Buffer.from(part).toString(), whole.subarray(position, position + 1000).toString());
     }
-    assert.ok((index.starts.at(-1) ?? 0) > 2 * layout.stretchBytes, 'several stretches');
+    assert.ok((index.starts.at(-1) ?? 0) > 2 * layout.trackingWindowBytes, 'several stretches');
   });
 });

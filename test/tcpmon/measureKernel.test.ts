@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { HostPrinter } from '../../server/src/tcpmon/counterPrinters.ts';
-import { NET } from '../../server/src/tcpmon/counters.ts';
+import { HOST_COUNTERS } from '../../server/src/tcpmon/counters.ts';
 import { MeasureKernel } from '../../server/src/tcpmon/measureKernel.ts';
 import { SocketPrinter } from '../../server/src/tcpmon/socketPrinter.ts';
 import { TextBuffer } from '../../server/src/tcpmon/textBuffer.ts';
 import { ProtobufReader } from '../../server/src/tcpmon/protobufReader.ts';
-import { oneOf, seeded, randomInt } from '../log/random.ts';
+import { oneOf, randomInt, seeded } from '../log/random.ts';
 import { double, encode, type Message, nested, socket, text, varint } from '../support/tcpmonData.ts';
 
 const SUFFIX = Buffer.from(' 1698114690\n');
@@ -30,7 +30,7 @@ function ordinary(body: Uint8Array): { lines: number; measured: number } | undef
     [3, { bytes: body }],
   ]);
   const runs = kernel.measureSockets(record, 0, record.length, 0, false);
-  if (kernel.stoppedAtOdd) return undefined;
+  if (kernel.stoppedAtUnusualSocket) return undefined;
   assert.deepEqual([runs, kernel.second, kernel.stoppedAt], [1, 1_698_114_690, record.length]);
   return { lines: kernel.rows[1] ?? 0, measured: kernel.rows[2] ?? 0 };
 }
@@ -142,7 +142,7 @@ describe('the measured size of a record', () => {
     const zeros = printer.measure(new ProtobufReader(new Uint8Array()), 0, SUFFIX.length);
     let fastPathCount = 0;
     for (let round = 0; round < 200; round++) {
-      const message: [number, ReturnType<typeof varint>][] = [...NET.indexByField.keys()]
+      const message: [number, ReturnType<typeof varint>][] = [...HOST_COUNTERS.indexByField.keys()]
         .filter(() => round % 3 > 0 || randomInt(random, 0, 1) > 0)
         .map((field) => [field, varint(oneOf(random, [0, 9, 10, 4_294_967_296, 2 ** 48]))]);
       if (round % 4 > 0) message.push([303, varint(-1)]);
@@ -151,7 +151,7 @@ describe('the measured size of a record', () => {
       const more = kernel.measureHost(body, 0, body.length);
       const numbers = message.map(([field]) => field);
       const isPlain = numbers.every(
-        (field, at) => NET.indexByField.has(field) && numbers.indexOf(field) === at,
+        (field, at) => HOST_COUNTERS.indexByField.has(field) && numbers.indexOf(field) === at,
       );
       assert.equal(more >= 0, isPlain, `turn ${round}`);
       if (!isPlain) continue;

@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 import { transactionHeads } from '../../server/src/formats/transactions/heads.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { bytesSource } from '../../server/src/reading/source/byteSource.ts';
-import { adler32, adler32Within } from '../../server/src/transactions/adler32.ts';
+import { adler32, fastAdler32For } from '../../server/src/transactions/adler32.ts';
 import { snapshotText } from '../../server/src/transactions/snapshotText.ts';
 import { indexTransactions } from '../../server/src/transactions/transactionIndex.ts';
 import { TransactionBlocks, TransactionText } from '../../server/src/transactions/transactionText.ts';
@@ -157,7 +157,7 @@ it('the fast checksum equals the plain one for any length', () => {
     new Uint8Array(5_000).fill(255),
     Uint8Array.from({ length: 5_000 }, (_, at) => at * at + 7),
   ]) {
-    const quick = adler32Within(bytes);
+    const quick = fastAdler32For(bytes);
     for (let to = 3; to <= bytes.length; to++) assert.equal(quick(bytes, 3, to), adler32(bytes, 3, to));
   }
 });

@@ -15,32 +15,32 @@ export async function blocksWithEndpoint(
   { host, port }: Endpoint,
   control: TaskControl = {},
 ): Promise<number[]> {
-  const address = addressOf(host);
+  const address = addressBytes(host);
   const isIpv6 = address.length === IPV6_BYTES;
-  const has = (bytes: Uint8Array, offset: number): boolean =>
-    address.every((byte, at) => bytes[offset + at] === byte);
-  const found: number[] = [];
+  const hasAddressAt = (bytes: Uint8Array, offset: number): boolean =>
+    address.every((byte, byteIndex) => bytes[offset + byteIndex] === byte);
+  const blocks: number[] = [];
   await eachSegment(
     raw,
     index,
     ({ block, segment, bytes }) => {
       const { addresses, ports } = segment;
       if (segment.isIpv6 !== isIpv6) return false;
-      const isNamed =
-        (u16(bytes, ports) === port && has(bytes, addresses)) ||
-        (u16(bytes, ports + 2) === port && has(bytes, addresses + address.length));
-      if (isNamed) found.push(block);
-      return isNamed;
+      const matches =
+        (u16(bytes, ports) === port && hasAddressAt(bytes, addresses)) ||
+        (u16(bytes, ports + 2) === port && hasAddressAt(bytes, addresses + address.length));
+      if (matches) blocks.push(block);
+      return matches;
     },
     control,
   );
-  return found;
+  return blocks;
 }
 
 const IPV6_BYTES = 16;
 
 /** Returns the 4 or 16 bytes of an address. */
-function addressOf(host: string): number[] {
+function addressBytes(host: string): number[] {
   if (!host.includes(':')) return host.split('.').map(Number);
   return host.split(':').flatMap((group) => {
     const value = Number.parseInt(group, 16);

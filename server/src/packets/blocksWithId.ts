@@ -3,7 +3,7 @@ import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { PacketIndex } from './packetIndex.ts';
 
 const ID_BYTES = 8;
-const CHUNK = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 
 /**
  * Finds the blocks that contain the bytes of a session id or zxid. Only their lines can mention it. Rejects
@@ -15,17 +15,17 @@ export async function blocksWithId(
   id: bigint,
   control: TaskControl = {},
 ): Promise<number[]> {
-  const wanted = Buffer.alloc(ID_BYTES);
-  wanted.writeBigUInt64BE(BigInt.asUintN(64, id));
+  const idBytes = Buffer.alloc(ID_BYTES);
+  idBytes.writeBigUInt64BE(BigInt.asUintN(64, id));
   const count = starts.length;
   const blocks: number[] = [];
   const yielder = new Yielder(control);
-  const chunk = Buffer.alloc(CHUNK);
+  const chunk = Buffer.alloc(CHUNK_BYTES);
   let block = 0;
   // Chunks overlap, so that no id is split.
-  for (let position = 0; position < raw.size; position += CHUNK - ID_BYTES + 1) {
+  for (let position = 0; position < raw.size; position += CHUNK_BYTES - ID_BYTES + 1) {
     const bytes = chunk.subarray(0, await raw.read(chunk, position));
-    let at = bytes.indexOf(wanted);
+    let at = bytes.indexOf(idBytes);
     while (at >= 0) {
       const offset = position + at;
       while (block < count && (ends[block] ?? 0) <= offset) block++;
@@ -33,7 +33,7 @@ export async function blocksWithId(
       const isInside = (starts[block] ?? 0) <= offset;
       if (isInside && blocks.at(-1) !== block) blocks.push(block);
       // Once a block matches, skip the rest of it.
-      at = bytes.indexOf(wanted, isInside ? Math.max(at + 1, (ends[block] ?? 0) - position) : at + 1);
+      at = bytes.indexOf(idBytes, isInside ? Math.max(at + 1, (ends[block] ?? 0) - position) : at + 1);
     }
     await yielder.yieldIfDue();
   }

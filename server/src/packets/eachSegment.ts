@@ -5,7 +5,7 @@ import type { PacketIndex } from './packetIndex.ts';
 import { Segment } from './segment.ts';
 
 /** A TCP segment of a capture. The next one overwrites it. */
-export interface SegmentRead {
+export interface CapturedSegment {
   readonly block: number;
   readonly frame: FrameReader;
   readonly segment: Segment;
@@ -20,7 +20,7 @@ export interface SegmentRead {
 export async function eachSegment(
   raw: ByteSource,
   { starts, ends, sections, count }: PacketIndex,
-  visit: (read: SegmentRead) => boolean,
+  visit: (captured: CapturedSegment) => boolean,
   control: TaskControl = {},
 ): Promise<void> {
   const segment = new Segment();
@@ -30,17 +30,17 @@ export async function eachSegment(
     const [start = 0, end = 0, section] = [starts[block], ends[block], sections[block]];
     if (!section) continue;
     if (bytes.length < end - start) bytes = new Uint8Array(end - start);
-    const filled = await raw.read(bytes.subarray(0, end - start), start);
-    const view = new DataView(bytes.buffer, 0, filled);
+    const bytesRead = await raw.read(bytes.subarray(0, end - start), start);
+    const view = new DataView(bytes.buffer, 0, bytesRead);
     const frame = new FrameReader(section);
-    const read = { block, frame, segment, bytes };
-    for (let at = 0; at < filled;) {
-      const next = frame.read(view, at, filled);
+    const captured = { block, frame, segment, bytes };
+    for (let at = 0; at < bytesRead;) {
+      const next = frame.read(view, at, bytesRead);
       if (next <= at) break;
       at = next;
       if (frame.content !== 'packet') continue;
       const isTcp = segment.read(bytes, frame.start, frame.end, frame.size, frame.link);
-      if (isTcp && visit(read)) break;
+      if (isTcp && visit(captured)) break;
     }
     await yielder.yieldIfDue();
   }

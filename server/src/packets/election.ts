@@ -6,7 +6,7 @@ const STATES = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'] as const;
 /** The size of a vote's state, leader, zxid and round. What follows depends on the version. */
 const VOTE_BYTES = 28;
 /** The maximum size of a vote, which includes the ensemble's configuration. */
-const MAX_BYTES = 1 << 20;
+const MAX_VOTE_BYTES = 1 << 20;
 
 /**
  * Reads one direction of an election connection. The connecting server first identifies itself. Each vote
@@ -38,20 +38,21 @@ function introductionAt(
   end: number,
   length: number,
 ): PacketMessage | undefined {
-  const isMarked = u32(bytes, start) === 0xffffffff && u32(bytes, start + 4) >>> 16 === 0xffff;
-  const at = isMarked ? start + 8 : start;
-  if (at + 8 > end || (!isMarked && length !== 8) || u32(bytes, at) !== 0) return undefined;
-  return { name: 'HELLO', zxidAt: -1, sessionAt: -1, more: `server ${u32(bytes, at + 4)}` };
+  const hasMarker = u32(bytes, start) === 0xffffffff && u32(bytes, start + 4) >>> 16 === 0xffff;
+  const at = hasMarker ? start + 8 : start;
+  if (at + 8 > end || (!hasMarker && length !== 8) || u32(bytes, at) !== 0) return undefined;
+  return { name: 'HELLO', zxidAt: -1, sessionAt: -1, details: `server ${u32(bytes, at + 4)}` };
 }
 
 function voteAt(bytes: Uint8Array, start: number, end: number, length: number): PacketMessage | undefined {
   const hasLength = u32(bytes, start) === length - 4;
   const at = hasLength ? start + 4 : start;
   const state = STATES[u32(bytes, at)];
-  const own = length - (at - start);
-  if (at + VOTE_BYTES > end || own < 36 || own > MAX_BYTES || state === undefined) return undefined;
+  const voteLength = length - (at - start);
+  if (at + VOTE_BYTES > end || voteLength < 36 || voteLength > MAX_VOTE_BYTES || state === undefined)
+    return undefined;
   // The upper halves of the leader id and the round must be 0, because both are small numbers.
   if (u32(bytes, at + 4) !== 0 || u32(bytes, at + 20) !== 0) return undefined;
-  const more = `${state} for ${u32(bytes, at + 8)} round ${u32(bytes, at + 24)}`;
-  return { name: 'VOTE', zxidAt: at + 12, sessionAt: -1, more };
+  const details = `${state} for ${u32(bytes, at + 8)} round ${u32(bytes, at + 24)}`;
+  return { name: 'VOTE', zxidAt: at + 12, sessionAt: -1, details };
 }

@@ -6,27 +6,28 @@ import { type PacketMessage, type PacketMessageReader, sequenceDiff } from './me
 import { isPing, QuorumReader } from './quorum.ts';
 import { FIN, RST, type Segment, SYN, u16, u32 } from './segment.ts';
 
-/** How many segments of a flow are remembered, to recognise their copies. */
+/** How many segments of a flow are remembered, to recognise their duplicates. */
 const MAX_RECENT = 16;
 /**
- * A packet passes all interfaces of a host within this time, and TCP does not retransmit sooner unless asked.
+ * A repeated segment within this time is a duplicate from another interface. TCP does not retransmit sooner
+ * unless the receiver asks for it.
  */
-const COPY_MICROS = 1_000;
-/** The same for a packet whose IP id identifies it, which may have waited in a queue. */
-const COPY_WITH_ID_MICROS = 100_000;
+const DUPLICATE_WINDOW_MICROS = 1_000;
+/** The same limit for a packet with an IP id. The id identifies it, so it may have waited in a queue. */
+const DUPLICATE_WITH_ID_WINDOW_MICROS = 100_000;
 
 /** The tracked state of one direction of a connection. */
 export class Flow {
   readonly from: string;
   readonly to: string;
   /** `10.77.0.105:2888      > 10.77.0.103:43002    `. */
-  readonly ends: Uint8Array;
+  readonly endpoints: Uint8Array;
   /** Whether the last segment was a retransmission. */
   isRetransmission = false;
-  /** Whether it was an earlier packet, recorded again on another interface. */
-  isCopy = false;
+  /** Whether the last segment was an earlier packet, recorded again on another interface. */
+  isDuplicate = false;
   /** The sequence number after the last one that was seen. */
-  #next: number | undefined;
+  #nextSequence: number | undefined;
   /** The interface that last recorded new data. */
   #interface = 0;
   /** Sequence number, IP id and time of the recent segments, as a ring. */
@@ -38,38 +39,42 @@ export class Flow {
   constructor(from: string, to: string, makeReader: () => PacketMessageReader | undefined) {
     this.from = from;
     this.to = to;
-    this.ends = ascii(`${from.padEnd(IPV4_WIDTH)} > ${to.padEnd(IPV4_WIDTH)}`);
+    this.endpoints = ascii(`${from.padEnd(IPV4_WIDTH)} > ${to.padEnd(IPV4_WIDTH)}`);
     this.#makeReader = makeReader;
     this.#reader = makeReader();
   }
 
   /** Processes the next segment, and returns its first readable message. */
-  take(bytes: Uint8Array, segment: Segment, { seconds, micros }: FrameReader): PacketMessage | undefined {
+  process(bytes: Uint8Array, segment: Segment, { seconds, micros }: FrameReader): PacketMessage | undefined {
     const { sequence, length, flags, start, end } = segment;
-    const at = seconds * 1e6 + micros;
+    const timeMicros = seconds * 1e6 + micros;
     const isRepeat = this.#repeatsData(segment);
-    this.isCopy = isRepeat && this.#isRecordedAgain(segment, at);
-    this.isRetransmission = isRepeat && !this.isCopy;
-    if (!this.isCopy && (length > 0 || (flags & (SYN | FIN)) !== 0)) this.#remember(segment, at, isRepeat);
+    this.isDuplicate = isRepeat && this.#isRecordedAgain(segment, timeMicros);
+    this.isRetransmission = isRepeat && !this.isDuplicate;
+    if (!this.isDuplicate && (length > 0 || (flags & (SYN | FIN)) !== 0))
+      this.#remember(segment, timeMicros, isRepeat);
     if (length === 0 || (flags & (SYN | RST)) !== 0) return undefined;
     // On a port other than the default, a ping identifies the protocol.
     if (!this.#reader && isPing(bytes, start, end, length)) this.#reader = new QuorumReader();
     return this.#reader?.read(bytes, start, end, length, sequence, isRepeat);
   }
 
-  #remember(segment: Segment, at: number, isRepeat: boolean): void {
+  #remember(segment: Segment, timeMicros: number, isRepeat: boolean): void {
     const slot = 3 * (this.#count++ % MAX_RECENT);
     this.#recent[slot] = segment.sequence;
     this.#recent[slot + 1] = segment.ipId;
-    this.#recent[slot + 2] = at;
+    this.#recent[slot + 2] = timeMicros;
     if (!isRepeat) this.#interface = segment.interface;
   }
 
-  /** `tcpdump -i any` records a packet on each interface that it passes. A retransmission gets a new IP id. */
-  #isRecordedAgain(segment: Segment, at: number): boolean {
+  /**
+   * Whether a segment is a duplicate: `tcpdump -i any` records a packet on each interface that it passes. A
+   * retransmission differs in that it gets a new IP id.
+   */
+  #isRecordedAgain(segment: Segment, timeMicros: number): boolean {
     if (segment.interface !== this.#interface) return true;
     const { sequence, ipId } = segment;
-    const since = at - (ipId === 0 ? COPY_MICROS : COPY_WITH_ID_MICROS);
+    const since = timeMicros - (ipId === 0 ? DUPLICATE_WINDOW_MICROS : DUPLICATE_WITH_ID_WINDOW_MICROS);
     const recent = this.#recent;
     for (let slot = 0; slot < recent.length; slot += 3)
       if (recent[slot] === sequence && recent[slot + 1] === ipId && (recent[slot + 2] ?? 0) > since)
@@ -81,15 +86,15 @@ export class Flow {
     const isSyn = (flags & SYN) !== 0;
     const size = length + (isSyn ? 1 : 0) + ((flags & FIN) !== 0 ? 1 : 0);
     if (size === 0) return false;
-    const next = this.#next;
+    const next = this.#nextSequence;
     const end = (sequence + size) >>> 0;
     const isNewConnection = isSyn && next !== end;
     if (next === undefined || isNewConnection) {
-      this.#next = end;
+      this.#nextSequence = end;
       if (isNewConnection) this.#reader = this.#makeReader();
       return false;
     }
-    if (sequenceDiff(end, next) > 0) this.#next = end;
+    if (sequenceDiff(end, next) > 0) this.#nextSequence = end;
     // A single old byte is a keep-alive or window probe, not a retransmission.
     const isProbe = sequenceDiff(sequence, next) === -1 && length <= 1 && (flags & (SYN | FIN)) === 0;
     return sequenceDiff(sequence, next) < 0 && !isProbe;
@@ -101,11 +106,11 @@ const IPV4_WIDTH = '255.255.255.255:65535'.length;
 
 /** Tracks all connections of a capture. */
 export class Flows {
-  /** By a hash of addresses and ports. */
+  /** The flows, by a hash of their addresses and ports. */
   readonly #flows = new Map<number, TrackedFlow[]>();
 
   /** Finds the direction that a segment belongs to. */
-  of(bytes: Uint8Array, segment: Segment): Flow {
+  flowOf(bytes: Uint8Array, segment: Segment): Flow {
     const { addresses, ports } = segment;
     const addressBytes = segment.isIpv6 ? 32 : 8;
     const half = addressBytes / 2;
@@ -115,11 +120,12 @@ export class Flows {
     const bucket = this.#flows.get(hash);
     if (bucket)
       for (const { key, flow } of bucket)
-        if (key.length === addressBytes + 4 && isKey(key, bytes, addresses, ports, addressBytes)) return flow;
+        if (key.length === addressBytes + 4 && matchesKey(key, bytes, addresses, ports, addressBytes))
+          return flow;
     const key = new Uint8Array(addressBytes + 4);
     key.set(bytes.subarray(addresses, addresses + addressBytes));
     key.set(bytes.subarray(ports, ports + 4), addressBytes);
-    const flow = flowOf(key, half);
+    const flow = createFlow(key, half);
     if (bucket) bucket.push({ key, flow });
     else this.#flows.set(hash, [{ key, flow }]);
     return flow;
@@ -132,7 +138,7 @@ interface TrackedFlow {
   readonly flow: Flow;
 }
 
-function isKey(
+function matchesKey(
   key: Uint8Array,
   bytes: Uint8Array,
   addresses: number,
@@ -144,7 +150,7 @@ function isKey(
   return true;
 }
 
-function flowOf(key: Uint8Array, addressBytes: number): Flow {
+function createFlow(key: Uint8Array, addressBytes: number): Flow {
   const from = u16(key, 2 * addressBytes);
   const to = u16(key, 2 * addressBytes + 2);
   const makeReader = (): PacketMessageReader | undefined => {
@@ -153,14 +159,14 @@ function flowOf(key: Uint8Array, addressBytes: number): Flow {
     return undefined;
   };
   return new Flow(
-    endText(key.subarray(0, addressBytes), from),
-    endText(key.subarray(addressBytes, 2 * addressBytes), to),
+    endpointText(key.subarray(0, addressBytes), from),
+    endpointText(key.subarray(addressBytes, 2 * addressBytes), to),
     makeReader,
   );
 }
 
-/** `10.77.0.105:2888` or `[fd00::105]:2888`. */
-export function endText(address: Uint8Array, port: number): string {
+/** Formats `10.77.0.105:2888` or `[fd00::105]:2888`. */
+export function endpointText(address: Uint8Array, port: number): string {
   if (address.length === 4) return `${address.join('.')}:${port}`;
   const groups = Array.from({ length: 8 }, (_, group) => u16(address, 2 * group).toString(16)).join(':');
   const endpoint = parseEndpoint(`[${groups}]:${port}`);

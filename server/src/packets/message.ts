@@ -4,10 +4,10 @@ export interface PacketMessage {
   readonly name: string;
   /** The offset of its 8-byte zxid. -1 if it has none, or it was not captured. */
   readonly zxidAt: number;
-  /** The offset of its first 8-byte session id. -1 as for the zxid. */
+  /** The offset of its first 8-byte session id. -1 if it has none, or it was not captured. */
   readonly sessionAt: number;
   /** A short text with further details. */
-  readonly more?: string;
+  readonly details?: string;
 }
 
 /** Reads the messages in one direction of a connection. */

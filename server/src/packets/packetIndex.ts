@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import { type TimeIndex, withRange } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
-import { CUT_OFF, DAMAGED, FrameReader, type CaptureSection } from './frames.ts';
-import { nextFrames } from './nextFrames.ts';
+import { findNextFrame } from './findNextFrame.ts';
+import { type CaptureSection, DAMAGED, FrameReader, TRUNCATED } from './frames.ts';
 import { type FirstSection, interfaceAt, sectionAt } from './sections.ts';
 
 /**
@@ -11,7 +11,7 @@ import { type FirstSection, interfaceAt, sectionAt } from './sections.ts';
  * same blocks as the whole. With packets truncated to 96 bytes, a block prints to about 100 KB of text.
  */
 export const BLOCK_BYTES = 64 << 10;
-const CHUNK = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 
 /** The index of a capture: blocks of consecutive packets, each within one section. */
 export interface PacketIndex {
@@ -26,8 +26,8 @@ export interface PacketIndex {
   readonly max: Float64Array;
   readonly sections: readonly CaptureSection[];
   /** Whether the file describes the interfaces of all packets. */
-  readonly isDescribed: boolean;
-  /** Descriptions of damage, worded to follow the file's name. */
+  readonly hasAllInterfaces: boolean;
+  /** Descriptions of damage, to be shown after the file's name. */
   readonly notes: readonly string[];
 }
 
@@ -43,17 +43,17 @@ export async function indexPackets(
   const blocks = new PacketBlockCollector(first.section);
   const notes: string[] = [];
   const yielder = new Yielder(control);
-  const chunk = new Uint8Array(Math.min(CHUNK, source.size));
+  const chunk = new Uint8Array(Math.min(CHUNK_BYTES, source.size));
   for (let position = first.start; position < source.size;) {
-    const filled = await source.read(chunk, position);
-    const taken = blocks.take(new DataView(chunk.buffer, 0, filled), position, source.size);
-    position += taken.bytes;
-    if (taken.isDamaged) {
-      const next = (await nextFrames(source, position + 1, blocks.section, control)) ?? source.size;
+    const bytesRead = await source.read(chunk, position);
+    const consumed = blocks.addFrames(new DataView(chunk.buffer, 0, bytesRead), position, source.size);
+    position += consumed.bytes;
+    if (consumed.isDamaged) {
+      const next = (await findNextFrame(source, position + 1, blocks.section, control)) ?? source.size;
       notes.push(t('skipped {0} damaged bytes at offset {1}', next - position, position));
       blocks.close();
       position = next;
-    } else if (taken.bytes === 0) {
+    } else if (consumed.bytes === 0) {
       notes.push(t('the last packet is incomplete (the file is truncated or still being written)'));
       break;
     }
@@ -71,12 +71,12 @@ class PacketBlockCollector {
   #packets = 0;
   /** The first packet at or after this offset starts the next block. */
   #nextBlock = 0;
-  #isDescribed = true;
+  #hasAllInterfaces = true;
   #end = 0;
   #min = Infinity;
   #max = -Infinity;
   // Columns with an entry for each block.
-  readonly #firsts: number[] = [];
+  readonly #firstPackets: number[] = [];
   readonly #starts: number[] = [];
   readonly #ends: number[] = [];
   readonly #mins: number[] = [];
@@ -92,7 +92,7 @@ class PacketBlockCollector {
    * Processes the complete frames in `view`, which holds the bytes at `position` of a file of `size`. Returns
    * how many bytes they take.
    */
-  take(
+  addFrames(
     view: DataView,
     position: number,
     size: number,
@@ -105,15 +105,15 @@ class PacketBlockCollector {
       if (next === DAMAGED) return { bytes: at, isDamaged: true };
       // A frame that this chunk cuts off starts the next chunk. Only skipped blocks may be longer than a
       // chunk.
-      if (next === CUT_OFF || position + next > size || (next > end && at > 0)) break;
+      if (next === TRUNCATED || position + next > size || (next > end && at > 0)) break;
       if (reader.content === 'packet') {
         this.#add(position + at, position + next, reader.seconds * 1000 + reader.micros / 1000);
-        if (reader.link < 0) this.#isDescribed = false;
-      } else if (reader.content === 'section') this.#enter(sectionAt(view, at));
+        if (reader.link < 0) this.#hasAllInterfaces = false;
+      } else if (reader.content === 'section') this.#enterSection(sectionAt(view, at));
       else if (reader.content === 'interface') {
         const { isLittleEndian, interfaces } = this.section;
-        const more = interfaceAt(view, at, Math.min(next, end), isLittleEndian);
-        this.#enter({ ...this.section, interfaces: [...interfaces, more] });
+        const added = interfaceAt(view, at, Math.min(next, end), isLittleEndian);
+        this.#enterSection({ ...this.section, interfaces: [...interfaces, added] });
       }
       at = next;
     }
@@ -124,7 +124,7 @@ class PacketBlockCollector {
     if (start >= this.#nextBlock) {
       this.close();
       this.#starts.push(start);
-      this.#firsts.push(this.#packets);
+      this.#firstPackets.push(this.#packets);
       this.#sections.push(this.section);
       this.#nextBlock = (Math.floor(start / BLOCK_BYTES) + 1) * BLOCK_BYTES;
     }
@@ -134,7 +134,7 @@ class PacketBlockCollector {
     if (ms > this.#max) this.#max = ms;
   }
 
-  #enter(section: CaptureSection | undefined): void {
+  #enterSection(section: CaptureSection | undefined): void {
     if (!section) return;
     this.section = section;
     this.#reader = new FrameReader(section);
@@ -156,13 +156,13 @@ class PacketBlockCollector {
     this.close();
     return {
       count: this.#starts.length,
-      packets: new Float64Array([...this.#firsts, this.#packets]),
+      packets: new Float64Array([...this.#firstPackets, this.#packets]),
       starts: new Float64Array(this.#starts),
       ends: new Float64Array(this.#ends),
       min: new Float64Array(this.#mins),
       max: new Float64Array(this.#maxes),
       sections: this.#sections,
-      isDescribed: this.#isDescribed,
+      hasAllInterfaces: this.#hasAllInterfaces,
       notes,
     };
   }
@@ -190,18 +190,18 @@ export function blockOfPacket({ packets, count }: PacketIndex, packet: number): 
 }
 
 /**
- * Identifies a packet in a partial index, where its absolute number is unknown. The result is its block's
+ * Returns a key for a packet in a partial index, where its absolute number is unknown. The key is its block's
  * offset plus its number within the block. It is unique, because every packet takes more than one byte.
  */
-export function placeOfPacket(index: PacketIndex, packet: number): number {
+export function packetKey(index: PacketIndex, packet: number): number {
   const block = blockOfPacket(index, packet);
   return (index.starts[block] ?? 0) + packet - (index.packets[block] ?? 0);
 }
 
-/** Finds the packet that {@link placeOfPacket} identified, in the index of the whole file. */
-export function packetAtPlace({ packets, starts, count }: PacketIndex, position: number): number {
-  const block = lastAtMost(starts, position, count);
-  return (packets[block] ?? 0) + position - (starts[block] ?? 0);
+/** Finds the packet with a {@link packetKey} in the index of the whole file. */
+export function packetForKey({ packets, starts, count }: PacketIndex, key: number): number {
+  const block = lastAtMost(starts, key, count);
+  return (packets[block] ?? 0) + key - (starts[block] ?? 0);
 }
 
 /**

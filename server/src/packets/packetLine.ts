@@ -31,7 +31,7 @@ const FLAGS = Array.from({ length: 32 }, (_, flags) => {
 const LENGTH = ascii(' length ');
 const WINDOW = ascii(' win ');
 const RETRANSMISSION = ascii(' retransmission');
-const COPY = ascii(' duplicate');
+const DUPLICATE = ascii(' duplicate');
 const ZXID = ascii(' zxid 0x');
 const SESSION = ascii(' session 0x');
 const NOT_TCP = ascii('no TCP segment, ');
@@ -43,7 +43,7 @@ const NO_TIME = ascii('(no time)');
  * 20 win 501 PING zxid 0x1000000a5`.
  */
 export class LinePrinter {
-  readonly #into: Uint8Array;
+  readonly #output: Uint8Array;
   readonly #lineBytes: number;
   #at = 0;
   #end = 0;
@@ -51,8 +51,8 @@ export class LinePrinter {
   /** The formatted date and time, up to and including the decimal point. */
   #date: Uint8Array = new Uint8Array(0);
 
-  constructor(into: Uint8Array, lineBytes: number) {
-    this.#into = into.fill(SPACE);
+  constructor(output: Uint8Array, lineBytes: number) {
+    this.#output = output.fill(SPACE);
     this.#lineBytes = lineBytes;
   }
 
@@ -65,7 +65,7 @@ export class LinePrinter {
     packet: Uint8Array,
   ): void {
     this.#begin(frame);
-    this.#add(flow.ends);
+    this.#add(flow.endpoints);
     this.#at++;
     this.#add(FLAGS[segment.flags & 31] ?? LENGTH);
     this.#add(LENGTH);
@@ -73,7 +73,7 @@ export class LinePrinter {
     this.#add(WINDOW);
     this.#addNumber(segment.window, 5);
     if (flow.isRetransmission) this.#add(RETRANSMISSION);
-    if (flow.isCopy) this.#add(COPY);
+    if (flow.isDuplicate) this.#add(DUPLICATE);
     if (message) this.#addMessage(message, packet);
     this.#finish();
   }
@@ -90,8 +90,8 @@ export class LinePrinter {
     this.#add(BYTES);
     this.#finish();
     // An indented line continues the previous record.
-    this.#into.copyWithin(start + 1, start, this.#at - 2);
-    this.#into[start] = SPACE;
+    this.#output.copyWithin(start + 1, start, this.#at - 2);
+    this.#output[start] = SPACE;
   }
 
   #begin({ seconds, micros }: FrameReader): void {
@@ -101,28 +101,31 @@ export class LinePrinter {
     else {
       if (seconds !== this.#second) {
         this.#second = seconds;
-        this.#date = ascii(dateOf(seconds));
+        this.#date = ascii(formatDate(seconds));
       }
       this.#add(this.#date);
       let rest = micros;
       for (let digit = this.#at + 5; digit >= this.#at; digit--) {
-        this.#into[digit] = ZERO + (rest % 10);
+        this.#output[digit] = ZERO + (rest % 10);
         rest = Math.floor(rest / 10);
       }
-      this.#into[this.#at + 6] = 0x5a;
+      this.#output[this.#at + 6] = 0x5a;
     }
     this.#at = start + TIME_BYTES;
   }
 
   #finish(): void {
-    this.#into[this.#end] = 0x0a;
+    this.#output[this.#end] = 0x0a;
     this.#at = this.#end + 1;
   }
 
-  /** Omits whole words if the line is full, so that none is truncated. */
-  #addMessage({ name, zxidAt, sessionAt, more }: PacketMessage, packet: Uint8Array): void {
+  /**
+   * Adds the message's name, details and ids. If the line is full, whole words are omitted, so that none is
+   * truncated.
+   */
+  #addMessage({ name, zxidAt, sessionAt, details }: PacketMessage, packet: Uint8Array): void {
     if (!this.#addWord(name)) return;
-    if (more !== undefined && !this.#addWord(more)) return;
+    if (details !== undefined && !this.#addWord(details)) return;
     if (zxidAt >= 0 && !this.#addId(ZXID, packet, zxidAt)) return;
     if (sessionAt >= 0) this.#addId(SESSION, packet, sessionAt);
   }
@@ -130,7 +133,7 @@ export class LinePrinter {
   #addWord(word: string): boolean {
     if (this.#at + 1 + word.length > this.#end) return false;
     this.#at++;
-    for (let at = 0; at < word.length; at++) this.#into[this.#at++] = word.charCodeAt(at);
+    for (let at = 0; at < word.length; at++) this.#output[this.#at++] = word.charCodeAt(at);
     return true;
   }
 
@@ -143,13 +146,13 @@ export class LinePrinter {
       const digit = nibble % 2 === 0 ? byte >> 4 : byte & 15;
       if (isLeading && digit === 0 && nibble < 15) continue;
       isLeading = false;
-      this.#into[this.#at++] = digit < 10 ? ZERO + digit : 0x57 + digit;
+      this.#output[this.#at++] = digit < 10 ? ZERO + digit : 0x57 + digit;
     }
     return true;
   }
 
   #add(bytes: Uint8Array): void {
-    this.#into.set(bytes, this.#at);
+    this.#output.set(bytes, this.#at);
     this.#at += bytes.length;
   }
 
@@ -159,7 +162,7 @@ export class LinePrinter {
     for (let power = 10; power <= value; power *= 10) digits++;
     let rest = value;
     for (let at = this.#at + digits - 1; at >= this.#at; at--) {
-      this.#into[at] = ZERO + (rest % 10);
+      this.#output[at] = ZERO + (rest % 10);
       rest = Math.floor(rest / 10);
     }
     this.#at += Math.max(digits, width);
@@ -169,5 +172,5 @@ export class LinePrinter {
 const MAX_SECONDS = 253_402_300_799;
 
 /** Formats `2026-12-18T00:50:09.`. The value is clamped, because a file may hold an invalid time. */
-const dateOf = (seconds: number): string =>
+const formatDate = (seconds: number): string =>
   new Date(Math.min(Math.max(seconds, 0), MAX_SECONDS) * 1000).toISOString().slice(0, 20);

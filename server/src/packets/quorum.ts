@@ -2,7 +2,7 @@ import { type PacketMessage, type PacketMessageReader, sequenceDiff } from './me
 import { u32 } from './segment.ts';
 
 /** The packets of ZooKeeper's quorum protocol, by their numbers. */
-const NAMES = [
+const PACKET_NAMES = [
   '',
   'REQUEST',
   'PROPOSAL',
@@ -29,16 +29,16 @@ const PING = 5;
 const NEWLEADER = 10;
 const SNAP = 15;
 
-const MAX_DATA = 64 << 20;
+const MAX_DATA_BYTES = 64 << 20;
 /** The size of type, zxid and data length. After the data come four more bytes, the number of auth ids. */
-const HEAD_BYTES = 16;
-const TAIL_BYTES = 4;
+const HEADER_BYTES = 16;
+const TRAILER_BYTES = 4;
 
 /**
  * The valid data lengths by packet type, where -1 means no data. This is stricter than ZooKeeper, because the
  * bytes may be anything.
  */
-const FITS: Readonly<Record<number, (length: number) => boolean>> = {
+const IS_VALID_LENGTH: Readonly<Record<number, (length: number) => boolean>> = {
   1: (length) => length >= 16,
   2: (length) => length >= 32,
   5: (length) => length <= 0 || length % 12 === 0,
@@ -60,15 +60,17 @@ const hasNoData = (length: number): boolean => length <= 0;
  */
 function dataLength(bytes: Uint8Array, at: number): number | undefined {
   const type = u32(bytes, at);
-  if (type < 1 || type >= NAMES.length) return undefined;
+  if (type < 1 || type >= PACKET_NAMES.length) return undefined;
   const length = u32(bytes, at + 12) | 0;
-  return length >= -1 && length <= MAX_DATA && (FITS[type] ?? hasNoData)(length) ? length : undefined;
+  return length >= -1 && length <= MAX_DATA_BYTES && (IS_VALID_LENGTH[type] ?? hasNoData)(length)
+    ? length
+    : undefined;
 }
 
 /** Whether a segment is exactly one PING. No other protocol of ZooKeeper has a message that looks the same. */
 export function isPing(bytes: Uint8Array, start: number, end: number, length: number): boolean {
-  const data = u32(bytes, start) === PING ? dataLengthWithin(bytes, start, end) : undefined;
-  return data !== undefined && length === HEAD_BYTES + Math.max(0, data) + TAIL_BYTES;
+  const dataBytes = u32(bytes, start) === PING ? dataLengthWithin(bytes, start, end) : undefined;
+  return dataBytes !== undefined && length === HEADER_BYTES + Math.max(0, dataBytes) + TRAILER_BYTES;
 }
 
 /**
@@ -79,7 +81,7 @@ export function isPing(bytes: Uint8Array, start: number, end: number, length: nu
  */
 export class QuorumReader implements PacketMessageReader {
   /** The sequence number at which the next packet begins. */
-  #next: number | undefined;
+  #nextPacketSequence: number | undefined;
   /**
    * The epoch of a snapshot's zxid, while the snapshot is being transferred. A snapshot is raw data, not
    * packets.
@@ -96,34 +98,34 @@ export class QuorumReader implements PacketMessageReader {
   ): PacketMessage | undefined {
     if (isRetransmission)
       return dataLengthWithin(bytes, start, end) === undefined ? undefined : messageAt(bytes, start, end);
-    const next = this.#next;
+    const next = this.#nextPacketSequence;
     const isKnown = next !== undefined && sequenceDiff(next, sequence) >= 0;
     if (isKnown && sequenceDiff(next, sequence + length) >= 0) return undefined;
     let at = isKnown ? start + sequenceDiff(next, sequence) : start;
-    this.#next = undefined;
-    if (!this.#mayBegin(bytes, at, end)) return undefined;
+    this.#nextPacketSequence = undefined;
+    if (!this.#mayStartPacket(bytes, at, end)) return undefined;
     const first = messageAt(bytes, at, end);
     for (;;) {
-      const data = dataLengthWithin(bytes, at, end);
+      const dataBytes = dataLengthWithin(bytes, at, end);
       // The rest was not captured or is not a packet. Assume that the next segment starts with one.
-      if (data === undefined) return first;
+      if (dataBytes === undefined) return first;
       const type = u32(bytes, at);
       if (type === SNAP) {
         this.#snapshotEpoch = u32(bytes, at + 4);
         return first;
       }
-      const tail = at + HEAD_BYTES + Math.max(0, data);
+      const dataEnd = at + HEADER_BYTES + Math.max(0, dataBytes);
       // Only requests carry auth ids, so assume that a request ends with the write that contains it.
       if (type === REQUEST) return first;
-      at = tail + TAIL_BYTES;
+      at = dataEnd + TRAILER_BYTES;
       if (at - start >= length) {
-        this.#next = (sequence + at - start) >>> 0;
+        this.#nextPacketSequence = (sequence + at - start) >>> 0;
         return first;
       }
     }
   }
 
-  #mayBegin(bytes: Uint8Array, at: number, end: number): boolean {
+  #mayStartPacket(bytes: Uint8Array, at: number, end: number): boolean {
     if (dataLengthWithin(bytes, at, end) === undefined) return false;
     if (this.#snapshotEpoch === undefined) return true;
     if (u32(bytes, at) !== NEWLEADER && u32(bytes, at + 4) !== this.#snapshotEpoch) return false;
@@ -133,24 +135,24 @@ export class QuorumReader implements PacketMessageReader {
 }
 
 const dataLengthWithin = (bytes: Uint8Array, at: number, end: number): number | undefined =>
-  at + HEAD_BYTES <= end ? dataLength(bytes, at) : undefined;
+  at + HEADER_BYTES <= end ? dataLength(bytes, at) : undefined;
 
 const NO_ZXID = 0xffffffff;
 
 function messageAt(bytes: Uint8Array, at: number, end: number): PacketMessage {
   const type = u32(bytes, at);
   const hasZxid = u32(bytes, at + 4) !== NO_ZXID;
-  const data = at + HEAD_BYTES;
-  const has = (count: number): boolean => data + count <= end && u32(bytes, at + 12) !== 0;
-  const namesServer = type === 11 || type === 16;
+  const dataAt = at + HEADER_BYTES;
+  const hasDataBytes = (count: number): boolean => dataAt + count <= end && u32(bytes, at + 12) !== 0;
+  const startsWithServerId = type === 11 || type === 16;
   return {
-    name: NAMES[type] ?? '',
+    name: PACKET_NAMES[type] ?? '',
     zxidAt: hasZxid ? at + 4 : -1,
-    sessionAt: namesSession(type, u32(bytes, at + 12) | 0) && has(8) ? data : -1,
-    ...(namesServer && has(8) && { more: `server ${u32(bytes, data + 4)}` }),
+    sessionAt: startsWithSessionId(type, u32(bytes, at + 12) | 0) && hasDataBytes(8) ? dataAt : -1,
+    ...(startsWithServerId && hasDataBytes(8) && { details: `server ${u32(bytes, dataAt + 4)}` }),
   };
 }
 
 /** Whether a packet's data starts with a session id: a request, a transaction, a ping, or a revalidation. */
-const namesSession = (type: number, length: number): boolean =>
+const startsWithSessionId = (type: number, length: number): boolean =>
   type === REQUEST || type === 2 || type === 6 || type === 8 || (type === PING && length > 0);

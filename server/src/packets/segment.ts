@@ -62,8 +62,8 @@ export class Segment {
   #protocol = 0;
 
   /**
-   * Where TCP begins in the packet whose outermost IP header is at `outer`; -1 if it has none. In a tunnel,
-   * the innermost addresses are used.
+   * Returns where TCP begins in the packet whose outermost IP header is at `outer`, or -1 if it has none. In
+   * a tunnel, the innermost addresses are used.
    */
   #tcpStart(bytes: Uint8Array, outer: number, end: number): number {
     for (let ip = outer, tunnels = 0; ip >= 0 && ip + 20 <= end && tunnels <= MAX_TUNNELS; tunnels++) {

@@ -9,6 +9,7 @@ import { FIN, RST, u16 } from './segment.ts';
 
 /** A period in which one end of an open quorum connection was silent, in ms since 1970. */
 export interface WireSilence {
+  /** The address and port of the silent end. */
   readonly silent: string;
   readonly from: number;
   readonly to: number;
@@ -33,12 +34,12 @@ export async function wireSilences(
       const { ports, flags, length, window } = segment;
       const isQuorum = (at: number): boolean => isQuorumPort(u16(bytes, at), quorumPorts);
       if (!isQuorum(ports) && !isQuorum(ports + 2)) return false;
-      const flow = flows.of(bytes, segment);
-      flow.take(bytes, segment, frame);
+      const flow = flows.flowOf(bytes, segment);
+      flow.process(bytes, segment, frame);
       const ends = (flags & RST) !== 0 ? 'RST' : (flags & FIN) !== 0 ? 'FIN' : undefined;
-      const { from, to, isRetransmission, isCopy } = flow;
+      const { from, to, isRetransmission, isDuplicate } = flow;
       const at = frame.seconds * 1000 + frame.micros / 1000;
-      if (!isCopy)
+      if (!isDuplicate)
         finder.add({ from, to, at, bytes: length, isFull: window === 0 && !ends, isRetransmission, ends });
       return false;
     },
@@ -47,7 +48,7 @@ export async function wireSilences(
   return (
     finder
       .finish()
-      // A side that retransmits is trying to send.
+      // A side that retransmits is trying to send, so it is not the silent one.
       .filter(({ silent, stuck }) => !stuck.includes(silent))
       .map(({ silent, last, to, closedAt = to }) => ({ silent, from: last.at, to: closedAt }))
   );

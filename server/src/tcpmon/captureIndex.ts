@@ -1,12 +1,12 @@
 import type { Stamp } from '../log/instant.ts';
-import { type TimeIndex, PRINTED_BLOCK_BYTES } from '../reading/indexing/timeIndex.ts';
+import { PRINTED_BLOCK_BYTES, type TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
 import { FramePrinter } from './framePrinter.ts';
 import { walkFrames } from './walkFrames.ts';
 
-const MS = 1000;
+const MS_PER_SECOND = 1000;
 
 /**
  * Maps the blocks of printed text to positions in a data file. Blocks are about 64 KiB, and start at a
@@ -37,7 +37,7 @@ export interface FileIndex {
     readonly min: Float64Array;
     readonly max: Float64Array;
   };
-  /** Descriptions of damage, worded to follow the file's name. */
+  /** Descriptions of damage, to be shown after the file's name. */
   readonly notes: readonly string[];
 }
 
@@ -81,7 +81,7 @@ class IndexColumns {
       const last = this.#offsets.length - 1;
       if (last < 0 || this.#bytes - (this.#offsets[last] ?? 0) >= PRINTED_BLOCK_BYTES)
         this.#beginBlock(frame, offset + (parts.offsets[index] ?? 0));
-      this.#widenRange(second * MS);
+      this.#widenRange(second * MS_PER_SECOND);
       this.#bytes += parts.bytes[index] ?? 0;
       this.#lineCount += parts.lines[index] ?? 0;
     }
@@ -135,7 +135,7 @@ export interface IndexedFile {
   readonly index: FileIndex;
 }
 
-/** The index of one text that all data files of a host print to. */
+/** The index of the single text that all data files of a host are printed as. */
 export interface CaptureIndex {
   /** In time order, which is also the order of the text. */
   readonly files: readonly IndexedFile[];
@@ -147,10 +147,10 @@ export interface CaptureIndex {
 
 /** Joins the indexes of files in the order of their first seconds. Drops files that print nothing. */
 export function joinFiles(indexed: readonly IndexedFile[]): CaptureIndex {
-  const first = ({ index }: IndexedFile): number => index.frames.seconds[0] ?? Infinity;
+  const firstSecond = ({ index }: IndexedFile): number => index.frames.seconds[0] ?? Infinity;
   const files = indexed
     .filter(({ index }) => index.blocks.count > 0)
-    .sort((a, b) => first(a) - first(b) || a.file - b.file);
+    .sort((a, b) => firstSecond(a) - firstSecond(b) || a.file - b.file);
   const count = files.reduce((sum, { index }) => sum + index.blocks.count, 0);
   const columns = {
     offsets: new Float64Array(count + 1),
@@ -178,10 +178,10 @@ export function joinFiles(indexed: readonly IndexedFile[]): CaptureIndex {
 
 /** Appends a column of one file at `at`, shifted by the value that the files before it end with. */
 function appendShifted(column: Float64Array, at: number, fileColumn: Float64Array): void {
-  const before = column[at] ?? 0;
+  const shift = column[at] ?? 0;
   column.set(fileColumn, at);
-  if (before === 0) return;
-  for (let place = at; place < at + fileColumn.length; place++) column[place] = (column[place] ?? 0) + before;
+  if (shift === 0) return;
+  for (let index = at; index < at + fileColumn.length; index++) column[index] = (column[index] ?? 0) + shift;
 }
 
 /** Finds the earliest and latest timestamp from the frames, because there are fewer frames than blocks. */
@@ -190,7 +190,7 @@ function rangeOf(files: readonly IndexedFile[]): TimeIndex['range'] {
   for (const { frames } of files.map(({ index }) => index))
     for (let frame = 0; frame < frames.count; frame++) {
       if ((frames.starts[frame] ?? 0) >= (frames.ends[frame] ?? 0)) continue;
-      const stamp = (frames.seconds[frame] ?? 0) * MS;
+      const stamp = (frames.seconds[frame] ?? 0) * MS_PER_SECOND;
       if (stamp < range.min) range.min = stamp;
       if (stamp > range.max) range.max = stamp;
     }
@@ -199,7 +199,7 @@ function rangeOf(files: readonly IndexedFile[]): TimeIndex['range'] {
 }
 
 /** Finds the last entry of an ascending column that is not above `value`, or the first entry if all are. */
-export function lastNotAbove(column: ArrayLike<number>, count: number, value: number): number {
+export function lastIndexAtMost(column: ArrayLike<number>, count: number, value: number): number {
   let low = 0;
   let high = count - 1;
   while (low < high) {

@@ -5,10 +5,10 @@ import { bytesOf } from './tags.ts';
 import { TextBuffer } from './textBuffer.ts';
 
 /**
- * The room on a line besides its tags: a field name, the line's end, and the 316 digits of the largest
- * number.
+ * The maximum size of a line without its tags: a field name, the line's end, and the 316 digits of the
+ * largest number.
  */
-const REST_BYTES = 512;
+const MAX_VALUE_BYTES = 512;
 
 /** Collects the lines of a block that may show a change, and counts the others. */
 export class ChangeLines {
@@ -33,7 +33,7 @@ export class ChangeLines {
     if (!answers) {
       answers = labels.map((label) => {
         const line = Uint8Array.from([...BEFORE_LABEL, ...label, ...AFTER_LABEL]);
-        return this.#isWanted(line, 0, line.length);
+        return this.#mayMatter(line, 0, line.length);
       });
       byLabels.set(labels, answers);
     }
@@ -46,17 +46,17 @@ export class ChangeLines {
     this.#bytes += bytes;
   }
 
-  /** Reserves room for a line with `tags` bytes of tags, which is then printed into {@link text}. */
-  beginLine(tags: number): void {
-    this.text.reserve(tags + REST_BYTES);
+  /** Reserves room for a line with `tagBytes` bytes of tags, which is then printed into {@link text}. */
+  beginLine(tagBytes: number): void {
+    this.text.reserve(tagBytes + MAX_VALUE_BYTES);
     this.#start = this.text.length;
   }
 
-  /** Ends the printed line, and drops it when it can show no change; `isSure` skips that check. */
-  endLine(stamp: number, isSure: boolean): void {
+  /** Ends the printed line, and drops it if it cannot show a change. With `skipsCheck`, it is always kept. */
+  endLine(stamp: number, skipsCheck: boolean): void {
     const { text } = this;
     const size = text.length - this.#start;
-    if (isSure || this.#isWanted(text.bytes, this.#start, text.length - 1)) {
+    if (skipsCheck || this.#mayMatter(text.bytes, this.#start, text.length - 1)) {
       this.#starts.push(this.#start);
       this.#stamps.push(stamp);
       this.#headLines.push(this.#line);
@@ -65,7 +65,7 @@ export class ChangeLines {
     this.skipLine(size);
   }
 
-  #isWanted(bytes: Uint8Array, start: number, end: number): boolean {
+  #mayMatter(bytes: Uint8Array, start: number, end: number): boolean {
     return this.#dialect.mayMatter?.(bytes, start, end) ?? true;
   }
 
@@ -88,6 +88,7 @@ export class ChangeLines {
   }
 }
 
+// A label is put between these to form a sample line, which the dialect can test.
 const BEFORE_LABEL = bytesOf('of=it');
 const AFTER_LABEL = bytesOf('0 1698114690');
 const answersByDialect = cached(() => new Map<readonly Uint8Array[], readonly boolean[]>());

@@ -1,18 +1,24 @@
 import type { ChangeLines } from './changeLines.ts';
-import { type Counters, MAX_CONNECTIONS, NET, NIC, OLD_NET } from './counters.ts';
+import {
+  type Counters,
+  HOST_COUNTERS,
+  INTERFACE_COUNTERS,
+  MAX_CONNECTIONS_FIELD,
+  OLD_HOST_COUNTERS,
+} from './counters.ts';
 import type { ItemPrinter, TextSize } from './itemPrinter.ts';
-import { NESTED, type ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
-import { bytesOf, escaped, Tags } from './tags.ts';
-import { bigLength, type TextBuffer, integerLength } from './textBuffer.ts';
+import { LENGTH_DELIMITED, type ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
+import { bytesOf, escapeControls, Tags } from './tags.ts';
+import { bigLength, integerLength, type TextBuffer } from './textBuffer.ts';
 
 /** Reads and prints a set of counters, a line for each. A counter that is missing in the frame prints as 0. */
 class CounterLines {
   readonly #indexByField: Counters['indexByField'];
   readonly #labels: readonly Uint8Array[];
   readonly #labelBytes: number;
-  /** The counter values. -1 means that the value is too large for a double, and is in {@link #big}. */
+  /** The counter values. -1 means that the value is too large for a double, and is in {@link #bigValues}. */
   readonly #values: Float64Array;
-  readonly #big = new Map<number, bigint>();
+  readonly #bigValues = new Map<number, bigint>();
 
   constructor({ names, indexByField }: Counters) {
     this.#indexByField = indexByField;
@@ -32,12 +38,15 @@ class CounterLines {
     const value = reader.smallNumber();
     this.#values[index] = value;
     if (value < 0)
-      this.#big.set(index, tag >>> 3 === MAX_CONNECTIONS ? reader.bigSigned() : reader.bigUnsigned());
+      this.#bigValues.set(
+        index,
+        tag >>> 3 === MAX_CONNECTIONS_FIELD ? reader.bigSigned() : reader.bigUnsigned(),
+      );
     return true;
   }
 
-  measure(tags: number, suffix: number): TextSize {
-    let bytes = this.#labelBytes + this.#labels.length * (tags + suffix);
+  measure(tagBytes: number, suffixBytes: number): TextSize {
+    let bytes = this.#labelBytes + this.#labels.length * (tagBytes + suffixBytes);
     for (let index = 0; index < this.#values.length; index++) bytes += this.#valueLength(index);
     return { lines: this.#labels.length, bytes };
   }
@@ -64,32 +73,32 @@ class CounterLines {
     into.putShort(tags);
     into.putShort(this.#labels[index] as Uint8Array);
     const value = this.#values[index] ?? 0;
-    if (value < 0) into.putBig(this.#big.get(index) ?? 0n);
+    if (value < 0) into.putBig(this.#bigValues.get(index) ?? 0n);
     else into.putInteger(value);
     into.putShort(suffix);
   }
 
   #valueLength(index: number): number {
     const value = this.#values[index] ?? 0;
-    return value < 0 ? bigLength(this.#big.get(index) ?? 0n) : integerLength(value);
+    return value < 0 ? bigLength(this.#bigValues.get(index) ?? 0n) : integerLength(value);
   }
 }
 
-const NAME = bytesOf('nic,Name=');
+const NIC_PREFIX = bytesOf('nic,Name=');
 
-/** Prints an interface: 9 counters. */
+/** Prints the 9 counters of a network interface. */
 export class InterfacePrinter implements ItemPrinter {
   readonly #host: Uint8Array;
   readonly #tags = new Tags();
-  readonly #lines = new CounterLines(NIC);
+  readonly #lines = new CounterLines(INTERFACE_COUNTERS);
 
   constructor(hostname: string) {
-    this.#host = bytesOf(`,Hostname=${escaped(hostname)}`);
+    this.#host = bytesOf(`,Hostname=${escapeControls(hostname)}`);
   }
 
-  measure(reader: ProtobufReader, end: number, suffix: number): TextSize {
+  measure(reader: ProtobufReader, end: number, suffixBytes: number): TextSize {
     this.#read(reader, end);
-    return this.#lines.measure(this.#tags.length, suffix);
+    return this.#lines.measure(this.#tags.length, suffixBytes);
   }
 
   print(reader: ProtobufReader, end: number, suffix: Uint8Array, into: TextBuffer): void {
@@ -114,14 +123,14 @@ export class InterfacePrinter implements ItemPrinter {
     let nameEnd = end;
     while (reader.pos < end) {
       const tag = reader.uint32();
-      if (tag === tagOf(1, NESTED)) {
+      if (tag === tagOf(1, LENGTH_DELIMITED)) {
         nameEnd = reader.nestedEnd(end);
         name = reader.pos;
         reader.pos = nameEnd;
       } else if (!this.#lines.read(reader, tag)) reader.skipField(tag, end);
     }
     reader.checkEnd(end);
-    this.#tags.begin(NAME);
+    this.#tags.begin(NIC_PREFIX);
     reader.pos = name;
     this.#tags.addEscaped(reader, nameEnd);
     this.#tags.add(this.#host);
@@ -135,15 +144,15 @@ export class InterfacePrinter implements ItemPrinter {
  */
 export class HostPrinter implements ItemPrinter {
   readonly #tags: Uint8Array;
-  readonly #current = new CounterLines(NET);
-  readonly #old = new CounterLines(OLD_NET);
+  readonly #current = new CounterLines(HOST_COUNTERS);
+  readonly #old = new CounterLines(OLD_HOST_COUNTERS);
 
   constructor(hostname: string) {
-    this.#tags = bytesOf(`net,Hostname=${escaped(hostname)}`);
+    this.#tags = bytesOf(`net,Hostname=${escapeControls(hostname)}`);
   }
 
-  measure(reader: ProtobufReader, end: number, suffix: number): TextSize {
-    return this.#read(reader, end).measure(this.#tags.length, suffix);
+  measure(reader: ProtobufReader, end: number, suffixBytes: number): TextSize {
+    return this.#read(reader, end).measure(this.#tags.length, suffixBytes);
   }
 
   print(reader: ProtobufReader, end: number, suffix: Uint8Array, into: TextBuffer): void {

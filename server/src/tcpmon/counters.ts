@@ -1,8 +1,8 @@
 /**
- * The counters of a host since tcpmon 91c4bc1 (2023-10-09), in the order of the export: first field number,
- * the prefix of all names, and the names from that number on.
+ * The counters of a host since tcpmon 91c4bc1 (2023-10-09), in the order of the export. Each group has its
+ * first field number, the prefix of its names, and the names of consecutive fields.
  */
-const RUNS: readonly (readonly [first: number, prefix: string, names: string])[] = [
+const HOST_COUNTER_GROUPS: readonly (readonly [first: number, prefix: string, names: string])[] = [
   [
     100,
     'Ip',
@@ -68,10 +68,10 @@ export interface Counters {
   readonly indexByField: ReadonlyMap<number, number>;
 }
 
-function counters(parts: typeof RUNS): Counters {
+function createCounters(groups: typeof HOST_COUNTER_GROUPS): Counters {
   const names: string[] = [];
   const indexByField = new Map<number, number>();
-  for (const [first, prefix, list] of parts) {
+  for (const [first, prefix, list] of groups) {
     for (const [index, name] of list.trim().split(/ +/).entries()) {
       indexByField.set(first + index, names.length);
       names.push(prefix + name);
@@ -81,10 +81,10 @@ function counters(parts: typeof RUNS): Counters {
 }
 
 /** The 216 counters of a host since 91c4bc1 (2023-10-09). */
-export const NET = counters(RUNS);
+export const HOST_COUNTERS = createCounters(HOST_COUNTER_GROUPS);
 
 /** The 22 counters of a host before that: sums of `netstat -s`, numbers 3 to 24. */
-export const OLD_NET = counters([
+export const OLD_HOST_COUNTERS = createCounters([
   [
     3,
     '',
@@ -98,9 +98,9 @@ export const OLD_NET = counters([
 ]);
 
 /** The 9 counters of an interface. */
-export const NIC = counters([
+export const INTERFACE_COUNTERS = createCounters([
   [2, '', 'RxErrors RxDropped RxOverruns RxFrame TxErrors TxDropped TxOverruns TxCarrier TxCollisions'],
 ]);
 
-/** The only signed counter, where -1 means no limit. */
-export const MAX_CONNECTIONS = 303;
+/** The field number of the only signed counter, where -1 means no limit. */
+export const MAX_CONNECTIONS_FIELD = 303;

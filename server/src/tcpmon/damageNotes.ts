@@ -1,56 +1,60 @@
-/** How many damaged places are described individually. */
+/** How many damaged sections are described individually. */
 const MAX_DESCRIBED = 4;
 
-/** Describes the damage in a data file, worded to follow the file's name. */
+/** Describes the damage in a data file, in notes to be shown after the file's name. */
 export class DamageNotes {
   readonly #notes: string[] = [];
-  #more = 0;
-  #empty = 0;
+  #omittedCount = 0;
+  #emptyFrameCount = 0;
 
   /** The bytes `[from, to)` are not a frame. Reading resumed at `to`. */
   addGap(from: number, to: number): void {
-    this.#add(`bytes ${grouped(from)} to ${grouped(to - 1)} are damaged and were skipped`);
+    this.#add(`bytes ${formatCount(from)} to ${formatCount(to - 1)} are damaged and were skipped`);
   }
 
   /** The file ends within a frame: only some of the `length` bytes of its body are there. */
-  addCutFrame(present: number, length: number): void {
+  addTruncatedFrame(presentBytes: number, length: number): void {
     this.#add(
-      `the last record is truncated (${grouped(present)} of ${grouped(length)} bytes) and was skipped`,
+      `the last record is truncated (${formatCount(presentBytes)} of ${formatCount(length)} bytes) and was skipped`,
     );
   }
 
   /** The file ends within a frame header. */
-  addCutHead(present: number): void {
-    this.#add(`the file ends ${present} bytes into a record header`);
+  addTruncatedHeader(presentBytes: number): void {
+    this.#add(`the file ends ${presentBytes} bytes into a record header`);
   }
 
   /** There is no valid frame after `from`. */
   addInvalidEnd(from: number, bytes: number): void {
-    this.#add(`the last ${grouped(bytes)} bytes (from offset ${grouped(from)}) contain no valid record`);
+    this.#add(
+      `the last ${formatCount(bytes)} bytes (from offset ${formatCount(from)}) contain no valid record`,
+    );
   }
 
-  /** Reading stopped at `at`, because too many damaged places look like frames. */
-  addGivenUp(at: number): void {
-    this.#add(`reading stopped at offset ${grouped(at)} because too much of the file is damaged`);
+  /** Reading stopped at `at`, because too many damaged sections look like frames. */
+  addStoppedReading(at: number): void {
+    this.#add(`reading stopped at offset ${formatCount(at)} because too much of the file is damaged`);
   }
 
   /** A frame has no body. */
   addEmptyFrame(): void {
-    this.#empty++;
+    this.#emptyFrameCount++;
   }
 
   get notes(): readonly string[] {
     return [
       ...this.#notes,
-      ...(this.#more > 0 ? [`other damaged sections: ${this.#more}`] : []),
-      ...(this.#empty > 0 ? [`${this.#empty} empty ${this.#empty === 1 ? 'record' : 'records'}`] : []),
+      ...(this.#omittedCount > 0 ? [`other damaged sections: ${this.#omittedCount}`] : []),
+      ...(this.#emptyFrameCount > 0
+        ? [`${this.#emptyFrameCount} empty ${this.#emptyFrameCount === 1 ? 'record' : 'records'}`]
+        : []),
     ];
   }
 
   #add(text: string): void {
     if (this.#notes.length < MAX_DESCRIBED) this.#notes.push(text);
-    else this.#more++;
+    else this.#omittedCount++;
   }
 }
 
-const grouped = (value: number): string => value.toLocaleString('en-US');
+const formatCount = (value: number): string => value.toLocaleString('en-US');

@@ -3,7 +3,7 @@ import type { Block } from '../reading/records/block.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { PrintedText } from '../reading/source/printedText.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
-import { type CaptureIndex, lastNotAbove } from './captureIndex.ts';
+import { type CaptureIndex, lastIndexAtMost } from './captureIndex.ts';
 import { ChangeLines } from './changeLines.ts';
 import type { FrameKind } from './frameParts.ts';
 import { FramePrinter } from './framePrinter.ts';
@@ -38,7 +38,7 @@ export class ExportText implements PrintedText {
   async read(into: Uint8Array, position: number): Promise<number> {
     const { offsets, count } = this.#index.timeIndex;
     const end = Math.min(position + into.length, this.size);
-    let block = lastNotAbove(offsets, count, position);
+    let block = lastIndexAtMost(offsets, count, position);
     for (let at = position; at < end; block++) {
       const bytes = await this.#block(block);
       const start = at - (offsets[block] ?? 0);
@@ -52,7 +52,7 @@ export class ExportText implements PrintedText {
 
   stampsIn(block: number): number[] {
     const stamps: number[] = [];
-    for (const { second } of this.#partsOf(block)) stamps.push(second * MS);
+    for (const { second } of this.#partsOf(block)) stamps.push(second * MS_PER_SECOND);
     return stamps;
   }
 
@@ -63,7 +63,7 @@ export class ExportText implements PrintedText {
       this.#printer.printChanges(bytes, kind, second, changes, this.#yielder),
     );
     const offset = offsets[block] ?? 0;
-    if (changes.size !== (offsets[block + 1] ?? 0) - offset) throw new Error(CHANGED);
+    if (changes.size !== (offsets[block + 1] ?? 0) - offset) throw new Error(FILE_CHANGED);
     return changes.toBlock(offset, lines[block] ?? 0);
   }
 
@@ -87,7 +87,7 @@ export class ExportText implements PrintedText {
     await this.#eachPart(block, (bytes, kind, second) =>
       this.#printer.print(bytes, kind, second, text, this.#yielder),
     );
-    if (text.length !== size) throw new Error(CHANGED);
+    if (text.length !== size) throw new Error(FILE_CHANGED);
     return text.bytes;
   }
 
@@ -110,13 +110,13 @@ export class ExportText implements PrintedText {
    * Lists the frames of a block, with the bytes of their items in it: the first and the last frame may be in
    * other blocks, too.
    */
-  *#partsOf(number: number): Generator<FramePart> {
+  *#partsOf(globalBlock: number): Generator<FramePart> {
     const { files, firstBlocks } = this.#index;
-    const fileIndex = lastNotAbove(firstBlocks, files.length, number);
+    const fileIndex = lastIndexAtMost(firstBlocks, files.length, globalBlock);
     const indexed = files[fileIndex];
     if (!indexed) return;
     const { frames, blocks } = indexed.index;
-    const block = number - (firstBlocks[fileIndex] ?? 0);
+    const block = globalBlock - (firstBlocks[fileIndex] ?? 0);
     const isLast = block + 1 === blocks.count;
     const last = isLast ? frames.count - 1 : (blocks.frames[block + 1] ?? 0);
     const first = blocks.frames[block] ?? 0;
@@ -144,5 +144,5 @@ interface FramePart {
   readonly to: number;
 }
 
-const MS = 1000;
-const CHANGED = 'the file changed while it was being read';
+const MS_PER_SECOND = 1000;
+const FILE_CHANGED = 'the file changed while it was being read';

@@ -24,17 +24,17 @@ export class FrameParts {
   readonly lines: number[] = [];
   readonly bytes: number[] = [];
   #filledBefore = PRINTED_BLOCK_BYTES;
-  /** Bytes in the current block. */
+  /** The number of bytes in the current block. */
   filled = PRINTED_BLOCK_BYTES;
 
-  /** Begins a frame after the last one that was {@link keepFrame | kept}. */
+  /** Begins a frame after the last one that was {@link commitFrame | committed}. */
   beginFrame(): void {
     this.offsets.length = this.lines.length = this.bytes.length = 0;
     this.filled = this.#filledBefore;
   }
 
-  /** Counts the frame as part of the text. A damaged one is never kept. */
-  keepFrame(): void {
+  /** Counts the frame as part of the text. A damaged frame is never committed. */
+  commitFrame(): void {
     this.#filledBefore = this.filled;
   }
 

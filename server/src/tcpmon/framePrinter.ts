@@ -4,21 +4,21 @@ import { HostPrinter, InterfacePrinter } from './counterPrinters.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
 import type { ItemPrinter, TextSize } from './itemPrinter.ts';
 import { MeasureKernel, ROW_WORDS } from './measureKernel.ts';
-import { Malformed, NESTED, ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
+import { LENGTH_DELIMITED, MalformedError, ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
 import { SocketPrinter } from './socketPrinter.ts';
-import { bytesOf, escaped } from './tags.ts';
+import { bytesOf, escapeControls } from './tags.ts';
 import type { TextBuffer } from './textBuffer.ts';
 
-/** The export writes ten digits: the seconds from 2001-09-09 to 2286-11-20. */
+/** The range of valid timestamps. The export writes ten digits, which cover 2001-09-09 to 2286-11-20. */
 const FIRST_SECOND = 1_000_000_000;
 const LAST_SECOND = 9_999_999_999;
 /** The bytes that end each line: a space, ten digits and a line feed. */
 const SUFFIX_BYTES = 12;
-const SECOND = tagOf(1, VARINT);
-const ITEM = tagOf(3, NESTED);
-const MS = 1000;
+const SECOND_TAG = tagOf(1, VARINT);
+const ITEM_TAG = tagOf(3, LENGTH_DELIMITED);
+const MS_PER_SECOND = 1000;
 
-export const isPlausible = (second: number): boolean => second >= FIRST_SECOND && second <= LAST_SECOND;
+export const isPlausibleSecond = (second: number): boolean => second >= FIRST_SECOND && second <= LAST_SECOND;
 
 /** Measures and prints the frames of one host (`Metric` of tcpmon's proto/tcpmon.proto) as tcpmon exports them. */
 export class FramePrinter {
@@ -30,7 +30,7 @@ export class FramePrinter {
   #kernel: MeasureKernel | undefined;
 
   constructor(hostname: string) {
-    this.#hostTag = bytesOf(`,Hostname=${escaped(hostname)}`);
+    this.#hostTag = bytesOf(`,Hostname=${escapeControls(hostname)}`);
     const hosts = new HostPrinter(hostname);
     const interfaces = new InterfacePrinter(hostname);
     this.#emptyHost = hosts.measure(new ProtobufReader(new Uint8Array()), 0, SUFFIX_BYTES);
@@ -40,7 +40,7 @@ export class FramePrinter {
 
   /** See `MeasureKernel.inputBuffer`. */
   inputBuffer(bytes: number): Uint8Array {
-    return this.#ready.inputBuffer(bytes);
+    return this.#loadedKernel.inputBuffer(bytes);
   }
 
   /** See `MeasureKernel.measureFrames`. */
@@ -49,10 +49,10 @@ export class FramePrinter {
     parts: FrameParts,
     visit: (body: number, measured: MeasuredFrame) => void,
   ): number {
-    return this.#ready.measureFrames(bytes, parts, visit);
+    return this.#loadedKernel.measureFrames(bytes, parts, visit);
   }
 
-  get #ready(): MeasureKernel {
+  get #loadedKernel(): MeasureKernel {
     if (!this.#kernel) {
       this.#kernel = new MeasureKernel(this.#hostTag.length, SUFFIX_BYTES);
       this.#kernel.setEmptySizes(this.#emptyHost, this.#emptyInterface);
@@ -61,7 +61,7 @@ export class FramePrinter {
   }
 
   /**
-   * Checks every field of a frame's body, and measures its items into `parts`. Rejects with {@link Malformed}
+   * Checks every field of a frame's body, and measures its items into `parts`. Rejects with {@link MalformedError}
    * when the body is damaged, or with the signal's reason.
    */
   async measure(body: Uint8Array, parts: FrameParts, yielder: Yielder): Promise<MeasuredFrame> {
@@ -72,12 +72,12 @@ export class FramePrinter {
         (kind === 1 ? await this.#measureSockets(reader, start, end, parts, yielder) : undefined) ??
         (kind === 3 ? this.#measureHost(body, start, end, parts) : undefined) ??
         (await this.#measureItems(reader, kind, start, end, parts, yielder));
-      if (!isPlausible(second)) throw new Malformed('it has no time');
+      if (!isPlausibleSecond(second)) throw new MalformedError('it has no time');
       return { kind, second, start: parts.offsets[0] ?? end, end };
     } catch (error) {
       yielder.throwIfAborted();
       // The errors of the protobuf runtime have no class of their own.
-      throw error instanceof Malformed ? error : new Malformed('it is no message of tcpmon');
+      throw error instanceof MalformedError ? error : new MalformedError('it is no message of tcpmon');
     }
   }
 
@@ -92,7 +92,7 @@ export class FramePrinter {
     parts: FrameParts,
     yielder: Yielder,
   ): Promise<number | undefined> {
-    const kernel = this.#ready;
+    const kernel = this.#loadedKernel;
     parts.beginFrame();
     for (let from = start; from < end;) {
       const count = kernel.measureSockets(reader.body, from, end, parts.filled, from > start);
@@ -101,7 +101,7 @@ export class FramePrinter {
       for (let row = 0; row < count * ROW_WORDS; row += ROW_WORDS)
         parts.addPart(from + (rows[row] ?? 0), rows[row + 1] ?? 0, rows[row + 2] ?? 0);
       from = kernel.stoppedAt;
-      if (kernel.stoppedAtOdd) {
+      if (kernel.stoppedAtUnusualSocket) {
         reader.pos = from;
         reader.uint32();
         parts.addItem(from, this.#printers[1].measure(reader, reader.nestedEnd(end), SUFFIX_BYTES));
@@ -114,12 +114,12 @@ export class FramePrinter {
 
   /** Measures a frame of a host and returns its second; undefined when the kernel cannot. */
   #measureHost(body: Uint8Array, start: number, end: number, parts: FrameParts): number | undefined {
-    const more = this.#ready.measureHost(body, start, end);
-    if (more < 0) return undefined;
+    const extraBytes = this.#loadedKernel.measureHost(body, start, end);
+    if (extraBytes < 0) return undefined;
     const { lines, bytes } = this.#emptyHost;
     parts.beginFrame();
-    parts.addItem(start, { lines, bytes: bytes + more });
-    return this.#ready.second;
+    parts.addItem(start, { lines, bytes: bytes + extraBytes });
+    return this.#loadedKernel.second;
   }
 
   async #measureItems(
@@ -137,8 +137,8 @@ export class FramePrinter {
     for (let items = 0; reader.pos < end;) {
       const offset = reader.pos;
       const tag = reader.uint32();
-      if (tag === SECOND) second = Number(reader.bigSigned());
-      else if (tag === ITEM && kind !== 3) {
+      if (tag === SECOND_TAG) second = Number(reader.bigSigned());
+      else if (tag === ITEM_TAG && kind !== 3) {
         parts.addItem(offset, printer.measure(reader, reader.nestedEnd(end), SUFFIX_BYTES));
         if ((++items & 255) === 0) await yielder.yieldIfDue();
       } else reader.skipField(tag, end);
@@ -152,8 +152,8 @@ export class FramePrinter {
   }
 
   /**
-   * Prints the items in `bytes`, which begin with one. Rejects as {@link measure} does when they have changed
-   * since.
+   * Prints the items in `bytes`, which start at an item. Rejects as {@link measure} does if they have changed
+   * since they were measured.
    */
   async print(
     bytes: Uint8Array,
@@ -180,12 +180,14 @@ export class FramePrinter {
     const suffix = bytesOf(` ${second}\n`);
     const printer = this.#printers[kind];
     await eachItem(bytes, kind, yielder, (reader, end) => {
-      printer.printChanges(reader, end, suffix, second * MS, into);
+      printer.printChanges(reader, end, suffix, second * MS_PER_SECOND, into);
     });
   }
 }
 
-/** Visits each item in `bytes`, which begin with one: from the reader's position to `end`. */
+/**
+ * Visits each item in `bytes`, which start at an item. Each item extends from the reader's position to `end`.
+ */
 async function eachItem(
   bytes: Uint8Array,
   kind: FrameKind,
@@ -199,25 +201,28 @@ async function eachItem(
   }
   for (let items = 1; reader.pos < bytes.length; items++) {
     const tag = reader.uint32();
-    if (tag === ITEM) visit(reader, reader.nestedEnd(reader.len));
+    if (tag === ITEM_TAG) visit(reader, reader.nestedEnd(reader.len));
     else reader.skipField(tag, reader.len);
     if ((items & 15) === 0) await yielder.yieldIfDue();
   }
 }
 
-/** Finds the content of a Metric, the last one where it has several: its kind, and where it lies in the body. */
+/**
+ * Finds the content field of a Metric, and returns its kind and its position in the body. If there are
+ * several, the last one counts.
+ */
 function contentOf(reader: ProtobufReader): { kind: FrameKind; start: number; end: number } {
   let content: { kind: FrameKind; start: number; end: number } | undefined;
   while (reader.pos < reader.len) {
     const tag = reader.uint32();
     const field = tag >>> 3;
-    if ((tag & 7) === NESTED && field >= 1 && field <= 3) {
+    if ((tag & 7) === LENGTH_DELIMITED && field >= 1 && field <= 3) {
       const end = reader.nestedEnd(reader.len);
       content = { kind: field as FrameKind, start: reader.pos, end };
       reader.pos = end;
     } else reader.skipField(tag, reader.len);
   }
   reader.checkEnd(reader.len);
-  if (!content) throw new Malformed('it holds nothing');
+  if (!content) throw new MalformedError('it holds nothing');
   return content;
 }

@@ -2,7 +2,7 @@ import type { ChangeLines } from './changeLines.ts';
 import type { ProtobufReader } from './protobufReader.ts';
 import type { TextBuffer } from './textBuffer.ts';
 
-/** How much text something prints to. */
+/** The size of a printed text. */
 export interface TextSize {
   readonly lines: number;
   readonly bytes: number;
@@ -15,8 +15,8 @@ export interface TextSize {
  * every byte. They throw Malformed, or an error of the protobuf runtime.
  */
 export interface ItemPrinter {
-  /** Measures the item's lines without printing them. `suffix` is the length of each line's ending. */
-  measure(reader: ProtobufReader, end: number, suffix: number): TextSize;
+  /** Measures the item's lines without printing them. `suffixBytes` is the length of each line's ending. */
+  measure(reader: ProtobufReader, end: number, suffixBytes: number): TextSize;
   /** Prints the item's lines, each with ` SECOND\n` as its `suffix`. `into` must have room. */
   print(reader: ProtobufReader, end: number, suffix: Uint8Array, into: TextBuffer): void;
   /** Prints the lines that may show a change, and counts the others; `stamp` is the second in milliseconds. */

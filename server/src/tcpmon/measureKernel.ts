@@ -1,10 +1,10 @@
 import { PRINTED_BLOCK_BYTES } from '../reading/indexing/timeIndex.ts';
 import { kernelMemory } from '../reading/kernel/kernelCode.ts';
-import { MAX_CONNECTIONS, NET } from './counters.ts';
+import { HOST_COUNTERS, MAX_CONNECTIONS_FIELD } from './counters.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
 import type { TextSize } from './itemPrinter.ts';
 import { KERNEL_BYTES } from './measureKernelBytes.ts';
-import { FIELD_KINDS, SOCKET_FIELDS, stateLength, STATES, WORDS } from './socketFields.ts';
+import { FIELD_KINDS, FIXED_TEXTS, SOCKET_FIELDS, stateLength, STATES } from './socketFields.ts';
 import { LABEL_BYTES } from './socketPrinter.ts';
 import { fixedLength } from './textBuffer.ts';
 
@@ -51,8 +51,9 @@ interface MeasureExports {
 }
 
 /** The kind of each host field, by field number: 1 for a counter, 2 for the one that may be -1. */
-const COUNTER_KINDS = new Uint8Array(Math.max(...NET.indexByField.keys()) + 1);
-for (const field of NET.indexByField.keys()) COUNTER_KINDS[field] = field === MAX_CONNECTIONS ? 2 : 1;
+const COUNTER_KINDS = new Uint8Array(Math.max(...HOST_COUNTERS.indexByField.keys()) + 1);
+for (const field of HOST_COUNTERS.indexByField.keys())
+  COUNTER_KINDS[field] = field === MAX_CONNECTIONS_FIELD ? 2 : 1;
 
 /** The number of values in one of {@link MeasureKernel.rows}. */
 export const ROW_WORDS = 3;
@@ -78,8 +79,8 @@ const READ_AHEAD = 16;
 const PAGE_BYTES = 65_536;
 
 /** The printed size of the values of an empty socket: zeros, and the first state. */
-const ZERO_VALUES = SOCKET_FIELDS.reduce(
-  (sum, { form }) => sum + (form === 'fixed' ? fixedLength(0) : form === 'state' ? stateLength(0) : 1),
+const EMPTY_SOCKET_VALUE_BYTES = SOCKET_FIELDS.reduce(
+  (sum, { type }) => sum + (type === 'fixed' ? fixedLength(0) : type === 'state' ? stateLength(0) : 1),
   0,
 );
 
@@ -104,9 +105,9 @@ export class MeasureKernel {
   stoppedAt = 0;
 
   /**
-   * `hostTag` is the length of the host tag on each line, and `suffix` is the length of each line's ending.
+   * `hostTagBytes` is the length of the host tag on each line, and `suffixBytes` is the length of each line's ending.
    */
-  constructor(hostTag: number, suffix: number) {
+  constructor(hostTagBytes: number, suffixBytes: number) {
     compiled ??= new WebAssembly.Module(Buffer.from(KERNEL_BYTES, 'base64'));
     const instance = new WebAssembly.Instance(compiled, { env: { memory: this.#memory } });
     this.#exports = instance.exports as unknown as MeasureExports;
@@ -117,15 +118,15 @@ export class MeasureKernel {
       STATES_AT,
     );
     bytes.set(COUNTER_KINDS, COUNTER_KINDS_AT);
-    const { opening, peer, process, nextProcess, pid, descriptor, timer, expiry, retrans } = WORDS;
+    const { opening, peer, process, nextProcess, pid, descriptor, timer, expiry, retrans } = FIXED_TEXTS;
     this.#exports.setSocketLayout(
       FIELD_KINDS_AT,
       POWERS_AT,
       STATES_AT,
       STATES.length,
       SOCKET_FIELDS.length,
-      opening.length + peer.length + hostTag + suffix,
-      LABEL_BYTES + ZERO_VALUES,
+      opening.length + peer.length + hostTagBytes + suffixBytes,
+      LABEL_BYTES + EMPTY_SOCKET_VALUE_BYTES,
       process.length + pid.length + descriptor.length,
       nextProcess.length + pid.length + descriptor.length,
       timer.length + expiry.length + retrans.length,
@@ -152,7 +153,7 @@ export class MeasureKernel {
     parts: FrameParts,
     visit: (body: number, measured: MeasuredFrame) => void,
   ): number {
-    const start = this.#placeOf(bytes);
+    const start = this.#addressOf(bytes);
     parts.beginFrame();
     const count = this.#exports.measureFrames(
       start,
@@ -182,7 +183,7 @@ export class MeasureKernel {
         start: parts.offsets[0] ?? end,
         end,
       });
-      parts.keepFrame();
+      parts.commitFrame();
     }
     return this.#exports.stoppedAt() - start;
   }
@@ -192,9 +193,9 @@ export class MeasureKernel {
    * the previous buffer.
    */
   inputBuffer(bytes: number): Uint8Array {
-    const missing = INPUT_AT + bytes + READ_AHEAD - this.#memory.buffer.byteLength;
-    if (missing > 0) {
-      this.#memory.grow(Math.ceil(missing / PAGE_BYTES));
+    const missingBytes = INPUT_AT + bytes + READ_AHEAD - this.#memory.buffer.byteLength;
+    if (missingBytes > 0) {
+      this.#memory.grow(Math.ceil(missingBytes / PAGE_BYTES));
       this.rows = this.#newRows();
     }
     return new Uint8Array(this.#memory.buffer, INPUT_AT, bytes);
@@ -206,7 +207,7 @@ export class MeasureKernel {
    * already has `filled` bytes. `isContinued` is false only in the first call for a frame.
    */
   measureSockets(body: Uint8Array, from: number, to: number, filled: number, isContinued: boolean): number {
-    const start = this.#placeOf(body);
+    const start = this.#addressOf(body);
     const count = this.#exports.measureSockets(
       start + from,
       start + to,
@@ -221,7 +222,7 @@ export class MeasureKernel {
   }
 
   /** Whether {@link measureSockets} stopped at a socket that is not ordinary. */
-  get stoppedAtOdd(): boolean {
+  get stoppedAtUnusualSocket(): boolean {
     return this.#exports.stoppedAtOdd() !== 0;
   }
 
@@ -230,7 +231,7 @@ export class MeasureKernel {
    * -1 if it is not ordinary.
    */
   measureHost(body: Uint8Array, from: number, to: number): number {
-    const start = this.#placeOf(body);
+    const start = this.#addressOf(body);
     return this.#exports.measureCounters(start + from, start + to);
   }
 
@@ -240,7 +241,7 @@ export class MeasureKernel {
   }
 
   /** Finds where a body begins in the kernel's memory, and copies it there when it is elsewhere. */
-  #placeOf(body: Uint8Array): number {
+  #addressOf(body: Uint8Array): number {
     if (body.buffer === this.#memory.buffer) return body.byteOffset;
     this.inputBuffer(body.length).set(body);
     return INPUT_AT;

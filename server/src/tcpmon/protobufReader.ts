@@ -1,7 +1,7 @@
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
 
 /** Thrown when a frame's bytes are not a tcpmon message. */
-export class Malformed extends Error {
+export class MalformedError extends Error {
   override name = 'Malformed';
 }
 
@@ -9,7 +9,7 @@ export class Malformed extends Error {
 export const tagOf = (field: number, wireType: 0 | 1 | 2): number => (field << 3) | wireType;
 export const VARINT = 0;
 export const DOUBLE = 1;
-export const NESTED = 2;
+export const LENGTH_DELIMITED = 2;
 
 /** Wire types by the lowest three bits of a tag. */
 const WIRE_TYPES: readonly (WireType | undefined)[] = [
@@ -22,9 +22,10 @@ const WIRE_TYPES: readonly (WireType | undefined)[] = [
 ];
 
 /**
- * Reads protobuf messages field by field, and checks that nested parts stay within their message. For 99,900
- * sockets in 25.5 MB (Node 20) it takes 35 ms, generated descriptors 380 ms, and code without a library 27
- * ms.
+ * Reads protobuf messages field by field, and checks that nested parts stay within their message.
+ *
+ * For 99,900 sockets in 25.5 MB it takes 35 ms on Node 20. Generated descriptors take 380 ms, and code
+ * without a library 27 ms.
  */
 export class ProtobufReader extends BinaryReader {
   readonly body: Uint8Array;
@@ -36,22 +37,23 @@ export class ProtobufReader extends BinaryReader {
 
   /** Reads the length of a nested message or text, and returns where it ends. Throws when that is after `end`. */
   nestedEnd(end: number): number {
-    const stop = this.uint32() + this.pos;
-    if (stop > end) throw new Malformed('a part of it is longer than the whole');
-    return stop;
+    const nestedEnd = this.uint32() + this.pos;
+    if (nestedEnd > end) throw new MalformedError('a part of it is longer than the whole');
+    return nestedEnd;
   }
 
   /** Skips the value of an unknown field. */
   skipField(tag: number, end: number): void {
     const wireType = WIRE_TYPES[tag & 7];
-    if (wireType === undefined || tag >>> 3 === 0) throw new Malformed('a field of it has no number or type');
+    if (wireType === undefined || tag >>> 3 === 0)
+      throw new MalformedError('a field of it has no number or type');
     this.skip(wireType, tag >>> 3);
-    if (this.pos > end) throw new Malformed('a part of it is longer than the whole');
+    if (this.pos > end) throw new MalformedError('a part of it is longer than the whole');
   }
 
   /** Throws unless the last field of a message ended at `end`. */
   checkEnd(end: number): void {
-    if (this.pos !== end) throw new Malformed('a part of it is longer than the whole');
+    if (this.pos !== end) throw new MalformedError('a part of it is longer than the whole');
   }
 
   /** Reads a varint of at most seven bytes. For a longer or negative one, it returns -1 without advancing. */

@@ -1,8 +1,14 @@
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { frameHead, hasMagic, FRAME_HEAD_BYTES, FRAME_START_BYTES, bodyLength } from './frameHead.ts';
+import {
+  bodyLength,
+  FRAME_HEADER_BYTES,
+  FRAME_START_BYTES,
+  hasMagic,
+  parseFrameStart,
+} from './frameHeader.ts';
 
 /** How certain it is that a file is a tcpmon data file. */
-export type RawEvidence =
+export type DataFileConfidence =
   /** Two frames follow each other, or one fills the file. */
   | 'certain'
   /** It begins with a frame, without another one after it. */
@@ -18,20 +24,23 @@ const SEARCHED_BYTES = 1 << 20;
  * Searches for frames at the start of a file. `isWhole` is false when `source` has only the first bytes of
  * the file. Rejects with an I/O error.
  */
-export async function rawEvidence(source: ByteSource, isWhole = true): Promise<RawEvidence> {
+export async function recogniseDataFile(source: ByteSource, isWhole = true): Promise<DataFileConfidence> {
   const bytes = new Uint8Array(Math.min(SEARCHED_BYTES, source.size));
-  const head = bytes.subarray(0, await source.read(bytes, 0));
+  const firstBytes = bytes.subarray(0, await source.read(bytes, 0));
   let start = 0;
-  while (bodyLength(head.subarray(start, start + FRAME_HEAD_BYTES)) === 0) start += FRAME_HEAD_BYTES;
-  const first = frameHead(head.subarray(start, start + FRAME_START_BYTES));
+  while (bodyLength(firstBytes.subarray(start, start + FRAME_HEADER_BYTES)) === 0)
+    start += FRAME_HEADER_BYTES;
+  const first = parseFrameStart(firstBytes.subarray(start, start + FRAME_START_BYTES));
   if (first) {
-    const end = start + FRAME_HEAD_BYTES + first.length;
+    const end = start + FRAME_HEADER_BYTES + first.length;
     if (end === source.size && isWhole) return 'certain';
     return (await magicAt(source, end)) ? 'certain' : 'likely';
   }
-  for (let at = head.indexOf(0xde); at >= 0; at = head.indexOf(0xde, at + 1)) {
-    const frame = hasMagic(head, at) ? frameHead(head.subarray(at, at + FRAME_START_BYTES)) : undefined;
-    if (frame && (await magicAt(source, at + FRAME_HEAD_BYTES + frame.length))) return 'damaged';
+  for (let at = firstBytes.indexOf(0xde); at >= 0; at = firstBytes.indexOf(0xde, at + 1)) {
+    const frame = hasMagic(firstBytes, at)
+      ? parseFrameStart(firstBytes.subarray(at, at + FRAME_START_BYTES))
+      : undefined;
+    if (frame && (await magicAt(source, at + FRAME_HEADER_BYTES + frame.length))) return 'damaged';
   }
   return 'none';
 }
@@ -43,8 +52,9 @@ async function magicAt(source: ByteSource, position: number): Promise<boolean> {
 }
 
 /**
- * Recognises a backup of tcpmon 0.9.3 (2023-08-24) or older: the stream of a badger database. Each list of entries follows its length in
- * 8 bytes, little endian; keys begin with `tcp/`, `nic/` or `net/`.
+ * Recognises a backup of tcpmon 0.9.3 (2023-08-24) or older, which is a dump of a Badger database.
+ *
+ * Each list of entries follows its length (8 bytes, little endian). Keys begin with `tcp/`, `nic/` or `net/`.
  */
 export function isBadgerBackup(bytes: Uint8Array): boolean {
   if (bytes.length < 16 || bytes[8] !== 0x0a) return false;

@@ -1,7 +1,7 @@
 import type { FieldValue, LogRecord } from '../log/record.ts';
 import { weight } from '../log/record.ts';
 
-/** Fields that say what a value belongs to. */
+/** The fields that identify the socket, interface or host of a value. */
 const TAGS = ['measurement', 'LocalAddr', 'PeerAddr', 'Name', 'Hostname', 'Process'];
 
 /**
@@ -9,32 +9,32 @@ const TAGS = ['measurement', 'LocalAddr', 'PeerAddr', 'Name', 'Hostname', 'Proce
  * fields. It starts on the first line, and takes its message and level from the most severe record.
  */
 export class RecordJoiner {
-  #open: LogRecord[] = [];
+  #pending: LogRecord[] = [];
 
   /** Adds the records of the next lines, and returns the joined ones that are complete. */
   add(records: readonly LogRecord[]): LogRecord[] {
     const complete: LogRecord[] = [];
     for (const record of records) {
-      if (this.#open.length > 0 && !this.#belongs(record)) complete.push(...this.end());
-      this.#open.push(record);
+      if (this.#pending.length > 0 && !this.#isSameItem(record)) complete.push(...this.end());
+      this.#pending.push(record);
     }
     return complete;
   }
 
   /** Returns the last joined record. */
   end(): LogRecord[] {
-    const open = this.#open;
-    this.#open = [];
-    const first = open[0];
-    return first ? [joined(first, open)] : [];
+    const pending = this.#pending;
+    this.#pending = [];
+    const first = pending[0];
+    return first ? [joinRecords(first, pending)] : [];
   }
 
   /**
    * Whether a record is about the same item. A repeated field starts the next socket, which may have the same
    * addresses.
    */
-  #belongs(record: LogRecord): boolean {
-    const first = this.#open[0];
+  #isSameItem(record: LogRecord): boolean {
+    const first = this.#pending[0];
     if (
       !first ||
       record.stamp !== first.stamp ||
@@ -42,19 +42,19 @@ export class RecordJoiner {
     )
       return false;
     const isTimer = 'Timer' in record.fields;
-    return this.#open.every(
+    return this.#pending.every(
       ({ line, fields }) =>
-        line !== record.line && !(isTimer && 'State' in fields) && !sharesValue(fields, record.fields),
+        line !== record.line && !(isTimer && 'State' in fields) && !hasSameField(fields, record.fields),
     );
   }
 }
 
-const sharesValue = (fields: LogRecord['fields'], others: LogRecord['fields']): boolean => {
+const hasSameField = (fields: LogRecord['fields'], others: LogRecord['fields']): boolean => {
   const [name] = Object.keys(others).filter((key) => !TAGS.includes(key));
   return name !== undefined && name in fields;
 };
 
-function joined(first: LogRecord, records: readonly LogRecord[]): LogRecord {
+function joinRecords(first: LogRecord, records: readonly LogRecord[]): LogRecord {
   const mostSevere = records.reduce((best, record) => (weight(record) > weight(best) ? record : best), first);
   // A socket's state line is more informative than its timer line.
   const main = mostSevere.detail ? (records.find(({ fields }) => 'State' in fields) ?? first) : mostSevere;

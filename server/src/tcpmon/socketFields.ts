@@ -1,16 +1,16 @@
-import { DOUBLE, NESTED, tagOf, VARINT } from './protobufReader.ts';
+import { DOUBLE, LENGTH_DELIMITED, tagOf, VARINT } from './protobufReader.ts';
 import { bytesOf } from './tags.ts';
 
 /**
- * How a value of a socket is stored and printed: `whole` in 32 bits, `wide` in 64, `fixed` with six decimals,
- * `flag` as 0 or 1.
+ * How a value of a socket is stored and printed. `int64` is any 64-bit integer, `fixed` has six decimals, and
+ * `flag` is 0 or 1.
  */
-export type ValueForm = 'state' | 'whole' | 'wide' | 'fixed' | 'flag';
+export type ValueType = 'state' | 'uint32' | 'int64' | 'fixed' | 'flag';
 
 /** One value of a socket. */
 export interface SocketField {
   readonly name: string;
-  readonly form: ValueForm;
+  readonly type: ValueType;
   /** Its field number in a SocketMetric, or {@link MEMORY_SLOT} plus that in a SocketMemoryUsage. */
   readonly slot: number;
 }
@@ -20,23 +20,30 @@ export const MEMORY_SLOT = 60;
 /** Length of an array with an entry for each slot. */
 export const SLOT_COUNT = 72;
 
-/** The values in the order of the export: first slot, form, and the names from that slot on. */
-const ROWS: readonly (readonly [first: number, form: ValueForm, names: string])[] = [
+/**
+ * The values in the order of the export. Each group has its first slot, its type, and the names of
+ * consecutive slots.
+ */
+const FIELD_GROUPS: readonly (readonly [first: number, type: ValueType, names: string])[] = [
   [3, 'state', 'State'],
-  [4, 'whole', 'RecvQ'],
-  [5, 'wide', 'SendQ'],
-  [MEMORY_SLOT + 1, 'whole', 'RmemAlloc RcvBuf WmemAlloc SndBuf FwdAlloc WmemQueued OptMem BackLog SockDrop'],
+  [4, 'uint32', 'RecvQ'],
+  [5, 'int64', 'SendQ'],
+  [
+    MEMORY_SLOT + 1,
+    'uint32',
+    'RmemAlloc RcvBuf WmemAlloc SndBuf FwdAlloc WmemQueued OptMem BackLog SockDrop',
+  ],
   [11, 'flag', 'Ts Sack Cubic AppLimited'],
   [15, 'fixed', 'PacingRate DeliveryRate Send'],
-  [18, 'whole', 'SndWscale RcvWscale'],
+  [18, 'uint32', 'SndWscale RcvWscale'],
   [20, 'fixed', 'Rto Rtt Rttvar Minrtt RcvRtt'],
-  [25, 'whole', 'RetransNow RetransTotal'],
+  [25, 'uint32', 'RetransNow RetransTotal'],
   [30, 'fixed', 'Ato'],
-  [31, 'whole', 'Mss Pmtu Rcvmss Advmss Cwnd SndWnd BytesSent'],
-  [38, 'wide', 'BytesAcked BytesReceived'],
+  [31, 'uint32', 'Mss Pmtu Rcvmss Advmss Cwnd SndWnd BytesSent'],
+  [38, 'int64', 'BytesAcked BytesReceived'],
   [
     40,
-    'whole',
+    'uint32',
     'SegsOut SegsIn Lastsnd Lastrcv Lastack Delivered BusyMs RcvSpace RcvSsthresh DataSegsOut DataSegsIn RwndLimited ' +
       'SndbufLimited',
   ],
@@ -44,8 +51,8 @@ const ROWS: readonly (readonly [first: number, form: ValueForm, names: string])[
 ];
 
 /** The 53 values of a socket in the order of the export (tcpmon c5d6cc9 to 7f441dd). */
-export const SOCKET_FIELDS: readonly SocketField[] = ROWS.flatMap(([first, form, names]) =>
-  names.split(' ').map((name, index) => ({ name, form, slot: first + index })),
+export const SOCKET_FIELDS: readonly SocketField[] = FIELD_GROUPS.flatMap(([first, type, names]) =>
+  names.split(' ').map((name, index) => ({ name, type, slot: first + index })),
 );
 
 /** Names of the states by number. 0 is an established connection, unlike the kernel's 1. */
@@ -60,8 +67,8 @@ export const stateLength = (state: number): number => (STATES[state] ?? String(s
 /** Kinds of a socket's fields; server/kernel/measure.ts uses the same numbers. */
 export const FieldKind = {
   unknown: 0,
-  whole: 1,
-  wide: 2,
+  uint32: 1,
+  int64: 2,
   fixed: 3,
   flag: 4,
   state: 5,
@@ -74,8 +81,8 @@ export const FieldKind = {
 
 /** The {@link FieldKind} of a field by its protobuf tag. */
 export const FIELD_KINDS = new Uint8Array(512);
-for (const { form, slot } of SOCKET_FIELDS)
-  if (slot < MEMORY_SLOT) FIELD_KINDS[tagOf(slot, form === 'fixed' ? DOUBLE : VARINT)] = FieldKind[form];
+for (const { type, slot } of SOCKET_FIELDS)
+  if (slot < MEMORY_SLOT) FIELD_KINDS[tagOf(slot, type === 'fixed' ? DOUBLE : VARINT)] = FieldKind[type];
 for (const [field, kind] of [
   [6, FieldKind.local],
   [7, FieldKind.peer],
@@ -83,10 +90,10 @@ for (const [field, kind] of [
   [9, FieldKind.timer],
   [10, FieldKind.memory],
 ] as const)
-  FIELD_KINDS[tagOf(field, NESTED)] = kind;
+  FIELD_KINDS[tagOf(field, LENGTH_DELIMITED)] = kind;
 
 /** The fixed text on a socket's lines. */
-export const WORDS = {
+export const FIXED_TEXTS = {
   opening: bytesOf('tcp,LocalAddr='),
   peer: bytesOf(',PeerAddr='),
   process: bytesOf(',Process=cmd:'),

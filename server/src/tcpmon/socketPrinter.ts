@@ -1,26 +1,26 @@
 import type { ChangeLines } from './changeLines.ts';
 import type { ItemPrinter, TextSize } from './itemPrinter.ts';
-import { NESTED, type ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
+import { LENGTH_DELIMITED, type ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
 import {
   FIELD_KINDS,
   FieldKind,
+  FIXED_TEXTS,
   MEMORY_SLOT,
   SLOT_COUNT,
   SOCKET_FIELDS,
   type SocketField,
   stateLength,
   STATES,
-  WORDS,
 } from './socketFields.ts';
-import { bytesOf, escaped, Tags } from './tags.ts';
-import { bigLength, fixedLength, type TextBuffer, integerLength } from './textBuffer.ts';
+import { bytesOf, escapeControls, Tags } from './tags.ts';
+import { bigLength, fixedLength, integerLength, type TextBuffer } from './textBuffer.ts';
 
-const WIDE_SLOTS = SOCKET_FIELDS.filter(({ form }) => form === 'wide').map(({ slot }) => slot);
+const INT64_SLOTS = SOCKET_FIELDS.filter(({ type }) => type === 'int64').map(({ slot }) => slot);
 const SEND_QUEUE_SLOT = 5;
 
 /** The text before each value of a socket: ` State=`. */
 const LABELS = SOCKET_FIELDS.map(({ name }) => bytesOf(` ${name}=`));
-/** Bytes of all labels. */
+/** The total size of all labels. */
 export const LABEL_BYTES = LABELS.reduce((sum, { length }) => sum + length, 0);
 const STATE_BYTES = STATES.map((name) => bytesOf(`"${name}"`));
 
@@ -32,20 +32,20 @@ export class SocketPrinter implements ItemPrinter {
   readonly #host: Uint8Array;
   readonly #tags = new Tags();
   readonly #numbers = new Float64Array(SLOT_COUNT);
-  readonly #wide: bigint[] = new Array<bigint>(SLOT_COUNT).fill(0n);
+  readonly #int64: bigint[] = new Array<bigint>(SLOT_COUNT).fill(0n);
   /** The text of each timer; those after {@link #timerCount} are kept for reuse. */
   readonly #timers: Tags[] = [];
   #timerCount = 0;
   readonly #processes = new Tags();
 
   constructor(hostname: string) {
-    this.#host = bytesOf(`,Hostname=${escaped(hostname)}`);
+    this.#host = bytesOf(`,Hostname=${escapeControls(hostname)}`);
   }
 
-  measure(reader: ProtobufReader, end: number, suffix: number): TextSize {
+  measure(reader: ProtobufReader, end: number, suffixBytes: number): TextSize {
     this.#read(reader, end);
     const lines = SOCKET_FIELDS.length + this.#timerCount;
-    let bytes = lines * (this.#tags.length + suffix) + LABEL_BYTES;
+    let bytes = lines * (this.#tags.length + suffixBytes) + LABEL_BYTES;
     for (let index = 0; index < this.#timerCount; index++) bytes += this.#timers[index]?.length ?? 0;
     for (let index = 0; index < SOCKET_FIELDS.length; index++) bytes += this.#valueLength(index);
     return { lines, bytes };
@@ -56,31 +56,31 @@ export class SocketPrinter implements ItemPrinter {
     const tags = this.#tags.bytes;
     for (let index = 0; index < this.#timerCount; index++) {
       into.put(tags);
-      into.put(this.#timers[index]?.bytes ?? WORDS.nextProcess);
+      into.put(this.#timers[index]?.bytes ?? FIXED_TEXTS.nextProcess);
       into.putShort(suffix);
     }
     for (let index = 0; index < SOCKET_FIELDS.length; index++) this.#printValue(index, tags, suffix, into);
   }
 
   #printValue(index: number, tags: Uint8Array, suffix: Uint8Array, into: TextBuffer): void {
-    const { form, slot } = SOCKET_FIELDS[index] as SocketField;
+    const { type, slot } = SOCKET_FIELDS[index] as SocketField;
     into.put(tags);
     into.putShort(LABELS[index] as Uint8Array);
     const value = this.#numbers[slot] ?? 0;
-    if (form === 'state') printState(value, into);
-    else if (form === 'fixed') into.putFixed(value);
-    else if (form === 'wide') into.putBig(this.#wide[slot] ?? 0n);
+    if (type === 'state') printState(value, into);
+    else if (type === 'fixed') into.putFixed(value);
+    else if (type === 'int64') into.putBig(this.#int64[slot] ?? 0n);
     else into.putInteger(value);
     into.putShort(suffix);
   }
 
   #valueLength(index: number): number {
-    const { form, slot } = SOCKET_FIELDS[index] as SocketField;
-    if (form === 'wide') return bigLength(this.#wide[slot] ?? 0n);
+    const { type, slot } = SOCKET_FIELDS[index] as SocketField;
+    if (type === 'int64') return bigLength(this.#int64[slot] ?? 0n);
     const value = this.#numbers[slot] ?? 0;
-    return form === 'state'
+    return type === 'state'
       ? stateLength(value)
-      : form === 'fixed'
+      : type === 'fixed'
         ? fixedLength(value)
         : integerLength(value);
   }
@@ -95,7 +95,7 @@ export class SocketPrinter implements ItemPrinter {
     this.#read(reader, end);
     const tags = this.#tags.bytes;
     for (let index = 0; index < this.#timerCount; index++) {
-      const timer = this.#timers[index]?.bytes ?? WORDS.nextProcess;
+      const timer = this.#timers[index]?.bytes ?? FIXED_TEXTS.nextProcess;
       into.beginLine(tags.length + timer.length);
       into.text.put(tags);
       into.text.put(timer);
@@ -115,7 +115,7 @@ export class SocketPrinter implements ItemPrinter {
 
   #read(reader: ProtobufReader, end: number): void {
     const numbers = this.#numbers.fill(0);
-    for (const slot of WIDE_SLOTS) this.#wide[slot] = 0n;
+    for (const slot of INT64_SLOTS) this.#int64[slot] = 0n;
     this.#timerCount = 0;
     this.#processes.text.length = 0;
     let local = 0;
@@ -125,15 +125,15 @@ export class SocketPrinter implements ItemPrinter {
     while (reader.pos < end) {
       const tag = reader.uint32();
       switch (FIELD_KINDS[tag] ?? FieldKind.unknown) {
-        case FieldKind.whole:
+        case FieldKind.uint32:
           numbers[tag >>> 3] = reader.uint32();
           break;
         case FieldKind.fixed:
           numbers[tag >>> 3] = reader.double();
           break;
-        case FieldKind.wide:
+        case FieldKind.int64:
           // Byte counts are unsigned, but the send queue is an int64.
-          this.#wide[tag >>> 3] = tag >>> 3 === SEND_QUEUE_SLOT ? reader.bigSigned() : reader.bigUnsigned();
+          this.#int64[tag >>> 3] = tag >>> 3 === SEND_QUEUE_SLOT ? reader.bigSigned() : reader.bigUnsigned();
           break;
         case FieldKind.flag:
           numbers[tag >>> 3] = reader.bool() ? 1 : 0;
@@ -166,10 +166,10 @@ export class SocketPrinter implements ItemPrinter {
     }
     reader.checkEnd(end);
     const tags = this.#tags;
-    tags.begin(WORDS.opening);
+    tags.begin(FIXED_TEXTS.opening);
     reader.pos = local;
     tags.addEscaped(reader, localEnd);
-    tags.add(WORDS.peer);
+    tags.add(FIXED_TEXTS.peer);
     reader.pos = peer;
     tags.addEscaped(reader, peerEnd);
     tags.add(this.#host);
@@ -185,7 +185,7 @@ export class SocketPrinter implements ItemPrinter {
     let descriptor = 0;
     while (reader.pos < end) {
       const tag = reader.uint32();
-      if (tag === tagOf(1, NESTED)) {
+      if (tag === tagOf(1, LENGTH_DELIMITED)) {
         nameEnd = reader.nestedEnd(end);
         name = reader.pos;
         reader.pos = nameEnd;
@@ -194,12 +194,12 @@ export class SocketPrinter implements ItemPrinter {
       else reader.skipField(tag, end);
     }
     reader.checkEnd(end);
-    tags.add(tags.length === 0 ? WORDS.process : WORDS.nextProcess);
+    tags.add(tags.length === 0 ? FIXED_TEXTS.process : FIXED_TEXTS.nextProcess);
     reader.pos = name;
     tags.addEscaped(reader, nameEnd);
-    tags.add(WORDS.pid);
+    tags.add(FIXED_TEXTS.pid);
     tags.addNumber(pid);
-    tags.add(WORDS.descriptor);
+    tags.add(FIXED_TEXTS.descriptor);
     tags.addNumber(descriptor);
     reader.pos = end;
   }
@@ -213,7 +213,7 @@ export class SocketPrinter implements ItemPrinter {
     let retrans = 0;
     while (reader.pos < end) {
       const tag = reader.uint32();
-      if (tag === tagOf(1, NESTED)) {
+      if (tag === tagOf(1, LENGTH_DELIMITED)) {
         nameEnd = reader.nestedEnd(end);
         name = reader.pos;
         reader.pos = nameEnd;
@@ -222,13 +222,13 @@ export class SocketPrinter implements ItemPrinter {
       else reader.skipField(tag, end);
     }
     reader.checkEnd(end);
-    tags.begin(WORDS.timer);
+    tags.begin(FIXED_TEXTS.timer);
     reader.pos = name;
     tags.addEscaped(reader, nameEnd);
-    tags.add(WORDS.expiry);
+    tags.add(FIXED_TEXTS.expiry);
     tags.text.reserve(20);
     tags.text.putBig(expiry);
-    tags.add(WORDS.retrans);
+    tags.add(FIXED_TEXTS.retrans);
     tags.addNumber(retrans);
     reader.pos = end;
   }

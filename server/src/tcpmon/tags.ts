@@ -1,8 +1,8 @@
-import { Malformed, type ProtobufReader } from './protobufReader.ts';
+import { MalformedError, type ProtobufReader } from './protobufReader.ts';
 import { TextBuffer } from './textBuffer.ts';
 
 /** The maximum size of the tags, which each of a socket's 53 lines repeats. */
-const MAX_BYTES = 64 << 10;
+const MAX_TAG_BYTES = 64 << 10;
 
 const encoder = new TextEncoder();
 export const bytesOf = (text: string): Uint8Array => encoder.encode(text);
@@ -29,11 +29,11 @@ export class Tags {
 
   /**
    * Adds text from the frame, up to `end`. Control characters are escaped as `\x0a`, because they could end
-   * the line or affect a terminal. Throws {@link Malformed} if the text is too long for any socket.
+   * the line or affect a terminal. Throws {@link MalformedError} if the text is too long for any socket.
    */
   addEscaped(reader: ProtobufReader, end: number): void {
     const { text } = this;
-    if (end - reader.pos + text.length > MAX_BYTES) throw new Malformed('a name in it has no end');
+    if (end - reader.pos + text.length > MAX_TAG_BYTES) throw new MalformedError('a name in it has no end');
     text.reserve(4 * (end - reader.pos));
     for (; reader.pos < end; reader.pos++) {
       const byte = reader.body[reader.pos] ?? 0;
@@ -52,7 +52,7 @@ export class Tags {
 }
 
 /** Escapes control characters as {@link Tags.addEscaped} does. */
-export const escaped = (text: string): string =>
+export const escapeControls = (text: string): string =>
   text.replace(
     // eslint-disable-next-line no-control-regex
     /[\x00-\x1f\x7f]/g,

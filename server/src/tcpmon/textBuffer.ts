@@ -26,7 +26,7 @@ export class TextBuffer {
     this.length += bytes.length;
   }
 
-  /** Puts a few bytes faster than {@link put}. */
+  /** Writes a few bytes faster than {@link put}. */
   putShort(bytes: Uint8Array): void {
     let at = this.length;
     for (let index = 0; index < bytes.length; index++) this.bytes[at++] = bytes[index] ?? 0;
@@ -55,7 +55,7 @@ export class TextBuffer {
     else this.putAscii(String(value));
   }
 
-  /** Puts a number as Go's `%f` does: six decimals, never an exponent, a tie rounded to the even digit. */
+  /** Writes a number as Go's `%f` does: six decimals, never an exponent, a tie rounded to the even digit. */
   putFixed(value: number): void {
     const micros = microsOf(value);
     if (micros < 0) {
@@ -81,7 +81,7 @@ export class TextBuffer {
 
 const MAX_SAFE = BigInt(Number.MAX_SAFE_INTEGER);
 
-/** Bytes that {@link TextBuffer.putWhole} takes. */
+/** Returns the number of bytes that {@link TextBuffer.putInteger} writes. */
 export function integerLength(value: number): number {
   if (value < 10) return 1;
   if (value < 100) return 2;
@@ -92,11 +92,11 @@ export function integerLength(value: number): number {
   return count;
 }
 
-/** Bytes that {@link TextBuffer.putBig} takes. */
+/** Returns the number of bytes that {@link TextBuffer.putBig} writes. */
 export const bigLength = (value: bigint): number =>
   value >= 0n && value <= MAX_SAFE ? integerLength(Number(value)) : String(value).length;
 
-/** Bytes that {@link TextBuffer.putFixed} takes. */
+/** Returns the number of bytes that {@link TextBuffer.putFixed} writes. */
 export function fixedLength(value: number): number {
   const micros = microsOf(value);
   return micros < 0 ? fixedText(value).length : integerLength(Math.floor(micros / MICRO)) + 7;

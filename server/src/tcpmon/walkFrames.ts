@@ -4,20 +4,20 @@ import { BufferedReader } from '../unpack/bufferedReader.ts';
 import { DamageNotes } from './damageNotes.ts';
 import {
   bodyLength,
-  FRAME_HEAD_BYTES,
+  FRAME_HEADER_BYTES,
   FRAME_START_BYTES,
-  frameHead,
   hasMagic,
   MAX_BODY_BYTES,
-} from './frameHead.ts';
+  parseFrameStart,
+} from './frameHeader.ts';
 import { FrameParts, type MeasuredFrame } from './frameParts.ts';
 import type { FramePrinter } from './framePrinter.ts';
-import { Malformed } from './protobufReader.ts';
+import { MalformedError } from './protobufReader.ts';
 
 /** Reading stops after this many damaged frames with a valid header. A file could consist of nothing else. */
-const MAX_DAMAGED = 2_000;
+const MAX_DAMAGED_FRAMES = 2_000;
 /** Reading stops after this many magic numbers that start no frame. */
-const MAX_TRIED = 100_000;
+const MAX_CANDIDATES = 100_000;
 
 /** Called for each valid frame, with the file offset of its body. */
 export type FrameVisitor = (offset: number, measured: MeasuredFrame, parts: FrameParts) => void;
@@ -32,13 +32,13 @@ export async function walkFrames(
   visit: FrameVisitor,
   control: TaskControl = {},
 ): Promise<DamageNotes> {
-  const walker = new Walker(raw, printer, visit, control);
+  const walker = new FrameWalker(raw, printer, visit, control);
   await walker.run();
-  return walker.damages;
+  return walker.damage;
 }
 
-class Walker {
-  readonly damages = new DamageNotes();
+class FrameWalker {
+  readonly damage = new DamageNotes();
   readonly #raw: ByteSource;
   readonly #printer: FramePrinter;
   readonly #visit: FrameVisitor;
@@ -46,8 +46,8 @@ class Walker {
   readonly #reader: BufferedReader;
   readonly #yielder: Yielder;
   readonly #parts = new FrameParts();
-  #damaged = 0;
-  #tried = 0;
+  #damagedCount = 0;
+  #candidateCount = 0;
 
   constructor(raw: ByteSource, printer: FramePrinter, visit: FrameVisitor, control: TaskControl) {
     this.#raw = raw;
@@ -60,19 +60,19 @@ class Walker {
 
   async run(): Promise<void> {
     const reader = this.#reader;
-    let gap: number | undefined;
+    let gapStart: number | undefined;
     while (reader.bytesLeft > 0) {
       const from = reader.position;
       if (await this.#visitNext()) {
-        if (gap !== undefined) this.damages.addGap(gap, from);
-        gap = undefined;
+        if (gapStart !== undefined) this.damage.addGap(gapStart, from);
+        gapStart = undefined;
         continue;
       }
-      gap ??= from;
+      gapStart ??= from;
       const next = await this.#nextFrame(from + 1);
       if (next === undefined) {
-        if (this.#shouldGiveUp) this.damages.addGivenUp(gap);
-        else await this.#noteEnd(gap);
+        if (this.#shouldGiveUp) this.damage.addStoppedReading(gapStart);
+        else await this.#noteEnd(gapStart);
         return;
       }
       reader.position = next;
@@ -82,15 +82,15 @@ class Walker {
   /** Visits the next frame and the ordinary ones after it in the buffer; false when the next frame is damaged. */
   async #visitNext(): Promise<boolean> {
     const reader = this.#reader;
-    const length = bodyLength(await reader.peek(FRAME_HEAD_BYTES));
-    if (length === undefined || length > MAX_BODY_BYTES || FRAME_HEAD_BYTES + length > reader.bytesLeft)
+    const length = bodyLength(await reader.peek(FRAME_HEADER_BYTES));
+    if (length === undefined || length > MAX_BODY_BYTES || FRAME_HEADER_BYTES + length > reader.bytesLeft)
       return false;
     if (length === 0) {
-      this.damages.addEmptyFrame();
-      reader.position += FRAME_HEAD_BYTES;
+      this.damage.addEmptyFrame();
+      reader.position += FRAME_HEADER_BYTES;
       return true;
     }
-    const body = (await reader.peek(FRAME_HEAD_BYTES + length)).subarray(FRAME_HEAD_BYTES);
+    const body = (await reader.peek(FRAME_HEADER_BYTES + length)).subarray(FRAME_HEADER_BYTES);
     if (body.length < length) return false;
     const ordinaryBytes = this.#printer.measureOrdinary(reader.buffered, this.#parts, (at, measured) => {
       this.#visit(reader.position + at, measured, this.#parts);
@@ -101,14 +101,14 @@ class Walker {
     }
     try {
       const measured = await this.#printer.measure(body, this.#parts, this.#yielder);
-      this.#visit(reader.position + FRAME_HEAD_BYTES, measured, this.#parts);
-      this.#parts.keepFrame();
+      this.#visit(reader.position + FRAME_HEADER_BYTES, measured, this.#parts);
+      this.#parts.commitFrame();
     } catch (error) {
-      if (!(error instanceof Malformed)) throw error;
-      this.#damaged++;
+      if (!(error instanceof MalformedError)) throw error;
+      this.#damagedCount++;
       return false;
     }
-    await this.#advance(FRAME_HEAD_BYTES + length);
+    await this.#advance(FRAME_HEADER_BYTES + length);
     return true;
   }
 
@@ -120,7 +120,7 @@ class Walker {
 
   /** Whether too many attempts have failed. */
   get #shouldGiveUp(): boolean {
-    return this.#damaged > MAX_DAMAGED || this.#tried > MAX_TRIED;
+    return this.#damagedCount > MAX_DAMAGED_FRAMES || this.#candidateCount > MAX_CANDIDATES;
   }
 
   /**
@@ -129,10 +129,10 @@ class Walker {
   async #nextFrame(from: number): Promise<number | undefined> {
     const reader = this.#reader;
     reader.position = from;
-    while (reader.bytesLeft > FRAME_HEAD_BYTES && !this.#shouldGiveUp) {
+    while (reader.bytesLeft > FRAME_HEADER_BYTES && !this.#shouldGiveUp) {
       const start = reader.position;
       const window = await reader.peek(WINDOW_BYTES);
-      if (window.length <= FRAME_HEAD_BYTES) return undefined;
+      if (window.length <= FRAME_HEADER_BYTES) return undefined;
       // A header may start in the last bytes, so the next window includes them.
       const end = window.length - (reader.bytesLeft > window.length ? FRAME_START_BYTES : 1);
       for (
@@ -141,9 +141,9 @@ class Walker {
         at = window.indexOf(MAGIC_BYTE, at + 1)
       ) {
         if (!hasMagic(window, at)) continue;
-        if (this.#tried++ > MAX_TRIED) return undefined;
-        const head = frameHead(window.subarray(at, at + FRAME_START_BYTES));
-        if (head && start + at + FRAME_HEAD_BYTES + head.length <= this.#raw.size) return start + at;
+        if (this.#candidateCount++ > MAX_CANDIDATES) return undefined;
+        const frame = parseFrameStart(window.subarray(at, at + FRAME_START_BYTES));
+        if (frame && start + at + FRAME_HEADER_BYTES + frame.length <= this.#raw.size) return start + at;
       }
       reader.position = start + Math.max(1, end);
       await this.#yielder.yieldIfDue();
@@ -154,14 +154,15 @@ class Walker {
   /** Notes what is wrong with the bytes from `from` to the end of the file. */
   async #noteEnd(from: number): Promise<void> {
     this.#reader.position = from;
-    const present = this.#reader.bytesLeft;
+    const presentBytes = this.#reader.bytesLeft;
     const bytes = await this.#reader.peek(FRAME_START_BYTES);
     const length = bodyLength(bytes);
-    const isHead = present < FRAME_HEAD_BYTES && (present === 1 ? bytes[0] === MAGIC_BYTE : hasMagic(bytes));
-    if (isHead) this.damages.addCutHead(present);
-    else if (length !== undefined && length <= MAX_BODY_BYTES && FRAME_HEAD_BYTES + length > present)
-      this.damages.addCutFrame(present - FRAME_HEAD_BYTES, length);
-    else this.damages.addInvalidEnd(from, present);
+    const endsInHeader =
+      presentBytes < FRAME_HEADER_BYTES && (presentBytes === 1 ? bytes[0] === MAGIC_BYTE : hasMagic(bytes));
+    if (endsInHeader) this.damage.addTruncatedHeader(presentBytes);
+    else if (length !== undefined && length <= MAX_BODY_BYTES && FRAME_HEADER_BYTES + length > presentBytes)
+      this.damage.addTruncatedFrame(presentBytes - FRAME_HEADER_BYTES, length);
+    else this.damage.addInvalidEnd(from, presentBytes);
   }
 }
 

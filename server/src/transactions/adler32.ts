@@ -7,7 +7,7 @@ const MAX_RUN_BYTES = 3_800;
 /** The checksum of RFC 1950 over `bytes[from, to)`. */
 export function adler32(bytes: Uint8Array, from: number, to: number): number {
   let sum = 1;
-  let sums = 0;
+  let sumOfSums = 0;
   for (let at = from; at < to;) {
     const stop = Math.min(at + MAX_RUN_BYTES, to);
     // Four bytes at once take half the time, because single steps each wait for the previous one.
@@ -16,27 +16,27 @@ export function adler32(bytes: Uint8Array, from: number, to: number): number {
       const b = bytes[at + 1] ?? 0;
       const c = bytes[at + 2] ?? 0;
       const d = bytes[at + 3] ?? 0;
-      sums += 4 * (sum + a) + 3 * b + 2 * c + d;
+      sumOfSums += 4 * (sum + a) + 3 * b + 2 * c + d;
       sum += a + b + c + d;
     }
     for (; at < stop; at++) {
       sum += bytes[at] ?? 0;
-      sums += sum;
+      sumOfSums += sum;
     }
     sum %= MODULUS;
-    sums %= MODULUS;
+    sumOfSums %= MODULUS;
   }
-  return ((sums << 16) | sum) >>> 0;
+  return ((sumOfSums << 16) | sum) >>> 0;
 }
 
 let kernel: Kernel | undefined;
 
 /** Returns a faster {@link adler32} for many short ranges of these bytes. It is valid until the next call. */
-export function adler32Within(all: Uint8Array): typeof adler32 {
-  if (all.length > CHUNK_BYTES) return adler32;
-  (kernel ??= new Kernel()).chunk.set(all);
-  return inKernel;
+export function fastAdler32For(buffer: Uint8Array): typeof adler32 {
+  if (buffer.length > CHUNK_BYTES) return adler32;
+  (kernel ??= new Kernel()).chunk.set(buffer);
+  return adler32InKernel;
 }
 
-const inKernel: typeof adler32 = (bytes, from, to) =>
+const adler32InKernel: typeof adler32 = (bytes, from, to) =>
   kernel && to - from <= MAX_RUN_BYTES ? kernel.adler32(from, to) : adler32(bytes, from, to);

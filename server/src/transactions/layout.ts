@@ -5,12 +5,12 @@ const SNAPSHOT_MAGIC = 0x5a4b534e;
 const VERSION = 2;
 
 /** The size of the file header: magic number, version and database id. */
-export const FILE_HEAD_BYTES = 16;
+export const FILE_HEADER_BYTES = 16;
 
 /** Identifies a transaction log or snapshot by its first bytes. Undefined for any other file. */
-export function fileKindOf(head: Uint8Array): 'log' | 'snapshot' | undefined {
-  if (head.length < FILE_HEAD_BYTES) return undefined;
-  const bytes = bufferOf(head);
+export function fileKindOf(header: Uint8Array): 'log' | 'snapshot' | undefined {
+  if (header.length < FILE_HEADER_BYTES) return undefined;
+  const bytes = bufferOf(header);
   if (bytes.readInt32BE(4) !== VERSION) return undefined;
   const magic = bytes.readUInt32BE(0);
   return magic === LOG_MAGIC ? 'log' : magic === SNAPSHOT_MAGIC ? 'snapshot' : undefined;
@@ -32,10 +32,10 @@ export const int32At = (bytes: Uint8Array, at: number): number =>
 /** The offset of the time within a transaction. */
 export const TIME_AT = 20;
 /** The end of the year 9999: only a damaged file has later times. */
-const LAST_TIME = 253_402_300_799_999;
+const MAX_TIME = 253_402_300_799_999;
 
 /** Reads the 8-byte time at `at`, in ms since 1970. Returns 0 for an impossible value in a damaged file. */
 export function timeAt(bytes: Buffer, at: number): number {
   const time = int32At(bytes, at) * 2 ** 32 + (int32At(bytes, at + 4) >>> 0);
-  return time >= 0 && time <= LAST_TIME ? time : 0;
+  return time >= 0 && time <= MAX_TIME ? time : 0;
 }

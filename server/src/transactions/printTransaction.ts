@@ -1,5 +1,5 @@
 import { ERRORS, OPERATION_NAMES } from '../cluster/operations.ts';
-import type { WholeEntry } from './entry.ts';
+import type { CompleteEntry } from './entry.ts';
 import { int32At, TIME_AT } from './layout.ts';
 import type { TextOutput } from './textWriter.ts';
 
@@ -9,8 +9,8 @@ const ERROR = -1;
 const MULTI = 14;
 const SLASH = 0x2f;
 
-/** How many members of a `multi` are listed. */
-const MAX_MEMBERS = 20;
+/** How many operations of a `multi`, or deleted znodes of a session, are listed. */
+const MAX_LISTED = 20;
 /** How many bytes of a path are shown. */
 const MAX_PATH_BYTES = 2_000;
 /** A local alias, because in a bundle an imported name is looked up on each use. */
@@ -28,7 +28,7 @@ export class TransactionPrinter {
    * Prints a transaction:
    * `2026-12-18T00:49:57.123Z session 0x4000012a3150000 cxid 0x12 zxid 0x100000123 setData /config, 1032 bytes`.
    */
-  print(bytes: Buffer, { from, to, hasValidChecksum }: WholeEntry): void {
+  print(bytes: Buffer, { from, to, hasValidChecksum }: CompleteEntry): void {
     const out = this.#out;
     const cxid = int32At(bytes, from + 8);
     const type = int32At(bytes, from + 28);
@@ -58,7 +58,7 @@ export class TransactionPrinter {
     if (type === CREATE_SESSION || type === CLOSE_SESSION || from + 4 > to) return;
     const first = int32At(bytes, from);
     if (type === ERROR) this.#out.ascii(` ${ERRORS.get(first) ?? first}`);
-    else if (type === MULTI) this.#printMembers(bytes, first, from + 4, to);
+    else if (type === MULTI) this.#printSubOperations(bytes, first, from + 4, to);
     else if (first > 0 && from + 4 + first <= to) {
       this.#out.ascii(' ');
       this.#out.utf8(bytes, from + 4, from + 4 + Math.min(first, MAX_PATH_BYTES));
@@ -66,33 +66,33 @@ export class TransactionPrinter {
   }
 
   /**
-   * Prints `, deletes /a, /b`: the ephemeral znodes, which ZooKeeper lists from 3.6 on. Without the list, a
-   * digest may be there.
+   * Prints `, deletes /a, /b`: the ephemeral znodes, which ZooKeeper lists from 3.6 on. If there is no list,
+   * these bytes may be a digest instead.
    */
   #printDeleted(bytes: Buffer, from: number, to: number): void {
     const count = from + 4 <= to ? int32At(bytes, from) : 0;
-    let printed = 0;
-    for (let at = from + 4; printed < Math.min(count, MAX_MEMBERS) && at + 4 < to; printed++) {
+    let printedCount = 0;
+    for (let at = from + 4; printedCount < Math.min(count, MAX_LISTED) && at + 4 < to; printedCount++) {
       const length = int32At(bytes, at);
       at += 4;
       if (length <= 0 || at + length > to || bytes[at] !== SLASH) break;
-      this.#out.ascii(printed === 0 ? ', deletes ' : ', ');
+      this.#out.ascii(printedCount === 0 ? ', deletes ' : ', ');
       this.#out.utf8(bytes, at, at + Math.min(length, MAX_PATH_BYTES));
       at += length;
     }
-    if (printed > 0 && count > printed) this.#out.ascii(` and ${count - printed} more`);
+    if (printedCount > 0 && count > printedCount) this.#out.ascii(` and ${count - printedCount} more`);
   }
 
-  /** Prints ` create /a, setData /b`. In a failed `multi`, every member is an error. */
-  #printMembers(bytes: Buffer, count: number, from: number, to: number): void {
+  /** Prints ` create /a, setData /b`. In a failed `multi`, every operation is an error. */
+  #printSubOperations(bytes: Buffer, count: number, from: number, to: number): void {
     let at = from;
-    let printed = 0;
-    for (; printed < Math.min(count, MAX_MEMBERS) && at + 8 <= to; printed++) {
-      if (printed > 0) this.#out.ascii(',');
+    let printedCount = 0;
+    for (; printedCount < Math.min(count, MAX_LISTED) && at + 8 <= to; printedCount++) {
+      if (printedCount > 0) this.#out.ascii(',');
       const end = Math.min(to, at + 8 + Math.max(0, int32At(bytes, at + 4)));
       this.#printOperation(bytes, int32At(bytes, at), at + 8, end);
       at = end;
     }
-    if (count > printed) this.#out.ascii(` and ${count - printed} more`);
+    if (count > printedCount) this.#out.ascii(` and ${count - printedCount} more`);
   }
 }

@@ -2,17 +2,17 @@ import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
-import { bufferOf, FILE_HEAD_BYTES } from './layout.ts';
+import { bufferOf, FILE_HEADER_BYTES } from './layout.ts';
 import { TextWriter } from './textWriter.ts';
 
-/** Bytes of a session: its id and its timeout. */
+/** The size of a session: its id and its timeout. */
 const SESSION_BYTES = 12;
 /** How many sessions are printed per batch. */
 const BATCH_SIZE = 10_000;
 
 /**
  * Prints a line about a snapshot, then one line per session alive in it. The zxid is taken from the file's
- * `name`. Returns what is missing, worded to follow the file's name. Rejects with an I/O error or the
+ * `name`. Returns a note if the session list is truncated. Rejects with an I/O error or the
  * signal's reason.
  */
 export async function* snapshotText(
@@ -23,9 +23,9 @@ export async function* snapshotText(
   const out = new TextWriter();
   const reader = new BufferedReader(source);
   const yielder = new Yielder(control);
-  reader.position = FILE_HEAD_BYTES;
-  const head = await reader.peek(4);
-  const count = head.length < 4 ? 0 : Math.max(0, bufferOf(head).readInt32BE(0));
+  reader.position = FILE_HEADER_BYTES;
+  const countBytes = await reader.peek(4);
+  const count = countBytes.length < 4 ? 0 : Math.max(0, bufferOf(countBytes).readInt32BE(0));
   const zxid = /^snapshot\.([0-9a-f]{1,16})(?![0-9a-f])/i.exec(name)?.[1]?.toLowerCase();
   yield encoder.encode(`snapshot${zxid === undefined ? '' : ` of zxid 0x${zxid}`}, ${count} sessions\n`);
   reader.position += 4;
@@ -44,10 +44,10 @@ export async function* snapshotText(
     remaining -= sessionCount;
     await yielder.yieldIfDue();
   }
-  if (remaining === 0 && head.length === 4) return undefined;
-  const words = t('the session list is truncated');
-  yield encoder.encode(`${words}\n`);
-  return words;
+  if (remaining === 0 && countBytes.length === 4) return undefined;
+  const problem = t('the session list is truncated');
+  yield encoder.encode(`${problem}\n`);
+  return problem;
 }
 
 const encoder = new TextEncoder();

@@ -32,27 +32,27 @@ export class TextWriter implements TextOutput {
   }
 
   ascii(text: string): void {
-    const bytes = this.#room(text.length);
+    const bytes = this.#reserve(text.length);
     const size = this.#size;
     for (let index = 0; index < text.length; index++) bytes[size + index] = text.charCodeAt(index);
     this.#size = size + text.length;
   }
 
   decimal(value: number, width = 1): void {
-    const digits = digitsOf(value, width);
-    const bytes = this.#room(digits);
+    const digits = decimalDigitsOf(value, width);
+    const bytes = this.#reserve(digits);
     let rest = value;
     for (let at = this.#size + digits - 1; at >= this.#size; at--) {
-      const tenth = (rest / 10) | 0;
-      bytes[at] = 0x30 + rest - 10 * tenth;
-      rest = tenth;
+      const quotient = (rest / 10) | 0;
+      bytes[at] = 0x30 + rest - 10 * quotient;
+      rest = quotient;
     }
     this.#size += digits;
   }
 
   hex(from: Buffer, at: number, count: 4 | 8 = 8): void {
     const digits = hexDigitsOf(from, at, count);
-    const bytes = this.#room(2 + digits);
+    const bytes = this.#reserve(2 + digits);
     let size = this.#size;
     bytes[size++] = 0x30;
     bytes[size++] = 0x78;
@@ -86,11 +86,11 @@ export class TextWriter implements TextOutput {
   }
 
   #add(text: Uint8Array): void {
-    this.#room(text.length).set(text, this.#size);
+    this.#reserve(text.length).set(text, this.#size);
     this.#size += text.length;
   }
 
-  #room(count: number): Uint8Array {
+  #reserve(count: number): Uint8Array {
     if (this.#size + count > this.#bytes.length) {
       const larger = new Uint8Array(2 * (this.#size + count));
       larger.set(this.#bytes.subarray(0, this.#size));
@@ -109,7 +109,7 @@ export class TextLength implements TextOutput {
   }
 
   decimal(value: number, width = 1): void {
-    this.bytes += digitsOf(value, width);
+    this.bytes += decimalDigitsOf(value, width);
   }
 
   hex(from: Buffer, at: number, count: 4 | 8 = 8): void {
@@ -125,7 +125,7 @@ export class TextLength implements TextOutput {
   }
 }
 
-function digitsOf(value: number, width: number): number {
+function decimalDigitsOf(value: number, width: number): number {
   let digits = 1;
   for (let rest = value; rest >= 10; rest = (rest / 10) | 0) digits++;
   return Math.max(digits, width);

@@ -3,16 +3,16 @@ import { BLOCK_BYTES, type TimeIndex, timeIndexOf } from '../reading/indexing/ti
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
-import { adler32Within } from './adler32.ts';
-import { Damages } from './damages.ts';
-import { entryAt, type WholeEntry } from './entry.ts';
+import { fastAdler32For } from './adler32.ts';
+import { TransactionDamageNotes } from './damageNotes.ts';
+import { type CompleteEntry, entryAt } from './entry.ts';
 import { findNextTransaction } from './findNextTransaction.ts';
-import { bufferOf, FILE_HEAD_BYTES, TIME_AT, timeAt } from './layout.ts';
+import { bufferOf, FILE_HEADER_BYTES, TIME_AT, timeAt } from './layout.ts';
 import { TransactionPrinter } from './printTransaction.ts';
 import { TextLength } from './textWriter.ts';
 
 /** The read size, small enough to stay in the CPU cache while it is parsed. */
-const CHUNK = 1 << 18;
+const CHUNK_BYTES = 1 << 18;
 
 /** Maps the blocks of a transaction log to their lines in its printed text. */
 export interface TransactionIndex {
@@ -23,7 +23,7 @@ export interface TransactionIndex {
   readonly ends: Float64Array;
   /** The last line of the text: what is damaged, or that there is no transaction. Empty otherwise. */
   readonly lastLine: string;
-  /** A description of damage, worded to follow the file's name. */
+  /** A description of damage, to be shown after the file's name. */
   readonly damage: string | undefined;
 }
 
@@ -35,45 +35,45 @@ export async function indexTransactions(
   source: ByteSource,
   control: TaskControl = {},
 ): Promise<TransactionIndex> {
-  const memory = new Uint8Array(CHUNK);
+  const memory = new Uint8Array(CHUNK_BYTES);
   const reader = new BufferedReader(
     source,
-    (bytes) => (bytes <= CHUNK ? memory.subarray(0, bytes) : new Uint8Array(bytes)),
-    CHUNK,
+    (bytes) => (bytes <= CHUNK_BYTES ? memory.subarray(0, bytes) : new Uint8Array(bytes)),
+    CHUNK_BYTES,
   );
   const blocks = new TransactionBlockCollector();
-  const damages = new Damages();
+  const damageNotes = new TransactionDamageNotes();
   const yielder = new Yielder(control);
-  reader.position = FILE_HEAD_BYTES;
+  reader.position = FILE_HEADER_BYTES;
   for (;;) {
     const buffer = bufferOf(reader.buffered);
     const from = reader.position;
-    const checksum = adler32Within(buffer);
+    const checksum = fastAdler32For(buffer);
     let at = 0;
     let entry = entryAt(buffer, at, checksum);
-    for (; entry.is === 'whole'; entry = entryAt(buffer, at, checksum)) {
+    for (; entry.kind === 'complete'; entry = entryAt(buffer, at, checksum)) {
       blocks.add(buffer, at, from + at, entry);
-      if (!entry.hasValidChecksum) damages.addWrongChecksum();
+      if (!entry.hasValidChecksum) damageNotes.addWrongChecksum();
       at = entry.to + 1;
     }
     reader.position = from + at;
     control.progress?.(reader.position);
     await yielder.yieldIfDue();
-    if (entry.is === 'padding' || reader.bytesLeft === 0) break;
-    if (entry.is === 'longer' && entry.bytes <= reader.bytesLeft) {
+    if (entry.kind === 'padding' || reader.bytesLeft === 0) break;
+    if (entry.kind === 'incomplete' && entry.bytes <= reader.bytesLeft) {
       await reader.peek(entry.bytes);
       continue;
     }
     const { position, bytesLeft } = reader;
     if (!(await findNextTransaction(reader, yielder))) {
-      if (entry.is === 'longer') damages.addTruncated(bytesLeft);
-      else damages.addUnreadable(position, position + bytesLeft);
+      if (entry.kind === 'incomplete') damageNotes.addTruncated(bytesLeft);
+      else damageNotes.addUnreadable(position, position + bytesLeft);
       break;
     }
-    damages.addUnreadable(position, reader.position);
+    damageNotes.addUnreadable(position, reader.position);
     blocks.close();
   }
-  return blocks.toIndex(damages.words);
+  return blocks.toIndex(damageNotes.text);
 }
 
 /** Collects blocks, transaction by transaction. */
@@ -92,10 +92,10 @@ class TransactionBlockCollector {
   #end = 0;
   #min = Infinity;
   #max = -Infinity;
-  #setback = 0;
+  #maxBackwardStep = 0;
 
   /** Adds the transaction that begins at `at` in `buffer`, and at `position` in the file. */
-  add(buffer: Buffer, at: number, position: number, entry: WholeEntry): void {
+  add(buffer: Buffer, at: number, position: number, entry: CompleteEntry): void {
     if (this.#text.bytes >= this.#nextBlock) this.close();
     if (this.#transactions === this.#line) this.#starts.push(position);
     this.#printer.print(buffer, entry);
@@ -104,7 +104,7 @@ class TransactionBlockCollector {
     const time = timeAt(buffer, entry.from + TIME_AT);
     if (time < this.#min) this.#min = time;
     if (time > this.#max) this.#max = time;
-    else if (this.#max - time > this.#setback) this.#setback = this.#max - time;
+    else if (this.#max - time > this.#maxBackwardStep) this.#maxBackwardStep = this.#max - time;
   }
 
   /** Ends the current block, if it has a transaction. Called when it is full, and before damage. */
@@ -116,7 +116,7 @@ class TransactionBlockCollector {
       this.#min,
       this.#max,
       this.#transactions - this.#line,
-      this.#setback,
+      this.#maxBackwardStep,
     );
     this.#ends.push(this.#end);
     this.#offset = this.#text.bytes;
@@ -124,13 +124,13 @@ class TransactionBlockCollector {
     this.#line = this.#transactions;
     this.#min = Infinity;
     this.#max = -Infinity;
-    this.#setback = 0;
+    this.#maxBackwardStep = 0;
   }
 
   toIndex(damage: string | undefined): TransactionIndex {
     this.close();
-    const words = damage ?? (this.#transactions === 0 ? t('This file contains no transactions.') : '');
-    const lastLine = words === '' ? '' : `${words}\n`;
+    const text = damage ?? (this.#transactions === 0 ? t('This file contains no transactions.') : '');
+    const lastLine = text === '' ? '' : `${text}\n`;
     // The last line needs a block, like any continuation line.
     if (this.#transactions === 0) this.#rows.push(0, 0, Infinity, -Infinity, 0, 0);
     const size = this.#text.bytes + Buffer.byteLength(lastLine);

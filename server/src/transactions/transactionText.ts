@@ -5,7 +5,7 @@ import { TextWriter } from './textWriter.ts';
 import type { TransactionIndex } from './transactionIndex.ts';
 
 /** How many printed blocks are cached (1 MB). Most queries are about the same moment as the previous one. */
-const MAX_KEPT = 32;
+const MAX_CACHED_BLOCKS = 32;
 
 /** Prints the blocks of one transaction log, one line per transaction. */
 export class TransactionBlocks {
@@ -21,8 +21,8 @@ export class TransactionBlocks {
    * was indexed.
    */
   async print(raw: ByteSource, block: number): Promise<Uint8Array> {
-    const known = this.#printed.get(block);
-    if (known) return known;
+    const cached = this.#printed.get(block);
+    if (cached) return cached;
     const { timeIndex, starts, ends, lastLine } = this.index;
     const [start = 0, end = 0] = [starts[block], ends[block]];
     const bytes = Buffer.alloc(end - start);
@@ -31,24 +31,24 @@ export class TransactionBlocks {
     const printer = new TransactionPrinter(out);
     for (let at = 0; at < bytes.length;) {
       const entry = entryAt(bytes, at);
-      if (entry.is !== 'whole') throw new Error(CHANGED);
+      if (entry.kind !== 'complete') throw new Error(FILE_CHANGED);
       printer.print(bytes, entry);
       at = entry.to + 1;
     }
     if (block === timeIndex.count - 1) out.text(lastLine);
     const text = out.take();
     if (text.length !== (timeIndex.offsets[block + 1] ?? 0) - (timeIndex.offsets[block] ?? 0))
-      throw new Error(CHANGED);
+      throw new Error(FILE_CHANGED);
     this.#printed.set(block, text);
     for (const oldest of this.#printed.keys()) {
-      if (this.#printed.size <= MAX_KEPT) break;
+      if (this.#printed.size <= MAX_CACHED_BLOCKS) break;
       this.#printed.delete(oldest);
     }
     return text;
   }
 }
 
-const CHANGED = 'the file changed while it was being read';
+const FILE_CHANGED = 'the file changed while it was being read';
 
 /**
  * A transaction log as text, printed block by block as it is read. Reading rejects as
@@ -81,7 +81,7 @@ export class TransactionText implements ByteSource {
   }
 }
 
-/** The last block that begins at or before a byte. */
+/** Returns the last block that begins at or before a byte. */
 function blockAt(offsets: Float64Array, byte: number): number {
   let low = 0;
   let high = offsets.length - 2;

@@ -3,8 +3,8 @@ import { basename } from 'node:path';
 import { detectPrinted, type Recognised } from '../../formats/detect.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
-import { ENTRY_HEAD_BYTES, entryAt, TRANSACTION_HEAD_BYTES } from '../../transactions/entry.ts';
-import { bufferOf, FILE_HEAD_BYTES, fileKindOf, TIME_AT, timeAt } from '../../transactions/layout.ts';
+import { ENTRY_HEADER_BYTES, entryAt, TRANSACTION_HEADER_BYTES } from '../../transactions/entry.ts';
+import { bufferOf, FILE_HEADER_BYTES, fileKindOf, TIME_AT, timeAt } from '../../transactions/layout.ts';
 import { snapshotText } from '../../transactions/snapshotText.ts';
 import { indexTransactions } from '../../transactions/transactionIndex.ts';
 import { TransactionBlocks, TransactionText } from '../../transactions/transactionText.ts';
@@ -64,11 +64,11 @@ function transactionLog({ head, read }: BinaryFile, recognition: Recognised): De
 
 /** Returns the time of a log's first transaction, or undefined if it has none. */
 function firstStampIn(head: Uint8Array): Stamp | undefined {
-  const from = FILE_HEAD_BYTES + ENTRY_HEAD_BYTES;
-  if (head.length < from + TRANSACTION_HEAD_BYTES) return undefined;
+  const from = FILE_HEADER_BYTES + ENTRY_HEADER_BYTES;
+  if (head.length < from + TRANSACTION_HEADER_BYTES) return undefined;
   const bytes = bufferOf(head);
-  const { is } = entryAt(bytes, FILE_HEAD_BYTES);
-  return is === 'whole' || is === 'longer' ? stamp(timeAt(bytes, from + TIME_AT)) : undefined;
+  const { kind } = entryAt(bytes, FILE_HEADER_BYTES);
+  return kind === 'complete' || kind === 'incomplete' ? stamp(timeAt(bytes, from + TIME_AT)) : undefined;
 }
 
 /** A sample line of each text, from which its dialect is detected. */

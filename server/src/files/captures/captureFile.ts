@@ -5,8 +5,8 @@ import { visibleText } from '../../protocol/visibleText.ts';
 import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
 import { indexFile, joinFiles } from '../../tcpmon/captureIndex.ts';
 import { ExportText } from '../../tcpmon/exportText.ts';
-import { hasMagic } from '../../tcpmon/frameHead.ts';
-import { isBadgerBackup, rawEvidence } from '../../tcpmon/recognise.ts';
+import { hasMagic } from '../../tcpmon/frameHeader.ts';
+import { isBadgerBackup, recogniseDataFile } from '../../tcpmon/recognise.ts';
 import { RecordJoiner } from '../../tcpmon/recordJoiner.ts';
 import { Damaged, LimitReached } from '../../unpack/limits.ts';
 import { packingOf } from '../../unpack/packing.ts';
@@ -15,7 +15,7 @@ import { unpackHead } from '../../unpack/unpackFile.ts';
 import type { BinaryFile, BinaryKind, DecodedFile, NothingToRead } from '../binary/binaryKind.ts';
 import { runOnce } from '../runOnce.ts';
 import { captureHost } from './captureHost.ts';
-import { isDataFileName, type CaptureMember, membersOf, rawBytesOf, soleMember } from './captureMembers.ts';
+import { type CaptureMember, isDataFileName, membersOf, rawBytesOf, soleMember } from './captureMembers.ts';
 
 /**
  * tcpmon's raw data, decoded to the text that tcpmon exports. It is a data file, a sealed (compressed) one,
@@ -67,7 +67,7 @@ async function recognise(
       ),
     };
   if (!isNamed && !hasMagic(head)) return undefined;
-  const evidence = await rawEvidence(source);
+  const evidence = await recogniseDataFile(source);
   if (evidence === 'none' || (evidence !== 'certain' && !isNamed)) return undefined;
   return {
     isArchive: false,
@@ -110,7 +110,7 @@ const SEALED_HEAD_BYTES = 64 << 10;
 async function recogniseZstd(source: ByteSource, name: string): Promise<RawData | NothingToRead | undefined> {
   const isNamed = isDataFileName(name);
   const { bytes, problem } = await unpackHead(source, 'zstd', SEALED_HEAD_BYTES);
-  const evidence = await rawEvidence(
+  const evidence = await recogniseDataFile(
     bytesSource(bytes),
     problem === undefined && bytes.length < SEALED_HEAD_BYTES,
   );

@@ -5,7 +5,7 @@ import { blocksWithEndpoint } from '../../packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
 import { hasTcp } from '../../packets/eachSegment.ts';
 import { layoutOf } from '../../packets/layout.ts';
-import { timeIndexOfPackets, indexPackets, packetAtPlace, placeOfPacket } from '../../packets/packetIndex.ts';
+import { indexPackets, packetForKey, packetKey, timeIndexOfPackets } from '../../packets/packetIndex.ts';
 import { PacketPrinter } from '../../packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../packets/packetProbe.ts';
 import { PacketText } from '../../packets/packetText.ts';
@@ -16,9 +16,9 @@ import type {
   BinaryFile,
   BinaryKind,
   DecodedFile,
-  WithSource,
   NothingToRead,
   TextPart,
+  WithSource,
 } from '../binary/binaryKind.ts';
 import { runOnce } from '../runOnce.ts';
 
@@ -64,7 +64,7 @@ async function decodedFile(
   }
   return {
     ...(count > 0 ? { firstStamp: stamp(min[0] ?? 0) } : {}),
-    recognition: { ...recognition, reason: t('packet capture in {0} format', first.words) },
+    recognition: { ...recognition, reason: t('packet capture in {0} format', first.description) },
     read: async (use) => {
       const { printer } = await indexed();
       return read((source) => use(new PacketText(source, printer)));
@@ -77,7 +77,7 @@ async function decodedFile(
     },
     byteAt: async (place, control) => {
       const { index, printer } = await indexed(control);
-      return packetAtPlace(index, place) * printer.lineBytes;
+      return packetForKey(index, place) * printer.lineBytes;
     },
     blocksWith: async (wanted, control) => {
       const { index } = await indexed(control);
@@ -106,7 +106,7 @@ function textPart({ index, layout }: ProbedPart, read: WithSource): TextPart {
     timeIndex: { ...timeIndex, lines: timeIndex.lines.map(() => NaN) },
     read: (use) => read((source) => use(new PacketText(source, printer))),
     notes: index.notes,
-    placeOf: (byte) => placeOfPacket(index, byte / lineBytes),
+    placeOf: (byte) => packetKey(index, byte / lineBytes),
   };
 }
 

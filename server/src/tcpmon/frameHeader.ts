@@ -1,9 +1,9 @@
-import { isPlausible } from './framePrinter.ts';
+import { isPlausibleSecond } from './framePrinter.ts';
 import type { FrameKind } from './frameParts.ts';
 
-/** Bytes of the magic and the length before each body. */
-export const FRAME_HEAD_BYTES = 6;
-/** Bytes of a frame that {@link frameHead} reads. */
+/** The size of the magic number and the length before each body. */
+export const FRAME_HEADER_BYTES = 6;
+/** The number of bytes at the start of a frame that {@link parseFrameStart} reads. */
 export const FRAME_START_BYTES = 32;
 /** The largest body that is read: sixty times that of a host with 5,540 sockets. */
 export const MAX_BODY_BYTES = 64 << 20;
@@ -15,31 +15,33 @@ export const hasMagic = (bytes: Uint8Array, at = 0): boolean => bytes[at] === 0x
  * Reads the length of a frame's body. Undefined if the magic number is missing or the header is truncated.
  */
 export function bodyLength(bytes: Uint8Array): number | undefined {
-  if (!hasMagic(bytes) || bytes.length < FRAME_HEAD_BYTES) return undefined;
-  return new DataView(bytes.buffer, bytes.byteOffset, FRAME_HEAD_BYTES).getUint32(2, true);
+  if (!hasMagic(bytes) || bytes.length < FRAME_HEADER_BYTES) return undefined;
+  return new DataView(bytes.buffer, bytes.byteOffset, FRAME_HEADER_BYTES).getUint32(2, true);
 }
 
 /**
  * Recognises a frame as tcpmon writes it: a single content field that fills the body and starts with its
  * timestamp. Undefined for anything else, including a valid frame whose fields are in another order.
  */
-export function frameHead(
+export function parseFrameStart(
   bytes: Uint8Array,
 ): { readonly length: number; readonly kind: FrameKind } | undefined {
   const length = bodyLength(bytes);
   if (length === undefined || length === 0 || length > MAX_BODY_BYTES) return undefined;
-  const kind = bytes[FRAME_HEAD_BYTES] ?? 0;
+  const kind = bytes[FRAME_HEADER_BYTES] ?? 0;
   if (kind !== 0x0a && kind !== 0x12 && kind !== 0x1a) return undefined;
-  const contentLength = varintAt(bytes, FRAME_HEAD_BYTES + 1);
+  const contentLength = varintAt(bytes, FRAME_HEADER_BYTES + 1);
   // Later versions of tcpmon may add fields after the content.
   if (
     !contentLength ||
-    contentLength.value + contentLength.next - FRAME_HEAD_BYTES > length ||
+    contentLength.value + contentLength.next - FRAME_HEADER_BYTES > length ||
     bytes[contentLength.next] !== 0x08
   )
     return undefined;
   const timestamp = varintAt(bytes, contentLength.next + 1);
-  return timestamp && isPlausible(timestamp.value) ? { length, kind: (kind >> 3) as FrameKind } : undefined;
+  return timestamp && isPlausibleSecond(timestamp.value)
+    ? { length, kind: (kind >> 3) as FrameKind }
+    : undefined;
 }
 
 function varintAt(bytes: Uint8Array, at: number): { value: number; next: number } | undefined {
