@@ -13,23 +13,23 @@ export const nameOfText = (uri: string): string | undefined =>
   uri.startsWith(PREFIX) ? uri.slice(PREFIX.length).split('#')[0] : undefined;
 
 /**
- * Offers a text to a catalogue. If it has fenced blocks, it is read as the one log that they quote, or else as
- * Markdown notes.
+ * Presents a text as an unsaved document that a `LogCatalogue` can open. If it has fenced blocks, it is read
+ * as the one log that they quote, or else as Markdown notes.
  */
-export function withText(name: string, pasted: string): OpenTexts {
-  const text = tidied(pasted);
+export function withText(name: string, pastedText: string): OpenTexts {
+  const text = cleanUp(pastedText);
   const hasFence = /^[ >]{0,8}(?:```|~~~)/m.test(text);
-  const quoted = hasFence ? onlyLogInNotes(text) : undefined;
+  const quotedLog = hasFence ? onlyLogInNotes(text) : undefined;
   const document = {
     version: 1,
-    text: quoted ?? text,
-    isMarkdown: hasFence && quoted === undefined,
+    text: quotedLog ?? text,
+    isMarkdown: hasFence && quotedLog === undefined,
   };
   return { unsaved: (uri) => (uri === uriOfText(name) ? document : undefined) };
 }
 
-/** Longer texts are logs, and are read as they are. */
-const MAX_TIDIED_LENGTH = 16 << 10;
+/** A longer text is treated as a log, and is not cleaned up. */
+const MAX_CLEANED_LENGTH = 16 << 10;
 /** Quotation marks or Markdown around a text as a whole. */
 const EMPHASIS = /^(\*\*|`(?!``)|")([^]+)\1\s{0,20}$/;
 /** A fence that lacks its line break, so that the first line would count as the name of a language. */
@@ -44,9 +44,11 @@ const withLineBreaks = (line: string): string =>
     ? line.replace(BEFORE_LAST_PROMPT, '\n').replace(BEFORE_RECORD, '\n')
     : line;
 
-/** Undoes what copying from a web page does to a short text. */
-function tidied(text: string): string {
-  if (text.length > MAX_TIDIED_LENGTH) return text;
+/**
+ * Repairs a short text that was copied from a web page: removes its markup, and restores lost line breaks.
+ */
+function cleanUp(text: string): string {
+  if (text.length > MAX_CLEANED_LENGTH) return text;
   const bare = JOINED_FENCE.test(text) ? text.replaceAll('```', '') : (EMPHASIS.exec(text)?.[2] ?? text);
   return bare.split('\n').map(withLineBreaks).join('\n');
 }

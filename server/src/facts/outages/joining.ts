@@ -12,7 +12,7 @@ import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 
 /** A period in which a server has not yet joined, as opposed to an outage after it lost a role. */
 export interface Wait extends ServerOutage {
-  /** What shows that it was unavailable: its roles, messages that only such a server logs, or nothing. */
+  /** The evidence that it was unavailable: its roles, messages that only such a server logs, or nothing. */
   readonly shownBy: 'roles' | 'messages' | 'nothing';
 }
 
@@ -32,9 +32,9 @@ function waitByRoles(server: Server): Wait | undefined {
   const [first, second] = server.periods;
   const periods = server.periods.slice(first?.role === 'unknown' ? 1 : 0);
   const serving = periods.find(isServing);
-  const before = serving ? periods.slice(0, periods.indexOf(serving)) : periods;
-  const [nextRole, last] = [before[0], before.at(-1)];
-  if (!first || !nextRole || !last || before.some(({ role }) => role === 'unknown')) return undefined;
+  const beforeServing = serving ? periods.slice(0, periods.indexOf(serving)) : periods;
+  const [nextRole, last] = [beforeServing[0], beforeServing.at(-1)];
+  if (!first || !nextRole || !last || beforeServing.some(({ role }) => role === 'unknown')) return undefined;
   if (outagesOf(server).some(({ from }) => from <= last.to)) return undefined;
   // The lines just before the first role, or before the exit, often say what is wrong.
   const from =
@@ -53,12 +53,15 @@ function waitByRoles(server: Server): Wait | undefined {
       from === first.from && { isStartUnknown: true }),
   };
   // Some versions and log levels never say that a server is available in its role.
-  const tries = before.filter(({ role }) => ACTIVE_ROLES.has(role));
-  const mayHaveBeenAvailable = tries.some((period) => period.to - period.from > 3 * timeoutMs);
+  const attempts = beforeServing.filter(({ role }) => ACTIVE_ROLES.has(role));
+  const mayHaveBeenAvailable = attempts.some((period) => period.to - period.from > 3 * timeoutMs);
   const hasFailed =
-    serving !== undefined || !ACTIVE_ROLES.has(last.role) || tries.length > 2 || failedJoins(wait).length > 0;
+    serving !== undefined ||
+    !ACTIVE_ROLES.has(last.role) ||
+    attempts.length > 2 ||
+    failedJoins(wait).length > 0;
   if (!mayHaveBeenAvailable && hasFailed) return serving ? wait : { ...wait, isOpen: true };
-  return serving || (!mayHaveBeenAvailable && tries.length < 2)
+  return serving || (!mayHaveBeenAvailable && attempts.length < 2)
     ? undefined
     : { ...wait, shownBy: 'nothing', isEndUnknown: true };
 }
@@ -72,7 +75,10 @@ const AVAILABLE: readonly MessageKind[] = [
   'zxid-expected-after-joining',
 ];
 
-/** Learner also logs an unexpected zxid while it syncs. */
+/**
+ * Whether a message shows an available server. The class `Learner` also logs an unexpected zxid while it
+ * syncs.
+ */
 const showsAvailable = ({ kind, fields }: Message): boolean =>
   kind !== undefined &&
   AVAILABLE.includes(kind) &&
@@ -93,7 +99,7 @@ const UNAVAILABLE: readonly MessageKind[] = [
 
 const refusesClient = ({ kind, text, exceptions }: Message): boolean =>
   kind === 'server-not-ready' ||
-  [text, exceptions[0]?.message].some((words) => words?.includes('ZooKeeperServer not running'));
+  [text, exceptions[0]?.message].some((message) => message?.includes('ZooKeeperServer not running'));
 
 const showsUnavailable = (message: Message): boolean =>
   (message.kind !== undefined && UNAVAILABLE.includes(message.kind)) || refusesClient(message);
@@ -117,7 +123,10 @@ async function withLeaderships(
   ].sort((a, b) => a.at - b.at);
 }
 
-/** The timeout of an election doubles each time, so the server has waited about as long already. */
+/**
+ * Estimates how long an election has lasted. Its timeout doubles each time, so the total is about the logged
+ * timeout.
+ */
 const waitedMs = ({ text }: Message): number => Number(/^Notification time out: (\d+)/.exec(text)?.[1] ?? 0);
 
 /** A server that looks for a leader retries at least once a minute, in ms. */
@@ -145,11 +154,11 @@ function runsOf(messages: readonly Message[], { timeoutMs }: Server): Message[][
 
 /** The messages of a run that show that the server was unavailable, and for how long at least. */
 function signsIn(run: readonly Message[]): { signs: Message[]; shownMs: number } {
-  // A server that has a leader dials only the one peer that asks for its vote.
-  const dialed = run.filter(({ kind }) => kind === 'peer-unreachable');
-  const dialsAll = new Set(dialed.map(({ fields }) => fields['peerMyid'])).size > 1;
+  // A server that has a leader connects only to the one peer that asks for its vote.
+  const failedConnects = run.filter(({ kind }) => kind === 'peer-unreachable');
+  const triesSeveralPeers = new Set(failedConnects.map(({ fields }) => fields['peerMyid'])).size > 1;
   const signs = run.filter(
-    (message) => showsUnavailable(message) || (dialsAll && message.kind === 'peer-unreachable'),
+    (message) => showsUnavailable(message) || (triesSeveralPeers && message.kind === 'peer-unreachable'),
   );
   // Two signs may be two short outages: a log of warnings does not show the time in between.
   const seconds = new Set(signs.map(({ at }) => Math.floor(at / 1_000)));
@@ -161,35 +170,35 @@ function signsIn(run: readonly Message[]): { signs: Message[]; shownMs: number }
 async function waitsByMessages(server: Server, cluster: Cluster): Promise<Wait[]> {
   const { span } = cluster;
   const { timeoutMs } = server;
-  const others = await messagesOf(server, [...AVAILABLE, ...UNAVAILABLE], ALL_TIME);
-  const messages = [...(await messagesOf(server, 'warnings', ALL_TIME)), ...others].sort(
+  const stateMessages = await messagesOf(server, [...AVAILABLE, ...UNAVAILABLE], ALL_TIME);
+  const messages = [...(await messagesOf(server, 'warnings', ALL_TIME)), ...stateMessages].sort(
     (a, b) => a.at - b.at,
   );
   const runs = runsOf(await withLeaderships(messages, server, cluster), server);
-  const wasAvailable = others.some(showsAvailable);
-  const logged = loggedSpan(server, messages);
+  const wasAvailable = stateMessages.some(showsAvailable);
+  const logSpan = loggedSpan(server, messages);
   const waits = runs.flatMap((run): Wait[] => {
     const [first, last] = [run[0], run.at(-1)];
     if (!first || !last) return [];
     const { signs, shownMs } = signsIn(run);
-    // A second process that found its port taken ended only itself, if the log continues.
+    // A second process that failed to bind its port did not end the server, if the log continues.
     const failures = failuresIn(server, { from: first.at, to: last.at }).filter(
       (failure) =>
         !isCausedByLostLeader(failure) && (run === runs.at(-1) || !failure.text.includes('BindException')),
     );
-    const isShown = failures.length > 0 || shownMs >= timeoutMs;
+    const isProven = failures.length > 0 || shownMs >= timeoutMs;
     const isLast = run === runs.at(-1) && (span?.to ?? last.at) - last.at <= RETRY_MS;
     // Any server warns now and then, for example about peers that are starting.
-    if (!isShown && (!isLast || (wasAvailable && signs.length === 0))) return [];
+    if (!isProven && (!isLast || (wasAvailable && signs.length === 0))) return [];
     const times = [...signs, ...failures].map(({ at }) => at).sort((a, b) => a - b);
-    const [firstSign = first.at, lastSign = last.at] = isShown ? [times[0], times.at(-1)] : [];
+    const [firstSign = first.at, lastSign = last.at] = isProven ? [times[0], times.at(-1)] : [];
     // The warnings just before the first sign often say what is wrong.
     const startedAt = run.find(({ at }) => firstSign - at <= timeoutMs)?.at ?? first.at;
     const isFromStart =
-      run === runs.find(({ length }) => length > 0) && !wasAvailable && startedAt - logged.from <= timeoutMs;
-    const from = isFromStart ? logged.from : startedAt;
-    const isOpen = isLast && isShown && last.at - lastSign <= timeoutMs;
-    const to = isOpen ? logged.to : lastSign;
+      run === runs.find(({ length }) => length > 0) && !wasAvailable && startedAt - logSpan.from <= timeoutMs;
+    const from = isFromStart ? logSpan.from : startedAt;
+    const isOpen = isLast && isProven && last.at - lastSign <= timeoutMs;
+    const to = isOpen ? logSpan.to : lastSign;
     return [
       {
         server,
@@ -197,14 +206,14 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<Wait[]
         nextRole: { role: failures.length > 0 ? 'down' : 'looking', from, to },
         from,
         to,
-        shownBy: isShown ? 'messages' : 'nothing',
+        shownBy: isProven ? 'messages' : 'nothing',
         ...(isOpen ? { isOpen } : { isEndUnknown: true }),
         ...(isFromStart && failures.length === 0 && { isStartUnknown: true }),
       },
     ];
   });
-  const shown = waits.filter(({ shownBy }) => shownBy !== 'nothing');
-  const newest = keepNewest(shown, MAX_WAITS, server, () =>
+  const provenWaits = waits.filter(({ shownBy }) => shownBy !== 'nothing');
+  const newest = keepNewest(provenWaits, MAX_WAITS, server, () =>
     t('Only the last {0} periods in which {1} was unavailable were analysed.', MAX_WAITS, serverName(server)),
   );
   return [...newest, ...waits.filter(({ shownBy }) => shownBy === 'nothing')];

@@ -11,7 +11,7 @@ import { hullOf } from '../omissions.ts';
 
 /** A period in which nothing was logged: from one record to the next. */
 export interface LogSilence extends Interval {
-  /** True when the log writes so often before and after that this is no coincidence. */
+  /** True if the log is so busy before and after it that the silence is no coincidence. */
   readonly isUnusual: boolean;
   /** The longest other silence near it, in ms. */
   readonly usualMs: number;
@@ -19,13 +19,16 @@ export interface LogSilence extends Interval {
 
 /** Shorter silences mean nothing, in ms. */
 const MIN_SILENCE_MS = 800;
-/** How far to look for the rhythm of a log on each side, in lengths of the silence. */
+/** How far on each side the usual gaps between records are measured, in multiples of the silence. */
 const REACH = 10;
-/** Records on each side that make a rhythm. */
+/** The minimum number of records on each side for that measurement. */
 const MIN_RECORDS = 12;
-/** How many times longer than any other silence nearby an unusual one is. */
+/** An unusual silence is at least this many times longer than any other nearby. */
 const TIMES_LONGER = 2;
-/** Blocks of a log that are read for one question: 4 MiB. Those that cover the most time are chosen, since they hold the longest silences. */
+/**
+ * The maximum number of blocks that one query reads from a log: 4 MiB. Those that cover the most time are
+ * chosen, since they hold the longest silences.
+ */
 const MAX_BLOCKS = 128;
 
 /**
@@ -33,29 +36,29 @@ const MAX_BLOCKS = 128;
  * hidden some. Rejects with an I/O error or the signal's reason.
  */
 export async function silencesIn(
-  dated: DatedLog,
+  datedLog: DatedLog,
   span: Interval,
   control: TaskControl = {},
   onUnread?: (span: Span) => void,
 ): Promise<LogSilence[]> {
-  const { log, clock } = dated;
+  const { log, clock } = datedLog;
   const timeIndex = await log.timeIndex(control);
-  if (!touches(coveredBy(timeIndex, clock), span)) return [];
+  if (!overlaps(coveredBy(timeIndex, clock), span)) return [];
   const instantsBetween = async (from: Instant, to: Instant): Promise<RecordTimes> => {
     control.signal?.throwIfAborted();
-    return timesOf(dated, timeIndex, blocksBetween(timeIndex, clock.toStamp(from), clock.toStamp(to)));
+    return timesOf(datedLog, timeIndex, blocksBetween(timeIndex, clock.toStamp(from), clock.toStamp(to)));
   };
-  const { sorted: near, unread } = await instantsBetween(span.from, span.to);
-  const hidden = unread.filter((block) => touches(block, span));
+  const { sorted: times, unread } = await instantsBetween(span.from, span.to);
+  const hidden = unread.filter((block) => overlaps(block, span));
   if (hidden.length > 0) onUnread?.(hullOf(hidden));
   const silences: LogSilence[] = [];
-  for (let at = 1; at < near.length; at++) {
-    const [from, to] = [near[at - 1] ?? 0, near[at] ?? 0];
+  for (let index = 1; index < times.length; index++) {
+    const [from, to] = [times[index - 1] ?? 0, times[index] ?? 0];
     if (to - from < MIN_SILENCE_MS || to < span.from || from > span.to) continue;
     if (unread.some((block) => block.from <= from && to <= block.to)) continue;
     const reach = REACH * (to - from);
     const around = await instantsBetween(shift(instant(from), -reach), shift(instant(to), reach));
-    const usualMs = usualIn(around.sorted, from, to, reach);
+    const usualMs = longestGapNearby(around.sorted, from, to, reach);
     const isUnusual = usualMs !== undefined && to - from >= TIMES_LONGER * usualMs;
     silences.push({ from: instant(from), to: instant(to), isUnusual, usualMs: usualMs ?? 0 });
   }
@@ -76,14 +79,14 @@ async function timesOf(
 ): Promise<RecordTimes> {
   const { min, max } = timeIndex;
   const widthOf = (index: number): number => (max[index] ?? 0) - (min[index] ?? 0);
-  const dated = blocks.filter((index) => widthOf(index) >= 0);
-  if (dated.length > MAX_BLOCKS) dated.sort((a, b) => widthOf(b) - widthOf(a));
-  const unread = dated.splice(MAX_BLOCKS).map((index) => ({
+  const timedBlocks = blocks.filter((index) => widthOf(index) >= 0);
+  if (timedBlocks.length > MAX_BLOCKS) timedBlocks.sort((a, b) => widthOf(b) - widthOf(a));
+  const unread = timedBlocks.splice(MAX_BLOCKS).map((index) => ({
     from: clock.toInstant(stamp(min[index] ?? NaN)),
     to: clock.toInstant(stamp(max[index] ?? NaN)),
   }));
   const parts: Float64Array[] = [Float64Array.from(unread.flatMap(({ from, to }) => [from, to]))];
-  for (const index of dated) parts.push((await blockAt(log, index)).instantsBy(clock));
+  for (const index of timedBlocks) parts.push((await blockAt(log, index)).instantsBy(clock));
   const all = new Float64Array(parts.reduce((sum, { length }) => sum + length, 0));
   let filled = 0;
   for (const part of parts) {
@@ -97,12 +100,12 @@ async function timesOf(
   };
 }
 
-/** Whether any of some logs has a record in a span. One that cannot be read has none. */
+/** Whether any of some logs has a record in a span. An unreadable log has none. */
 export async function hasRecordIn(logs: readonly DatedLog[], span: Interval): Promise<boolean> {
-  for (const dated of logsReaching(logs, span)) {
-    const timeIndex = await dated.log.timeIndex().catch(() => undefined);
-    if (!timeIndex || span.to <= span.from || !touches(coveredBy(timeIndex, dated.clock), span)) continue;
-    const silences = await silencesIn(dated, span).catch(() => [span]);
+  for (const datedLog of logsReaching(logs, span)) {
+    const timeIndex = await datedLog.log.timeIndex().catch(() => undefined);
+    if (!timeIndex || span.to <= span.from || !overlaps(coveredBy(timeIndex, datedLog.clock), span)) continue;
+    const silences = await silencesIn(datedLog, span).catch(() => [span]);
     if (!silences.some(({ from, to }) => from <= span.from && to >= span.to)) return true;
   }
   return false;
@@ -115,10 +118,13 @@ const spansOfLogs = cached((logs: readonly DatedLog[]) =>
   }),
 );
 
-/** The logs that may have silences in a span: thousands of rotated logs are known to cover other times. */
+/**
+ * Returns the logs that may overlap a span. This skips the rotated logs, possibly thousands, whose index
+ * shows other times.
+ */
 export function logsReaching(logs: readonly DatedLog[], span: Interval): DatedLog[] {
   const spans = spansOfLogs(logs);
-  return logs.filter((_, index) => touches(spans[index], span));
+  return logs.filter((_, index) => overlaps(spans[index], span));
 }
 
 const ALWAYS: Interval = { from: instant(-Infinity), to: instant(Infinity) };
@@ -126,8 +132,8 @@ const ALWAYS: Interval = { from: instant(-Infinity), to: instant(Infinity) };
 const coveredBy = ({ range }: TimeIndex, clock: DatedLog['clock']): Interval | undefined =>
   range && { from: clock.toInstant(range.min), to: clock.toInstant(range.max) };
 
-const touches = (covered: Interval | undefined, { from, to }: Interval): boolean =>
-  covered !== undefined && covered.to >= from && covered.from <= to;
+const overlaps = (range: Interval | undefined, { from, to }: Interval): boolean =>
+  range !== undefined && range.to >= from && range.from <= to;
 
 /** The blocks with timestamps in a span, and their neighbours. */
 function blocksBetween(timeIndex: TimeIndex, from: number, to: number): number[] {
@@ -143,28 +149,28 @@ function firstAfter({ min, count }: TimeIndex, time: number): number {
 }
 
 /** The longest other silence nearby. Undefined if one side has too few records to judge. */
-function usualIn(sorted: Float64Array, from: number, to: number, reach: number): number | undefined {
-  const between = (min: number, most: number): Float64Array =>
+function longestGapNearby(sorted: Float64Array, from: number, to: number, reach: number): number | undefined {
+  const between = (min: number, max: number): Float64Array =>
     sorted.subarray(
       countBelow(sorted, min),
-      bisect(sorted.length, (index) => (sorted[index] ?? Infinity) > most),
+      bisect(sorted.length, (index) => (sorted[index] ?? Infinity) > max),
     );
   const [before, after] = [between(from - reach, from), between(to, to + reach)];
   if (before.length < MIN_RECORDS || after.length < MIN_RECORDS) return undefined;
-  // The rhythm must last for a while. A burst of lines at one moment does not count.
+  // The regular logging must last for a while. A burst of lines at one moment does not count.
   const isLong = (side: Float64Array): boolean => (side.at(-1) ?? 0) - (side[0] ?? 0) >= 3 * (to - from);
   if (!isLong(before) || !isLong(after)) return undefined;
-  return Math.max(longestIn(before), longestIn(after));
+  return Math.max(longestGap(before), longestGap(after));
 }
 
-function longestIn(sorted: Float64Array): number {
+function longestGap(sorted: Float64Array): number {
   let longest = 0;
-  for (let at = 1; at < sorted.length; at++)
-    longest = Math.max(longest, (sorted[at] ?? 0) - (sorted[at - 1] ?? 0));
+  for (let index = 1; index < sorted.length; index++)
+    longest = Math.max(longest, (sorted[index] ?? 0) - (sorted[index - 1] ?? 0));
   return longest;
 }
 
-/** When the logs of a server end. Its periods may go on, with what its peers observed. */
+/** When the logs of a server end. Its role periods may continue, inferred from its peers. */
 export const lastRecordOf = ({ logs }: Server, { ensemble }: Cluster): number =>
   logs.reduce((latest, { log, clock }) => {
     const last = ensemble.roster.factsByLog.get(log.uri)?.last;

@@ -14,7 +14,7 @@ import { logsReaching, type LogSilence, silencesIn } from './logSilences.ts';
 
 export { noticedAtOnce } from './inferredFreezes.ts';
 
-/** Blocks with long durations that are decoded of one GC log, for one question: 32 MiB or more. */
+/** How many blocks with long durations one query decodes in each GC log: 32 MiB or more. */
 const MAX_GC_BLOCKS = 1_024;
 /** The threads without which a server neither answers pings nor commits. */
 const KEY_THREAD = /QuorumPeer|LearnerHandler|Sender|SyncThread|ProcessThread|Processor/;
@@ -25,21 +25,21 @@ export async function serverPausesIn(
   span: Interval,
   control: TaskControl = {},
 ): Promise<ServerPause[]> {
-  const found: ServerPause[] = [];
-  const silent = new Map<Server, readonly LogSilence[]>();
+  const candidates: ServerPause[] = [];
+  const silencesByServer = new Map<Server, readonly LogSilence[]>();
   const yielder = new Yielder(control);
   for (const server of cluster.servers) {
     await yielder.yieldIfDue();
-    found.push(...(await gcPausesOf(server, span)), ...reportedPauses(server, span));
+    candidates.push(...(await gcPausesOf(server, span)), ...reportedPauses(server, span));
     const silences = await silencesOf(server, span, control);
-    silent.set(server, silences);
-    found.push(...inferFreezes(server, silences, span, cluster));
+    silencesByServer.set(server, silences);
+    candidates.push(...inferFreezes(server, silences, span, cluster));
   }
-  found.push(...(await jointFreezes(silent, found)));
-  for (const [server, silences] of silent)
+  candidates.push(...(await jointFreezes(silencesByServer, candidates)));
+  for (const [server, silences] of silencesByServer)
     for (const silence of silences)
-      if (silence.isUnusual && !isExplained(cluster, server, silence, silent, found))
-        found.push({
+      if (silence.isUnusual && !isExplained(cluster, server, silence, silencesByServer, candidates))
+        candidates.push({
           server,
           from: silence.from,
           to: silence.to,
@@ -51,7 +51,7 @@ export async function serverPausesIn(
         });
   await yielder.yieldIfDue();
   const pauses: ServerPause[] = [];
-  for (const pause of [...listsBy(found, ({ server }) => server.node).values()].flatMap(distinct))
+  for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinct))
     if (pause.at || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
   return pauses.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
@@ -76,7 +76,7 @@ export async function gcPausesOf(
 ): Promise<ServerPause[]> {
   const matters = ({ start, end, thread }: LoggedPause): boolean =>
     end - start >= minMs && (thread === undefined || KEY_THREAD.test(thread));
-  const found: ServerPause[] = [];
+  const gcPauses: ServerPause[] = [];
   for (const { log, clock } of server.gcLogs) {
     const isDated = log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc';
     if (!isDated) continue;
@@ -99,7 +99,7 @@ export async function gcPausesOf(
           },
         );
       for (const { start, end, title, line } of pauses.filter(matters))
-        found.push({
+        gcPauses.push({
           server,
           from: clock.toInstant(start),
           to: clock.toInstant(end),
@@ -109,10 +109,10 @@ export async function gcPausesOf(
           at: { uri: log.uri, line },
         });
     } catch {
-      // A GC log that cannot be read is named with the verdicts on pauses.
+      // `gcVerdicts` reports an unreadable GC log.
     }
   }
-  return found;
+  return gcPauses;
 }
 
 /** Pauses that the server itself noticed. */
@@ -160,36 +160,41 @@ function isExplained(
   { servers, serversWithoutLogs }: Cluster,
   server: Server,
   silence: LogSilence,
-  silent: ReadonlyMap<Server, readonly LogSilence[]>,
-  found: readonly ServerPause[],
+  silencesByServer: ReadonlyMap<Server, readonly LogSilence[]>,
+  knownPauses: readonly ServerPause[],
 ): boolean {
   const rolePeriod = periodAt(server, silence.from);
   if (!rolePeriod || !isServing(rolePeriod) || (rolePeriod.servingFrom ?? rolePeriod.from) >= silence.to)
     return true;
-  if (found.some((pause) => pause.server === server && overlap(pause, silence) > 0)) return true;
+  if (knownPauses.some((pause) => pause.server === server && overlap(pause, silence) > 0)) return true;
   if (rolePeriod.role === 'leading' || rolePeriod.role === 'standalone') return false;
   // Followers have little to log while their leader is frozen.
   const leader = servers.find((other) => periodAt(other, silence.from)?.role === 'leading');
-  const waits = [
-    ...(leader ? (silent.get(leader) ?? []) : []),
-    ...found.filter((pause) => pause.server === leader),
+  const leaderSilences = [
+    ...(leader ? (silencesByServer.get(leader) ?? []) : []),
+    ...knownPauses.filter((pause) => pause.server === leader),
   ];
-  const isLost = serversWithoutLogs.some(({ peerReports }) =>
+  const hasSilentPeer = serversWithoutLogs.some(({ peerReports }) =>
     [...(peerReports?.entries() ?? [])].some(
       ([{ from }, { how }]) => how === 'silence' && Math.abs(from - silence.from) < server.timeoutMs,
     ),
   );
-  return isLost || waits.some((wait) => overlap(wait, silence) >= 0.5 * (silence.to - silence.from));
+  return (
+    hasSilentPeer ||
+    leaderSilences.some(
+      (leaderSilence) => overlap(leaderSilence, silence) >= 0.5 * (silence.to - silence.from),
+    )
+  );
 }
 
 /** For how long two periods overlap, in ms; negative if they are apart. */
 export const overlap = (a: Interval, b: Interval): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
 
 /** Keeps one pause of a server for each time: from the GC log, else reported, else inferred. Longest first within each. */
-export function distinct(found: readonly ServerPause[]): ServerPause[] {
+export function distinct(candidates: readonly ServerPause[]): ServerPause[] {
   const kept: ServerPause[] = [];
   const rank = ({ cause, at }: ServerPause): number => (cause === 'gc' ? 0 : at ? 1 : 2);
-  for (const pause of found.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from)))
+  for (const pause of candidates.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from)))
     if (!kept.some((other) => overlap(other, pause) > 0.4 * (pause.to - pause.from))) kept.push(pause);
   return kept;
 }
