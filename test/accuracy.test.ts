@@ -13,7 +13,7 @@ const FOREIGN = join(import.meta.dirname, 'foreign');
 
 /** Returns a modified copy of a fixture. */
 function modifiedCopy(change: (folder: string) => void, fixture = FIXTURE): string {
-  const folder = mkdtempSync(join(tmpdir(), 'spoiled-'));
+  const folder = mkdtempSync(join(tmpdir(), 'modified-'));
   after(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(fixture, folder, { recursive: true });
   change(folder);
@@ -29,9 +29,9 @@ describe('the accuracy script', () => {
     });
     assert.equal(status, 0, stderr);
     assert.match(stdout, /truth that two parsers share *\| 2 of 2 \(100 %\)/);
-    const wrong = spawnSync(process.execPath, [...command, '--fast'], { cwd: ROOT, encoding: 'utf8' });
-    assert.deepEqual([wrong.status, wrong.stdout], [2, '']);
-    assert.match(wrong.stderr, /FOLDER/);
+    const badUsage = spawnSync(process.execPath, [...command, '--fast'], { cwd: ROOT, encoding: 'utf8' });
+    assert.deepEqual([badUsage.status, badUsage.stdout], [2, '']);
+    assert.match(badUsage.stderr, /FOLDER/);
   });
 
   it('passes on the fixture, and lists missing files', async () => {
@@ -99,8 +99,11 @@ describe('the accuracy script on generated tcpmon data', () => {
     assert.match(out, /steps of retransmissions in 1 exports.*\| 5 of 5 \(100 %\), 0 false/);
     const truthFile = join(folder, 'tcpmon/truth.json');
     writeFileSync(truthFile, readFileSync(truthFile, 'utf8').replace('"by":1', '"by":2'));
-    const digit = join(folder, 'tcpmon/exports/node-9.txt');
-    writeFileSync(digit, readFileSync(digit, 'utf8').replace('9007199254740993', '9007199254740992'));
+    const exportFile = join(folder, 'tcpmon/exports/node-9.txt');
+    writeFileSync(
+      exportFile,
+      readFileSync(exportFile, 'utf8').replace('9007199254740993', '9007199254740992'),
+    );
     // The damaged files are unchanged, so they need no second check.
     rmSync(join(folder, 'tcpmon/edge'), { recursive: true });
     const again = await accuracyOf([folder]);

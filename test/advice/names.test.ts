@@ -9,23 +9,23 @@ import { namesMissingIn, unlistedNames } from '../support/adviceNames.ts';
 import { textsIn } from '../support/sourceTexts.ts';
 
 const SOURCE = join(import.meta.dirname, '../../server/src');
-const HOW = 'Add these to server/src/advice/names.ts, with their first version.';
+const HINT = 'Add these to server/src/advice/names.ts, with their first version.';
 
 const textsUnder = (folder: string): string[] =>
   readdirSync(join(SOURCE, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .flatMap((name) => textsIn(join(SOURCE, folder, name)));
 
-describe('the table of names', () => {
+describe('the table of ZooKeeper settings, scripts and metrics', () => {
   it('has every setting, script and metric that a rule or a procedure names', () => {
     const texts = [...textsUnder('advice'), ...textsUnder('diagnosis'), ...rules.map(({ doc }) => doc.fix)];
-    assert.deepEqual([...new Set(texts.flatMap(unlistedNames))], [], HOW);
+    assert.deepEqual([...new Set(texts.flatMap(unlistedNames))], [], HINT);
   });
 
-  it('has those that the hover on a message names', () =>
-    assert.deepEqual([...new Set(catalogue.flatMap(({ meaning }) => unlistedNames(meaning)))], [], HOW));
+  it('has every name that a message hover mentions', () =>
+    assert.deepEqual([...new Set(catalogue.flatMap(({ meaning }) => unlistedNames(meaning)))], [], HINT));
 
-  it('is what the checks compare with', () => {
+  it('detects an unlisted name, and a name that a version lacks', () => {
     assert.deepEqual(unlistedNames('Set zookeeper.maxCnxns, not initLimit in “my.cfg”.'), [
       'zookeeper.maxCnxns',
     ]);
@@ -38,7 +38,7 @@ describe('the table of names', () => {
 });
 
 describe('a hover on a message or an exception', () => {
-  it('leaves changes to data to the procedures, which know the installation', () => {
+  it('never advises changing data, which only the procedures may do', () => {
     const exceptions = readFileSync(join(SOURCE, 'formats/zookeeper/exceptions.ts'), 'utf8');
     const texts = [
       ...catalogue.flatMap(({ meaning, lookAt = '' }) => [meaning, lookAt]),

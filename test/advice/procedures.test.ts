@@ -11,13 +11,13 @@ import { lens } from '../support/terminal.ts';
 async function stepsOf(id: string, files: Files): Promise<Step[]> {
   const { incidents, problems } = await diagnose(files);
   const causes = [...incidents, ...problems].map(({ cause }) => cause);
-  const cause = causes.find((found) => found.id === id);
-  assert.ok(cause?.steps, `No ${id}, but ${causes.map((found) => found.id).join()}`);
+  const cause = causes.find((candidate) => candidate.id === id);
+  assert.ok(cause?.steps, `No ${id}, but ${causes.map((candidate) => candidate.id).join()}`);
   assert.equal(cause.fix, cause.steps.map(({ words }) => words).join(' '));
   return cause.steps;
 }
 
-/** Steps as lines: `[risk] words $ command`. */
+/** Formats the steps for a cause, one per line: `[risk] text $ command`. */
 const adviceFor = async (id: string, files: Files): Promise<string> =>
   (await stepsOf(id, files))
     .map(({ words, risk, command }) =>
@@ -38,12 +38,12 @@ const failsToLoad = (time: string, error: string, version?: string): string =>
     `java.lang.RuntimeException: Unable to run quorum server\nCaused by: java.io.IOException: ${error}`,
   ].join('\n');
 
-const LINES = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('');
+const SERVER_LINES = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('');
 const config = (more = 'dataDir=/srv/zk\ndataLogDir=/srv/txn\n'): string =>
-  `clientPort=2181\n${LINES}${more}`;
+  `clientPort=2181\n${SERVER_LINES}${more}`;
 
-/** These servers follow, and then fail to start. The others keep running. */
-const failing = (ids: readonly number[], error: string, version?: string, cfg = config()): Files => ({
+/** An ensemble in which the given servers follow, and then fail to start. The others keep running. */
+const failingServers = (ids: readonly number[], error: string, version?: string, cfg = config()): Files => ({
   ...ensemble(),
   ...Object.fromEntries(
     ids.flatMap((id) => [
@@ -63,13 +63,13 @@ const failing = (ids: readonly number[], error: string, version?: string, cfg = 
   ),
 });
 
-const BEHIND = 'The current epoch, 1, is older than the last zxid, 8589934597';
-const EPOCH = 'epoch/files-disagree';
+const OLD_EPOCH_ERROR = 'The current epoch, 1, is older than the last zxid, 8589934597';
+const EPOCH_CAUSE = 'epoch/files-disagree';
 
 describe('a resync', () => {
   it('checks the quorum, stops the server, and moves both directories aside', async () =>
     assert.equal(
-      await adviceFor(EPOCH, failing([1], BEHIND, '3.9.5')),
+      await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
       `Go on only if the other servers have a quorum now, and the data that you expect. Otherwise do not empty any server.
 Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in dataDir (“/srv/zk”) and dataLogDir (“/srv/txn”) on server 1 aside, and keep it as a copy. Leave the myid file in place. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
@@ -78,7 +78,7 @@ It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 21
     ));
 
   it('empties no server if too few others are up, and names all that fail', async () => {
-    const advice = await adviceFor(EPOCH, failing([1, 2, 3], BEHIND, '3.9.5'));
+    const advice = await adviceFor(EPOCH_CAUSE, failingServers([1, 2, 3], OLD_EPOCH_ERROR, '3.9.5'));
     assert.match(
       advice,
       /^Stop servers 1, 2 and 3.*\n.*do not empty any server\. Copy version-2.*\n.*Rename version-2\/currentEpoch /,
@@ -88,28 +88,33 @@ It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 21
 
   it('repairs the epoch files with commands that fit servers at different epochs', async () => {
     const files = {
-      ...failing([1, 2, 3], BEHIND),
-      'zk-3/zookeeper.log': failing([3], BEHIND.replace('8589934597', '12884901893'))['zk-3/zookeeper.log']!,
+      ...failingServers([1, 2, 3], OLD_EPOCH_ERROR),
+      'zk-3/zookeeper.log': failingServers([3], OLD_EPOCH_ERROR.replace('8589934597', '12884901893'))[
+        'zk-3/zookeeper.log'
+      ]!,
     };
     assert.match(
-      await adviceFor(EPOCH, files),
+      await adviceFor(EPOCH_CAUSE, files),
       /\$ mv \/srv\/zk\/version-2\/currentEpoch \/srv\/zk\/version-2\/currentEpoch\.old\nStart servers 1, 2 and 3/,
     );
     assert.match(
-      await adviceFor(EPOCH, failing([1, 2, 3], 'The accepted epoch, 1 is less than the current epoch, 2')),
+      await adviceFor(
+        EPOCH_CAUSE,
+        failingServers([1, 2, 3], 'The accepted epoch, 1 is less than the current epoch, 2'),
+      ),
       /\$ cp \/srv\/zk\/version-2\/currentEpoch \/srv\/zk\/version-2\/acceptedEpoch\n/,
     );
   });
 
   it('is not advised for a server that is available again', async () => {
     const files = ensemble({
-      1: [failsToLoad('10:01:10', BEHIND, '3.9.5'), starts('10:02:00'), follows('10:02:02')],
+      1: [failsToLoad('10:01:10', OLD_EPOCH_ERROR, '3.9.5'), starts('10:02:00'), follows('10:02:02')],
     });
-    assert.equal(await adviceFor(EPOCH, files), 'This fault needs no further repair.');
+    assert.equal(await adviceFor(EPOCH_CAUSE, files), 'This fault needs no further repair.');
   });
 
   it('has no command if dataLogDir is unknown, because half of the data does not load', async () => {
-    const steps = await stepsOf(EPOCH, failing([1], BEHIND, '3.9.5', config('')));
+    const steps = await stepsOf(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5', config('')));
     assert.deepEqual(
       steps.filter(({ risk }) => risk === 'data').map(({ command }) => command),
       [undefined],
@@ -119,7 +124,7 @@ It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 21
 
 describe('a command', () => {
   const commandsWith = async (more: Files, cfg?: string): Promise<string[]> =>
-    (await stepsOf(EPOCH, { ...failing([1], BEHIND, '3.9.5', cfg), ...more })).flatMap(
+    (await stepsOf(EPOCH_CAUSE, { ...failingServers([1], OLD_EPOCH_ERROR, '3.9.5', cfg), ...more })).flatMap(
       ({ command }) => command ?? [],
     );
 
@@ -181,7 +186,7 @@ describe('a command', () => {
   });
 
   it('is formatted as code in every output, after the warning of its step', async () => {
-    const cwd = new LogFolder(failing([1], BEHIND, '3.9.5')).path;
+    const cwd = new LogFolder(failingServers([1], OLD_EPOCH_ERROR, '3.9.5')).path;
     const report = async (name: string): Promise<string> => {
       await lens(['report', '.', '--output', name], { cwd });
       return readFileSync(join(cwd, name), 'utf8');
@@ -212,7 +217,7 @@ describe('a restart', () => {
   it('handles an unavailable server first, and warns that no other can be spared', async () => {
     const step = await restartIn({
       ...ensemble({ 1: [REFUSED] }),
-      'zk-2/zookeeper.log': failing([2], BEHIND, '3.9.5')['zk-2/zookeeper.log'] ?? '',
+      'zk-2/zookeeper.log': failingServers([2], OLD_EPOCH_ERROR, '3.9.5')['zk-2/zookeeper.log'] ?? '',
     });
     assert.deepEqual([step?.servers?.map(({ myid }) => myid), step?.risk], [[2, 1, 3], 'outage']);
     assert.match(step?.words ?? '', /No voter can be spared/);
@@ -234,15 +239,15 @@ describe('a restart', () => {
 
   it('of an unavailable server has no risk warning', async () =>
     assert.match(
-      await adviceFor('disk/io-error', failing([1], 'Input/output error')),
+      await adviceFor('disk/io-error', failingServers([1], 'Input/output error')),
       /\nRestart server 1\.\n/,
     ));
 });
 
 describe('advice for the logged version', () => {
-  it('purges only where that keeps the valid snapshots', async () => {
+  it('advises zkCleanup.sh only in versions that keep the valid snapshots', async () => {
     const adviceOn = (version?: string): Promise<string> =>
-      adviceFor('disk/full', failing([1], 'No space left on device', version));
+      adviceFor('disk/full', failingServers([1], 'No space left on device', version));
     assert.match(await adviceOn('3.6.4'), /\$ ZOOCFGDIR=\/conf zkCleanup\.sh -n 3\n/);
     for (const version of ['3.5.9', undefined])
       assert.match(
@@ -253,15 +258,19 @@ describe('advice for the logged version', () => {
 
   it('handles the empty transaction log that a full disk can leave', async () =>
     assert.match(
-      await adviceFor('disk/full', failing([1], 'No space left on device')),
+      await adviceFor('disk/full', failingServers([1], 'No space left on device')),
       /\nRestart server 1\.\nIf the start fails with EOFException, .* \$ find \/srv\/txn\/version-2 -name 'log\.\*' -empty -exec mv \{\} \/srv\/txn ';'\nIt worked/,
     ));
 
-  it('trusts an empty snapshot only after a backup, and not on 3.5.6', async () => {
+  it('advises snapshot.trust.empty only after a backup, and not on 3.5.6', async () => {
     const adviceOn = (version: string): Promise<string> =>
       adviceFor(
         'data-damaged/no-snapshot',
-        failing([1, 2, 3], 'No snapshot found, but there are log entries. Something is broken!', version),
+        failingServers(
+          [1, 2, 3],
+          'No snapshot found, but there are log entries. Something is broken!',
+          version,
+        ),
       );
     assert.match(
       await adviceOn('3.5.6'),

@@ -48,51 +48,51 @@ describe('the script that records the next dropout', () => {
       /; grep -Eiv 'password\|secret\|digest' \/opt\/zk\/zoo\.cfg >zoo\.cfg;/,
     ));
 
-  it('leaves out a logged path that is not plain', async () =>
+  it('leaves out a logged path that is unsafe in a shell', async () =>
     assert.doesNotMatch(await scriptFor(startedWith('/opt/$(id)/zoo.cfg')), /grep|\(id\)/));
 });
 
-describe('the place of the recording script', () => {
+describe('the recording script in the output', () => {
   const TIMES = [410, 1_130, 1_420];
   const freezes = (seconds: number): string =>
     `${timeAt(seconds)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1
 No GCs detected
 ${dropsOut(seconds)}`;
 
-  async function printed(files: Files, ...options: string[]): Promise<string> {
+  async function incidentsOutput(files: Files, ...options: string[]): Promise<string> {
     const folder = new LogFolder(files);
     return (await lens(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
   }
 
   const AT_THE_END = /\nWhat to record\n {2}Until it happens again, record [^$]*\$ \(d=.*\n$/;
 
-  it('is the end of the answer, once for all unknown causes', async () => {
+  it('comes last, once for all unknown causes', async () => {
     const files = ensemble({
       1: [DROPS_OUT, follows('10:01:01')],
       2: [DROPS_OUT.replaceAll('10:01:', '10:03:'), follows('10:03:01')],
     });
     for (const options of [[], ['--all']]) {
-      const text = await printed(files, ...options);
+      const text = await incidentsOutput(files, ...options);
       assert.match(text, /^2 incidents/);
       assert.match(text, AT_THE_END);
       assert.equal(text.match(/tcpdump/g)?.length, 1);
     }
   });
 
-  it('follows a freeze that recurs, and names the frozen server', async () => {
-    const text = await printed(logsWith(TIMES.map(freezes), 3_600));
+  it('is offered for a recurring freeze, and names the frozen server', async () => {
+    const text = await incidentsOutput(logsWith(TIMES.map(freezes), 3_600));
     assert.match(text, /froze 3 times/);
     assert.match(text, AT_THE_END);
     assert.match(text, /quorum traffic on server 1,/);
   });
 
-  it('does not follow a single freeze', async () => {
-    const text = await printed(logsWith([freezes(410)], 3_600));
+  it('is not offered for a single freeze', async () => {
+    const text = await incidentsOutput(logsWith([freezes(410)], 3_600));
     assert.match(text, /froze/);
     assert.doesNotMatch(text, /tcpdump/);
   });
 
-  it('follows a dropout that only the leader logged', async () => {
+  it('is offered for a dropout that only the leader logged', async () => {
     const { 'zk-3/zookeeper.log': log = '' } = ensemble({
       3: [
         `10:01:00 WARN LearnerHandler: Closing connection to peer due to transaction timeout.
@@ -100,7 +100,7 @@ ${dropsOut(seconds)}`;
       ],
     });
     const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:2888:3888\n`).join('');
-    const text = await printed({ 'zk-3/zookeeper.log': log, 'zk-3/zoo.cfg': config });
+    const text = await incidentsOutput({ 'zk-3/zookeeper.log': log, 'zk-3/zoo.cfg': config });
     assert.match(text, AT_THE_END);
     assert.match(text, /quorum traffic on servers 1 and 3,/);
   });

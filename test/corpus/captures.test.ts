@@ -12,7 +12,7 @@ import { dataPath } from './dataFolder.ts';
 const CORPUS = dataPath('corpus/capture');
 
 /** tshark's figures for one direction of a connection. */
-interface Side {
+interface Direction {
   readonly packets: number;
   readonly bytes: number;
   readonly retransmissions: number;
@@ -31,7 +31,7 @@ interface Expected {
           readonly ends: readonly [string, string];
           readonly first_ms: number;
           readonly last_ms: number;
-          readonly from: Readonly<Record<string, Side>>;
+          readonly from: Readonly<Record<string, Direction>>;
         }[];
       }
     >
@@ -47,7 +47,7 @@ async function recordsOf(path: string): Promise<LogRecord[]> {
   return text === '' ? [] : dialectOf(packets, text).read(sectionOf(text));
 }
 
-describe('captures of every kind', () => {
+describe('captures in every file format and link type', () => {
   const variants = readExpected('variants/expected.json') as Record<
     string,
     { tcp_segments: number; with_data: number; first_epoch: string | null }
@@ -67,7 +67,9 @@ describe('captures of every kind', () => {
  * Retransmissions that only tshark counts, guessing from their timing. The originals were lost before the
  * capture point, so the capture contains each of these bytes once.
  */
-const GUESSED: Readonly<Record<string, number>> = { '10.77.0.104:54334 > 10.77.0.105:2888': 3 };
+const TSHARK_ONLY_RETRANSMISSIONS: Readonly<Record<string, number>> = {
+  '10.77.0.104:54334 > 10.77.0.105:2888': 3,
+};
 
 describe('captures of a real cluster', () => {
   const expected = (readExpected('run1/expected.json') as Expected).captures;
@@ -75,7 +77,7 @@ describe('captures of a real cluster', () => {
     it(`match tshark for each connection: ${name}`, async () => {
       const records = await recordsOf(`run1/${name}`);
       assert.equal(records.length, count);
-      const different: string[] = [];
+      const differences: string[] = [];
       for (const { ends, first_ms: first, last_ms: last, from } of connections)
         for (const [local, side] of Object.entries(from)) {
           const peer = ends.find((end) => end !== local);
@@ -96,7 +98,9 @@ describe('captures of a real cluster', () => {
             ).length,
             ends: flagged.length,
           };
-          const guessed = name.startsWith('zk-sh-05') ? (GUESSED[`${local} > ${peer}`] ?? 0) : 0;
+          const guessed = name.startsWith('zk-sh-05')
+            ? (TSHARK_ONLY_RETRANSMISSIONS[`${local} > ${peer}`] ?? 0)
+            : 0;
           const theirs = {
             packets: side.packets,
             bytes: side.bytes,
@@ -105,9 +109,9 @@ describe('captures of a real cluster', () => {
             ends: side.fin_rst.length,
           };
           if (JSON.stringify(ours) !== JSON.stringify(theirs))
-            different.push(`${local} > ${peer}: ${JSON.stringify(ours)}, tshark ${JSON.stringify(theirs)}`);
+            differences.push(`${local} > ${peer}: ${JSON.stringify(ours)}, tshark ${JSON.stringify(theirs)}`);
         }
-      assert.deepEqual(different, []);
+      assert.deepEqual(differences, []);
     });
 
   it('give the same fields from the first 96 bytes as from whole packets', async () => {
@@ -118,9 +122,9 @@ describe('captures of a real cluster', () => {
       'run1/zk-sh-05/whole-packets/around-the-frozen-follower.pcap',
     )) {
       // Two programs captured in parallel, so not all times are equal to the microsecond.
-      const seen = truncatedByStamp.get(stamp);
-      if (seen?.['packet'] === undefined || seen['from'] !== fields['from']) continue;
-      assert.deepEqual(seen, fields);
+      const truncatedFields = truncatedByStamp.get(stamp);
+      if (truncatedFields?.['packet'] === undefined || truncatedFields['from'] !== fields['from']) continue;
+      assert.deepEqual(truncatedFields, fields);
       compared++;
     }
     assert.ok(compared > 500, `${compared} packets`);

@@ -9,14 +9,14 @@ import { dataPath } from './dataFolder.ts';
 const CORPUS = dataPath('corpus/ensemble-a');
 
 describe('the read timeouts of five real servers', () => {
-  it('have windows that contain the injected stall', async () => {
+  it('get correlation windows that contain the injected freeze', async () => {
     const truth = readFileSync(join(CORPUS, 'ground-truth.jsonl'), 'utf8').trim().split('\n');
     const stalls = truth
       .map((line) => JSON.parse(line) as { kind: string; t: number; t_end: number })
       .filter(({ kind }) => /^sigstop_(?:leader|follower)$/.test(kind));
     const folder = { uri: (name = '') => pathToFileURL(join(CORPUS, name)).href };
     const workspace = createWorkspace(folder);
-    let found = 0;
+    let timeoutCount = 0;
     for (const name of [2, 3, 7, 8, 9].map((id) => `node${id}/log/zookeeper.log`)) {
       const lines = readFileSync(join(CORPUS, name), 'latin1').split('\n');
       for (const [line, text] of lines.entries()) {
@@ -27,9 +27,9 @@ describe('the read timeouts of five real servers', () => {
           stalls.some(({ t, t_end }) => t <= window.to && t_end >= window.from),
           `${name}:${line + 1}`,
         );
-        found++;
+        timeoutCount++;
       }
     }
-    assert.equal(found, 5);
+    assert.equal(timeoutCount, 5);
   });
 });

@@ -12,10 +12,10 @@ import { dataPath } from './dataFolder.ts';
 const corpus = dataPath('corpus/gc');
 
 describe('real GC lines', () => {
-  it('have a hover on all but one word in a hundred', () => {
+  it('have a hover on at least 99% of their words', () => {
     const random = seeded(7);
     let words = 0;
-    const bare: string[] = [];
+    const withoutHover: string[] = [];
     for (const name of readdirSync(corpus, { recursive: true, encoding: 'utf8' })) {
       const path = join(corpus, name);
       if (!statSync(path).isFile() || /\.(?:tsv|gz)$/.test(name)) continue;
@@ -28,14 +28,18 @@ describe('real GC lines', () => {
         const [line = ''] = source.lines(at, at + 1);
         const record = recordInPlace(source, dialect, at)?.record;
         const lines = record ? source.lines(record.line, record.endLine + 1) : [line];
-        const found = dialect.tokens(lines, record ? at - record.line : 0);
+        const tokens = dialect.tokens(lines, record ? at - record.line : 0);
         for (const { index } of line.matchAll(/[\w.,%$/#:-]*\w/g)) {
           words++;
-          if (!found.some(({ start, end }) => start <= index && index < end)) bare.push(`${name}:${at + 1}`);
+          if (!tokens.some(({ start, end }) => start <= index && index < end))
+            withoutHover.push(`${name}:${at + 1}`);
         }
       }
     }
     assert.ok(words > 5_000, `${words} words`);
-    assert.ok(bare.length * 100 < words, `${bare.length} of ${words}: ${bare.slice(0, 20).join(', ')}`);
+    assert.ok(
+      withoutHover.length * 100 < words,
+      `${withoutHover.length} of ${words}: ${withoutHover.slice(0, 20).join(', ')}`,
+    );
   });
 });

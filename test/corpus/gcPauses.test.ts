@@ -18,20 +18,20 @@ async function pausesIn(
   const text = (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
   const log = await openLogText(`untitled:${name}`, 1, text);
   if (!isLog(log)) return log.reason;
-  const found = { count: 0, sum: 0, longest: 0, full: 0 };
+  const totals = { count: 0, sum: 0, longest: 0, full: 0 };
   await log.read(async (source) => {
     for await (const records of eachRecord(chunksOf(source), log.dialect)) {
       for (const { kind, fields } of records) {
         if (kind !== 'pause') continue;
         const seconds = Number(fields['durationMs']) / 1000;
-        found.count++;
-        found.sum += seconds;
-        found.longest = Math.max(found.longest, seconds);
-        if (fields['full'] === true) found.full++;
+        totals.count++;
+        totals.sum += seconds;
+        totals.longest = Math.max(totals.longest, seconds);
+        if (fields['full'] === true) totals.full++;
       }
     }
   });
-  return found;
+  return totals;
 }
 
 describe('pauses of real GC logs', () => {
@@ -40,17 +40,17 @@ describe('pauses of real GC logs', () => {
     const wrong: string[] = [];
     for (const row of rows) {
       const [name = '', , count, sum, longest, , full] = row.split('\t');
-      const found = await pausesIn(name);
-      if (typeof found === 'string') {
-        if (Number(count) > 0) wrong.push(`${name}: ${found}`);
+      const totals = await pausesIn(name);
+      if (typeof totals === 'string') {
+        if (Number(count) > 0) wrong.push(`${name}: ${totals}`);
         continue;
       }
       const same =
-        found.count === Number(count) &&
-        found.full === Number(full) &&
-        Math.abs(found.sum - Number(sum)) < 0.001 &&
-        Math.abs(found.longest - Number(longest)) < 0.001;
-      if (!same) wrong.push(`${name}: ${JSON.stringify(found)}, not ${count} ${sum} ${longest} ${full}`);
+        totals.count === Number(count) &&
+        totals.full === Number(full) &&
+        Math.abs(totals.sum - Number(sum)) < 0.001 &&
+        Math.abs(totals.longest - Number(longest)) < 0.001;
+      if (!same) wrong.push(`${name}: ${JSON.stringify(totals)}, not ${count} ${sum} ${longest} ${full}`);
     }
     assert.deepEqual(wrong, []);
     assert.ok(rows.length > 200);

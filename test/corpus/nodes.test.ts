@@ -15,7 +15,8 @@ async function answerOf(folder: Pick<LogFolder, 'uri'>, zone = '+08:00'): Promis
   workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: zone }] };
   return nodes(await workspace.snapshot());
 }
-const words = (node: Node | undefined): string[] => node?.conflicts.map((conflict) => conflict.words) ?? [];
+const conflictTexts = (node: Node | undefined): string[] =>
+  node?.conflicts.map((conflict) => conflict.words) ?? [];
 
 const ensemble = dataPath('corpus/ensemble-a');
 
@@ -51,7 +52,7 @@ describe('the real ensemble', () => {
       assert.match(node.versions.jdk.join(), /^17\.0\.15\S*$/);
       assert.deepEqual([node.tickTime, node.initLimit, node.syncLimit], [400, 10, 5]);
       assert.deepEqual(
-        words(node).map((conflict) => conflict.slice(0, 6)),
+        conflictTexts(node).map((conflict) => conflict.slice(0, 6)),
         myid === 2 ? ['myid 5'] : [],
         'started once with a wrong id',
       );

@@ -15,7 +15,7 @@ async function verdictsAt(time: string, ...paths: readonly string[]): Promise<Pa
 const RUN = dataPath('corpus/capture/run1');
 
 /** A fault injected into a server or a link, and what tshark shows on the affected connections. */
-interface Deed {
+interface InjectedFault {
   readonly kind: string;
   readonly t: number;
   readonly t_end?: number;
@@ -38,22 +38,22 @@ describe('packets of a real cluster', () => {
     link_cut: 'link-cut',
   };
   const { incidents } = JSON.parse(readFileSync(join(RUN, 'expected.json'), 'utf8')) as {
-    incidents: readonly Deed[];
+    incidents: readonly InjectedFault[];
   };
   // Shorter gaps do not count, because the protocol is normally quiet for that long.
-  const deeds = incidents.filter(({ kind, t, t_end: end = t }) => KINDS[kind] && end - t > 3_000);
-  for (const { kind, t, t_end: end = t, connections } of deeds)
+  const faults = incidents.filter(({ kind, t, t_end: end = t }) => KINDS[kind] && end - t > 3_000);
+  for (const { kind, t, t_end: end = t, connections } of faults)
     it(`prove the injected fault: ${kind} at ${new Date(t).toISOString()}`, async () => {
       const captures = ['zk-sh-03', 'zk-sh-04', 'zk-sh-05'].map((host) => join(RUN, host, 'capture'));
       const [first] = await verdictsAt(new Date((t + end) / 2).toISOString(), ...captures);
       assert.ok(first);
       assert.equal(first.kind, KINDS[kind]);
-      const seen = connections[[first.silent, first.other].sort().join(' ')];
-      assert.ok(seen, `${first.silent} ${first.other}`);
+      const connection = connections[[first.silent, first.other].sort().join(' ')];
+      assert.ok(connection, `${first.silent} ${first.other}`);
       // Another host's capture has the same packets slightly later, and those from just after a cut began.
-      const near = (ms: number, wanted = ms): boolean =>
-        Math.abs(ms - wanted) < (kind === 'link_cut' ? 300 : 1);
-      assert.ok(near(first.from, seen.last_data_before_ms[first.silent]), `from ${first.from}`);
-      assert.ok(near(first.to, seen.first_data_after_ms[first.silent]), `to ${first.to}`);
+      const near = (ms: number, expected = ms): boolean =>
+        Math.abs(ms - expected) < (kind === 'link_cut' ? 300 : 1);
+      assert.ok(near(first.from, connection.last_data_before_ms[first.silent]), `from ${first.from}`);
+      assert.ok(near(first.to, connection.first_data_after_ms[first.silent]), `to ${first.to}`);
     });
 });

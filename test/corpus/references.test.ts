@@ -25,15 +25,15 @@ describe('the references to ids in real logs', () => {
     const lines = text.split('\n');
     const random = seeded(3);
     const ids = [...new Set(text.match(/0x[0-9a-f]{10,16}\b/g))];
-    const named = new Set<string>();
+    const idsFound = new Set<string>();
     for (let round = 0; round < 16; round++) {
       const id = BigInt(oneOf(random, ids));
       for (const target of [session(id), zxid(id)]) {
         const found = ranges(await findReferences([log], target));
         assert.deepEqual(found, plainSearch(lines, log, target), target.spellings[0]);
-        if (found.length > 0) named.add(id.toString(16));
+        if (found.length > 0) idsFound.add(id.toString(16));
       }
     }
-    assert.ok(named.size > 8, `${named.size} named`);
+    assert.ok(idsFound.size > 8, `${idsFound.size} named`);
   });
 });

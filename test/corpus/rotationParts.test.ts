@@ -8,7 +8,7 @@ import { dataPath } from './dataFolder.ts';
 
 describe('the parts of a rotated log', () => {
   const real = dataPath('corpus/gc/generated-jdk17');
-  it('of a JVM’s GC log reuse their numbers', async () => {
+  it('are ordered correctly although the JVM reuses the numbers of its GC logs', async () => {
     const uris = readdirSync(real)
       .filter((name) => /^serial-rot\.log/.test(name))
       .map((name) => pathToFileURL(join(real, name)).href);

@@ -6,8 +6,8 @@ import { dataUrl } from './dataFolder.ts';
 
 const NOTES = dataUrl('seed/incident-notes.md');
 
-describe('the notes themselves', () => {
-  it('hold no other line of a log', () => {
+describe("an operator's real notes", () => {
+  it('have exactly the log lines that the other tests quote', () => {
     const quoted = new Set([...ZOOKEEPER, ...GC].flatMap(({ text }) => text.split('\n')));
     const lines = readFileSync(NOTES, 'utf8').split('\n');
     const logged = lines.filter((line) =>

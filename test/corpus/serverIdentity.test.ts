@@ -34,24 +34,25 @@ const ROLES: Readonly<Record<string, string>> = { follower: 'following', leader:
  * a kill or stop until its next start. And just before it is stopped or frozen, it has the role that the
  * driver recorded. A frozen server keeps its role, because it cannot notice a change.
  */
-function truthOf(lines: readonly TruthEvent[]): { t: number; what: string; id: number; role: string }[] {
-  const now = new Map<number, string | undefined>();
-  const roles: { t: number; what: string; id: number; role: string }[] = [];
-  const leader = (): number | undefined => IDS.find((id) => now.get(id) === 'leading');
+function truthOf(lines: readonly TruthEvent[]): { t: number; event: string; id: number; role: string }[] {
+  const currentRoles = new Map<number, string | undefined>();
+  const roles: { t: number; event: string; id: number; role: string }[] = [];
+  const leader = (): number | undefined => IDS.find((id) => currentRoles.get(id) === 'leading');
   for (const { t, t_end = t, kind, node, role, modes } of lines) {
     if (kind === 'all_serving')
-      for (const [id, mode] of Object.entries(modes ?? {})) now.set(Number(id), ROLES[mode]);
-    if (node !== null && role !== undefined) now.set(node, ROLES[role]);
-    for (const [id, is] of now) if (is !== undefined) roles.push({ t, what: kind, id, role: is });
+      for (const [id, mode] of Object.entries(modes ?? {})) currentRoles.set(Number(id), ROLES[mode]);
+    if (node !== null && role !== undefined) currentRoles.set(node, ROLES[role]);
+    for (const [id, currentRole] of currentRoles)
+      if (currentRole !== undefined) roles.push({ t, event: kind, id, role: currentRole });
     // After a freeze, the old leader briefly still claims to lead, alongside the newly elected one.
-    if (Object.values(modes ?? {}).filter((mode) => mode === 'leader').length > 1) now.clear();
-    if (kind === 'server_start' || kind === 'start_wrong_myid') now.delete(node!);
+    if (Object.values(modes ?? {}).filter((mode) => mode === 'leader').length > 1) currentRoles.clear();
+    if (kind === 'server_start' || kind === 'start_wrong_myid') currentRoles.delete(node!);
     const isStop = /^(?:kill9|clean_stop|rolling_stop|restart_leader_stop)$/.test(kind);
     if (node === null || !(isStop || kind.startsWith('sigstop_'))) continue;
-    if (node === leader()) now.clear();
-    if (!isStop) now.delete(node);
+    if (node === leader()) currentRoles.clear();
+    if (!isStop) currentRoles.delete(node);
     // The driver records a stop when it begins. The stop is over before the next record.
-    else now.set(node, 'down');
+    else currentRoles.set(node, 'down');
     assert.ok(t_end >= t);
   }
   return roles;
@@ -104,9 +105,9 @@ describe('the real ensemble, without any settings', () => {
     t.diagnostic(
       `${truth.length - wrong.length} of ${truth.length} roles right at ${incidents} instants: ${share.toFixed(1)} %`,
     );
-    for (const { t: at, what, id, role } of wrong)
+    for (const { t: at, event, id, role } of wrong)
       t.diagnostic(
-        `  ${id} was ${role} at ${at} (${what}), reported ${roleAt(
+        `  ${id} was ${role} at ${at} (${event}), reported ${roleAt(
           all.find(({ myid }) => myid === id)!,
           at,
         )}`,

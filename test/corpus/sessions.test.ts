@@ -38,7 +38,7 @@ function workspaceOf(nodes: readonly number[], change = (text: string): string =
   return workspace;
 }
 
-const MAX_OFF_MS = 200;
+const MAX_ERROR_MS = 200;
 
 /**
  * Five real servers on one host. The ground truth records when `System.nanoTime` was 0, which is the same for
@@ -46,12 +46,12 @@ const MAX_OFF_MS = 200;
  */
 describe('sessions of real servers', () => {
   let sessions: readonly CreatedSession[] = [];
-  let booted = NaN;
+  let nanoTimeZero = NaN;
   let workspace: Workspace;
   before(() => {
     sessions = jsonLines<CreatedSession>('sessions.jsonl');
     const truth = jsonLines<{ kind: string; epoch_ms_minus_nano_ms?: number }>('ground-truth.jsonl');
-    booted = truth.find(({ kind }) => kind === 'java_nanotime_base')?.epoch_ms_minus_nano_ms ?? NaN;
+    nanoTimeZero = truth.find(({ kind }) => kind === 'java_nanotime_base')?.epoch_ms_minus_nano_ms ?? NaN;
     workspace = workspaceOf(NODES);
   });
 
@@ -70,8 +70,8 @@ describe('sessions of real servers', () => {
         score.unknown.set(began, (score.unknown.get(began) ?? 0) + 1);
         continue;
       }
-      const off = Math.abs(began.at - (booted + readSessionId(id).stampMs));
-      if (off <= MAX_OFF_MS && off <= began.plusMinusMs + 1) score.right++;
+      const off = Math.abs(began.at - (nanoTimeZero + readSessionId(id).stampMs));
+      if (off <= MAX_ERROR_MS && off <= began.plusMinusMs + 1) score.right++;
       else score.wrong.push(`${sid}: off by ${off} ms, ± ${began.plusMinusMs} ms`);
     }
     return score;
@@ -86,8 +86,10 @@ describe('sessions of real servers', () => {
   });
 
   it('have the right role start without creation lines, as in ZooKeeper 3.5.5 to 3.5.10', async () => {
-    const without = workspaceOf(NODES, (text) => text.replace(/^.*Committing global session.*\n/gm, ''));
-    assert.deepEqual(scoreOf(await (await without.snapshot()).sessions.all()), {
+    const withoutCreationLines = workspaceOf(NODES, (text) =>
+      text.replace(/^.*Committing global session.*\n/gm, ''),
+    );
+    assert.deepEqual(scoreOf(await (await withoutCreationLines.snapshot()).sessions.all()), {
       right: 1317,
       wrong: [],
       unknown: new Map(),
@@ -118,10 +120,10 @@ describe('sessions of real servers', () => {
   it('are not expired by a leader that was frozen and deposed', async () => {
     const catalogue = await (await workspace.snapshot()).sessions.all();
     const { all } = await catalogue.ids();
-    const woke = Date.parse('2026-11-23T08:15:12+08:00');
+    const resumedAt = Date.parse('2026-11-23T08:15:12+08:00');
     const expiries = [...all].flatMap((id) => catalogue.life(id).filter(({ kind }) => kind === 'expired'));
     const isByFrozenLeader = ({ member, at }: (typeof expiries)[number]): boolean =>
-      member?.node.myid === 7 && at >= woke && at < woke + 1_000;
+      member?.node.myid === 7 && at >= resumedAt && at < resumedAt + 1_000;
     assert.equal(expiries.filter(isByFrozenLeader).length, 44);
     assert.ok(expiries.filter(isByFrozenLeader).every(({ doubt }) => doubt?.isCertain));
     assert.ok(expiries.length > 200);
@@ -151,18 +153,18 @@ describe('sessions of real servers', () => {
       const target = searchTargetOf({ kind: 'session', id, start: 0, end: 0 });
       assert.ok(target);
       const found = await findReferences(logs, target);
-      const held = texts.map((lines) => lines.filter((line) => hasHex(line, id.toString(16))).length);
+      const countsByLog = texts.map((lines) => lines.filter((line) => hasHex(line, id.toString(16))).length);
       assert.deepEqual(
         logs.map(
           ({ uri }) =>
             new Set(found.filter((location) => location.uri === uri).map(({ range }) => range.start.line))
               .size,
         ),
-        held,
+        countsByLog,
       );
       assert.equal(
         catalogue.seen(id)?.lines,
-        held.reduce((sum, count) => sum + count, 0),
+        countsByLog.reduce((sum, count) => sum + count, 0),
       );
     }
   });

@@ -7,29 +7,29 @@ import { dataPath } from './dataFolder.ts';
 
 after(() => editors.forEach(({ client }) => client.dispose()));
 
-describe('the endpoints of a real incident', () => {
+describe('the socket addresses of a real incident', () => {
   const CORPUS = dataPath('corpus/tcpmon');
   const lost = (time: string, end: string, line: number): string =>
     `${time} [myid:] - ERROR [LearnerHandler-/${end}:LearnerHandler@${line}] - Unexpected exception causing shutdown while sock still open\n` +
     'java.net.SocketTimeoutException: Read timed out\n' +
     '        at java.net.SocketInputStream.socketRead0(Native Method) ~[?:1.8.0_131]\n';
-  const of43 = [
+  const timeoutsOn43 = [
     ['2023-10-24T07:01:13,084', '10.255.0.141:33556'],
     ['2023-10-24T10:32:31,666', '10.255.0.141:41168'],
     ['2023-10-24T10:32:42,971', '10.255.0.141:56950'],
     ['2023-10-24T10:36:22,892', '10.255.0.141:57366'],
     ['2023-10-24T10:39:17,733', '10.255.0.141:41480'],
   ] as const;
-  const of41 = [
+  const timeoutsOn41 = [
     ['2023-10-20T13:38:53,486', '10.255.0.143:41668'],
     ['2023-10-20T13:39:28,618', '10.255.0.143:32828'],
   ] as const;
   const files = (): Record<string, string> => ({
     '19-43/zookeeper.log':
-      of43.map(([time, end]) => lost(time, end, 615)).join('') +
+      timeoutsOn43.map(([time, end]) => lost(time, end, 615)).join('') +
       goodbye('2023-10-26T17:51:46,625', '10.255.0.141:37630') +
       goodbye('2023-10-26T17:55:44,304', END),
-    '19-41/zookeeper.log': of41.map(([time, end]) => lost(time, end, 629)).join(''),
+    '19-41/zookeeper.log': timeoutsOn41.map(([time, end]) => lost(time, end, 629)).join(''),
     '19-43/tcpmon.txt': readFileSync(join(CORPUS, 'exports/dogfood-idc-elf-19-43.txt'), 'utf8'),
     '19-41/tcpmon.txt': readFileSync(join(CORPUS, 'exports/dogfood-idc-elf-19-41.txt'), 'utf8'),
   });
@@ -47,7 +47,7 @@ describe('the endpoints of a real incident', () => {
       const found = await references(name, index, end);
       assert.deepEqual(found, searched(all, host, Number(port)), end);
       assert.ok(found.includes(`${name}:${index}`), end);
-      const series = found.filter((place) => place.includes('tcpmon')).length;
+      const series = found.filter((location) => location.includes('tcpmon')).length;
       context.diagnostic(`${end}: ${found.length - series} lines of ZooKeeper, ${series} of tcpmon`);
       if (series > 0) measured++;
     }

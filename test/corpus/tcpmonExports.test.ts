@@ -41,8 +41,8 @@ describe('tcpmon sample exports', () => {
       assert.equal(records.length, host.exports.F.lines);
       assert.ok(records.every(({ line, endLine }) => line === endLine));
       for (const { fields } of records) {
-        const known = fieldsOf(fields['measurement'] as 'tcp' | 'nic' | 'net');
-        const names = Object.keys(fields).filter((name) => known.has(name));
+        const knownFields = fieldsOf(fields['measurement'] as 'tcp' | 'nic' | 'net');
+        const names = Object.keys(fields).filter((name) => knownFields.has(name));
         assert.ok(names.length === 1 || names.length === 3, JSON.stringify(fields));
       }
       const found = records
@@ -94,30 +94,30 @@ describe('tcpmon sample exports', () => {
   });
 
   it('give the same values for the same seconds in all dialects', (t) => {
-    const [F] = files('exports/').filter((file) => nameOf(file).includes('43'));
-    assert.ok(F);
-    const last = valuesIn(F);
+    const [latestDialectFile] = files('exports/').filter((file) => nameOf(file).includes('43'));
+    assert.ok(latestDialectFile);
+    const latestValues = valuesIn(latestDialectFile);
     for (const file of files('dialects/')) {
       const other = valuesIn(file);
       let agreeing = 0;
       const missing: string[] = [];
       for (const [key, value] of other) {
-        const wanted = last.get(key);
-        if (wanted === undefined) missing.push(key);
-        else if (typeof value === 'number' && typeof wanted === 'number') {
-          assert.ok(Math.abs(value - wanted) < 1e-6, `${nameOf(file)} ${key}: ${value}, in F ${wanted}`);
+        const expected = latestValues.get(key);
+        if (expected === undefined) missing.push(key);
+        else if (typeof value === 'number' && typeof expected === 'number') {
+          assert.ok(Math.abs(value - expected) < 1e-6, `${nameOf(file)} ${key}: ${value}, in F ${expected}`);
           agreeing++;
         } else {
-          assert.equal(value, wanted, `${nameOf(file)} ${key}`);
+          assert.equal(value, expected, `${nameOf(file)} ${key}`);
           agreeing++;
         }
       }
-      const only = [...new Set(missing.map((key) => key.split(' ').at(-1)))].sort();
+      const missingNames = [...new Set(missing.map((key) => key.split(' ').at(-1)))].sort();
       t.diagnostic(
-        `${nameOf(file)}: ${agreeing} values as in F${only.length ? `; not in F: ${only.join(', ')}` : ''}`,
+        `${nameOf(file)}: ${agreeing} values as in F${missingNames.length ? `; not in F: ${missingNames.join(', ')}` : ''}`,
       );
       assert.deepEqual(
-        only.filter((name) => !/^(?:Pid|Fd|ProcessName|LocalPort|PeerPort)$/.test(name ?? '')),
+        missingNames.filter((name) => !/^(?:Pid|Fd|ProcessName|LocalPort|PeerPort)$/.test(name ?? '')),
         [],
       );
       assert.ok(agreeing > 1000, nameOf(file));

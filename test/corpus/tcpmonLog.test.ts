@@ -9,7 +9,7 @@ import { dataUrl } from './dataFolder.ts';
 
 const read = (text: string): LogRecord[] => dialectOf(tcpmonLog, text).read(sectionOf(text));
 
-function agree(dialect: Dialect, text: string): void {
+function assertSameTimestamps(dialect: Dialect, text: string): void {
   const heads = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
   const records = dialect.read(sectionOf(text)).map(({ line, stamp }) => [line, stamp]);
   assert.deepEqual(records, heads);
@@ -21,7 +21,7 @@ describe('tcpmon log samples', () => {
   const files = (folder: string): URL[] =>
     readdirSync(new URL(folder, CORPUS)).map((name) => new URL(`${folder}${name}`, CORPUS));
 
-  it('are read, every line of them', (t) => {
+  it('have every line parsed', (t) => {
     let lines = 0;
     for (const file of files('tcpmon/logs/')) {
       const text = readFileSync(file, 'utf8');
@@ -32,13 +32,13 @@ describe('tcpmon log samples', () => {
         records.every(({ explanation: reading }) => reading !== undefined),
         file.pathname,
       );
-      agree(dialectOf(tcpmonLog, text), text);
+      assertSameTimestamps(dialectOf(tcpmonLog, text), text);
       lines += records.length;
     }
     t.diagnostic(`${lines} lines of tcpmon's log, each with what it means`);
   });
 
-  it('are not seen in other files', () => {
+  it('are not detected in other files', () => {
     for (const folder of [
       'tcpmon/edge/not-tcpmon/',
       'tcpmon/edge/text/',

@@ -56,15 +56,15 @@ async function streamed(file: string, chunk: number): Promise<LogRecord[]> {
 describe('tcpmon samples against their ground truth', () => {
   for (const file of FILES) {
     it(`${file}: finds the retransmissions with any chunk size`, async (t) => {
-      const wanted = truthOf().hosts[hostOf(file)]?.retrans ?? [];
+      const expected = truthOf().hosts[hostOf(file)]?.retrans ?? [];
       for (const chunk of [3_000, 300_001, 1 << 24]) {
-        assert.deepEqual(steps(await streamed(file, chunk)), wanted, `chunks of ${chunk}`);
+        assert.deepEqual(steps(await streamed(file, chunk)), expected, `chunks of ${chunk}`);
       }
-      t.diagnostic(`${wanted.length} of ${wanted.length} retransmissions, none beside them`);
+      t.diagnostic(`${expected.length} of ${expected.length} retransmissions, none beside them`);
     });
 
     it(`${file}: finds the retransmissions with any section size and shared state`, () => {
-      const wanted = truthOf().hosts[hostOf(file)]?.retrans ?? [];
+      const expected = truthOf().hosts[hostOf(file)]?.retrans ?? [];
       const text = readFileSync(new URL(file, CORPUS), 'utf8');
       const { lines, offsets } = sectionOf(text);
       const starts = Array.from(offsets);
@@ -77,7 +77,7 @@ describe('tcpmon samples against their ground truth', () => {
           const section = { firstLine: from, lines: lines.slice(from, to), offsets: starts.slice(from, to) };
           records.push(...dialect.read(section, memory));
         }
-        assert.deepEqual(steps(records), wanted, `${size} lines`);
+        assert.deepEqual(steps(records), expected, `${size} lines`);
       }
     });
 
@@ -95,9 +95,9 @@ describe('tcpmon samples against their ground truth', () => {
         for (let second = start; second < start + seconds; second++) if (!found.has(second)) missing++;
       }
       const records = await streamed(file, 65_536);
-      const noted = records.reduce((sum, { fields }) => sum + Number(fields['gapS'] ?? 0), 0);
-      assert.equal(noted, missing);
-      t.diagnostic(`${noted} of ${missing} missing seconds noted`);
+      const reported = records.reduce((sum, { fields }) => sum + Number(fields['gapS'] ?? 0), 0);
+      assert.equal(reported, missing);
+      t.diagnostic(`${reported} of ${missing} missing seconds noted`);
     });
   }
 
@@ -110,9 +110,9 @@ describe('tcpmon samples against their ground truth', () => {
           .split('\n')
           .map((line) => line.slice(0, 3) + line.slice(-10)),
       );
-      const wanted = truthOf().hosts[hostOf(file)]?.records;
-      assert.equal(blocks.size, wanted);
-      t.diagnostic(`${file}: ${blocks.size} of ${wanted} records`);
+      const expected = truthOf().hosts[hostOf(file)]?.records;
+      assert.equal(blocks.size, expected);
+      t.diagnostic(`${file}: ${blocks.size} of ${expected} records`);
     }
   });
 
@@ -123,8 +123,8 @@ describe('tcpmon samples against their ground truth', () => {
       const parsed = new Map<string, FieldValue>();
       for (const { stamp, fields } of dialectOf(tcpmon, text.slice(0, 65_536)).read(sectionOf(text))) {
         const { measurement, LocalAddr = '', PeerAddr = '', Name = '', ...rest } = fields;
-        const whose = `${measurement} ${LocalAddr}>${PeerAddr}${Name} ${stamp / 1000}`;
-        for (const [name, value] of Object.entries(rest)) parsed.set(`${whose} ${name}`, value);
+        const owner = `${measurement} ${LocalAddr}>${PeerAddr}${Name} ${stamp / 1000}`;
+        for (const [name, value] of Object.entries(rest)) parsed.set(`${owner} ${name}`, value);
       }
       let confirmed = 0;
       for (const [key, value] of raw) {
@@ -181,18 +181,18 @@ function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
     ['nic', 'IfaceMetric', 3],
     ['net', 'NetstatMetric', 0],
   ] as const;
-  const put = (whose: string, type: string, message: Message): void => {
+  const addValues = (owner: string, type: string, message: Message): void => {
     for (const [number, value] of message) {
-      const field = messages[type]?.find(([, known]) => known === number);
+      const field = messages[type]?.find(([, fieldNumber]) => fieldNumber === number);
       if (!field || /^(?:timestamp|type|local_addr|peer_addr|name|state|processes|timers)$/.test(field[0]))
         continue;
-      if (Buffer.isBuffer(value)) put(whose, field[2], messageOf(value));
-      else if (typeof value === 'number') found.set(`${whose} ${camel(field[0])}`, value);
+      if (Buffer.isBuffer(value)) addValues(owner, field[2], messageOf(value));
+      else if (typeof value === 'number') found.set(`${owner} ${camel(field[0])}`, value);
       else {
         const text = BigInt.asUintN(field[2] === 'int64' ? 63 : 64, value).toString();
         const shown =
           field[2] === 'int64' ? Number(value) : Number.isSafeInteger(Number(text)) ? Number(text) : text;
-        found.set(`${whose} ${camel(field[0])}`, shown);
+        found.set(`${owner} ${camel(field[0])}`, shown);
       }
     }
   };
@@ -204,15 +204,16 @@ function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
     const record = messageOf(body as Buffer);
     const second = Number(record.find(([number]) => number === 1)?.[1]);
     if (repeated === 0) {
-      put(`${measurement} > ${second}`, type, record);
+      addValues(`${measurement} > ${second}`, type, record);
       continue;
     }
     for (const [number, item] of record) {
       if (number !== repeated || !Buffer.isBuffer(item)) continue;
       const inner = messageOf(item);
-      const text = (wanted: number): string => String(inner.find(([known]) => known === wanted)?.[1] ?? '');
-      const whose = measurement === 'tcp' ? `${text(6)}>${text(7)}` : `>${text(1)}`;
-      put(`${measurement} ${whose} ${second}`, type, inner);
+      const text = (expected: number): string =>
+        String(inner.find(([fieldNumber]) => fieldNumber === expected)?.[1] ?? '');
+      const owner = measurement === 'tcp' ? `${text(6)}>${text(7)}` : `>${text(1)}`;
+      addValues(`${measurement} ${owner} ${second}`, type, inner);
     }
   }
   assert.ok(found.size > 0, host);

@@ -12,26 +12,26 @@ const SHANGHAI = { zones: [{ pattern: '*', value: '+08:00' }] };
 
 const ensemble = dataPath('corpus/ensemble-a');
 
-const withoutDates = (written: string): string => written.replace(/^\[\d{4}-[^\]]*\]/gm, '');
+const withoutDates = (logText: string): string => logText.replace(/^\[\d{4}-[^\]]*\]/gm, '');
 
 describe('real servers', () => {
   /**
-   * For each run, returns the true first stamp (NaN if the log has only uptimes) and the one found with its
-   * dates removed.
+   * For each GC log, returns its true first timestamp (NaN if it has only uptimes), and the one that is
+   * inferred once its dates are removed.
    */
-  async function datedWithoutDates(
+  async function datingResults(
     node: string,
-  ): Promise<{ name: string; truth: number; found: number; off: number }[]> {
+  ): Promise<{ name: string; truth: number; found: number; uncertaintyMs: number }[]> {
     const names = readdirSync(join(ensemble, node)).filter((name) => name.startsWith('gc.log'));
     const files: Record<string, string> = {
       [`${node}/log/zookeeper.log`]: readFileSync(join(ensemble, node, 'log/zookeeper.log'), 'latin1'),
     };
     const truths = new Map<string, number>();
     for (const name of names) {
-      const written = readFileSync(join(ensemble, node, name), 'latin1');
-      const [, date = ''] = /^\[(\d{4}-[^\]]*)\+0800\]/.exec(written) ?? [];
+      const logText = readFileSync(join(ensemble, node, name), 'latin1');
+      const [, date = ''] = /^\[(\d{4}-[^\]]*)\+0800\]/.exec(logText) ?? [];
       truths.set(name, Date.parse(`${date}+08:00`));
-      files[`${node}/${name}`] = withoutDates(written);
+      files[`${node}/${name}`] = withoutDates(logText);
     }
     const folder = new LogFolder(files);
     const { logs } = await new LogCatalogue().findAll(Object.keys(files).map((name) => folder.uri(name)));
@@ -41,15 +41,23 @@ describe('real servers', () => {
         const log = dated.find(({ uri }) => uri === folder.uri(`${node}/${name}`))!;
         assert.ok(log.dating && 'zone' in log.dating, `${node}/${name}: ${JSON.stringify(log.dating)}`);
         const { range } = await log.timeIndex();
-        return { name, truth: truths.get(name)!, found: range!.min, off: log.dating.zone.plusMinusMs! };
+        return {
+          name,
+          truth: truths.get(name)!,
+          found: range!.min,
+          uncertaintyMs: log.dating.zone.plusMinusMs!,
+        };
       }),
     );
   }
 
   for (const node of ['node2', 'node3', 'node7', 'node9']) {
     it(`${node}: every run is dated without its dates, within the reported uncertainty`, async () => {
-      for (const { name, truth, found, off } of await datedWithoutDates(node)) {
-        assert.ok(Math.abs(truth - found) <= off, `${name}: ${found - truth} ms off, ± ${off} reported`);
+      for (const { name, truth, found, uncertaintyMs } of await datingResults(node)) {
+        assert.ok(
+          Math.abs(truth - found) <= uncertaintyMs,
+          `${name}: ${found - truth} ms off, ± ${uncertaintyMs} reported`,
+        );
       }
     });
   }
@@ -76,19 +84,21 @@ describe('real servers', () => {
   });
 
   it('node8, which prints no dates, agrees with the ground truth', async () => {
-    const done = readFileSync(join(ensemble, 'ground-truth.jsonl'), 'utf8')
+    const events = readFileSync(join(ensemble, 'ground-truth.jsonl'), 'utf8')
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as { t: number; kind: string; node: number | null });
-    const launched = done.filter(({ kind, node }) => kind === 'server_start' && node === 8).map(({ t }) => t);
-    const runs = (await datedWithoutDates('node8')).sort((a, b) => a.found - b.found);
+    const launched = events
+      .filter(({ kind, node }) => kind === 'server_start' && node === 8)
+      .map(({ t }) => t);
+    const runs = (await datingResults('node8')).sort((a, b) => a.found - b.found);
     assert.equal(runs.length, launched.length);
-    runs.forEach(({ name, found, off }, index) => {
+    runs.forEach(({ name, found, uncertaintyMs }, index) => {
       // A JVM begins its log some tens of milliseconds after it is launched.
       const late = found - launched[index]!;
       assert.ok(
-        late > -off && late < 200 + off,
-        `${name}: begins ${late} ms after its launch, ± ${off} reported`,
+        late > -uncertaintyMs && late < 200 + uncertaintyMs,
+        `${name}: begins ${late} ms after its launch, ± ${uncertaintyMs} reported`,
       );
     });
   });

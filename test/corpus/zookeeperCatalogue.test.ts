@@ -19,22 +19,24 @@ describe('the messages of two real ensembles', () => {
         const text = readFileSync(new URL(log, CORPUS), 'utf8');
         return dialectOf(zookeeper, text.slice(0, 65_536)).read(sectionOf(text));
       });
-      const loud = records.filter(({ level }) => level === 'WARN' || level === 'ERROR' || level === 'FATAL');
-      const shareOf = (some: readonly LogRecord[]): number =>
-        some.filter(({ kind }) => kind !== undefined).length / some.length;
+      const warnings = records.filter(
+        ({ level }) => level === 'WARN' || level === 'ERROR' || level === 'FATAL',
+      );
+      const knownShareOf = (subset: readonly LogRecord[]): number =>
+        subset.filter(({ kind }) => kind !== undefined).length / subset.length;
       const unknown = new Map<string, number>();
       for (const { kind, level, message, fields } of records) {
         if (kind !== undefined) continue;
-        const shape = `${level} ${fields['class']}: ${message.replace(/\d+/g, '#').slice(0, 120)}`;
-        unknown.set(shape, (unknown.get(shape) ?? 0) + 1);
+        const template = `${level} ${fields['class']}: ${message.replace(/\d+/g, '#').slice(0, 120)}`;
+        unknown.set(template, (unknown.get(template) ?? 0) + 1);
       }
-      const [all, warned] = [shareOf(records), shareOf(loud)];
+      const [all, warningShare] = [knownShareOf(records), knownShareOf(warnings)];
       context.diagnostic(
-        `${(100 * all).toFixed(2)} % of ${records.length} records, ${(100 * warned).toFixed(2)} % of ${loud.length} from WARN up`,
+        `${(100 * all).toFixed(2)} % of ${records.length} records, ${(100 * warningShare).toFixed(2)} % of ${warnings.length} from WARN up`,
       );
-      for (const [shape, count] of [...unknown].sort((a, b) => b[1] - a[1]).slice(0, 10))
-        context.diagnostic(`unknown, ${count} times: ${shape}`);
-      assert.ok(warned >= 0.99, `${warned} from WARN up`);
+      for (const [template, count] of [...unknown].sort((a, b) => b[1] - a[1]).slice(0, 10))
+        context.diagnostic(`unknown, ${count} times: ${template}`);
+      assert.ok(warningShare >= 0.99, `${warningShare} from WARN up`);
       assert.ok(all >= 0.98, `${all} of all`);
     });
   }

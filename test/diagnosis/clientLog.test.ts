@@ -10,7 +10,7 @@ import {
 } from '../support/clientLogs.ts';
 import { checkDiagnosis, diagnose, type Files } from '../support/diagnosis.ts';
 
-const app = (...lines: readonly string[]): Files => ({
+const appLog = (...lines: readonly string[]): Files => ({
   'app/app.log': kafkaLog('10:00:00 Starting', ...lines),
 });
 
@@ -28,20 +28,20 @@ const REFUSED = 'java.net.ConnectException: Connection refused';
 const causesOf = async (files: Files): Promise<string[]> =>
   (await diagnose(files)).problems.map(({ cause }) => cause.id);
 
-/** Checks that a client's log shows a problem, and that it is not the one of the rule `id`. */
+/** Checks that a client's log shows a problem, but not the cause `id`. */
 async function checkNoDiagnosisOfClient(id: string, files: Files): Promise<void> {
   const causes = await causesOf(files);
   assert.ok(causes.length > 0 && !causes.includes(id), causes.join());
 }
 
-const wordsOf = async (files: Files): Promise<string> =>
+const descriptionsOf = async (files: Files): Promise<string> =>
   (await diagnose(files)).problems.map(({ words }) => words).join('\n');
 
 describe("a client's log alone: attempts to connect", () => {
   it('names the address that refuses, and suspects a default only for the loopback address', async () => {
     await checkDiagnosis(
       'unreachable-port/client-refused',
-      app(tries('10:01:00', 'localhost/127.0.0.1:2181'), fails('10:01:00', REFUSED)),
+      appLog(tries('10:01:00', 'localhost/127.0.0.1:2181'), fails('10:01:00', REFUSED)),
       {
         certainty: 'proven',
         words: /could not connect: “127\.0\.0\.1:2181” refused.*client's own host/,
@@ -50,18 +50,21 @@ describe("a client's log alone: attempts to connect", () => {
         command: /sport = :2181/,
       },
     );
-    assert.doesNotMatch(await wordsOf(app(tries('10:01:00'), fails('10:01:00', REFUSED))), /own host/);
+    assert.doesNotMatch(
+      await descriptionsOf(appLog(tries('10:01:00'), fails('10:01:00', REFUSED))),
+      /own host/,
+    );
   });
 
   it('reads an exception after an empty line', async () =>
-    assert.deepEqual(await causesOf(app(tries('10:01:00'), fails('10:01:00', `\n${REFUSED}`))), [
+    assert.deepEqual(await causesOf(appLog(tries('10:01:00'), fails('10:01:00', `\n${REFUSED}`))), [
       'unreachable-port/client-refused',
     ]));
 
   it('says so if the client connected later', async () =>
     assert.match(
-      await wordsOf(
-        app(
+      await descriptionsOf(
+        appLog(
           tries('10:01:00'),
           fails('10:01:00', REFUSED),
           tries('10:01:01'),
@@ -73,7 +76,7 @@ describe("a client's log alone: attempts to connect", () => {
 
   it("ignores a refused connection that is not ZooKeeper's", async () => {
     const trace = (frame: string): Files =>
-      app(
+      appLog(
         `10:01:00 Request failed\n${REFUSED}\n\tat sun.nio.ch.Net.pollConnect(Native Method)\n\tat ${frame}(A.java:1)`,
       );
     assert.deepEqual(await causesOf(trace('org.postgresql.Driver.connect')), []);
@@ -82,9 +85,9 @@ describe("a client's log alone: attempts to connect", () => {
     ]);
   });
 
-  it("is not used if the servers' logs are there", async () =>
+  it("reports no problem from the client's log if there are server logs", async () =>
     assert.deepEqual(
-      await causesOf({ ...serversWithSessions(), ...app(tries('10:01:00'), fails('10:01:00', REFUSED)) }),
+      await causesOf({ ...serversWithSessions(), ...appLog(tries('10:01:00'), fails('10:01:00', REFUSED)) }),
       [],
     ));
 
@@ -93,7 +96,7 @@ describe("a client's log alone: attempts to connect", () => {
       'Unable to resolve address: zk-0.zk/<unresolved>:2181\njava.net.UnknownHostException: zk-0.zk',
       'Cannot resolve zk-0.zk: [Errno -2] Name or service not known',
     ])
-      await checkDiagnosis('dns/client-unresolved', app(`10:01:00 ${line}`), {
+      await checkDiagnosis('dns/client-unresolved', appLog(`10:01:00 ${line}`), {
         certainty: 'proven',
         words: /could not resolve “zk-0\.zk”/,
         evidence: /resolve/,
@@ -104,37 +107,40 @@ describe("a client's log alone: attempts to connect", () => {
   it('distinguishes a closed handshake from a closed connection', async () => {
     const closes = (id: string): string =>
       `10:01:05 Unable to read additional data from server sessionid ${id}, likely server has closed socket, closing socket connection and attempting reconnect`;
-    await checkDiagnosis('unknown/client-handshake', app(tries('10:01:05'), closes('0x0')), {
+    await checkDiagnosis('unknown/client-handshake', appLog(tries('10:01:05'), closes('0x0')), {
       certainty: 'proven',
       words: /“10\.0\.0\.1:2181” closed the connection during the handshake.*no quorum.*look the same/,
       evidence: /Unable to read/,
       command: /^echo srvr \| nc 10\.0\.0\.1 2181$/,
     });
-    assert.deepEqual(await causesOf(app(closes('0x0'))), ['unknown/client-handshake']);
-    assert.deepEqual(await causesOf(app(javaConnects('10:01:00'), closes(FIRST_SESSION))), [
+    assert.deepEqual(await causesOf(appLog(closes('0x0'))), ['unknown/client-handshake']);
+    assert.deepEqual(await causesOf(appLog(javaConnects('10:01:00'), closes(FIRST_SESSION))), [
       'unknown/client-lost',
     ]);
   });
 
   it('distinguishes a connection that is not made from one that gets no answer', async () => {
-    const open = '10:01:00 Socket connection established to zk1/10.0.0.1:2181, initiating session';
+    const connected = '10:01:00 Socket connection established to zk1/10.0.0.1:2181, initiating session';
     const timeout = timesOut('10:01:06', 6003, '0x0');
-    await checkDiagnosis('unknown/client-unreachable', app(tries('10:01:00'), timeout), {
+    await checkDiagnosis('unknown/client-unreachable', appLog(tries('10:01:00'), timeout), {
       certainty: 'proven',
       words: /attempts on “10\.0\.0\.1:2181” timed out/,
       evidence: /6003ms/,
     });
-    await checkNoDiagnosisOfClient('unknown/client-handshake', app(tries('10:01:00'), timeout));
-    await checkNoDiagnosisOfClient('unknown/client-lost', app(tries('10:01:00'), timeout));
-    await checkNoDiagnosisOfClient('unknown/client-unreachable', app(tries('10:01:00'), open, timeout));
+    await checkNoDiagnosisOfClient('unknown/client-handshake', appLog(tries('10:01:00'), timeout));
+    await checkNoDiagnosisOfClient('unknown/client-lost', appLog(tries('10:01:00'), timeout));
+    await checkNoDiagnosisOfClient(
+      'unknown/client-unreachable',
+      appLog(tries('10:01:00'), connected, timeout),
+    );
     assert.match(
-      await wordsOf(app(tries('10:01:00'), open, timeout)),
+      await descriptionsOf(appLog(tries('10:01:00'), connected, timeout)),
       /accepted the connection, but did not answer/,
     );
   });
 
-  it('takes neither a missing route nor a reset for another failure', async () => {
-    const noRoute = app(
+  it('does not mistake a missing route or a reset for another failure', async () => {
+    const noRoute = appLog(
       tries('10:01:00'),
       fails('10:01:00', 'java.net.NoRouteToHostException: No route to host'),
     );
@@ -142,32 +148,32 @@ describe("a client's log alone: attempts to connect", () => {
     await checkNoDiagnosisOfClient('dns/client-unresolved', noRoute);
     await checkNoDiagnosisOfClient(
       'tls/client-attempt',
-      app(tries('10:01:00'), fails('10:01:00', 'java.io.IOException: Connection reset by peer')),
+      appLog(tries('10:01:00'), fails('10:01:00', 'java.io.IOException: Connection reset by peer')),
     );
   });
 
   it('reports a failed TLS handshake', () =>
     checkDiagnosis(
       'tls/client-attempt',
-      app(tries('10:01:00'), fails('10:01:00', 'javax.net.ssl.SSLHandshakeException: bad_certificate')),
+      appLog(tries('10:01:00'), fails('10:01:00', 'javax.net.ssl.SSLHandshakeException: bad_certificate')),
       { certainty: 'proven', words: /TLS handshake/, evidence: /bad_certificate/ },
     ));
 });
 
 describe("a client's log alone: lost connections", () => {
-  it('points out a session timeout of a few seconds, and no longer one', async () => {
-    await checkDiagnosis('unknown/client-lost', app(timesOut('10:01:00', 2002)), {
+  it('points out a session timeout only if it is as short as a few seconds', async () => {
+    await checkDiagnosis('unknown/client-lost', appLog(timesOut('10:01:00', 2002)), {
       certainty: 'proven',
       words: /session timeout is only about 3 s/,
       evidence: /2002ms/,
       fix: /Raise the application's session timeout/,
     });
-    assert.doesNotMatch(await wordsOf(app(timesOut('10:01:00', 20_010))), /only/);
+    assert.doesNotMatch(await descriptionsOf(appLog(timesOut('10:01:00', 20_010))), /only/);
   });
 
   it('infers a freeze from a timeout that is noticed far too late', async () => {
     const twice = (ms: number): Files =>
-      app(timesOut('10:01:00', 20_010), tries('10:01:01', 'zk2/10.0.0.2:2181'), timesOut('10:03:00', ms));
+      appLog(timesOut('10:01:00', 20_010), tries('10:01:01', 'zk2/10.0.0.2:2181'), timesOut('10:03:00', ms));
     await checkDiagnosis('client-frozen/late', twice(118_000), {
       certainty: 'likely',
       words: /paused or froze for up to 1 min 58 s/,
@@ -177,44 +183,44 @@ describe("a client's log alone: lost connections", () => {
   });
 
   it('reports a C client that ran seconds late, but not milliseconds', async () => {
-    await checkDiagnosis('client-frozen/reported', app('10:01:00 Exceeded deadline by 95000ms'), {
+    await checkDiagnosis('client-frozen/reported', appLog('10:01:00 Exceeded deadline by 95000ms'), {
       certainty: 'proven',
       words: /1 min 35 s late.*clock jumped/,
       evidence: /95000ms/,
     });
     await checkNoDiagnosisOfClient(
       'client-frozen/reported',
-      app('10:01:00 Exceeded deadline by 14ms', timesOut('10:02:00', 20_010)),
+      appLog('10:01:00 Exceeded deadline by 14ms', timesOut('10:02:00', 20_010)),
     );
   });
 
   it('names a pause that the application reports only once', async () =>
     assert.deepEqual(
-      await causesOf(app('10:01:00 We slept 43000ms instead of 3000ms', timesOut('10:01:00', 51_000))),
+      await causesOf(appLog('10:01:00 We slept 43000ms instead of 3000ms', timesOut('10:01:00', 51_000))),
       ['jvm-pause/application'],
     ));
 
-  it('knows that a timeout ends the session from 3.9.3 on', async () => {
-    const timeout = (word: string, except: string): Files =>
-      app(
+  it('treats a session timeout as an expiry from 3.9.3 on', async () => {
+    const timeout = (timeoutType: string, exceptionNames: string): Files =>
+      appLog(
         javaConnects('10:01:00'),
-        `10:01:20 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a ${except}.
-org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed out, have not heard from server in 8004ms for session id ${FIRST_SESSION}`,
+        `10:01:20 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a ${exceptionNames}.
+org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${timeoutType} timed out, have not heard from server in 8004ms for session id ${FIRST_SESSION}`,
       );
-    const both = 'SessionExpiredException or SessionTimeoutException';
+    const bothExceptions = 'SessionExpiredException or SessionTimeoutException';
     assert.match(
-      await wordsOf(timeout('session', both)),
+      await descriptionsOf(timeout('session', bothExceptions)),
       /session expired.*gave the session up by itself after 8 s/,
     );
-    assert.doesNotMatch(await wordsOf(timeout('connection', both)), /expired/);
-    assert.doesNotMatch(await wordsOf(timeout('session', 'SessionExpiredException')), /expired/);
+    assert.doesNotMatch(await descriptionsOf(timeout('connection', bothExceptions)), /expired/);
+    assert.doesNotMatch(await descriptionsOf(timeout('session', 'SessionExpiredException')), /expired/);
   });
 
   it('quotes the reason for which ClickHouse ended its session', async () => {
     const log = logWriter(
       (time, fraction, text) => `2026.03.02 ${time}.${fraction}000 [ 7 ] {} <Error> ZooKeeperClient: ${text}`,
     );
-    const words = await wordsOf({
+    const words = await descriptionsOf({
       'ch/server.log': log(
         '10:00:00 Connected to ZooKeeper at 10.0.0.1:2181 with session_id 72058118478692353',
         '10:02:00 Code: 999. Nothing is received in session timeout of 20000 ms',
@@ -238,7 +244,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${word} timed ou
 
   it('raises no alarm for an orderly close, or for a client without SASL', async () => {
     const { problems, notes } = await diagnose(
-      app(
+      appLog(
         "10:01:00 SASL configuration failed: javax.security.auth.login.LoginException: No JAAS configuration section named 'Client' was found. Will continue connection to Zookeeper server without SASL authentication, if Zookeeper server allows it.",
         javaConnects('10:01:00'),
         `10:02:00 An exception was thrown while closing send thread for session ${FIRST_SESSION}.
@@ -255,7 +261,7 @@ describe("a client's log alone: errors of the application", () => {
     `10:02:00 Job failed\norg.apache.zookeeper.KeeperException$AnException: KeeperErrorCode = ${code}`;
 
   it('explains NoAuth by the ACL', () =>
-    checkDiagnosis('auth/client-no-permission', app(throws('NoAuth for /jobs/7')), {
+    checkDiagnosis('auth/client-no-permission', appLog(throws('NoAuth for /jobs/7')), {
       certainty: 'proven',
       words: /ACL denied.*“\/jobs\/7”/,
       evidence: /NoAuth/,
@@ -263,7 +269,7 @@ describe("a client's log alone: errors of the application", () => {
     }));
 
   it('explains other error codes', () =>
-    checkDiagnosis('client-request/failed', app(throws('Unimplemented for /locks')), {
+    checkDiagnosis('client-request/failed', appLog(throws('Unimplemented for /locks')), {
       certainty: 'proven',
       words: /does not support a request for “\/locks”/,
       evidence: /Unimplemented/,
@@ -273,7 +279,7 @@ describe("a client's log alone: errors of the application", () => {
   it("ignores other programs' connections", async () =>
     assert.deepEqual(
       await causesOf(
-        app(
+        appLog(
           '10:02:00 BookKeeper client is disconnected',
           '10:02:01 Unable to connect to Redis, as zookeeper said',
         ),
@@ -283,18 +289,21 @@ describe("a client's log alone: errors of the application", () => {
 
   it("reads ClickHouse's error codes", async () => {
     const fails = (text: string): Files =>
-      app(`10:02:00 Code: 999. Coordination::Exception: ${text}. (KEEPER_EXCEPTION)`);
-    assert.match(await wordsOf(fails('Coordination error: Operation timeout')), /got no answer in time/);
+      appLog(`10:02:00 Code: 999. Coordination::Exception: ${text}. (KEEPER_EXCEPTION)`);
     assert.match(
-      await wordsOf(fails('No node, path: /tables/a')),
+      await descriptionsOf(fails('Coordination error: Operation timeout')),
+      /got no answer in time/,
+    );
+    assert.match(
+      await descriptionsOf(fails('No node, path: /tables/a')),
       /“\/tables\/a” or its parent does not exist/,
     );
   });
 
-  it('keeps the error codes apart', async () => {
-    await checkNoDiagnosisOfClient('auth/client-no-permission', app(throws('NoNode for /jobs')));
-    await checkNoDiagnosisOfClient('client-request/failed', app(throws('Session expired for /jobs')));
-    await checkNoDiagnosisOfClient('unknown/client-no-connection', app(throws('NoAuth for /jobs')));
+  it('does not confuse one error code with another', async () => {
+    await checkNoDiagnosisOfClient('auth/client-no-permission', appLog(throws('NoNode for /jobs')));
+    await checkNoDiagnosisOfClient('client-request/failed', appLog(throws('Session expired for /jobs')));
+    await checkNoDiagnosisOfClient('unknown/client-no-connection', appLog(throws('NoAuth for /jobs')));
   });
 
   it("asks for the servers' logs if nothing explains ConnectionLoss", async () => {
@@ -305,44 +314,45 @@ describe("a client's log alone: errors of the application", () => {
       '10:02:00 ZooKeeper client is disconnected, waiting',
       '10:02:00 Poll failed\nkazoo.exceptions.ConnectionClosedError: Connection has been closed',
     ])
-      await checkDiagnosis('unknown/client-no-connection', app(line), {
+      await checkDiagnosis('unknown/client-no-connection', appLog(line), {
         certainty: 'proven',
         words: /had no connection.*do not show why/,
         evidence: /connect/i,
         fix: /servers' logs/,
       });
     assert.deepEqual(
-      await causesOf(app(tries('10:01:00'), fails('10:01:00', REFUSED), throws('ConnectionLoss'))),
+      await causesOf(appLog(tries('10:01:00'), fails('10:01:00', REFUSED), throws('ConnectionLoss'))),
       ['unreachable-port/client-refused'],
     );
   });
 });
 
-it('blames the refusals of a server that closed a connection while it stopped, but not of one that started', async () => {
+it('reports "refused" if it follows a closed handshake, and the handshake if that comes last', async () => {
   const closed = (time: string): string[] => [
     tries(time),
     `${time} Unable to read additional data from server sessionid 0x0, likely server has closed socket, closing socket connection and attempting reconnect`,
   ];
   const refused = (time: string): string[] => [tries(time), fails(time, REFUSED)];
-  assert.deepEqual(await causesOf(app(...closed('10:01:00'), ...refused('10:01:01'))), [
+  assert.deepEqual(await causesOf(appLog(...closed('10:01:00'), ...refused('10:01:01'))), [
     'unreachable-port/client-refused',
   ]);
-  assert.deepEqual(await causesOf(app(...refused('10:01:00'), ...closed('10:01:01'))), [
+  assert.deepEqual(await causesOf(appLog(...refused('10:01:00'), ...closed('10:01:01'))), [
     'unknown/client-handshake',
   ]);
 });
 
 describe('the exception below "closing socket connection"', () => {
   it('is read after the prefix of a collector', async () =>
-    assert.deepEqual(await causesOf(app(tries('10:01:00'), fails('10:01:00', `[kafka-3] [I] ${REFUSED}`))), [
-      'unreachable-port/client-refused',
-    ]));
+    assert.deepEqual(
+      await causesOf(appLog(tries('10:01:00'), fails('10:01:00', `[kafka-3] [I] ${REFUSED}`))),
+      ['unreachable-port/client-refused'],
+    ));
 
-  it('is not taken for a closed connection if it is missing or of another kind', async () => {
-    const wordsBelow = (exception: string): Promise<string> =>
-      wordsOf(app(tries('10:01:00'), fails('10:01:00', exception)));
+  it('does not count as a closed connection if it is missing or of another kind', async () => {
+    const descriptionWith = (exception: string): Promise<string> =>
+      descriptionsOf(appLog(tries('10:01:00'), fails('10:01:00', exception)));
     for (const exception of ['', 'java.lang.NoClassDefFoundError: a/B'])
-      assert.match(await wordsBelow(exception), /^The client could not connect: the cause is unknown/);
-    assert.match(await wordsBelow('java.io.IOException: Broken pipe'), /during the handshake/);
+      assert.match(await descriptionWith(exception), /^The client could not connect: the cause is unknown/);
+    assert.match(await descriptionWith('java.io.IOException: Broken pipe'), /during the handshake/);
   });
 });

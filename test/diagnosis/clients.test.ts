@@ -154,7 +154,7 @@ describe('oversized packets', () => {
       },
     ));
 
-  it('are not what an HTTP probe or a port scan sends', async () => {
+  it('are not reported for an HTTP probe or a port scan', async () => {
     const files = ensemble({
       1: [...repeated(11, lenError('0x0', 1_195_725_856)), `10:02:00 ${lenError('0x0', 5_000_000)}`],
     });
@@ -214,7 +214,7 @@ describe('oversized packets', () => {
       },
     ));
 
-  it('are not assumed of any closed connection', async () => {
+  it('are not inferred from a connection that only closed', async () => {
     await checkNoDiagnosis('packet-too-large/quorum', lostLeader('java.io.EOFException'));
   });
 });
@@ -222,7 +222,7 @@ describe('oversized packets', () => {
 describe('TLS with clients', () => {
   const caught = (...exception: string[]): string =>
     ['WARN NettyServerCnxnFactory: Exception caught', ...exception].join('\n');
-  const plain = (bytes: string): string =>
+  const plainTextError = (bytes: string): string =>
     caught(
       `io.netty.handler.codec.DecoderException: io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: ${bytes}`,
     );
@@ -257,14 +257,17 @@ describe('TLS with clients', () => {
   it('finds a client without TLS on the secure port, but not a health check', async () => {
     await checkDiagnosis(
       'tls/client-wrong-port',
-      ensemble({ 1: repeated(1, plain('0000002d000000000000')) }),
+      ensemble({ 1: repeated(1, plainTextError('0000002d000000000000')) }),
       {
         certainty: 'proven',
         words: /plain text on the TLS port/,
         evidence: /not an SSL/,
       },
     );
-    await checkNoDiagnosis('tls/client-wrong-port', ensemble({ 1: repeated(5, plain('72756f6b0a')) }));
+    await checkNoDiagnosis(
+      'tls/client-wrong-port',
+      ensemble({ 1: repeated(5, plainTextError('72756f6b0a')) }),
+    );
   });
 });
 
@@ -295,7 +298,7 @@ describe('client authentication', () => {
 });
 
 describe('expired sessions', () => {
-  const expired = (count: number): string[] =>
+  const expiryLines = (count: number): string[] =>
     Array.from(
       { length: count },
       (_, index) =>
@@ -303,7 +306,7 @@ describe('expired sessions', () => {
     );
 
   it('point to the clients if they are many', () =>
-    checkDiagnosis('client-silent/many-sessions', ensemble({ 3: expired(12) }), {
+    checkDiagnosis('client-silent/many-sessions', ensemble({ 3: expiryLines(12) }), {
       certainty: 'likely',
       servers: [],
       words: /Their clients probably paused/,
@@ -311,31 +314,31 @@ describe('expired sessions', () => {
     }));
 
   it('are routine if they are few', () =>
-    checkNoDiagnosis('client-silent/many-sessions', ensemble({ 3: expired(3) })));
+    checkNoDiagnosis('client-silent/many-sessions', ensemble({ 3: expiryLines(3) })));
 
-  /** One session a second from 10:01:00 on, and a burst at 10:08:00. */
-  const storm = (minutes: number, burst = 0): Files => {
+  /** One session expires each second from 10:01:00 on, and `burst` more at 10:08:00. */
+  const steadyExpiries = (minutes: number, burst = 0): Files => {
     const lines = Array.from({ length: minutes * 60 }, (_, second) => {
       const time = new Date((10 * 3_600 + 60 + second) * 1_000).toISOString().slice(11, 19);
-      return expired(time === '10:08:00' ? 1 + burst : 1).map((line) => line.replace('10:01:00', time));
+      return expiryLines(time === '10:08:00' ? 1 + burst : 1).map((line) => line.replace('10:01:00', time));
     });
     return { 'zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), ...lines.flat()) };
   };
 
   it('are one problem if they happen all the time', async () => {
-    await checkDiagnosis('session-churn/steady-expiries', storm(15), {
+    await checkDiagnosis('session-churn/steady-expiries', steadyExpiries(15), {
       certainty: 'proven',
       words: /typically 60 per minute/,
       evidence: /Expiring session/,
     });
-    await checkNoDiagnosis('client-silent/many-sessions', storm(15));
+    await checkNoDiagnosis('client-silent/many-sessions', steadyExpiries(15));
   });
 
   it('are not steady if they stop after a few minutes', () =>
-    checkNoDiagnosis('session-churn/steady-expiries', storm(3)));
+    checkNoDiagnosis('session-churn/steady-expiries', steadyExpiries(3)));
 
   it('are an incident where they rise far above the background', async () => {
-    const { incidents, problems } = await diagnose(storm(15, 60));
+    const { incidents, problems } = await diagnose(steadyExpiries(15, 60));
     assert.deepEqual(
       incidents.map(({ from, sessionsExpired }) => [new Date(from).toISOString(), sessionsExpired]),
       [['2026-03-02T10:07:58.000Z', 65]],
@@ -350,7 +353,7 @@ describe('a burst of writes before a dropout', () => {
       const at = new Date(Date.parse(`2026-03-02T${time}Z`) - 5 * (count - index));
       return `${at.toISOString()} 0x1000a0000010001 0x1 0x${(0x100000001 + index).toString(16)} setData /app`;
     });
-  const withEarlier = (count: number): AnyFiles => ({
+  const withEarlierWrites = (count: number): AnyFiles => ({
     ...ensemble({
       1: [
         '10:01:00 WARN Follower: Exception when following the leader',
@@ -365,14 +368,14 @@ describe('a burst of writes before a dropout', () => {
   });
 
   it('is a possible cause', () =>
-    checkDiagnosis('overload/write-burst', withEarlier(20), {
+    checkDiagnosis('overload/write-burst', withEarlierWrites(20), {
       certainty: 'possible',
       words: /possibly because of a write burst/,
       evidence: /setData/,
     }));
 
   it('is not a cause if that load is usual', () =>
-    checkNoDiagnosis('overload/write-burst', withEarlier(400)));
+    checkNoDiagnosis('overload/write-burst', withEarlierWrites(400)));
 });
 
 describe('the output of four-letter words', () => {
@@ -398,7 +401,7 @@ describe('the output of four-letter words', () => {
       },
     ));
 
-  it('shows none if a fast server has a momentary queue', () =>
+  it('shows no overload if a fast server has a brief queue', () =>
     checkNoDiagnosis('overload/outstanding-requests', { ...ensemble(), 'zk-2/srvr.txt': srvr(2, 120) }));
 
   it('shows that few file descriptors are left', async () => {

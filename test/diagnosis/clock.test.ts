@@ -20,7 +20,7 @@ const timeAt = (seconds: number): string =>
   new Date(Date.UTC(2026, 2, 2, 10, 1) + seconds * 1000).toISOString().slice(11, 23);
 
 /** Three servers commit a session every two seconds from 10:01:00. `ahead` is how many seconds later server 1 logs the nth. */
-function committing(ahead: (nth: number) => number, myids = [1, 2, 3], at = (nth: number) => 2 * nth): Files {
+function commitLogs(ahead: (nth: number) => number, myids = [1, 2, 3], at = (nth: number) => 2 * nth): Files {
   const commits = (myid: number): string[] =>
     Array.from({ length: 20 }, (_, nth) => {
       const time = timeAt(at(nth) + (myid === 1 ? ahead(nth) : 0));
@@ -48,10 +48,10 @@ async function run<Answer>(files: Files, command: string, ...more: string[]): Pr
 }
 
 describe('a clock step', () => {
-  const forward = committing(stepBy(70));
+  const forward = commitLogs(stepBy(70));
 
-  it('forward is found from the commits of three servers, or of two', async () => {
-    for (const files of [forward, committing(stepBy(70), [1, 3])])
+  it('is found from the commits of two or three servers, if it goes forward', async () => {
+    for (const files of [forward, commitLogs(stepBy(70), [1, 3])])
       await checkDiagnosis('clock/step', files, {
         certainty: 'proven',
         servers: [1],
@@ -61,8 +61,8 @@ describe('a clock step', () => {
       });
   });
 
-  it('back is found, and not corrected', () =>
-    checkDiagnosis('clock/step', committing(stepBy(-40)), {
+  it('is found but not corrected, if it goes back', () =>
+    checkDiagnosis('clock/step', commitLogs(stepBy(-40)), {
       certainty: 'proven',
       servers: [1],
       words: /stepped back by 40 s\. Its times are not corrected/,
@@ -70,12 +70,12 @@ describe('a clock step', () => {
     }));
 
   it('is not an incident', async () => {
-    for (const files of [forward, committing(stepBy(-40))])
+    for (const files of [forward, commitLogs(stepBy(-40))])
       assert.deepEqual((await diagnose(files)).incidents, []);
   });
 
-  it('back is possible from one log alone', () =>
-    checkDiagnosis('clock/step', committing(stepBy(-40), [1]), {
+  it('is rated as possible from a single log, if it goes back', () =>
+    checkDiagnosis('clock/step', commitLogs(stepBy(-40), [1]), {
       certainty: 'possible',
       words: /go back by 38 s/,
       evidence: /0x2000000a001010/,
@@ -95,16 +95,16 @@ describe('a clock step', () => {
     await checkNoDiagnosis('clock/step', { ...ensemble(), 'zk-2/gc.log': gcLog(0) });
   });
 
-  it('is not a constant offset, daylight saving time, a quiet time or a server that catches up', async () => {
+  it('is not reported for a constant offset, daylight saving time, a quiet period or a server that catches up', async () => {
     await checkNoDiagnosis(
       'clock/step',
-      committing(() => 70),
+      commitLogs(() => 70),
     );
-    await checkNoDiagnosis('clock/step', committing(stepBy(3600)));
-    await checkNoDiagnosis('clock/step', committing(stepBy(-3600)));
+    await checkNoDiagnosis('clock/step', commitLogs(stepBy(3600)));
+    await checkNoDiagnosis('clock/step', commitLogs(stepBy(-3600)));
     await checkNoDiagnosis(
       'clock/step',
-      committing(
+      commitLogs(
         () => 0,
         [1, 2, 3],
         (nth) => 2 * nth + stepBy(70)(nth),
@@ -112,7 +112,7 @@ describe('a clock step', () => {
     );
     await checkNoDiagnosis(
       'clock/step',
-      committing((nth) => (nth >= 6 && nth < 14 ? 28 - 2 * nth : 0)),
+      commitLogs((nth) => (nth >= 6 && nth < 14 ? 28 - 2 * nth : 0)),
     );
   });
 
@@ -122,7 +122,7 @@ describe('a clock step', () => {
     assert.deepEqual([stepped?.steps.map(({ by }) => by), steady?.steps], [[70_000], []]);
   });
 
-  it('forward is corrected in a correlation, unless that is turned off', async () => {
+  it('is corrected in a correlation if it goes forward, unless correction is turned off', async () => {
     const at = ['--at', 'zk-1/zookeeper.log:25'];
     for (const [flags, landing, note] of [
       [[], 'exact', /stepped forward by 1 min 10 s after 10:01:18.000 UTC \(corrected\)/],

@@ -16,17 +16,17 @@ async function causesIn(files: AnyFiles, options?: readonly string[]): Promise<s
 const causesWith = (name: string, content: string | Buffer): Promise<string[]> =>
   causesIn({ ...RESTARTED, [`zk-1/${name}`]: content });
 
-const eachLine = (text: string, change: (line: string) => string): string =>
+const mapLines = (text: string, change: (line: string) => string): string =>
   text.split('\n').map(change).join('\n');
 
-/** What happens to a text on its way from a terminal into a file. */
-const FORMS: Readonly<Record<string, (text: string) => string | Buffer>> = {
+/** The ways in which text gets altered on its way from a terminal into a file. */
+const MANGLINGS: Readonly<Record<string, (text: string) => string | Buffer>> = {
   'with a byte order mark and CRLF': (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`,
   'in UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
   'with lone carriage returns': (text) => text.replaceAll('\n', '\r'),
   'with colours': (text) => text.replaceAll(/[A-Za-z]{5,}/g, '\x1b[01;31m\x1b[K$&\x1b[m\x1b[K'),
-  'indented, below a prompt': (text) => `ops@desk:~$ ./collect\n${eachLine(text, (line) => `\t${line}`)}`,
-  'quoted in a mail': (text) => eachLine(text, (line) => `> ${line}`.trimEnd()),
+  'indented, below a prompt': (text) => `ops@desk:~$ ./collect\n${mapLines(text, (line) => `\t${line}`)}`,
+  'quoted in a mail': (text) => mapLines(text, (line) => `> ${line}`.trimEnd()),
 };
 
 const status = (since: string): string => `× zookeeper.service - ZooKeeper
@@ -77,8 +77,8 @@ Time: Mon Mar  2 10:01:05 2026 UTC elapsed time: 65 seconds
 };
 
 describe('a file collected with the logs', () => {
-  for (const [form, change] of Object.entries(FORMS))
-    it(`is read ${form}`, async () => {
+  for (const [description, change] of Object.entries(MANGLINGS))
+    it(`is read ${description}`, async () => {
       for (const [name, [text, cause]] of Object.entries(OUTPUTS))
         assert.deepEqual(await causesWith(name, change(text)), [cause], name);
     });
@@ -111,7 +111,7 @@ describe('a file collected with the logs', () => {
     assert.deepEqual(await causesWith('status.txt', status('11:01:05 CET')), ['memory/oom-killed@1']);
     assert.deepEqual(await causesWith('status.txt', status('18:01:05 CST')), ['memory/oom-killed@1']);
     assert.equal((await causesWith('status.txt', status('10:01:05 CET'))).length, 2);
-    // Nothing says in which zone these logs are.
+    // Without --zone, the time zone of these logs is unknown.
     for (const since of ['10:01:05 JST', '19:01:05 JST'])
       assert.deepEqual(await causesIn({ ...RESTARTED, 'zk-1/status.txt': status(since) }, []), [
         'memory/oom-killed@1',
@@ -130,9 +130,9 @@ describe('a thread dump inside a server log', () => {
     assert.deepEqual(await causesIn(logWith(dump)), ['frozen/deadlock@1']);
   });
 
-  it('shows it after the prefix of a collector', async () => {
+  it("shows a deadlock if each line has a log collector's prefix", async () => {
     const files = logWith(dump);
-    const log = eachLine(String(files['zk-1/zookeeper.log']).trimEnd(), (line) => `zk-1  | ${line}`);
+    const log = mapLines(String(files['zk-1/zookeeper.log']).trimEnd(), (line) => `zk-1  | ${line}`);
     assert.deepEqual(await causesIn({ ...files, 'zk-1/zookeeper.log': log }), ['frozen/deadlock@1']);
   });
 
@@ -172,13 +172,13 @@ describe('metrics', () => {
     }
   });
 
-  it('of several servers without names blame none', async () => {
+  it('of several unnamed servers are not attributed to any', async () => {
     const files = { 'zk-3/all.txt': mntr('follower', 90) + mntr('leader', 0) };
     assert.deepEqual(await causesIn({ ...ensemble(), ...files }), []);
     assert.match(await omissionsIn(files), /zk-3\/all\.txt seems to have the metrics of several servers/);
   });
 
-  it('that fit no server are named', async () => {
+  it('that belong to no known server are listed as unused', async () => {
     assert.match(await omissionsIn({ 'mntr.txt': mntr('leader', 90) }), /mntr\.txt was not used/);
     assert.equal(await omissionsIn({ 'zk-3-mntr.txt': mntr('leader', 90) }), '');
   });
@@ -225,8 +225,8 @@ describe('the output of grep --color', () => {
 describe('notes', () => {
   const notes =
     '# Log\n\n```\n[ops@zk-1 10:01:00 ~]$ systemctl restart zookeeper\nMon Mar  2 10:01:10 UTC 2026\n```\n';
-  for (const [form, change] of Object.entries(FORMS).slice(0, 4))
-    it(`show their changes ${form}`, async () => {
+  for (const [description, change] of Object.entries(MANGLINGS).slice(0, 4))
+    it(`show their changes ${description}`, async () => {
       const { changes = [] } = await diagnose({ ...RESTARTED, 'notes.md': change(notes) });
       assert.deepEqual(
         changes.map(({ words, line }) => [words, line]),

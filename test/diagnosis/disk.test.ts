@@ -13,12 +13,12 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 
-const reads = (time: string): string =>
+const readsConfig = (time: string): string =>
   `${time} INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg`;
 
-/** A start that cannot load the database. `before` is what it logs on the way. */
+/** A start that cannot load the database. `before` is a line that precedes the error. */
 const failsToLoad = (time: string, exception: string, before = ''): string =>
-  `${reads(time)}
+  `${readsConfig(time)}
 ${time}.200 INFO QuorumPeerMain: Starting quorum peer${before && `\n${time}.300 ${before}`}
 ${time}.400 ERROR QuorumPeer: Unable to load database on disk
 ${exception}
@@ -27,29 +27,29 @@ java.lang.RuntimeException: Unable to run quorum server
 Caused by: ${exception}`;
 
 const exits = (time: string, exception: string): string =>
-  `${reads(time)}\n${time}.100 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\n${exception}`;
+  `${readsConfig(time)}\n${time}.100 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\n${exception}`;
 
-/** Server 1 serves, and then logs these lines. The other two go on. */
-const after = (...lines: readonly string[]): Files => ({
+/** Server 1 follows, and then logs these lines. The other two keep running. */
+const server1Logs = (...lines: readonly string[]): Files => ({
   ...ensemble(),
   'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'), ...lines),
   'zk-1/zoo.cfg': 'dataDir=/srv/zk\nclientPort=2181\n',
 });
 
 const crashLoop = (exception: string, before?: string): Files =>
-  after(failsToLoad('10:01:10', exception, before), failsToLoad('10:01:20', exception, before));
+  server1Logs(failsToLoad('10:01:10', exception, before), failsToLoad('10:01:20', exception, before));
 
 const syncThreadDies = (exception: string): Files =>
-  after(
+  server1Logs(
     `10:01:05 ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : SyncThread:1\n${exception}`,
   );
 
-const io = (message: string): string => `java.io.IOException: ${message}`;
-const FULL = io('No space left on device');
-const CRC = io('CRC check failed');
+const ioException = (message: string): string => `java.io.IOException: ${message}`;
+const FULL = ioException('No space left on device');
+const CRC = ioException('CRC check failed');
 
-describe('the disk', () => {
-  it('is full while the server runs, or as it starts', async () => {
+describe('disk faults', () => {
+  it('finds a full disk while the server runs, or as it starts', async () => {
     const expected = {
       certainty: 'proven',
       servers: [1],
@@ -66,28 +66,28 @@ describe('the disk', () => {
     });
   });
 
-  it('is no longer the cause once a later start fails for another reason', async () => {
+  it('does not make a full disk the main cause once a later start fails for another reason', async () => {
     const { incidents } = await diagnose(
-      after(failsToLoad('10:01:30', FULL), failsToLoad('10:01:40', 'java.io.EOFException')),
+      server1Logs(failsToLoad('10:01:30', FULL), failsToLoad('10:01:40', 'java.io.EOFException')),
     );
     assert.notEqual(incidents[0]?.cause.id, 'disk/full');
     const earlier = incidents[0]?.alsoSeen.find(({ id }) => id === 'disk/full');
     assert.match(earlier?.fix ?? '', /^Later starts failed differently/);
   });
 
-  it('is not full if a start fails for another reason', () =>
-    checkNoDiagnosis('disk/full', after(failsToLoad('10:01:40', 'java.io.EOFException'))));
+  it('does not report a full disk if a start fails for another reason', () =>
+    checkNoDiagnosis('disk/full', server1Logs(failsToLoad('10:01:40', 'java.io.EOFException'))));
 
-  it('fails only if the exception says so', async () => {
-    await checkDiagnosis('disk/io-error', syncThreadDies(io('Input/output error')), {
+  it('reports an I/O error only if the exception says so', async () => {
+    await checkDiagnosis('disk/io-error', syncThreadDies(ioException('Input/output error')), {
       certainty: 'proven',
       words: /had a disk I\/O error/,
       evidence: /Input\/output error/,
     });
-    await checkNoDiagnosis('disk/io-error', syncThreadDies(io('Stream closed')));
+    await checkNoDiagnosis('disk/io-error', syncThreadDies(ioException('Stream closed')));
   });
 
-  it('is read-only', async () => {
+  it('finds a read-only file system', async () => {
     const exception = 'java.io.FileNotFoundException: /mnt/zk/version-2/log.1 (Read-only file system)';
     await checkDiagnosis('disk/read-only', syncThreadDies(exception), {
       certainty: 'proven',
@@ -96,13 +96,13 @@ describe('the disk', () => {
       fix: /“\/mnt\/zk\/version-2\/log\.1”/,
     });
     const harmless = `10:01:05 ERROR QuorumPeer: Error writing next dynamic config file to disk\n${exception}`;
-    await checkNoDiagnosis('disk/read-only', after(harmless, starts('10:01:06'), runs('10:04:00')));
+    await checkNoDiagnosis('disk/read-only', server1Logs(harmless, starts('10:01:06'), runs('10:04:00')));
   });
 
-  it('denies access to a file, but a privileged port is not mistaken for that', async () => {
+  it('finds a file without permission, but does not mistake a privileged port for one', async () => {
     const denied = 'java.io.FileNotFoundException: /srv/zk/version-2/snapshot.7 (Permission denied)';
     const files = crashLoop(
-      io('Not able to find valid snapshots in /srv/zk/version-2'),
+      ioException('Not able to find valid snapshots in /srv/zk/version-2'),
       `WARN FileSnap: problem reading snap file /srv/zk/version-2/snapshot.7\n${denied}`,
     );
     await checkDiagnosis('disk/no-permission', files, {
@@ -114,11 +114,11 @@ describe('the disk', () => {
     await checkNoDiagnosis('data-damaged/snapshot', files);
     await checkNoDiagnosis(
       'disk/no-permission',
-      after(exits('10:01:10', 'java.net.SocketException: Permission denied')),
+      server1Logs(exits('10:01:10', 'java.net.SocketException: Permission denied')),
     );
   });
 
-  it('denies access to an entrypoint, so that there is no log', () =>
+  it('finds a permission error of an entrypoint script, without any server log', () =>
     checkDiagnosis(
       'disk/no-permission',
       { 'meta-0.log': '/entry.sh: line 12: /state/myid: Permission denied\n' },
@@ -130,15 +130,15 @@ describe('the disk', () => {
       },
     ));
 
-  it('is not blamed for a warning of an entrypoint that went on', () =>
+  it('ignores a permission warning after which the entrypoint script continued', () =>
     checkNoDiagnosis('disk/no-permission', {
       ...ensemble(),
       'zk-1/zookeeper.out': "chown: changing ownership of '/conf/zoo.cfg': Operation not permitted\n",
     }));
 
-  it('lacks the data directory', async () => {
+  it('finds a missing data directory', async () => {
     const missing = (path: string): Files =>
-      after(exits('10:01:10', `java.io.FileNotFoundException: ${path} (No such file or directory)`));
+      server1Logs(exits('10:01:10', `java.io.FileNotFoundException: ${path} (No such file or directory)`));
     await checkDiagnosis('disk/directory-missing', missing('/tmp/zk/version-2/log.9'), {
       certainty: 'proven',
       words: /did not find the data directory/,
@@ -147,7 +147,7 @@ describe('the disk', () => {
     await checkNoDiagnosis('disk/directory-missing', missing('/conf/jaas.conf'));
   });
 
-  it('has a file that another process holds', async () => {
+  it('finds a file that another process has locked', async () => {
     const held =
       'java.io.FileNotFoundException: C:\\zk\\version-2\\log.9 (The process cannot access the file because it is being used by another process)';
     await checkDiagnosis('disk/file-locked', crashLoop(held), {
@@ -157,14 +157,14 @@ describe('the disk', () => {
     });
     await checkNoDiagnosis(
       'disk/file-locked',
-      after(exits('10:01:10', 'java.net.BindException: Address already in use')),
+      server1Logs(exits('10:01:10', 'java.net.BindException: Address already in use')),
     );
   });
 
-  it('has transaction logs in dataDir', async () => {
+  it('finds transaction logs in dataDir although dataLogDir is set', async () => {
     const exception =
       'org.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.';
-    await checkDiagnosis('disk/directories-swapped', after(exits('10:01:10', exception)), {
+    await checkDiagnosis('disk/directories-swapped', server1Logs(exits('10:01:10', exception)), {
       certainty: 'proven',
       words: /found transaction logs in dataDir/,
       evidence: /has log files/,
@@ -172,7 +172,7 @@ describe('the disk', () => {
     await checkNoDiagnosis('disk/directories-swapped', crashLoop(CRC));
   });
 
-  it('is slow if fsyncs are often slow, and no pause explains them', async () => {
+  it('reports a slow disk if many fsyncs are slow, and no pause explains them', async () => {
     const fsync = (second: number): string =>
       `10:01:${second} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:1 took ${1200 + second}ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide`;
     const paused = (second: number): string =>
@@ -191,10 +191,10 @@ describe('the disk', () => {
 });
 
 describe('damaged data', () => {
-  const NO_SNAPSHOT = io('No snapshot found, but there are log entries. Something is broken!');
+  const NO_SNAPSHOT = ioException('No snapshot found, but there are log entries. Something is broken!');
   const SKIPPED = 'INFO SnapStream: Invalid snapshot snapshot.7. len = 99, byte = 3';
 
-  it('is in the snapshots if they were skipped', async () => {
+  it('reports damaged snapshots if they were skipped as invalid', async () => {
     await checkDiagnosis('data-damaged/snapshot', crashLoop(NO_SNAPSHOT, SKIPPED), {
       certainty: 'proven',
       words: /snapshots are damaged/,
@@ -204,7 +204,7 @@ describe('damaged data', () => {
     await checkNoDiagnosis('data-damaged/no-snapshot', crashLoop(NO_SNAPSHOT, SKIPPED));
   });
 
-  it('lacks a snapshot if none was skipped', () =>
+  it('reports a missing snapshot if none was skipped', () =>
     checkDiagnosis('data-damaged/no-snapshot', crashLoop(NO_SNAPSHOT), {
       certainty: 'proven',
       words: /transaction logs but no valid snapshot/,
@@ -212,30 +212,37 @@ describe('damaged data', () => {
       fix: /volume for dataDir is mounted.*It gets the data from the leader/,
     }));
 
-  it('is in a transaction log, unless the record only exceeds jute.maxbuffer', async () => {
+  it('reports a damaged transaction log, unless the record only exceeds jute.maxbuffer', async () => {
     const expected = { certainty: 'proven', words: /transaction log is damaged/, evidence: /CRC/ } as const;
     await checkDiagnosis('data-damaged/transaction-log', crashLoop(CRC), expected);
-    await checkDiagnosis('data-damaged/transaction-log', crashLoop(io('Unreasonable length = -5821')), {
-      ...expected,
-      certainty: 'likely',
-      evidence: /-5821/,
-    });
-    await checkNoDiagnosis('data-damaged/transaction-log', crashLoop(io('Unreasonable length = 2100000')));
+    await checkDiagnosis(
+      'data-damaged/transaction-log',
+      crashLoop(ioException('Unreasonable length = -5821')),
+      {
+        ...expected,
+        certainty: 'likely',
+        evidence: /-5821/,
+      },
+    );
+    await checkNoDiagnosis(
+      'data-damaged/transaction-log',
+      crashLoop(ioException('Unreasonable length = 2100000')),
+    );
   });
 
-  it('is not a connection that ends', () =>
+  it('does not mistake the EOFException of a connection for a damaged log', () =>
     checkNoDiagnosis(
       'data-damaged/transaction-log',
-      after(
+      server1Logs(
         '10:01:05 WARN Follower: Exception when following the leader\njava.io.EOFException',
         '10:01:06 INFO QuorumPeer: LOOKING',
       ),
     ));
 
-  it('of a standalone server gets no advice to sync from other servers', async () => {
+  it('does not advise a standalone server to sync from other servers', async () => {
     const log = serverLog(
       1,
-      reads('10:00:00'),
+      readsConfig('10:00:00'),
       '10:00:00.100 INFO ZooKeeperServerMain: Starting server',
       '10:00:01 ERROR ZooKeeperServerMain: Unexpected exception, exiting abnormally',
       CRC,
@@ -252,10 +259,10 @@ describe('damaged data', () => {
     );
   });
 
-  it('was wiped if a server that has served lacks its myid', async () => {
+  it('suspects an emptied data directory if a server that was available lacks its myid', async () => {
     const exception = `org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /conf/zoo.cfg
 Caused by: java.lang.IllegalArgumentException: myid file is missing`;
-    await checkDiagnosis('data-damaged/wiped', after(exits('10:01:10', exception)), {
+    await checkDiagnosis('data-damaged/wiped', server1Logs(exits('10:01:10', exception)), {
       certainty: 'possible',
       words: /lost its myid file/,
       evidence: /myid file is missing/,
@@ -270,11 +277,13 @@ Caused by: java.lang.IllegalArgumentException: myid file is missing`;
 describe('epochs', () => {
   const refuses = (time: string): string => `${time} INFO QuorumPeer: FOLLOWING
 ${time}.100 WARN Follower: Exception when following the leader
-${io('Leaders epoch, 2 is less than accepted epoch, 14')}
+${ioException('Leaders epoch, 2 is less than accepted epoch, 14')}
 ${time}.200 INFO QuorumPeer: LOOKING`;
 
-  it('in the files disagree, which is not a disk error', async () => {
-    const files = crashLoop(io(`The current epoch, a, is older than the last zxid, ${11 * 2 ** 32 + 5}`));
+  it('reports inconsistent epoch files, and no disk error', async () => {
+    const files = crashLoop(
+      ioException(`The current epoch, a, is older than the last zxid, ${11 * 2 ** 32 + 5}`),
+    );
     await checkDiagnosis('epoch/files-disagree', files, {
       certainty: 'proven',
       words: /currentEpoch file says epoch 10, but its data is from epoch 11/,
@@ -284,10 +293,10 @@ ${time}.200 INFO QuorumPeer: LOOKING`;
     await checkNoDiagnosis('epoch/files-disagree', crashLoop(CRC));
   });
 
-  it("are ahead of the leader's if the server refuses again and again", async () => {
+  it("reports an epoch ahead of the leader's if the server repeatedly refuses to follow", async () => {
     await checkDiagnosis(
       'epoch/ahead-of-leader',
-      after(starts('10:01:10'), ...['10:01:11', '10:01:12', '10:01:13'].map(refuses)),
+      server1Logs(starts('10:01:10'), ...['10:01:11', '10:01:12', '10:01:13'].map(refuses)),
       {
         certainty: 'proven',
         words: /acceptedEpoch \(14\) is higher than the leader's epoch \(2\)\. 3 attempts/,
@@ -297,11 +306,11 @@ ${time}.200 INFO QuorumPeer: LOOKING`;
     );
     await checkNoDiagnosis(
       'epoch/ahead-of-leader',
-      after(starts('10:01:10'), refuses('10:01:11'), follows('10:01:30')),
+      server1Logs(starts('10:01:10'), refuses('10:01:11'), follows('10:01:30')),
     );
   });
 
-  it('end when the zxid counter rolls over', async () => {
+  it('finds a rollover of the zxid counter', async () => {
     const stepsDown = (reason: string): Files =>
       ensemble({
         3: [

@@ -40,7 +40,12 @@ const fullGcs = (change: string): string[] =>
     (second) => `10:00:${second} gc GC(${second}) Pause Full (G1 Compaction Pause) ${change} 90.000ms`,
   );
 
-const pod = (reason: string, code: number, events = '', name = 'zk-1'): string => `Name:         ${name}
+const podDescription = (
+  reason: string,
+  code: number,
+  events = '',
+  name = 'zk-1',
+): string => `Name:         ${name}
 Namespace:    default
 Containers:
   exporter:
@@ -70,8 +75,8 @@ Mar  2 ${time} host7 kernel: Out of memory: Killed process 812 (${program}) tota
 Mar  2 ${time} host7 kernel: oom_reaper: reaped process 812 (${program})
 `;
 
-const crashReport = (head: string, main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain'): string => `#
-${head}
+const crashReport = (header: string, main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain'): string => `#
+${header}
 #
 
 ---------------  S U M M A R Y ------------
@@ -103,13 +108,13 @@ describe('the end of a process', () => {
     );
   });
 
-  it('is unclear if nothing shows it', async () => {
+  it('is unclear if no file shows how it ended', async () => {
     await checkDiagnosis('ended/unclear', restarted(), {
       certainty: 'proven',
       words: /stopped or crashed/,
       evidence: /Reading conf/,
     });
-    await checkNoDiagnosis('ended/unclear', restarted({ 'describe.txt': pod('Error', 143) }));
+    await checkNoDiagnosis('ended/unclear', restarted({ 'describe.txt': podDescription('Error', 143) }));
   });
 
   it('is a stop if its own JVM shut down cleanly', () =>
@@ -140,7 +145,7 @@ describe('the end of a process', () => {
     await checkNoDiagnosis('ended/stopped', files);
   });
 
-  it('is a kill if systemd says so of its own unit', async () => {
+  it("is a kill if systemd reports SIGKILL for ZooKeeper's unit", async () => {
     const journal = (unit: string): Files =>
       restarted({
         syslog: `Mar  2 10:01:04 host7 systemd[1]: ${unit}.service: Main process exited, code=killed, status=9/KILL\n`,
@@ -171,25 +176,25 @@ describe('the end of a process', () => {
   });
 
   it("is a crash of the JVM if the report is ZooKeeper's", async () => {
-    const head =
+    const header =
       '#  SIGSEGV (0xb) at pc=0x7f00, pid=812, tid=813\n# Problematic frame:\n# V  [libjvm.so+0x1]';
-    await checkDiagnosis('ended/jvm-crash', restarted({ 'hs_err_pid812.log': crashReport(head) }), {
+    await checkDiagnosis('ended/jvm-crash', restarted({ 'hs_err_pid812.log': crashReport(header) }), {
       certainty: 'proven',
       words: /crashed in the JVM \(SIGSEGV\)/,
       evidence: /libjvm/,
     });
     await checkNoDiagnosis(
       'ended/jvm-crash',
-      restarted({ 'hs_err_pid812.log': crashReport(head, 'kafka.Kafka') }),
+      restarted({ 'hs_err_pid812.log': crashReport(header, 'kafka.Kafka') }),
     );
   });
 
-  it('is the work of a probe if the events say so', async () => {
+  it("is blamed on a liveness probe if the pod's events say so", async () => {
     const kills = (container: string): string =>
       `  Normal  Killing  1m  kubelet  Container ${container} failed liveness probe, will be restarted\n`;
     await checkDiagnosis(
       'probes/liveness',
-      restarted({ 'describe.txt': pod('Error', 143, kills('server')) }),
+      restarted({ 'describe.txt': podDescription('Error', 143, kills('server')) }),
       {
         certainty: 'proven',
         servers: [1],
@@ -200,17 +205,17 @@ describe('the end of a process', () => {
     );
     await checkNoDiagnosis(
       'probes/liveness',
-      restarted({ 'describe.txt': pod('Error', 143, kills('exporter')) }),
+      restarted({ 'describe.txt': podDescription('Error', 143, kills('exporter')) }),
     );
     await checkNoDiagnosis(
       'probes/liveness',
-      restarted({ 'describe.txt': pod('Error', 1, kills('server')) }),
+      restarted({ 'describe.txt': podDescription('Error', 1, kills('server')) }),
     );
   });
 });
 
 describe('a start', () => {
-  it('that fails for another reason quotes the innermost cause', async () => {
+  it('that fails with an unrecognised error quotes the innermost cause', async () => {
     const log = serverLog(
       1,
       '10:00:00 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg',
@@ -229,7 +234,7 @@ describe('a start', () => {
     await checkNoDiagnosis('ended/start-failed', restarted());
   });
 
-  it("without a JVM is explained by its output, unless that is another program's", async () => {
+  it("that never launches a JVM is explained by its console output, unless that is another program's", async () => {
     const output =
       "Unrecognized VM option 'UseParNewGC'\nError: Could not create the Java Virtual Machine.\n";
     await checkDiagnosis(
@@ -246,9 +251,10 @@ describe('a start', () => {
 });
 
 describe('memory', () => {
-  const PRINTED = '#\n# java.lang.OutOfMemoryError: Java heap space\n# -XX:OnOutOfMemoryError="kill -9 %p"';
+  const OOM_OUTPUT =
+    '#\n# java.lang.OutOfMemoryError: Java heap space\n# -XX:OnOutOfMemoryError="kill -9 %p"';
 
-  it('runs out in the heap, for threads or for buffers', async () => {
+  it('finds an OutOfMemoryError for the heap, for threads and for direct buffers', async () => {
     for (const [message, fix] of [
       ['Java heap space', /Raise -Xmx/],
       ['unable to create new native thread', /ulimit -u/],
@@ -267,30 +273,30 @@ describe('memory', () => {
       );
   });
 
-  it("runs out with the error only in a container's log, or in zookeeper.out", async () => {
+  it("finds an OutOfMemoryError that is only in a container's output, or in zookeeper.out", async () => {
     const expected = { words: /ran out of memory/, evidence: /^# java\.lang\.OutOfMemoryError/m };
-    await checkDiagnosis('memory/out-of-memory', restarted({}, `${runs('10:01:00')}\n${PRINTED}`), {
+    await checkDiagnosis('memory/out-of-memory', restarted({}, `${runs('10:01:00')}\n${OOM_OUTPUT}`), {
       ...expected,
       certainty: 'proven',
     });
-    await checkDiagnosis('memory/out-of-memory', restarted({ 'zookeeper.out': PRINTED }), {
+    await checkDiagnosis('memory/out-of-memory', restarted({ 'zookeeper.out': OOM_OUTPUT }), {
       ...expected,
       certainty: 'likely',
     });
-    await checkNoDiagnosis('memory/out-of-memory', restarted({ 'kafkaServer.out': PRINTED }));
+    await checkNoDiagnosis('memory/out-of-memory', restarted({ 'kafkaServer.out': OOM_OUTPUT }));
   });
 
-  it('runs out as the only log ends', () =>
+  it('finds an OutOfMemoryError at the end of the only log', () =>
     checkDiagnosis(
       'memory/out-of-memory',
-      { 'previous.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'), PRINTED) },
+      { 'previous.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'), OOM_OUTPUT) },
       { certainty: 'proven', words: /^Server 1 ran out of memory/, evidence: /Java heap space/ },
     ));
 
-  it('exceeds the limit of the container, and not that of a sidecar', async () => {
+  it("finds OOMKilled for ZooKeeper's container, but not for a sidecar", async () => {
     await checkDiagnosis(
       'memory/oom-killed',
-      { ...restarted(), 'pods.txt': pod('OOMKilled', 137) },
+      { ...restarted(), 'pods.txt': podDescription('OOMKilled', 137) },
       {
         certainty: 'proven',
         servers: [1],
@@ -299,10 +305,10 @@ describe('memory', () => {
         fix: /limit of server 1 \(1Gi\)/,
       },
     );
-    await checkNoDiagnosis('memory/oom-killed', restarted({ 'describe.txt': pod('Error', 143) }));
+    await checkNoDiagnosis('memory/oom-killed', restarted({ 'describe.txt': podDescription('Error', 143) }));
   });
 
-  it('is reclaimed by the OOM killer from this process, and not from another', async () => {
+  it('finds the OOM killer only if it killed this process', async () => {
     const expected = { words: /killed by the OOM killer/, evidence: /Killed process 812/ };
     const messages = (...kill: Parameters<typeof oomKill>): Files =>
       restarted({ messages: oomKill(...kill) });
@@ -320,21 +326,21 @@ describe('memory', () => {
     await checkNoDiagnosis('memory/oom-killed', messages('10:03:30', 'java'));
   });
 
-  it('is refused by the system, but a forbidden thread is not mistaken for that', async () => {
-    const head = '# There is insufficient memory for the Java Runtime Environment to continue.';
+  it('finds a failed native allocation, but does not mistake a forbidden thread for one', async () => {
+    const header = '# There is insufficient memory for the Java Runtime Environment to continue.';
     const report = crashReport(
-      `${head}\n# Native memory allocation (mmap) failed to map 65536 bytes for committing reserved memory.`,
+      `${header}\n# Native memory allocation (mmap) failed to map 65536 bytes for committing reserved memory.`,
     );
     await checkDiagnosis('memory/native', restarted({ 'hs_err_pid812.log': report }), {
       certainty: 'proven',
       words: /operating system refused/,
       evidence: /mmap/,
     });
-    const forbidden = `[0.003s][warning][os,thread] pthread_create failed (EPERM)\n${head}\n# Cannot create worker GC thread. Out of system resources.\n`;
+    const forbidden = `[0.003s][warning][os,thread] pthread_create failed (EPERM)\n${header}\n# Cannot create worker GC thread. Out of system resources.\n`;
     await checkNoDiagnosis('memory/native', { ...ensemble(), 'zk-1/zookeeper.out': forbidden });
   });
 
-  it('stays full after full GCs, before an end or without an outage', async () => {
+  it('finds a heap that stays full after full GCs, with or without an outage', async () => {
     const log = (change: string): string => gcLog(...jvmStarts('10:00:00'), ...fullGcs(change));
     const expected = {
       words: /4 full GCs in a row, 63 of 64 MB/,
@@ -357,13 +363,13 @@ describe('memory', () => {
 describe('files collected with the logs', () => {
   const files = {
     'zookeeper.out': 'ZooKeeper JMX enabled by default\n',
-    'describe.txt': pod('Completed', 0),
+    'describe.txt': podDescription('Completed', 0),
     'dmesg.txt': '[   12.000001] eth0: link up\n',
     'status.txt': '● zookeeper.service\n     Loaded: loaded\n     Active: active (running)\n',
     'hs_err_pid1.log': crashReport('# Internal Error', 'example.Main'),
   };
 
-  it('are named by detect', async () => {
+  it('are identified by log-lens detect', async () => {
     const { out } = await lens(['detect', '--json', ...Object.keys(files)], {
       cwd: new LogFolder(files).path,
     });

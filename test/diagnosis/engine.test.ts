@@ -26,9 +26,10 @@ describe('every rule', () => {
 
   it('has an id of its own', () => assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length));
 
-  it('has a case that fires', () => assert.deepEqual(untested('checkDiagnosis'), []));
+  it('has a test in which it fires', () => assert.deepEqual(untested('checkDiagnosis'), []));
 
-  it('has a similar case that must not', () => assert.deepEqual(untested('checkNoDiagnosis'), []));
+  it('has a test with similar logs in which it must not fire', () =>
+    assert.deepEqual(untested('checkNoDiagnosis'), []));
 
   it('is in docs/causes.md', () => {
     // The script imports TypeScript, which needs a loader.
@@ -62,7 +63,7 @@ describe('a finding that is not proven', () => {
     );
   });
 
-  it('leaves quoted log text as it is, and takes no hedge from it', () =>
+  it('leaves quoted log text unchanged, and ignores a "probably" inside it', () =>
     assert.equal(
       hedged({ ...finding, text: 'It logged “No. It probably closed”. More.' }).text,
       'It logged “No. It probably closed” (probably). More.',
@@ -70,20 +71,20 @@ describe('a finding that is not proven', () => {
 });
 
 it('repeated warnings are grouped by template, those that are new in an incident first', async () => {
-  const old = (time: string, id: number): string =>
+  const routineWarning = (time: string, id: number): string =>
     `${time} WARN Widget: Cache ${id} of /10.0.0.${id}:80 is cold (SHA1)`;
-  const fresh = (time: string): string => `${time} WARN Widget: Something odd at 0x1f${time.slice(-1)}`;
+  const newWarning = (time: string): string => `${time} WARN Widget: Something odd at 0x1f${time.slice(-1)}`;
   const { patterns } = await diagnose(
     ensemble({
       1: [
-        old('10:00:10', 1),
-        old('10:00:20', 2),
+        routineWarning('10:00:10', 1),
+        routineWarning('10:00:20', 2),
         '10:01:00 INFO QuorumPeer: LOOKING',
-        fresh('10:01:01'),
-        fresh('10:01:02'),
+        newWarning('10:01:01'),
+        newWarning('10:01:02'),
         follows('10:01:05'),
       ],
-      2: [old('10:00:30', 3), '10:00:40 WARN Widget: Only once'],
+      2: [routineWarning('10:00:30', 3), '10:00:40 WARN Widget: Only once'],
     }),
   );
   assert.deepEqual(

@@ -29,7 +29,7 @@ const droppedOut = (exception: string, ...before: readonly string[]): Files =>
     ],
   });
 
-const alone = (...lines: readonly string[]): Files => ({ 'zk-1/zookeeper.log': serverLog(1, ...lines) });
+const singleLog = (...lines: readonly string[]): Files => ({ 'zk-1/zookeeper.log': serverLog(1, ...lines) });
 
 describe('a process that exits by itself', () => {
   const MISMATCH =
@@ -38,7 +38,7 @@ describe('a process that exits by itself', () => {
   const exit = (code: number): string =>
     `10:01:00.020 ${code ? 'ERROR' : 'INFO'} ServiceUtils: Exiting JVM with code ${code}`;
 
-  it('has crashed with the error before its exit', () =>
+  it('is reported as a crash, with the error that preceded the exit', () =>
     checkDiagnosis('ended/crashed', restarted(THROTTLED, exit(1)), {
       certainty: 'proven',
       servers: [1],
@@ -46,28 +46,28 @@ describe('a process that exits by itself', () => {
       evidence: /Throttled[^]*Exiting JVM/,
     }));
 
-  it('has crashed even if these are its last lines', () =>
-    checkDiagnosis('ended/crashed', alone(starts('10:00:00'), follows('10:00:02'), THROTTLED, exit(1)), {
+  it('is reported as a crash even if the log ends there', () =>
+    checkDiagnosis('ended/crashed', singleLog(starts('10:00:00'), follows('10:00:02'), THROTTLED, exit(1)), {
       certainty: 'proven',
       words: /Throttled request/,
       evidence: /Exiting JVM/,
     }));
 
-  it('has crashed on a commit mismatch in a version that logs no exit', () =>
-    checkDiagnosis('ended/crashed', alone(starts('10:00:00'), follows('10:00:02'), MISMATCH), {
+  it('is reported as a crash after a commit mismatch, in a version that logs no exit', () =>
+    checkDiagnosis('ended/crashed', singleLog(starts('10:00:00'), follows('10:00:02'), MISMATCH), {
       certainty: 'proven',
       words: /crashed: “Committing zxid/,
       evidence: /next pending txn/,
     }));
 
-  it('has crashed in a paste of these lines alone', async () => {
+  it('is reported as a crash if only these lines are pasted', async () => {
     const expected = {
       certainty: 'proven',
       words: /Server 1 crashed: “/,
       evidence: /Throttled|Committing/,
     } as const;
-    await checkDiagnosis('ended/crashed', alone(THROTTLED, exit(1)), expected);
-    await checkDiagnosis('ended/crashed', alone(MISMATCH), expected);
+    await checkDiagnosis('ended/crashed', singleLog(THROTTLED, exit(1)), expected);
+    await checkDiagnosis('ended/crashed', singleLog(MISMATCH), expected);
   });
 
   it('is not explained by the error of another thread', async () => {
@@ -77,7 +77,8 @@ describe('a process that exits by itself', () => {
     assert.match(incidents[0]?.words ?? '', /crashed: “Exiting JVM with code 1”/);
   });
 
-  it('has not crashed with code 0', () => checkNoDiagnosis('ended/crashed', restarted(exit(0))));
+  it('is not reported as a crash if the exit code is 0', () =>
+    checkNoDiagnosis('ended/crashed', restarted(exit(0))));
 
   it('ran out of memory if its crash report says so', async () => {
     const report = `#
@@ -100,8 +101,8 @@ Time: Mon Mar  2 10:01:03 2026 UTC elapsed time: 63.0 seconds
   });
 });
 
-describe('inconsistent data', () => {
-  it('has diverged after a digest mismatch', () =>
+describe('data and startup errors', () => {
+  it('reports diverged data after a digest mismatch', () =>
     checkDiagnosis(
       'data-damaged/diverged',
       ensemble({
@@ -110,7 +111,7 @@ describe('inconsistent data', () => {
       { certainty: 'proven', servers: [2], words: /server 2 has diverged/, evidence: /not matching/ },
     ));
 
-  it('has not diverged where a digest is only reported', () =>
+  it('does not report diverged data for a line that only prints a digest', () =>
     checkNoDiagnosis(
       'data-damaged/diverged',
       ensemble({
@@ -119,29 +120,29 @@ describe('inconsistent data', () => {
     ));
 
   const failsWith = (exception: string): Files =>
-    alone(
+    singleLog(
       '10:00:00 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg',
       `10:00:01 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\n${exception}`,
     );
 
-  it('lacks an ACL at start', () =>
+  it('finds a missing ACL at startup', () =>
     checkDiagnosis(
       'data-damaged/missing-acl',
       failsWith('java.lang.RuntimeException: Failed to fetch acls for 12'),
       { certainty: 'proven', words: /ACL that its database lacks/, evidence: /fetch acls/ },
     ));
 
-  it('lacks an ACL while the server runs', () =>
+  it('finds a missing ACL while the server runs', () =>
     checkDiagnosis(
       'data-damaged/missing-acl',
       ensemble({ 1: ['10:01:00 ERROR ReferenceCountedACLCache: ERROR: ACL not available for long 12'] }),
       { certainty: 'proven', servers: [1], words: /Requests for that znode fail/, evidence: /long 12/ },
     ));
 
-  it('is not diagnosed as a missing ACL after another error', () =>
+  it('does not report a missing ACL for another error', () =>
     checkNoDiagnosis('data-damaged/missing-acl', failsWith('java.lang.RuntimeException: Failed to fetch')));
 
-  it('has epoch files that disagree, in the wording of 3.4.6', () =>
+  it('finds inconsistent epoch files in the wording of 3.4.6', () =>
     checkDiagnosis(
       'epoch/files-disagree',
       failsWith('java.io.IOException: The current epoch, 9 is less than the accepted epoch, 8'),
@@ -150,7 +151,7 @@ describe('inconsistent data', () => {
 
   const NIO = "java.lang.UnsupportedOperationException: SSL isn't supported in NIOServerCnxn";
 
-  it('is not the cause if TLS needs Netty', async () => {
+  it('finds a secureClientPort without Netty', async () => {
     await checkDiagnosis('tls/needs-netty', failsWith(NIO), {
       certainty: 'proven',
       words: /secureClientPort needs Netty/,
@@ -248,16 +249,16 @@ describe('FIPS mode', () => {
       '10:01:00.100 SASL authentication with Zookeeper Quorum member failed.',
     ),
   });
-  const refusing = client(`10:00:59.900 ${warning('Client')}`);
+  const fipsClient = client(`10:00:59.900 ${warning('Client')}`);
   const expected = { certainty: 'proven', words: /FIPS mode forbids/, evidence: /DIGEST-MD5/ } as const;
   const waiting = (entity: string): Files =>
-    alone(starts('10:00:00'), `10:00:01 WARN SecurityUtils: ${warning(entity)}`, runs('10:02:00'));
+    singleLog(starts('10:00:00'), `10:00:01 WARN SecurityUtils: ${warning(entity)}`, runs('10:02:00'));
 
   it('explains the session of a client', () =>
-    checkDiagnosisOfSession('auth/fips-mode', refusing, { ...expected, outcome: 'refused' }));
+    checkDiagnosisOfSession('auth/fips-mode', fipsClient, { ...expected, outcome: 'refused' }));
 
   it('is a problem of that client', () =>
-    checkDiagnosis('auth/fips-mode', refusing, { ...expected, fix: /fips-mode=false/ }));
+    checkDiagnosis('auth/fips-mode', fipsClient, { ...expected, fix: /fips-mode=false/ }));
 
   it('does not explain a wrong password', () => checkNoDiagnosisOfSession('auth/fips-mode', client()));
 

@@ -23,10 +23,15 @@ const repeated = (...lines: readonly string[]): string[] =>
 const restarted = (ownLines: readonly string[], others: { 2?: string[]; 3?: string[] } = {}): Files =>
   ensemble({ 1: [runs('10:03:58'), starts('10:04:00'), ...ownLines], ...others });
 
-const dial = (peer: number, exception: string, address = `zk${peer}.test/10.0.0.${peer}:3888`): string =>
+const cannotOpenChannel = (
+  peer: number,
+  exception: string,
+  address = `zk${peer}.test/10.0.0.${peer}:3888`,
+): string =>
   `WARN QuorumCnxManager: Cannot open channel to ${peer} at election address ${address}\n${exception}`;
 
-const cannotDial = (exception: string): string[] => repeated(dial(2, exception), dial(3, exception));
+const cannotReachPeers = (exception: string): string[] =>
+  repeated(cannotOpenChannel(2, exception), cannotOpenChannel(3, exception));
 
 const listens = (time: string, address: string): string =>
   `${time} INFO QuorumCnxManager: My election bind port: ${address}`;
@@ -34,10 +39,10 @@ const listens = (time: string, address: string): string =>
 const vote = (peer: number, state: string): string =>
   `INFO FastLeaderElection: Notification: my state:LOOKING; n.sid:${peer}, n.state:${state}, n.leader:3, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
 
-const yields = (peer: number): string =>
+const dropsConnection = (peer: number): string =>
   `INFO QuorumCnxManager: Have smaller server identifier, so dropping the connection: (myId:1 --> sid:${peer})`;
 
-const CALL = 'INFO QuorumCnxManager: Received connection request from /10.0.0.1:50000';
+const CONNECTION_REQUEST = 'INFO QuorumCnxManager: Received connection request from /10.0.0.1:50000';
 const REFUSED = 'java.net.ConnectException: Connection refused';
 const TIMED_OUT = 'java.net.SocketTimeoutException: connect timed out';
 const UNKNOWN_HOST = 'java.net.UnknownHostException: zk.test';
@@ -75,7 +80,7 @@ const configs = (first = zooCfg([1, 2, 3])): Files => ({
   'zk-3/zoo.cfg': zooCfg([1, 2, 3]),
 });
 
-const onlyFirst = (files: Files): Files => ({ 'zk-1/zookeeper.log': files['zk-1/zookeeper.log'] ?? '' });
+const onlyServer1 = (files: Files): Files => ({ 'zk-1/zookeeper.log': files['zk-1/zookeeper.log'] ?? '' });
 
 /** Replaces the log of server 3 with one that shows where it listens. */
 const leaderAt = (address: string): Files => ({
@@ -103,14 +108,14 @@ const cannotFollow = (address: string, exception: string): Files =>
 describe('host names', () => {
   it('finds peers whose names do not resolve', async () => {
     const expected = { servers: [1], words: /could not resolve/, evidence: /UnknownHost/, fix: /zk3\.test/ };
-    const files = restarted(cannotDial(UNKNOWN_HOST));
+    const files = restarted(cannotReachPeers(UNKNOWN_HOST));
     await checkDiagnosis('dns/peer-unresolved', files, { ...expected, certainty: 'proven' });
-    await checkDiagnosis('dns/peer-unresolved', onlyFirst(files), { ...expected, certainty: 'possible' });
-    await checkNoDiagnosis('dns/peer-unresolved', restarted(cannotDial(REFUSED)));
+    await checkDiagnosis('dns/peer-unresolved', onlyServer1(files), { ...expected, certainty: 'possible' });
+    await checkNoDiagnosis('dns/peer-unresolved', restarted(cannotReachPeers(REFUSED)));
   });
 
   it('does not blame the names of peers that start later', async () => {
-    const first = serverLog(1, starts('10:03:00'), ...cannotDial(UNKNOWN_HOST), follows('10:04:58'));
+    const first = serverLog(1, starts('10:03:00'), ...cannotReachPeers(UNKNOWN_HOST), follows('10:04:58'));
     await checkNoDiagnosis('dns/peer-unresolved', { 'zk-1/zookeeper.log': first });
     await checkNoDiagnosis('dns/peer-unresolved', {
       'zk-1/zookeeper.log': first,
@@ -128,7 +133,7 @@ describe('host names', () => {
       evidence: /Unresolved address/,
       fix: /Make zk1\.test resolve/,
     });
-    const callbacks = repeated(CALL, dial(1, UNKNOWN_HOST, 'zk1.test:3888'));
+    const callbacks = repeated(CONNECTION_REQUEST, cannotOpenChannel(1, UNKNOWN_HOST, 'zk1.test:3888'));
     await checkDiagnosis('dns/own-name-unresolved', restarted([], { 3: callbacks }), {
       certainty: 'proven',
       words: /server 3 could not resolve its host name/,
@@ -160,8 +165,8 @@ describe('host names', () => {
 describe('addresses and ports', () => {
   it('finds a server that listens on loopback', async () => {
     const bound = (address: string): Files =>
-      restarted([listens('10:04:00.500', address), ...repeated(yields(2), yields(3))], {
-        3: repeated(CALL, dial(1, REFUSED, '/127.0.1.1:3888')),
+      restarted([listens('10:04:00.500', address), ...repeated(dropsConnection(2), dropsConnection(3))], {
+        3: repeated(CONNECTION_REQUEST, cannotOpenChannel(1, REFUSED, '/127.0.1.1:3888')),
       });
     await checkDiagnosis('bind-address/loopback', bound('zk1.test/127.0.1.1:3888'), {
       certainty: 'proven',
@@ -170,12 +175,12 @@ describe('addresses and ports', () => {
       evidence: /bind port/,
       fix: /remove zk1\.test from the line for 127\.0\.1\.1/,
     });
-    // All on one host.
+    // Loopback works if all servers are on one host.
     await checkNoDiagnosis(
       'bind-address/loopback',
       restarted([
         listens('10:04:00.500', '/127.0.0.1:3881'),
-        ...repeated(dial(3, REFUSED, '/127.0.0.1:3883')),
+        ...repeated(cannotOpenChannel(3, REFUSED, '/127.0.0.1:3883')),
       ]),
     );
   });
@@ -224,12 +229,16 @@ describe('addresses and ports', () => {
       ...restarted([`10:04:00.600 ${vote(1, 'LOOKING')}`, ...repeated(line)]),
       ...configs(zooCfg([2, 3], 'server.1=0.0.0.0:2888:3888\n')),
     });
-    await checkDiagnosis('bind-address/wildcard', wildcard(yields(3).replace('myId:1 --> sid:3', '3, 1')), {
-      certainty: 'likely',
-      words: /ZOOKEEPER-2164/,
-      evidence: /server\.1=0\.0\.0\.0/,
-    });
-    await checkNoDiagnosis('bind-address/wildcard', wildcard(yields(3)));
+    await checkDiagnosis(
+      'bind-address/wildcard',
+      wildcard(dropsConnection(3).replace('myId:1 --> sid:3', '3, 1')),
+      {
+        certainty: 'likely',
+        words: /ZOOKEEPER-2164/,
+        evidence: /server\.1=0\.0\.0\.0/,
+      },
+    );
+    await checkNoDiagnosis('bind-address/wildcard', wildcard(dropsConnection(3)));
   });
 
   it('finds a blocked election port', async () => {
@@ -238,22 +247,22 @@ describe('addresses and ports', () => {
       evidence: /timed out/,
       command: /^nc -vz 10\.0\.0\.3 3888$/,
     };
-    const files = restarted(cannotDial(TIMED_OUT));
+    const files = restarted(cannotReachPeers(TIMED_OUT));
     await checkDiagnosis('unreachable-port/election', files, {
       ...expected,
       certainty: 'likely',
       servers: [1],
     });
-    await checkDiagnosis('unreachable-port/election', onlyFirst(files), {
+    await checkDiagnosis('unreachable-port/election', onlyServer1(files), {
       ...expected,
       certainty: 'possible',
     });
-    // The whole link was cut.
+    // An outage that begins with a read timeout is a cut of the whole link, not of one port.
     const silence =
       '10:04:00 WARN Follower: Exception when following the leader\njava.net.SocketTimeoutException: Read timed out';
     await checkNoDiagnosis(
       'unreachable-port/election',
-      ensemble({ 1: [silence, '10:04:00.100 INFO QuorumPeer: LOOKING', ...cannotDial(TIMED_OUT)] }),
+      ensemble({ 1: [silence, '10:04:00.100 INFO QuorumPeer: LOOKING', ...cannotReachPeers(TIMED_OUT)] }),
     );
   });
 
@@ -270,20 +279,24 @@ describe('addresses and ports', () => {
     await checkNoDiagnosis('unreachable-port/quorum', noVotes);
   });
 
-  it('finds peers that do not call back', async () => {
-    await checkDiagnosis('unreachable-port/no-callback', restarted(repeated(yields(2), yields(3))), {
-      certainty: 'possible',
-      words: /reached servers 2 and 3 but got no connection back/,
-      evidence: /smaller server identifier/,
-    });
+  it('finds peers that do not connect back', async () => {
+    await checkDiagnosis(
+      'unreachable-port/no-callback',
+      restarted(repeated(dropsConnection(2), dropsConnection(3))),
+      {
+        certainty: 'possible',
+        words: /reached servers 2 and 3 but got no connection back/,
+        evidence: /smaller server identifier/,
+      },
+    );
     await checkNoDiagnosis(
       'unreachable-port/no-callback',
-      restarted(repeated(yields(2), vote(2, 'LOOKING'))),
+      restarted(repeated(dropsConnection(2), vote(2, 'LOOKING'))),
     );
   });
 
   it('names the peers that refuse, unless they start later', async () => {
-    await checkDiagnosis('unreachable-port/refused', onlyFirst(restarted(cannotDial(REFUSED))), {
+    await checkDiagnosis('unreachable-port/refused', onlyServer1(restarted(cannotReachPeers(REFUSED))), {
       certainty: 'possible',
       servers: [2, 3],
       words: /not running there/,
@@ -291,7 +304,7 @@ describe('addresses and ports', () => {
     });
     await checkNoDiagnosis(
       'unreachable-port/refused',
-      onlyFirst(restarted([...cannotDial(REFUSED), follows('10:04:55')])),
+      onlyServer1(restarted([...cannotReachPeers(REFUSED), follows('10:04:55')])),
     );
   });
 });
@@ -306,7 +319,7 @@ describe('configuration', () => {
       words: /same myid \(1\)/,
       evidence: /our own ID/,
     });
-    await checkNoDiagnosis('duplicate-id/myid', restarted(repeated(yields(3))));
+    await checkNoDiagnosis('duplicate-id/myid', restarted(repeated(dropsConnection(3))));
   });
 
   it("blames the myid when a server tries to listen on another's address", async () => {
@@ -322,7 +335,7 @@ describe('configuration', () => {
     );
   });
 
-  it('reads the last cause of an invalid configuration', async () => {
+  it('diagnoses an invalid configuration from its last "Caused by"', async () => {
     const [missing, noLimit] = [invalidConfig('myid file is missing'), invalidConfig('initLimit is not set')];
     await checkDiagnosis('config-mismatch/myid-missing', missing, {
       certainty: 'likely',
@@ -362,8 +375,8 @@ describe('configuration', () => {
     await checkNoDiagnosis('config-mismatch/client-port', taken(3888));
   });
 
-  it('finds a peer at another address', async () => {
-    const files = restarted(repeated(dial(3, REFUSED, '/10.0.0.3:3889')));
+  it('finds a peer that listens on another address than the one dialed', async () => {
+    const files = restarted(repeated(cannotOpenChannel(3, REFUSED, '/10.0.0.3:3889')));
     await checkDiagnosis(
       'config-mismatch/peer-address',
       { ...files, ...leaderAt('/10.0.0.3:3888') },
@@ -380,7 +393,12 @@ describe('configuration', () => {
   it('finds server lists that differ, with and without an outage', async () => {
     const five = configs(zooCfg([1, 2, 3, 4, 5]));
     const waits = restarted(
-      repeated(vote(2, 'FOLLOWING'), vote(3, 'LEADING'), dial(4, TIMED_OUT), dial(5, TIMED_OUT)),
+      repeated(
+        vote(2, 'FOLLOWING'),
+        vote(3, 'LEADING'),
+        cannotOpenChannel(4, TIMED_OUT),
+        cannotOpenChannel(5, TIMED_OUT),
+      ),
     );
     const expected = {
       servers: [1],
@@ -418,7 +436,7 @@ describe('configuration', () => {
 
 describe('TLS and SASL between servers', () => {
   const handshake = (message: string): Files =>
-    restarted(cannotDial(`javax.net.ssl.SSLHandshakeException: ${message}`));
+    restarted(cannotReachPeers(`javax.net.ssl.SSLHandshakeException: ${message}`));
   const expired = handshake(
     'PKIX path validation failed\nCaused by: java.security.cert.CertificateExpiredException: NotAfter: Sun Mar 01 00:00:00 UTC 2026',
   );
@@ -427,7 +445,7 @@ describe('TLS and SASL between servers', () => {
   );
   const terminated = handshake('Remote host terminated the handshake');
 
-  it('finds whose certificate has expired', async () => {
+  it("finds which server's certificate has expired", async () => {
     const expected = {
       certainty: 'proven',
       words: /certificate had expired/,
@@ -453,11 +471,11 @@ describe('TLS and SASL between servers', () => {
   });
 
   it('quotes the alert, not the broken pipes around it', async () => {
-    const lines = cannotDial('java.net.SocketException: Broken pipe');
+    const lines = cannotReachPeers('java.net.SocketException: Broken pipe');
     lines.splice(
       2,
       0,
-      `10:04:02 ${dial(2, 'javax.net.ssl.SSLHandshakeException: Received fatal alert: bad_certificate')}`,
+      `10:04:02 ${cannotOpenChannel(2, 'javax.net.ssl.SSLHandshakeException: Received fatal alert: bad_certificate')}`,
     );
     await checkDiagnosis('tls/quorum-certificate-rejected', restarted(lines), {
       certainty: 'proven',
@@ -472,7 +490,7 @@ describe('TLS and SASL between servers', () => {
 
   it('finds a certificate that is rejected under TLS 1.3, where the peer logs no protocol', async () => {
     const accepts = (protocol: string): Files => ({
-      ...restarted(repeated(yields(2), yields(3)), {
+      ...restarted(repeated(dropsConnection(2), dropsConnection(3)), {
         3: repeated(
           `INFO UnifiedServerSocket: Accepted TLS connection from /10.0.0.1:50000 - ${protocol} - TLS_AES_128_GCM_SHA256`,
         ),
@@ -520,13 +538,13 @@ describe('TLS and SASL between servers', () => {
       words: /“Remote host terminated/,
       evidence: /terminated/,
     });
-    await checkNoDiagnosis('tls/quorum-handshake', restarted(cannotDial(REFUSED)));
+    await checkNoDiagnosis('tls/quorum-handshake', restarted(cannotReachPeers(REFUSED)));
   });
 
   it('finds a store that cannot be loaded', async () => {
     const exception =
       'org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager\nCaused by: java.io.IOException: keystore password was incorrect';
-    await checkDiagnosis('tls/keystore', restarted(cannotDial(exception)), {
+    await checkDiagnosis('tls/keystore', restarted(cannotReachPeers(exception)), {
       certainty: 'proven',
       servers: [1],
       words: /“keystore password was incorrect”/,
@@ -539,7 +557,7 @@ describe('TLS and SASL between servers', () => {
   it("takes the reason for a SASL failure from the peer's log", async () => {
     const rejects = (level: string): string[] =>
       repeated(
-        CALL,
+        CONNECTION_REQUEST,
         `${level} SaslQuorumAuthServer: Failed to authenticate using SASL\njavax.security.sasl.SaslException: DIGEST-MD5: Mismatched response.`,
       );
     await checkDiagnosis(
@@ -556,7 +574,7 @@ describe('TLS and SASL between servers', () => {
     await checkNoDiagnosis('auth/quorum-sasl', { ...restarted([], { 3: rejects('WARN') }), ...configs() });
   });
 
-  it('does not say that the server which refused the login was out', async () => {
+  it('does not report an outage of the server that rejected the login', async () => {
     const failure = 'javax.security.sasl.SaslException: DIGEST-MD5: Mismatched response.';
     const dials = `ERROR QuorumCnxManager: Exception while connecting, id: 3, addr: /10.0.0.3:3888, closing learner connection\njavax.security.sasl.SaslException: Authentication failed`;
     const errorsOnly = {
@@ -623,7 +641,7 @@ describe('syncing', () => {
     await checkNoDiagnosis('sync-timeout/init-limit', timesOutAt('10:04:12'));
   });
 
-  it('takes the initLimit that the leader started with, although zoo.cfg has a larger one now', async () => {
+  it('uses the initLimit that the leader started with, although zoo.cfg has a larger one now', async () => {
     const startedWith = (
       ticks: number,
       then: readonly string[] = [],
@@ -661,7 +679,7 @@ describe('syncing', () => {
     assert.equal(raised.incidents[0]?.cause.fix, 'This fault needs no further repair.');
   });
 
-  it('finds a transfer that is most of an outage', async () => {
+  it('finds a snapshot transfer that takes up most of an outage', async () => {
     const endsAt = (time: string): Files =>
       restarted(
         syncs(

@@ -20,25 +20,25 @@ import { explainSession } from '../support/sessionDiagnosis.ts';
 /** Creates the logs of a process with the given version, or without a version line. */
 type Scenario = (version: string | undefined) => Files;
 
-const banner = (time: string, version: string | undefined): string[] =>
+const versionLine = (time: string, version: string | undefined): string[] =>
   version
     ? [
         `${time} INFO Environment: Server environment:zookeeper.version=${version}-0a1b2c, built on 01/02/2020`,
       ]
     : [];
 
-const reads = (time: string): string =>
+const readsConfig = (time: string): string =>
   `${time} INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg`;
 
-const alone = (...lines: readonly string[]): Files => ({ 'zk-1/zookeeper.log': serverLog(1, ...lines) });
+const singleLog = (...lines: readonly string[]): Files => ({ 'zk-1/zookeeper.log': serverLog(1, ...lines) });
 
 /** Server 1 starts at 10:00:00, and logs some lines without ever joining. */
 const starting =
   (...lines: readonly string[]): Scenario =>
   (version) =>
-    alone(reads('10:00:00'), ...banner('10:00:00.050', version), ...lines);
+    singleLog(readsConfig('10:00:00'), ...versionLine('10:00:00.050', version), ...lines);
 
-const fails = (time: string, exception: string): string =>
+const failsToLoad = (time: string, exception: string): string =>
   `${time} ERROR QuorumPeer: Unable to load database on disk\n${exception}
 ${time}.100 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally
 java.lang.RuntimeException: Unable to run quorum server\nCaused by: ${exception}`;
@@ -47,9 +47,9 @@ java.lang.RuntimeException: Unable to run quorum server\nCaused by: ${exception}
 const following =
   (...lines: readonly string[]): Scenario =>
   (version) =>
-    ensemble({ 1: [...banner('10:00:02.400', version), ...lines] });
+    ensemble({ 1: [...versionLine('10:00:02.400', version), ...lines] });
 
-const loses = (time: string, exception: string): string =>
+const losesLeader = (time: string, exception: string): string =>
   `${time} WARN Follower: Exception when following the leader\n${exception}\n${time}.100 INFO QuorumPeer: LOOKING`;
 
 const frames = (...methods: readonly string[]): string =>
@@ -60,7 +60,7 @@ const SYNC_NPE = `java.lang.NullPointerException${frames(`${QUORUM}.Learner.sync
 const EMPTY_LOG = `java.io.EOFException${frames('java.io.DataInputStream.readInt', 'org.apache.zookeeper.server.persistence.FileHeader.deserialize')}`;
 const OLDER_EPOCH = 'java.io.IOException: The current epoch, 4, is older than the last zxid, 21474836481';
 const UNRESOLVED = 'java.net.SocketException: Unresolved address';
-const LEAVES =
+const LISTENER_GIVES_UP =
   "ERROR QuorumCnxManager: As I'm leaving the listener thread, I won't be able to participate in leader election any longer: zk-1:3888";
 const RECEIVER_DIES =
   '10:01:00 ERROR NIOServerCnxnFactory: Thread Thread[WorkerReceiver[myid=1],5,main] died';
@@ -71,11 +71,11 @@ const listenerFails = (exception: string, ...times: readonly string[]): string[]
 /** Server 1 tries to sync three times, 20 s each, and then joins. */
 const syncFails = (exception: string): Scenario =>
   following(
-    loses('10:01:00', 'java.io.EOFException'),
+    losesLeader('10:01:00', 'java.io.EOFException'),
     ...['10:01', '10:02', '10:03'].flatMap((minute) => [
       `${minute}:05 INFO QuorumPeer: FOLLOWING`,
       `${minute}:05.100 INFO Learner: Getting a snapshot from leader 0x100000900`,
-      loses(`${minute}:25`, exception),
+      losesLeader(`${minute}:25`, exception),
     ]),
     follows('10:03:30'),
   );
@@ -86,13 +86,13 @@ const purged = (...snapshots: readonly string[]): Scenario =>
     ...snapshots.map(
       (name) => `10:00:02 INFO Util: Invalid snapshot /data/version-2/snapshot.${name} len = 0 byte = 0`,
     ),
-    fails(
+    failsToLoad(
       '10:00:03',
       'java.io.IOException: No snapshot found, but there are log entries. Something is broken!',
     ),
   );
 
-const trustsEmpty = starting(
+const trustsEmptySnapshot = starting(
   '10:00:00.100 INFO ZooKeeperServerMain: Starting server',
   '10:00:01 WARN FileTxnSnapLog: No snapshot found, but there are log entries. This should only be allowed during upgrading.',
   runs('10:01:00'),
@@ -105,11 +105,11 @@ const vote = (time: string, from: number): string =>
 const slowElection =
   (...votes: readonly string[]): Scenario =>
   (version) =>
-    alone(
+    singleLog(
       starts('10:00:00'),
       follows('10:00:02'),
-      ...banner('10:00:02.400', version),
-      loses('10:01:00', 'java.io.EOFException'),
+      ...versionLine('10:00:02.400', version),
+      losesLeader('10:01:00', 'java.io.EOFException'),
       ...votes,
       ...['05', '15', '25', '35'].map(
         (second) =>
@@ -127,8 +127,8 @@ const staleAddress =
       1,
       starts('10:00:00'),
       follows('10:00:02'),
-      ...banner('10:00:02.400', version),
-      loses('10:01:00', 'java.io.EOFException'),
+      ...versionLine('10:00:02.400', version),
+      losesLeader('10:01:00', 'java.io.EOFException'),
       vote('10:01:30', 3).replace('LOOKING (n.state)', 'LEADING (n.state)'),
       ...['10:02', '10:03', '10:04', '10:05'].map(
         (minute) => `${minute}:00 ${dial}\njava.net.NoRouteToHostException: No route to host`,
@@ -155,7 +155,7 @@ const client =
     ),
   });
 
-const REQUESTS =
+const CLIENT_STARTS =
   '10:01:00 Initiating client connection, connectString=zk1:2181 sessionTimeout=6000 watcher=a.W@1';
 
 const movedServer = (ip: string): Scenario =>
@@ -185,22 +185,22 @@ const manyWatches = client(
   }),
 );
 
-/** For each bug: logs with its signature, an affected version, and versions that are not. */
-const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...others: string[]]>> = {
+/** For each bug: logs with its signature, one affected version, and some unaffected ones. */
+const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...unaffected: string[]]>> = {
   3056: [purged(), '3.5.5', '3.5.9'],
-  3644: [trustsEmpty, '3.5.6', '3.5.7'],
+  3644: [trustsEmptySnapshot, '3.5.6', '3.5.7'],
   3231: [purged('a1', 'b2', 'c3'), '3.5.10', '3.6.0'],
-  2332: [starting(fails('10:00:01', EMPTY_LOG)), '3.8.4', '3.9.3'],
-  4269: [starting(fails('10:00:01', OLDER_EPOCH)), '3.7.0', '3.4.14', '3.5.10', '3.8.0'],
-  1653: [starting(fails('10:00:01', OLDER_EPOCH)), '3.4.5', '3.4.6'],
+  2332: [starting(failsToLoad('10:00:01', EMPTY_LOG)), '3.8.4', '3.9.3'],
+  4269: [starting(failsToLoad('10:00:01', OLDER_EPOCH)), '3.7.0', '3.4.14', '3.5.10', '3.8.0'],
+  1653: [starting(failsToLoad('10:00:01', OLDER_EPOCH)), '3.4.5', '3.4.6'],
   4846: [
-    starting(fails('10:00:01', 'java.lang.RuntimeException: Failed to fetch acls for 3')),
+    starting(failsToLoad('10:00:01', 'java.lang.RuntimeException: Failed to fetch acls for 3')),
     '3.9.3',
     '3.8.5',
   ],
   2960: [
     following(
-      reads('10:01:00'),
+      readsConfig('10:01:00'),
       '10:01:01 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\norg.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.',
     ),
     '3.4.11',
@@ -208,7 +208,10 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
     '3.4.12',
   ],
   3496: [
-    following(loses('10:01:00', 'java.io.IOException: Unreasonable length = 1200000'), follows('10:01:02')),
+    following(
+      losesLeader('10:01:00', 'java.io.IOException: Unreasonable length = 1200000'),
+      follows('10:01:02'),
+    ),
     '3.4.14',
     '3.5.7',
   ],
@@ -247,7 +250,7 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
     starting(
       '10:00:00.400 INFO QuorumPeer: LOOKING',
       ...listenerFails(UNRESOLVED, '10:00:01', '10:00:02', '10:00:03'),
-      `10:00:04 ${LEAVES}`,
+      `10:00:04 ${LISTENER_GIVES_UP}`,
       runs('10:02:00'),
     ),
     '3.4.14',
@@ -284,7 +287,7 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
   2836: [
     following(
       ...listenerFails('java.net.SocketTimeoutException: Accept timed out', '10:01:00'),
-      `10:01:01 ${LEAVES}`,
+      `10:01:01 ${LISTENER_GIVES_UP}`,
     ),
     '3.5.5',
     '3.5.6',
@@ -292,7 +295,7 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
   3769: [following(`${RECEIVER_DIES}\njava.nio.BufferUnderflowException`), '3.6.0', '3.5.8'],
   3779: [
     client([
-      REQUESTS,
+      CLIENT_STARTS,
       '10:01:01 Session 0x0 for server 10.0.0.1/<unresolved>:2181, unexpected error, closing socket connection\njava.nio.channels.UnresolvedAddressException',
     ]),
     '3.4.14',
@@ -300,7 +303,7 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
   ],
   4921: [
     client([
-      REQUESTS,
+      CLIENT_STARTS,
       '10:01:08 Client session timed out, have not heard from server in 8001ms for session id 0x0',
     ]),
     '3.9.3',
@@ -318,11 +321,11 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...ot
   ],
 };
 
-/** The incident or problem that names a bug. */
+/** Returns the first incident or problem that is attributed to a known bug. */
 async function findNamedBug(files: Files): Promise<{ id: string; words: string; fix: string } | undefined> {
   const { incidents, problems } = await diagnose(files);
-  const found = [...incidents, ...problems].find(({ cause }) => cause.knownBug);
-  return found && { id: found.cause.knownBug?.id ?? '', words: found.words, fix: found.cause.fix ?? '' };
+  const report = [...incidents, ...problems].find(({ cause }) => cause.knownBug);
+  return report && { id: report.cause.knownBug?.id ?? '', words: report.words, fix: report.cause.fix ?? '' };
 }
 
 const checkNoBug = async (files: Files): Promise<void> =>
@@ -336,13 +339,15 @@ describe('a known bug', () => {
           rules.some((rule) => rule.id === cause),
           cause,
         );
-      const [scenario, affected, ...others] = CASES[Number(id.split('-')[1])] ?? assert.fail('Add a case.');
-      const found = await findNamedBug(scenario(affected));
-      assert.equal(found?.id, id);
-      for (const version of others) assert.notEqual((await findNamedBug(scenario(version)))?.id, id, version);
+      const [scenario, affected, ...unaffected] =
+        CASES[Number(id.split('-')[1])] ?? assert.fail('Add a case.');
+      const report = await findNamedBug(scenario(affected));
+      assert.equal(report?.id, id);
+      for (const version of unaffected)
+        assert.notEqual((await findNamedBug(scenario(version)))?.id, id, version);
       if (fixedIn.length === 0) return;
       assert.match(
-        found.words,
+        report.words,
         new RegExp(`${isAmbiguous ? 'possibly' : 'probably'} ${id}, fixed in ${fixedIn[0]}`),
       );
       const unknown = await findNamedBug(scenario(undefined));
@@ -368,9 +373,9 @@ describe('a known bug', () => {
 describe('across an upgrade, the version is that of the run with the signature', () => {
   const upgraded = (before: string, after: string | undefined, ...rest: readonly string[]): Files =>
     following(
-      reads('10:01:00'),
-      ...banner('10:01:00.050', after),
-      fails('10:01:01', EMPTY_LOG),
+      readsConfig('10:01:00'),
+      ...versionLine('10:01:00.050', after),
+      failsToLoad('10:01:01', EMPTY_LOG),
       ...rest,
     )(before);
 
@@ -381,7 +386,7 @@ describe('across an upgrade, the version is that of the run with the signature',
       '3.8.4',
       '3.8.4',
       starts('10:02:00'),
-      ...banner('10:02:00.500', '3.9.4'),
+      ...versionLine('10:02:00.500', '3.9.4'),
       follows('10:02:02'),
     );
     assert.match((await findNamedBug(files))?.words ?? '', /probably ZOOKEEPER-2332/);
@@ -395,7 +400,10 @@ describe('ordinary trouble on an affected version is not reported as a bug', () 
   it('a transaction log that is truncated', () =>
     checkNoBug(
       starting(
-        fails('10:00:01', `java.io.EOFException${frames('org.apache.zookeeper.txn.TxnHeader.deserialize')}`),
+        failsToLoad(
+          '10:00:01',
+          `java.io.EOFException${frames('org.apache.zookeeper.txn.TxnHeader.deserialize')}`,
+        ),
       )('3.8.4'),
     ));
 
@@ -414,33 +422,38 @@ describe('ordinary trouble on an affected version is not reported as a bug', () 
   it('a name that does not resolve, in a client of unknown version', () =>
     checkNoBug(
       client([
-        REQUESTS,
+        CLIENT_STARTS,
         '10:01:01 Session 0x0 for server zk1/<unresolved>:2181, unexpected error, closing socket connection',
       ])(undefined),
     ));
 
   it('epoch files that are old on two servers', () => {
     const log = (myid: number): string =>
-      serverLog(myid, reads('10:00:00'), ...banner('10:00:00.050', '3.7.0'), fails('10:00:01', OLDER_EPOCH));
+      serverLog(
+        myid,
+        readsConfig('10:00:00'),
+        ...versionLine('10:00:00.050', '3.7.0'),
+        failsToLoad('10:00:01', OLDER_EPOCH),
+      );
     return checkNoBug({ 'zk-1/zookeeper.log': log(1), 'zk-2/zookeeper.log': log(2) });
   });
 
   it('an epoch file that is older than an epoch which the server has used', () =>
     checkNoBug(
-      alone(
+      singleLog(
         starts('10:00:00'),
-        ...banner('10:00:00.500', '3.7.0'),
+        ...versionLine('10:00:00.500', '3.7.0'),
         leads('10:00:02', 5),
-        reads('10:01:00'),
-        fails('10:01:01', OLDER_EPOCH),
+        readsConfig('10:01:00'),
+        failsToLoad('10:01:01', OLDER_EPOCH),
       ),
     ));
 
   it('a healthy 3.9.3', () => checkNoBug(following()('3.9.3')));
 });
 
-describe('a fault that a bug may explain', () => {
-  it('is an internal error in the sync, whatever the version', async () => {
+describe('the faults that known bugs explain', () => {
+  it('reports an internal error during a sync in any version', async () => {
     const files = syncFails(SYNC_NPE)('3.9.4');
     await checkDiagnosis('internal-error/following', files, {
       certainty: 'proven',
@@ -452,21 +465,25 @@ describe('a fault that a bug may explain', () => {
     await checkNoDiagnosis('internal-error/following', syncFails('java.io.EOFException')('3.8.4'));
   });
 
-  it('is reported for one brief attempt, unless the outage was long for another reason', async () => {
+  it('reports a single failed sync, unless the outage was long for another reason', async () => {
     const retried = (since: string): Files =>
       following(
-        loses(since, 'java.io.EOFException'),
+        losesLeader(since, 'java.io.EOFException'),
         '10:01:00 INFO QuorumPeer: FOLLOWING',
-        loses('10:01:01', SYNC_NPE),
+        losesLeader('10:01:01', SYNC_NPE),
         follows('10:01:02'),
       )('3.8.4');
     assert.equal((await findNamedBug(retried('10:00:59')))?.id, 'ZOOKEEPER-4394');
     await checkNoBug(retried('10:00:20'));
   });
 
-  it('is a dead vote receiver, which shows in the next election', async () => {
+  it('finds a dead vote receiver, which takes effect in the next election', async () => {
     const scenario = (error: string, ...between: readonly string[]): Files =>
-      following(`${RECEIVER_DIES}\n${error}`, ...between, loses('10:03:00', 'java.io.EOFException'))('3.5.7');
+      following(
+        `${RECEIVER_DIES}\n${error}`,
+        ...between,
+        losesLeader('10:03:00', 'java.io.EOFException'),
+      )('3.5.7');
     const UNDERFLOW = 'java.nio.BufferUnderflowException';
     await checkDiagnosis('internal-error/vote-receiver', scenario(UNDERFLOW), {
       certainty: 'likely',
@@ -482,9 +499,9 @@ describe('a fault that a bug may explain', () => {
     assert.notEqual(incidents.at(-1)?.cause.id, 'internal-error/vote-receiver');
   });
 
-  it('is a listener that stopped after timeouts', async () => {
+  it('finds an election listener that stopped after timeouts', async () => {
     const scenario = (exception: string): Files =>
-      following(...listenerFails(exception, '10:01:00'), `10:01:01 ${LEAVES}`)('3.4.14');
+      following(...listenerFails(exception, '10:01:00'), `10:01:01 ${LISTENER_GIVES_UP}`)('3.4.14');
     await checkDiagnosis(
       'internal-error/election-listener',
       scenario('java.net.SocketTimeoutException: Accept timed out'),
@@ -496,7 +513,7 @@ describe('a fault that a bug may explain', () => {
     );
   });
 
-  it('is a client that cannot connect', async () => {
+  it('finds a client that cannot connect', async () => {
     await checkDiagnosis('internal-error/client', movedServer('10.0.0.11')('3.4.10'), {
       certainty: 'proven',
       words: /could not connect/,
@@ -506,16 +523,16 @@ describe('a fault that a bug may explain', () => {
     await checkNoDiagnosis('internal-error/client', movedServer('10.0.0.11')(undefined));
   });
 
-  it('is a start without the logged data', async () => {
-    await checkDiagnosis('data-damaged/logs-ignored', trustsEmpty('3.5.6'), {
+  it('finds a start that ignored the transaction logs', async () => {
+    await checkDiagnosis('data-damaged/logs-ignored', trustsEmptySnapshot('3.5.6'), {
       certainty: 'likely',
       words: /without the data/,
       evidence: /during upgrading/,
     });
-    await checkNoDiagnosis('data-damaged/logs-ignored', trustsEmpty('3.5.7'));
+    await checkNoDiagnosis('data-damaged/logs-ignored', trustsEmptySnapshot('3.5.7'));
   });
 
-  it('is a slow election, if a quorum was voting', async () => {
+  it('finds a slow election, if a quorum was voting', async () => {
     await checkDiagnosis('unreachable-port/slow-election', slowElection(vote('10:01:01', 2))('3.5.7'), {
       certainty: 'likely',
       words: /connections to server 3 timed out/,

@@ -26,12 +26,15 @@ const losesLeader = (time: string, error: string): string =>
   `${time} WARN Learner: Exception when following the leader\n${error}\n${time}.010 INFO QuorumPeer: LOOKING`;
 
 /** Server 1 and its leader lose their connection at 10:01:10. */
-const lost = (own: string, leader: string): Files =>
-  ensemble({ 1: [losesLeader('10:01:10', own), follows('10:01:12')], 3: [dropsLearner('10:01:10', leader)] });
+const lostConnection = (learnerError: string, leaderError: string): Files =>
+  ensemble({
+    1: [losesLeader('10:01:10', learnerError), follows('10:01:12')],
+    3: [dropsLearner('10:01:10', leaderError)],
+  });
 
 describe('a connection that is reset', () => {
   it('was reset from outside if both ends say so', () =>
-    checkDiagnosis('network/reset', lost(RESET, RESET), {
+    checkDiagnosis('network/reset', lostConnection(RESET, RESET), {
       certainty: 'likely',
       servers: [1],
       words: /firewall, NAT or proxy reset it/,
@@ -41,7 +44,7 @@ describe('a connection that is reset', () => {
   it('names the host whose kernel aborted it', () =>
     checkDiagnosis(
       'network/reset',
-      lost(RESET, 'java.net.SocketException: Software caused connection abort'),
+      lostConnection(RESET, 'java.net.SocketException: Software caused connection abort'),
       {
         certainty: 'likely',
         words: /reset it/,
@@ -52,7 +55,7 @@ describe('a connection that is reset', () => {
 
   it('may be reported by the thread that was writing', async () => {
     const writing = (error: string): Files =>
-      lost(
+      lostConnection(
         `${CLOSED}\n10:01:10.004 ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : FollowerRequestProcessor:1\n${error}`,
         RESET,
       );
@@ -64,10 +67,10 @@ describe('a connection that is reset', () => {
     await checkNoDiagnosis('network/reset', writing('java.net.SocketException: Socket closed'));
   });
 
-  it('was closed by an end that logs another reason', async () => {
-    await checkNoDiagnosis('network/reset', lost(RESET, TIMED_OUT));
-    await checkNoDiagnosis('network/reset', lost(TIMED_OUT, RESET));
-    await checkNoDiagnosis('network/reset', lost(RESET, 'java.net.SocketException: Socket closed'));
+  it('is not blamed on the network if either end logs another reason', async () => {
+    await checkNoDiagnosis('network/reset', lostConnection(RESET, TIMED_OUT));
+    await checkNoDiagnosis('network/reset', lostConnection(TIMED_OUT, RESET));
+    await checkNoDiagnosis('network/reset', lostConnection(RESET, 'java.net.SocketException: Socket closed'));
   });
 });
 
@@ -79,20 +82,20 @@ describe('a timeout that the other end notices at once', () => {
       evidence: /Read timed out/,
       command: /ping -c 3 -M do/,
     } as const;
-    await checkDiagnosis('network/stalled-direction', lost(TIMED_OUT, CLOSED), {
+    await checkDiagnosis('network/stalled-direction', lostConnection(TIMED_OUT, CLOSED), {
       ...expected,
       words: /packets from server 3 to server 1/,
     });
-    await checkDiagnosis('network/stalled-direction', lost(CLOSED, TIMED_OUT), {
+    await checkDiagnosis('network/stalled-direction', lostConnection(CLOSED, TIMED_OUT), {
       ...expected,
       words: /packets from server 1 to server 3/,
     });
   });
 
-  it('is not a cut on which both time out', () =>
-    checkNoDiagnosis('network/stalled-direction', lost(TIMED_OUT, TIMED_OUT)));
+  it('is not reported if both ends time out', () =>
+    checkNoDiagnosis('network/stalled-direction', lostConnection(TIMED_OUT, TIMED_OUT)));
 
-  it('may be a stuck leader if all followers have it', () => {
+  it('is not reported if all followers time out, because the leader may be stuck', () => {
     const follower = [losesLeader('10:01:10', TIMED_OUT), follows('10:01:14')];
     const drops = [
       dropsLearner('10:01:10', CLOSED),
@@ -109,7 +112,7 @@ describe('a server whose log ends before its leader times out', () => {
     'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs(time)),
   });
 
-  it('is frozen or down if it fell silent in both ways at once', () =>
+  it('is frozen or down if it stopped logging and responding at the same time', () =>
     checkDiagnosis('frozen/still-silent', endingAt('10:00:59.500'), {
       certainty: 'possible',
       servers: [1],
@@ -153,7 +156,7 @@ ${time}.210 INFO LearnerHandler: Sending DIFF zxid=0x100000072  for peer sid: 1`
 describe('an election without votes', () => {
   const vote = (time: string, sender: number): string =>
     `${time} INFO FastLeaderElection: Notification: my state:LOOKING; n.sid:${sender}, n.state:LOOKING, n.leader:${sender}, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
-  const looks = (myid: number, error: string, last: readonly string[]): string =>
+  const lookingLog = (myid: number, error: string, last: readonly string[]): string =>
     serverLog(
       myid,
       starts('10:00:00'),
@@ -163,14 +166,14 @@ describe('an election without votes', () => {
       ...last,
       runs('10:02:00'),
     );
-  const afterLeader = (error: string, last: readonly string[] = []): Files => ({
-    'zk-1/zookeeper.log': looks(1, error, last),
-    'zk-2/zookeeper.log': looks(2, error, []),
+  const afterLeaderLoss = (error: string, last: readonly string[] = []): Files => ({
+    'zk-1/zookeeper.log': lookingLog(1, error, last),
+    'zk-2/zookeeper.log': lookingLog(2, error, []),
     'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), runs('10:01:09')),
   });
 
-  it('lost its idle connection if nobody logs an error', () =>
-    checkDiagnosis('network/idle-election-link', afterLeader(CLOSED), {
+  it('is blamed on a dropped idle connection if no server logs an error', () =>
+    checkDiagnosis('network/idle-election-link', afterLeaderLoss(CLOSED), {
       certainty: 'likely',
       words: /could not exchange votes/,
       evidence: /Notification/,
@@ -178,12 +181,12 @@ describe('an election without votes', () => {
     }));
 
   it('may be a partition if it began with a timeout', () =>
-    checkNoDiagnosis('network/idle-election-link', afterLeader(TIMED_OUT)));
+    checkNoDiagnosis('network/idle-election-link', afterLeaderLoss(TIMED_OUT)));
 
   it('has another cause if a connection fails', () =>
     checkNoDiagnosis(
       'network/idle-election-link',
-      afterLeader(CLOSED, [
+      afterLeaderLoss(CLOSED, [
         '10:01:40 WARN QuorumCnxManager: Cannot open channel to 2 at election address /10.0.0.2:3888\njava.net.SocketTimeoutException: connect timed out',
       ]),
     ));
@@ -197,7 +200,7 @@ describe('timing settings', () => {
       `10:00:00.300 INFO QuorumPeer: tickTime set to ${tickTime}\n10:00:00.301 INFO QuorumPeer: syncLimit set to ${syncLimit}\n$&`,
     );
   /** Server 1 times out at 10:01:10. */
-  const timed = (ownTiming: Timing, others: Timing, rejoins = '10:01:11'): Files => ({
+  const withTimings = (ownTiming: Timing, others: Timing, rejoins = '10:01:11'): Files => ({
     'zk-1/zookeeper.log': serverLog(
       1,
       startsWith(ownTiming),
@@ -217,29 +220,29 @@ describe('timing settings', () => {
   });
 
   it('explain a follower that waits less than the time between pings', async () => {
-    await checkDiagnosis('config-mismatch/tick-time', timed([150, 5], [3000, 5]), {
+    await checkDiagnosis('config-mismatch/tick-time', withTimings([150, 5], [3000, 5]), {
       certainty: 'proven',
       servers: [1],
       words: /between two pings.*pings only every 1\.5 s \(tickTime=3000\)/,
       evidence: /tickTime set to 150/,
       fix: /tickTime=3000 in .* on server 1/,
     });
-    await checkNoDiagnosis('config-mismatch/tick-time', timed([1000, 5], [3000, 5]));
+    await checkNoDiagnosis('config-mismatch/tick-time', withTimings([1000, 5], [3000, 5]));
   });
 
   it('explain a brief dropout under a short timeout', async () => {
-    await checkDiagnosis('config-mismatch/short-timeout', timed([250, 2], [250, 2]), {
+    await checkDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2]), {
       certainty: 'proven',
       servers: [1, 2, 3],
       words: /tickTime × syncLimit is too short.*0\.5 s \(250 ms × 2\)/,
       evidence: /Read timed out/,
       fix: /syncLimit=40/,
     });
-    await checkNoDiagnosis('config-mismatch/short-timeout', timed([2000, 5], [2000, 5]));
+    await checkNoDiagnosis('config-mismatch/short-timeout', withTimings([2000, 5], [2000, 5]));
   });
 
-  it('do not explain a dropout that the usual timeout would not have outlasted', () =>
-    checkNoDiagnosis('config-mismatch/short-timeout', timed([250, 2], [250, 2], '10:01:40')));
+  it('do not explain a dropout that lasted longer than the usual timeout', () =>
+    checkNoDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2], '10:01:40')));
 });
 
 describe('a quota that is exceeded', () => {
@@ -262,8 +265,8 @@ describe('a quota that is exceeded', () => {
   });
 });
 
-describe('the lines that a problem counts', () => {
-  const printed = async (limit: string): Promise<string> => {
+describe('the warnings that are already reported as a problem', () => {
+  const incidentsOutput = async (limit: string): Promise<string> => {
     const exceeded = `Quota exceeded: /queue [current count=9, ${limit}=8]`;
     const lines = [
       `10:01:00 WARN RateLogger: Message:${exceeded} Value:null`,
@@ -275,7 +278,7 @@ describe('the lines that a problem counts', () => {
   };
 
   it('are not listed again as repeats', async () => {
-    assert.doesNotMatch(await printed('hardCountLimit'), /What repeats/);
-    assert.match(await printed('softCountLimit'), /What repeats/);
+    assert.doesNotMatch(await incidentsOutput('hardCountLimit'), /What repeats/);
+    assert.match(await incidentsOutput('softCountLimit'), /What repeats/);
   });
 });

@@ -30,7 +30,7 @@ const repeated = (...lines: readonly string[]): string[] =>
 const restarted = (...ownLines: readonly string[]): Files =>
   ensemble({ 1: [runs('10:03:58'), starts('10:04:00'), ...ownLines] });
 
-const only = (files: Files, ...myids: readonly number[]): Files =>
+const onlyServers = (files: Files, ...myids: readonly number[]): Files =>
   Object.fromEntries(
     Object.entries(files).filter(([name]) => myids.some((myid) => name.startsWith(`zk-${myid}/`))),
   );
@@ -38,7 +38,7 @@ const only = (files: Files, ...myids: readonly number[]): Files =>
 const vote = (sender: number, state: string, leader = 3): string =>
   `INFO FastLeaderElection: Notification: my state:LOOKING; n.sid:${sender}, n.state:${state}, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
 
-const dial = (peer: number, address: string, exception: string): string =>
+const cannotOpenChannel = (peer: number, address: string, exception: string): string =>
   `WARN QuorumCnxManager: Cannot open channel to ${peer} at election address ${address}\n${exception}`;
 
 /** The log of server 2 or 3, with the address on which it listens. */
@@ -95,22 +95,22 @@ it('every rule that can say "probably" names the cause that it may be confused w
 });
 
 describe('an old address in DNS', () => {
-  const CALL = 'INFO QuorumCnxManager: Received connection request from /10.0.0.2:50000';
-  const TO_THIRD = 'zk3.test/10.0.0.3:2888';
+  const CONNECTION_REQUEST = 'INFO QuorumCnxManager: Received connection request from /10.0.0.2:50000';
+  const SERVER_3_QUORUM_ADDRESS = 'zk3.test/10.0.0.3:2888';
 
   it('is not inferred from the address of an earlier leader', async () => {
     const files = restarted(
-      `10:04:00.500 ${CALL}`,
+      `10:04:00.500 ${CONNECTION_REQUEST}`,
       `10:04:00.510 ${vote(2, 'LEADING', 2)}`,
-      ...cannotFollow(TO_THIRD, REFUSED, vote(3, 'LOOKING')),
+      ...cannotFollow(SERVER_3_QUORUM_ADDRESS, REFUSED, vote(3, 'LOOKING')),
     );
     await checkNoDiagnosis('dns/stale-address', { ...files, ...listening(2, 'zk2.test/10.0.0.2:3888') });
-    await checkNoDiagnosis('dns/stale-address', only(files, 1));
+    await checkNoDiagnosis('dns/stale-address', onlyServers(files, 1));
   });
 
   it("is not inferred from another server's connection just before the leader's vote", () =>
     checkNoDiagnosis('dns/stale-address', {
-      ...restarted(...cannotFollow(TO_THIRD, REFUSED, CALL, vote(3, 'LEADING'))),
+      ...restarted(...cannotFollow(SERVER_3_QUORUM_ADDRESS, REFUSED, CONNECTION_REQUEST, vote(3, 'LEADING'))),
       ...listening(2, 'zk2.test/10.0.0.2:3888'),
     }));
 
@@ -118,7 +118,7 @@ describe('an old address in DNS', () => {
     checkDiagnosis(
       'dns/stale-address',
       {
-        ...restarted(...cannotFollow(TO_THIRD, NO_ANSWER, vote(3, 'LEADING'))),
+        ...restarted(...cannotFollow(SERVER_3_QUORUM_ADDRESS, NO_ANSWER, vote(3, 'LEADING'))),
         ...listening(3, 'zk3.test/172.17.0.2:3888'),
       },
       {
@@ -132,7 +132,7 @@ describe('an old address in DNS', () => {
   it('is mentioned together with a firewall if nothing shows where the leader is', () =>
     checkDiagnosis(
       'unreachable-port/quorum',
-      restarted(...cannotFollow(TO_THIRD, NO_ANSWER, vote(3, 'LEADING'))),
+      restarted(...cannotFollow(SERVER_3_QUORUM_ADDRESS, NO_ANSWER, vote(3, 'LEADING'))),
       {
         certainty: 'possible',
         words: /a firewall or an old address/,
@@ -180,7 +180,7 @@ describe('a wrong address in a server.N line', () => {
 
   it('is only possible if NAT may be in between, unless a third server has the inner address', async () => {
     const files = {
-      ...restarted(...repeated(dial(3, '/10.0.0.3:3888', NO_ANSWER))),
+      ...restarted(...repeated(cannotOpenChannel(3, '/10.0.0.3:3888', NO_ANSWER))),
       ...listening(3, '/172.17.0.2:3888'),
     };
     const { incidents } = await diagnose(files);
@@ -220,7 +220,7 @@ describe('a server that cannot join', () => {
     restarted(
       ...repeated(
         ...[2, 3].map((peer) =>
-          dial(peer, `/10.0.0.${peer}:3888`, `javax.net.ssl.SSLHandshakeException: ${error}`),
+          cannotOpenChannel(peer, `/10.0.0.${peer}:3888`, `javax.net.ssl.SSLHandshakeException: ${error}`),
         ),
       ),
     );
@@ -247,12 +247,15 @@ describe('a server that cannot join', () => {
       fix: /^Look for these connections/,
     }));
 
-  it('has no blocked port if its peers are down', () =>
+  it('is not diagnosed with a blocked port if its peers are down', () =>
     checkNoDiagnosis('unreachable-port/election', {
       'zk-1/zookeeper.log': serverLog(
         1,
         starts('10:04:00'),
-        ...repeated(dial(2, '/10.0.0.2:3888', NO_ANSWER), dial(3, '/10.0.0.3:3888', NO_ANSWER)),
+        ...repeated(
+          cannotOpenChannel(2, '/10.0.0.2:3888', NO_ANSWER),
+          cannotOpenChannel(3, '/10.0.0.3:3888', NO_ANSWER),
+        ),
         follows('10:04:58'),
       ),
       'zk-2/zookeeper.log': serverLog(2, starts('10:04:56'), follows('10:04:58')),
@@ -294,7 +297,7 @@ ${to}.100 INFO QuorumPeer: LOOKING`;
     assert.doesNotMatch(JSON.stringify(incidents), /found no leader because/);
   });
 
-  it("does not blame a follower's lack of threads on the leader", async () => {
+  it('is blamed on a lack of threads only if the leader has it, not a follower', async () => {
     const error =
       '10:04:05 ERROR NIOServerCnxnFactory: Thread Thread[main,5,main] died\njava.lang.OutOfMemoryError: unable to create new native thread';
     const outputWith = async (myid: 2 | 3): Promise<string> =>
@@ -307,7 +310,7 @@ ${to}.100 INFO QuorumPeer: LOOKING`;
 });
 
 describe('a long GC in a small heap', () => {
-  const young = (...more: readonly string[]): Files => ({
+  const withYoungGc = (...more: readonly string[]): Files => ({
     ...dropped,
     'zk-1/gc.log': [
       '[2026-03-02T10:00:00.000+0000][info][gc] Using Serial',
@@ -320,7 +323,7 @@ describe('a long GC in a small heap', () => {
   it('is blamed on the host if the JVM got no CPU', () =>
     checkDiagnosis(
       'jvm-pause/gc',
-      young('[2026-03-02T10:01:15.000+0000][info][gc,cpu] GC(7) User=0.02s Sys=0.00s Real=15.00s'),
+      withYoungGc('[2026-03-02T10:01:15.000+0000][info][gc,cpu] GC(7) User=0.02s Sys=0.00s Real=15.00s'),
       {
         certainty: 'proven',
         words: /got almost no CPU time/,
@@ -330,7 +333,7 @@ describe('a long GC in a small heap', () => {
     ));
 
   it('is not blamed on the collector without CPU times', () =>
-    checkDiagnosis('jvm-pause/gc', young(), {
+    checkDiagnosis('jvm-pause/gc', withYoungGc(), {
       certainty: 'proven',
       words: /paused for 15 s/,
       evidence: /Young/,
@@ -368,8 +371,11 @@ describe('a slow server', () => {
   it('has no hung disk if one thread dump shows an idle SyncThread', async () => {
     const dump = (time: string, frame: string): string =>
       `2026-03-02 ${time}\nFull thread dump OpenJDK 64-Bit Server VM (17.0.9+9 mixed mode):\n\n"SyncThread:1" #30 prio=5 os_prio=0 tid=0x1 nid=0x2 runnable\n   java.lang.Thread.State: RUNNABLE\n\tat ${frame}(Native Method)\n\tat org.apache.zookeeper.server.SyncRequestProcessor.run(SyncRequestProcessor.java:170)\n\n`;
-    const out = ensemble({ 1: [losesLeader('10:01:00'), follows('10:01:40')] });
-    const writing = { ...out, 'zk-1/jstack-1.txt': dump('10:01:05', 'sun.nio.ch.FileDispatcherImpl.force0') };
+    const droppedOut = ensemble({ 1: [losesLeader('10:01:00'), follows('10:01:40')] });
+    const writing = {
+      ...droppedOut,
+      'zk-1/jstack-1.txt': dump('10:01:05', 'sun.nio.ch.FileDispatcherImpl.force0'),
+    };
     await checkDiagnosis('disk/hung', writing, { certainty: 'likely', words: /disk/, evidence: /force0/ });
     await checkNoDiagnosis('disk/hung', {
       ...writing,
@@ -396,9 +402,9 @@ describe('a slow server', () => {
     }));
 
   it('has not ended if the leader only timed out waiting for it', () =>
-    checkNoDiagnosis('ended/unclear', only(dropped, 3)));
+    checkNoDiagnosis('ended/unclear', onlyServers(dropped, 3)));
 
-  it('rates a GC as possible if an application logs "We slept"', async () => {
+  it('rates a GC pause as only possible if an application logs "We slept"', async () => {
     const { problems } = await diagnose({
       'hbase.log': hbaseLog(
         '10:01:00 We slept 43000ms instead of 3000ms',
@@ -440,7 +446,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
   it("rates a client exit as possible if a server's log is missing", () =>
     checkDiagnosisOfSession(
       'client-ended/not-closed',
-      only(serversWithSessions({ 1: [HANGS_UP], 3: [EXPIRES] }), 1, 3),
+      onlyServers(serversWithSessions({ 1: [HANGS_UP], 3: [EXPIRES] }), 1, 3),
       {
         certainty: 'possible',
         outcome: 'expired',
@@ -487,12 +493,12 @@ ${time}.010 Unable to read additional data from server sessionid ${FIRST_SESSION
       ));
 
   it('was not cut off if the servers had no quorum', () => {
-    const looks = '10:02:00 INFO QuorumPeer: LOOKING';
+    const startsElection = '10:02:00 INFO QuorumPeer: LOOKING';
     return checkNoDiagnosisOfSession('client-link/cut', {
       ...serversWithSessions({
-        1: [looks, follows('10:02:20')],
-        2: [looks, follows('10:02:20')],
-        3: [looks, leads('10:02:20', 2)],
+        1: [startsElection, follows('10:02:20')],
+        2: [startsElection, follows('10:02:20')],
+        3: [startsElection, leads('10:02:20', 2)],
       }),
       'app/app.log': kafkaLog(
         `10:01:00.040 Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,

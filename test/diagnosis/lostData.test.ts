@@ -146,7 +146,7 @@ describe('diverged data', () => {
     '10:01:05.400 INFO QuorumPeer: LOOKING',
   ];
 
-  it('is the fault of a learner whose own files do not match', async () => {
+  it('is blamed on the learner if the mismatch is in its own files', async () => {
     const diff = syncs('10:01:07', 'INFO Learner: Getting a diff from the leader 0x100000300');
     await checkDiagnosis('data-damaged/diverged', ensemble({ 1: [...mismatch, diff] }), {
       certainty: 'proven',

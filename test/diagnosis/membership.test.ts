@@ -21,13 +21,13 @@ import { transactionLog } from '../support/transactionLog.ts';
 
 type Lines = Readonly<Record<number, readonly string[]>>;
 
-const list = (...ids: readonly (number | string)[]): string =>
+const serverLines = (...ids: readonly (number | string)[]): string =>
   ids
     .map((entry) => String(entry).split(':'))
     .map(([id, role = 'participant']) => `server.${id}=10.0.0.${id}:2888:3888:${role}\n`)
     .join('');
 
-/** Servers that start at 10:00:00 and elect server 2, each with the given files beside its log. */
+/** Servers that start at 10:00:00 and elect server 2. Each has `otherFiles` in its folder. */
 const servers = (size: number, lines: Lines, otherFiles: Files = {}): Files =>
   Object.fromEntries(
     Array.from({ length: size }, (_, index) => index + 1).flatMap((id): [string, string][] => [
@@ -45,18 +45,18 @@ const servers = (size: number, lines: Lines, otherFiles: Files = {}): Files =>
   );
 
 /** A follower is killed at 10:02:00 and started again. */
-const killed = (until = '10:03:00', back = '10:03:02'): string[] => [
+const killed = (restartsAt = '10:03:00', rejoinsAt = '10:03:02'): string[] => [
   runs('10:02:00'),
-  starts(until),
-  follows(back),
+  starts(restartsAt),
+  follows(rejoinsAt),
   runs('10:05:00'),
 ];
-const losesLeader = (time: string, why = 'java.io.EOFException'): string =>
-  `${time} WARN Learner: Exception when following the leader\n${why}\n${time}.100 INFO QuorumPeer: LOOKING`;
+const losesLeader = (time: string, exception = 'java.io.EOFException'): string =>
+  `${time} WARN Learner: Exception when following the leader\n${exception}\n${time}.100 INFO QuorumPeer: LOOKING`;
 const stepsDown = (time: string): string =>
   `${time} INFO Leader: Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [2] ]
 ${time}.100 INFO QuorumPeer: LOOKING`;
-const LEADER_GIVES_UP = [stepsDown('10:02:02'), leads('10:03:02', 2), runs('10:05:00')];
+const LEADER_STEPS_DOWN = [stepsDown('10:02:02'), leads('10:03:02', 2), runs('10:05:00')];
 const reconfigures = (time: string): string => `${time} WARN QuorumPeer: Restarting Leader Election`;
 
 async function nodesOf(files: Files): Promise<NodesAnswer> {
@@ -78,28 +78,38 @@ async function checkQuorum(expected: 'kept' | 'lost', files: Files): Promise<voi
 }
 
 describe('the quorum', () => {
-  const WEIGHTS = { 'zoo.cfg': `${list(1, 2, 3, 4, 5)}group.1=1:2:3:4:5\nweight.4=0\nweight.5=0\n` };
+  const WEIGHTS = { 'zoo.cfg': `${serverLines(1, 2, 3, 4, 5)}group.1=1:2:3:4:5\nweight.4=0\nweight.5=0\n` };
   const briefly = killed('10:02:04', '10:02:06');
 
   it('counts weights', async () => {
     await checkQuorum('kept', servers(5, { 1: briefly, 4: briefly, 5: briefly }, WEIGHTS));
-    const left = [losesLeader('10:02:02'), follows('10:03:02'), runs('10:05:00')];
+    const losesLeaderAndRejoins = [losesLeader('10:02:02'), follows('10:03:02'), runs('10:05:00')];
     await checkQuorum(
       'lost',
-      servers(5, { 1: killed(), 3: killed(), 2: LEADER_GIVES_UP, 4: left, 5: left }, WEIGHTS),
+      servers(
+        5,
+        {
+          1: killed(),
+          3: killed(),
+          2: LEADER_STEPS_DOWN,
+          4: losesLeaderAndRejoins,
+          5: losesLeaderAndRejoins,
+        },
+        WEIGHTS,
+      ),
     );
   });
 
   it('needs a majority in a majority of the groups', async () => {
     const ids = [1, 2, 3, 4, 5, 6, 7];
-    const groups = { 'zoo.cfg': `${list(...ids)}group.1=1\ngroup.2=2\ngroup.3=3:4:5:6:7\n` };
+    const groups = { 'zoo.cfg': `${serverLines(...ids)}group.1=1\ngroup.2=2\ngroup.3=3:4:5:6:7\n` };
     await checkQuorum('kept', servers(7, { 4: briefly, 5: briefly, 6: briefly, 7: briefly }, groups));
   });
 
-  it('is one of two servers if the oracle lets it lead', async () => {
-    const oracle = { 'zoo.cfg': `${list(1, 2)}oraclePath=/data/oracle\n` };
+  it('needs only one of two servers if the oracle lets it lead', async () => {
+    const oracle = { 'zoo.cfg': `${serverLines(1, 2)}oraclePath=/data/oracle\n` };
     await checkQuorum('kept', servers(2, { 1: briefly }, oracle));
-    await checkQuorum('lost', servers(2, { 1: killed(), 2: LEADER_GIVES_UP }, oracle));
+    await checkQuorum('lost', servers(2, { 1: killed(), 2: LEADER_STEPS_DOWN }, oracle));
   });
 
   it('was kept, without any configuration, if the leader kept leading for longer than syncLimit', async () => {
@@ -107,7 +117,7 @@ describe('the quorum', () => {
     await checkQuorum('kept', servers(2, { 1: killed() }));
   });
 
-  it('is not shown by a leader that only notices late that it was left', async () => {
+  it('was lost even if the leader notices only late that its followers left', async () => {
     const late = [stepsDown('10:02:50'), leads('10:03:02', 2), runs('10:05:00')];
     await checkQuorum('lost', servers(3, { 1: killed(), 3: killed(), 2: late }));
   });
@@ -132,13 +142,13 @@ describe('the quorum', () => {
   it('was kept if a follower kept following a leader without a log', () =>
     checkQuorum('kept', {
       ...followers,
-      'zoo.cfg': list(1, 2, 3, 4),
+      'zoo.cfg': serverLines(1, 2, 3, 4),
       'zk-4/zookeeper.log': servers(4, {})['zk-4/zookeeper.log'] ?? '',
     }));
 
   it('was kept if a transaction was logged long after the servers failed', async () => {
     const noWritesWith = async (time: string): Promise<boolean[]> => {
-      const folder = new LogFolder({ ...followers, 'zoo.cfg': list(1, 2, 3, 4) });
+      const folder = new LogFolder({ ...followers, 'zoo.cfg': serverLines(1, 2, 3, 4) });
       writeFileSync(
         join(folder.path, 'zk-4/log.100000001'),
         transactionLog(`2026-03-02T${time}.000Z 0x4 0x1 0x100000001 setData /config`),
@@ -150,7 +160,7 @@ describe('the quorum', () => {
     assert.deepEqual(await noWritesWith('10:02:01'), [true]);
   });
 
-  it('is not helped by an observer', async () => {
+  it('does not count an observer', async () => {
     const observer = serverLog(
       4,
       starts('10:00:00'),
@@ -160,8 +170,8 @@ describe('the quorum', () => {
     const files = {
       ...servers(
         3,
-        { 1: killed(), 3: killed(), 2: LEADER_GIVES_UP },
-        { 'zoo.cfg': list(1, 2, 3, '4:observer') },
+        { 1: killed(), 3: killed(), 2: LEADER_STEPS_DOWN },
+        { 'zoo.cfg': serverLines(1, 2, 3, '4:observer') },
       ),
       'zk-4/zookeeper.log': observer,
     };
@@ -170,17 +180,17 @@ describe('the quorum', () => {
   });
 
   it("ignores servers that exist only in a follower's wrong list", async () => {
-    const three = servers(3, { 1: killed() }, { 'zoo.cfg': list(1, 2, 3) });
-    const wrong = { ...three, 'zk-1/zoo.cfg': list(1, 2, 3, 4, 5) };
+    const three = servers(3, { 1: killed() }, { 'zoo.cfg': serverLines(1, 2, 3) });
+    const wrong = { ...three, 'zk-1/zoo.cfg': serverLines(1, 2, 3, 4, 5) };
     assert.doesNotMatch((await diagnose(wrong)).notes.join(), /No log found/);
     assert.equal((await nodesOf(wrong)).cluster.voters, 3);
-    assert.equal((await nodesOf({ ...three, 'zk-2/zoo.cfg': list(1, 2, 3, 4, 5) })).cluster.voters, 5);
+    assert.equal((await nodesOf({ ...three, 'zk-2/zoo.cfg': serverLines(1, 2, 3, 4, 5) })).cluster.voters, 5);
   });
 
-  it('is read from the current zoo.cfg, whatever ends its lines', async () => {
+  it('is read from zoo.cfg with any line endings, and not from zoo.cfg.bak', async () => {
     const otherFiles = {
-      'zoo.cfg': list(1, 2, 3, 4).replaceAll('\n', '\r'),
-      'zoo.cfg.bak': list(1, 2, 3, 4, 5),
+      'zoo.cfg': serverLines(1, 2, 3, 4).replaceAll('\n', '\r'),
+      'zoo.cfg.bak': serverLines(1, 2, 3, 4, 5),
     };
     assert.equal((await nodesOf(servers(3, {}, otherFiles))).cluster.voters, 4);
   });
@@ -192,7 +202,7 @@ describe('a reconfiguration', () => {
     'zoo.cfg.dynamic.100000000': before,
     'zoo.cfg.dynamic.10000000a': after,
   });
-  const SHRUNK = dynamic(list(1, 2, 3, 4, 5), list(1, 2, 3));
+  const SHRUNK = dynamic(serverLines(1, 2, 3, 4, 5), serverLines(1, 2, 3));
   const exits = (time: string): string[] => [`${time} INFO QuorumPeerMain: Exiting normally`];
   const removal = {
     2: [reconfigures('10:01:00'), runs('10:05:00')],
@@ -200,7 +210,7 @@ describe('a reconfiguration', () => {
     5: exits('10:01:10'),
   };
 
-  it('is a change, and stopping the removed servers is not an incident', async () => {
+  it('is listed as a change, and stopping the removed servers is not an incident', async () => {
     const { incidents, changes } = await diagnose(servers(5, removal, SHRUNK));
     assert.deepEqual(incidents, []);
     assert.deepEqual(
@@ -211,7 +221,7 @@ describe('a reconfiguration', () => {
 
   it('changes the quorum', async () => {
     await checkQuorum('kept', servers(5, { ...removal, 1: killed('10:02:04', '10:02:06') }, SHRUNK));
-    const leader = [reconfigures('10:01:00'), ...LEADER_GIVES_UP];
+    const leader = [reconfigures('10:01:00'), ...LEADER_STEPS_DOWN];
     await checkQuorum('lost', servers(5, { ...removal, 1: killed(), 3: killed(), 2: leader }, SHRUNK));
   });
 
@@ -234,11 +244,11 @@ describe('a reconfiguration', () => {
     assert.match(incidents[0]?.words ?? '', /ended after 40 s, when a reconfiguration removed the server/);
   });
 
-  const promoted = (back: string): Files => ({
+  const promoted = (rejoinsAt: string): Files => ({
     ...servers(
       3,
       { 2: [reconfigures('10:01:00'), runs('10:05:00')] },
-      dynamic(list(1, 2, 3, '4:observer'), list(1, 2, 3, 4)),
+      dynamic(serverLines(1, 2, 3, '4:observer'), serverLines(1, 2, 3, 4)),
     ),
     'zk-4/zookeeper.log': serverLog(
       4,
@@ -248,7 +258,7 @@ describe('a reconfiguration', () => {
         'following',
         'observing',
       ),
-      follows(back),
+      follows(rejoinsAt),
       runs('10:05:00'),
     ),
   });
@@ -289,7 +299,7 @@ describe('a standalone server', () => {
 10:02:10.200 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg
 10:02:10.300 INFO ZooKeeperServerMain: Starting server
 ${runs('10:05:00')}`;
-  const split = servers(3, { 1: [runs('10:02:00'), STANDALONE] });
+  const splitBrain = servers(3, { 1: [runs('10:02:00'), STANDALONE] });
   const expected = {
     servers: [1],
     words: /split brain/i,
@@ -299,8 +309,8 @@ ${runs('10:05:00')}`;
   const alone = { 'zk-1/zookeeper.log': serverLog(1, STANDALONE) };
 
   it('that runs next to its ensemble has not rejoined', async () => {
-    await checkDiagnosis('config-mismatch/standalone', split, { ...expected, certainty: 'proven' });
-    const [incident] = (await diagnose(split)).incidents;
+    await checkDiagnosis('config-mismatch/standalone', splitBrain, { ...expected, certainty: 'proven' });
+    const [incident] = (await diagnose(splitBrain)).incidents;
     assert.equal(incident?.open, true);
     assert.match(incident.words, /still runs standalone when the logs end\. The quorum was kept/);
   });
@@ -308,23 +318,23 @@ ${runs('10:05:00')}`;
   it('is found in its own log alone', () =>
     checkDiagnosis(
       'config-mismatch/standalone',
-      { 'zookeeper.log': split['zk-1/zookeeper.log'] ?? '' },
+      { 'zookeeper.log': splitBrain['zk-1/zookeeper.log'] ?? '' },
       { ...expected, certainty: 'possible' },
     ));
 
   it('is found from its last start if the others list it', async () => {
-    const listed = { ...split, ...alone, 'zk-2/zoo.cfg': list(1, 2, 3) };
+    const listed = { ...splitBrain, ...alone, 'zk-2/zoo.cfg': serverLines(1, 2, 3) };
     await checkDiagnosis('config-mismatch/standalone', listed, { ...expected, certainty: 'proven' });
-    await checkNoDiagnosis('config-mismatch/standalone', { ...listed, 'zk-2/zoo.cfg': list(2, 3) });
+    await checkNoDiagnosis('config-mismatch/standalone', { ...listed, 'zk-2/zoo.cfg': serverLines(2, 3) });
   });
 
   it('is not a fault by itself, after a restart, or before it joins an ensemble', async () => {
-    await checkNoDiagnosis('config-mismatch/standalone', { ...alone, 'zk-1/zoo.cfg': list(1) });
+    await checkNoDiagnosis('config-mismatch/standalone', { ...alone, 'zk-1/zoo.cfg': serverLines(1) });
     const earlier = STANDALONE.replaceAll('10:02:10', '09:50:00').replace('10:05:00', '09:55:00');
     await checkNoDiagnosis('config-mismatch/standalone', {
       'zookeeper.log': serverLog(1, earlier, STANDALONE),
     });
-    const migrated = servers(3, {}, { 'zoo.cfg': list(1, 2, 3) });
+    const migrated = servers(3, {}, { 'zoo.cfg': serverLines(1, 2, 3) });
     await checkNoDiagnosis('config-mismatch/standalone', {
       ...migrated,
       'zk-1/zookeeper.log': serverLog(1, earlier) + (migrated['zk-1/zookeeper.log'] ?? ''),

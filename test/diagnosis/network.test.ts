@@ -23,8 +23,8 @@ const dropsLearner = (time: string, myid: number): string =>
   `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}
 ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
 
-const timesOut = (time: string, doing = 'following'): string =>
-  `${time} WARN Learner: Exception when ${doing} the leader\n${TIMED_OUT}\n${time}.010 INFO QuorumPeer: LOOKING`;
+const timesOut = (time: string, role = 'following'): string =>
+  `${time} WARN Learner: Exception when ${role} the leader\n${TIMED_OUT}\n${time}.010 INFO QuorumPeer: LOOKING`;
 
 const vote = (time: string, sender: number, state: string, ownState: string): string =>
   `${time} INFO FastLeaderElection: Notification: my state:${ownState}; n.sid:${sender}, n.state:${state}, n.leader:3, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
@@ -32,7 +32,7 @@ const vote = (time: string, sender: number, state: string, ownState: string): st
 const WAITING = '10:01:10.500 INFO FastLeaderElection: Notification time out: 400 ms';
 
 /** Server 1 and its leader time out at 10:01:10, and it rejoins at 10:01:40. */
-const cut = (ownLines: readonly string[] = [], leader: readonly string[] = []): Files =>
+const cutLink = (ownLines: readonly string[] = [], leader: readonly string[] = []): Files =>
   ensemble({
     1: [timesOut('10:01:10'), ...ownLines, follows('10:01:40')],
     3: [dropsLearner('10:01:10', 1), ...leader],
@@ -43,7 +43,7 @@ describe('a server and its leader that time out', () => {
   const reply = vote('10:01:10.060', 3, 'LEADING', 'LOOKING');
 
   it('were cut off from each other if both kept running', async () => {
-    await checkDiagnosis('network/timeout', cut(), {
+    await checkDiagnosis('network/timeout', cutLink(), {
       certainty: 'likely',
       servers: [1],
       words: /cut off from server 3 \(both sides timed out\)/,
@@ -71,15 +71,15 @@ describe('a server and its leader that time out', () => {
   });
 
   it('lost packets in one direction if only the vote got through', async () => {
-    await checkDiagnosis('network/one-way', cut([WAITING], [request]), {
+    await checkDiagnosis('network/one-way', cutLink([WAITING], [request]), {
       certainty: 'likely',
       servers: [1],
       words: /in one direction\. Its vote reached server 3, but no reply came back/,
       evidence: /n\.sid:1/,
       fix: /from server 3 to server 1/,
     });
-    await checkNoDiagnosis('network/one-way', cut([reply, WAITING], [request]));
-    await checkNoDiagnosis('network/one-way', cut([WAITING]));
+    await checkNoDiagnosis('network/one-way', cutLink([reply, WAITING], [request]));
+    await checkNoDiagnosis('network/one-way', cutLink([WAITING]));
   });
 
   it('show that the leader was cut off if all followers time out', async () => {
@@ -100,7 +100,7 @@ describe('a server and its leader that time out', () => {
       words: /Server 3 \(leader\) was probably cut off from its followers/,
       evidence: /Read timed out/,
     });
-    await checkNoDiagnosis('network/leader-cut-off', cut());
+    await checkNoDiagnosis('network/leader-cut-off', cutLink());
   });
 });
 
@@ -126,24 +126,24 @@ describe('a capture of the quorum port', () => {
   });
   const retransmitted = [1, 1.2, 1.6, 2.4, 4, 7.2, 10].map((second) => ping(second, 20));
   const acknowledged = SECONDS.flatMap((second) => [ping(second, 20 * second), ack(second + 0.04)]);
-  const late = ensemble({
+  const lateNotice = ensemble({
     1: [timesOut('10:01:14').replace(TIMED_OUT, 'java.io.EOFException'), follows('10:01:15')],
     3: [dropsLearner('10:01:10', 1)],
   });
 
   it('shows packet loss where the logs alone suggest a freeze', async () => {
-    const lossy = captured(late, [...retransmitted, ack(4.01)]);
+    const lossy = captured(lateNotice, [...retransmitted, ack(4.01)]);
     await checkDiagnosis('network/packet-loss', lossy, {
       certainty: 'proven',
       servers: [1],
       words: /cut off from server 3 by packet loss/,
       evidence: /retransmission/,
     });
-    await checkNoDiagnosis('network/packet-loss', captured(late, acknowledged));
+    await checkNoDiagnosis('network/packet-loss', captured(lateNotice, acknowledged));
   });
 
   it('shows a freeze, unless the server logged meanwhile', async () => {
-    await checkDiagnosis('frozen/process', captured(late, acknowledged), {
+    await checkDiagnosis('frozen/process', captured(lateNotice, acknowledged), {
       certainty: 'proven',
       servers: [1],
       words: /froze/,
@@ -166,7 +166,7 @@ describe('a capture of the quorum port', () => {
       words: /became unreachable from server 3/,
       evidence: /retransmission/,
     });
-    await checkNoDiagnosis('network/host-unreachable', captured(cut(), retransmitted));
+    await checkNoDiagnosis('network/host-unreachable', captured(cutLink(), retransmitted));
   });
 });
 
@@ -176,9 +176,9 @@ describe('election connections that are reset', () => {
     (time) =>
       `${time} WARN QuorumCnxManager$RecvWorker: Connection broken for id 1, my id = 2\njava.net.SocketException: Connection reset`,
   );
-  const own = { 'zk-2/zookeeper.log': serverLog(2, starts('10:00:00'), ...resets, runs('10:01:00')) };
+  const server2Log = { 'zk-2/zookeeper.log': serverLog(2, starts('10:00:00'), ...resets, runs('10:01:00')) };
   const withPeer = (...lines: readonly string[]): Files => ({
-    ...own,
+    ...server2Log,
     'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), ...lines, runs('10:01:00')),
   });
 
@@ -188,7 +188,7 @@ describe('election connections that are reset', () => {
       evidence: /Connection reset/,
       fix: /quorumListenOnAllIPs/,
     };
-    await checkDiagnosis('network/proxy', own, { certainty: 'possible', ...expected });
+    await checkDiagnosis('network/proxy', server2Log, { certainty: 'possible', ...expected });
     await checkDiagnosis('network/proxy', withPeer(), { certainty: 'likely', ...expected });
     const received = TIMES.map(
       (time) => `${time} INFO QuorumCnxManager$Listener: Received connection request from /10.0.0.2:50000`,

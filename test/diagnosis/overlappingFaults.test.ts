@@ -45,26 +45,26 @@ describe('a quiet follower that its leader timed out on', () => {
     }));
 });
 
-describe('a follower that stays out for an unknown reason', () => {
+describe('a follower that stays unavailable for an unknown reason', () => {
   const waits = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
-  const out = ensemble({ 1: [losesLeader('10:01:00', TIMED_OUT), waits] });
+  const stillOut = ensemble({ 1: [losesLeader('10:01:00', TIMED_OUT), waits] });
   const impactIn = async (files: Files): Promise<string> =>
     JSON.stringify((await diagnose(files)).incidents[0]);
 
-  it('kept the quorum only at first if writes stop later', async () => {
+  it('says "kept at first" if writes stop later', async () => {
     const restarted = [starts('10:00:00'), follows('10:00:02'), runs('10:01:58'), starts('10:02:00')];
     assert.match(
       await impactIn({
-        ...out,
+        ...stillOut,
         'zk-2/zookeeper.log': serverLog(2, ...restarted, waits, runs('10:05:00')),
-        'zk-3/zookeeper.log': (out['zk-3/zookeeper.log'] ?? '').replace(/.*10:05:00.*\n?/, ''),
+        'zk-3/zookeeper.log': (stillOut['zk-3/zookeeper.log'] ?? '').replace(/.*10:05:00.*\n?/, ''),
       }),
       /The quorum was kept at first\./,
     );
   });
 
-  it('kept the quorum if the others go on', async () =>
-    assert.match(await impactIn(out), /The quorum was kept\./));
+  it('says that the quorum was kept if the other servers keep running', async () =>
+    assert.match(await impactIn(stillOut), /The quorum was kept\./));
 });
 
 describe('an internal error of a follower', () => {
@@ -92,7 +92,7 @@ describe('an internal error of a follower', () => {
 });
 
 describe('a server that finds no leader after a restart', () => {
-  const wordsIf = async (leaderEnds: readonly string[]): Promise<string> => {
+  const incidentsIf = async (leaderEnds: readonly string[]): Promise<string> => {
     const waits = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
     const { incidents } = await diagnose({
       ...ensemble({
@@ -110,11 +110,11 @@ describe('a server that finds no leader after a restart', () => {
   };
 
   it('names the server that led meanwhile', async () =>
-    assert.match(await wordsIf([]), /Server 1 found no leader, although server 3 was the leader/));
+    assert.match(await incidentsIf([]), /Server 1 found no leader, although server 3 was the leader/));
 
-  it('does not name one that had stepped down before the election began', async () =>
+  it('does not name a leader that stepped down before the election began', async () =>
     assert.doesNotMatch(
-      await wordsIf(['10:01:58 INFO QuorumPeer: LOOKING']),
+      await incidentsIf(['10:01:58 INFO QuorumPeer: LOOKING']),
       /Server 1 found no leader, although/,
     ));
 });
@@ -124,7 +124,7 @@ describe('a leader that loses one follower by a timeout, while the other is rest
     `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${exception}
 ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
 
-  const impactIf = async (dropsSecond: string): Promise<string> =>
+  const impactIf = async (dropsServer2: string): Promise<string> =>
     JSON.stringify(
       await diagnose(
         ensemble({
@@ -136,7 +136,7 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
           ],
           3: [
             runs('10:01:05'),
-            ...[dropsSecond, drops('10:01:10', 1, TIMED_OUT)].sort(),
+            ...[dropsServer2, drops('10:01:10', 1, TIMED_OUT)].sort(),
             '10:01:11 INFO QuorumPeer: LOOKING',
             leads('10:01:40', 2),
           ],
@@ -144,13 +144,13 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
       ),
     );
 
-  it('could not write from when both fell silent', async () =>
+  it('counts the time without writes from when both fell silent', async () =>
     assert.match(
       await impactIf(drops('10:01:10.100', 2, TIMED_OUT)),
       /o writes were possible for (?:about |at most )?40/,
     ));
 
-  it('could write until the restart if it saw that connection close', async () =>
+  it('counts it only from the restart if the leader saw that connection close', async () =>
     assert.match(
       await impactIf(drops('10:01:06', 2, 'java.io.EOFException')),
       /o writes were possible for (?:about |at most )?34/,
@@ -158,7 +158,7 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
 });
 
 describe('a server whose log ends with its exit', () => {
-  const laterStop = async (...ofLeader: readonly string[]): Promise<string> => {
+  const describeLaterStop = async (...leaderLines: readonly string[]): Promise<string> => {
     const exits = '10:01:00 ERROR ServiceUtils: Exiting JVM with code 1';
     const { incidents } = await diagnose({
       ...ensemble({
@@ -167,7 +167,7 @@ describe('a server whose log ends with its exit', () => {
           starts('10:03:20'),
           follows('10:03:22'),
         ],
-        3: ofLeader,
+        3: leaderLines,
       }),
       'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), exits),
     });
@@ -176,12 +176,12 @@ describe('a server whose log ends with its exit', () => {
 
   it('was still down if the next stop makes the leader step down', async () =>
     assert.match(
-      await laterStop('10:03:01 INFO QuorumPeer: LOOKING', leads('10:03:22', 2)),
+      await describeLaterStop('10:03:01 INFO QuorumPeer: LOOKING', leads('10:03:22', 2)),
       /Server 1 was already down\..*The quorum was lost/,
     ));
 
-  it('may have been back if the leader goes on', async () =>
-    assert.doesNotMatch(await laterStop(), /already down|quorum was lost/));
+  it('is not assumed to be down if the leader keeps leading', async () =>
+    assert.doesNotMatch(await describeLaterStop(), /already down|quorum was lost/));
 });
 
 describe('a follower that rejoined after a timeout, and then loses a leader that stops', () => {

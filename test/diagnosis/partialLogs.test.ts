@@ -15,7 +15,7 @@ import {
 
 const pasted = (...lines: readonly string[]): Files => ({ 'ticket/zookeeper.log': serverLog(1, ...lines) });
 const withoutMyid = (log: string): string => log.replaceAll(/\[myid:\d+\]/g, '[myid:]');
-const wordsOf = async (files: Files): Promise<string[]> =>
+const descriptionsOf = async (files: Files): Promise<string[]> =>
   (await diagnose(files)).incidents.map(({ words }) => words);
 
 const cannotDial = (time: string, exception: string, address = 'zk2.test:3888'): string =>
@@ -61,7 +61,7 @@ describe('a few pasted lines', () => {
     await checkNoDiagnosis('tls/client-handshake', failing('Client requested protocol TLSv1 is not enabled'));
   });
 
-  it('do not name a standalone server after its folder, or send it to a leader', async () => {
+  it('do not name a standalone server after its folder, or advise it to sync from a leader', async () => {
     const log = serverLog(
       1,
       '10:00:00 INFO ZKDatabase: zookeeper.commitLogCount=500',
@@ -107,7 +107,7 @@ describe('logs at level WARN', () => {
 });
 
 describe('logs that begin late', () => {
-  it('do not take the end of a snapshot transfer for the end of a freeze', async () => {
+  it('do not mistake a snapshot transfer for a freeze', async () => {
     await checkNoDiagnosis('frozen/process', {
       'zk-1/zookeeper.log': serverLog(
         1,
@@ -141,7 +141,7 @@ describe('logs that begin late', () => {
 });
 
 describe('the log of one server', () => {
-  it('does not take a reconfiguration for the end of a peer', async () => {
+  it('does not mistake a reconfiguration for the exit of a peer', async () => {
     const files = pasted(
       starts('10:00:00'),
       ...[2, 3].map(
@@ -153,7 +153,7 @@ describe('the log of one server', () => {
       '10:02:00.020 WARN QuorumCnxManager: Connection broken for id 2, my id = 1\njava.io.EOFException',
       runs('10:05:00'),
     );
-    assert.deepEqual(await wordsOf(files), []);
+    assert.deepEqual(await descriptionsOf(files), []);
   });
 });
 
@@ -193,14 +193,14 @@ describe('an outage that lasts until the logs end', () => {
   ];
 
   it('has no upper bound for its time without writes', async () => {
-    const [words = ''] = await wordsOf(
+    const [words = ''] = await descriptionsOf(
       ensemble({ 1: lostLeader, 2: lostLeader, 3: [runs('10:03:59'), starts('10:04:00')] }),
     );
     assert.match(words, /No writes were possible for at least 1 min\./);
   });
 
   it('says that a former leader runs standalone', async () => {
-    const [words = ''] = await wordsOf(
+    const [words = ''] = await descriptionsOf(
       ensemble({
         1: [...lostLeader, follows('10:04:02')],
         2: [...lostLeader, leads('10:04:02', 2)],
@@ -216,8 +216,8 @@ describe('an outage that lasts until the logs end', () => {
   });
 });
 
-describe('a firewall that rejects', () => {
-  it('is named if the server listens where its peers are refused', async () => {
+describe('a firewall that rejects connections', () => {
+  it('is suspected if the server listens on the address at which its peers are refused', async () => {
     const times = ['10:04:05', '10:04:10', '10:04:25', '10:04:50'];
     const listeningOn = (address: string): Files =>
       ensemble({
@@ -241,6 +241,6 @@ describe('a firewall that rejects', () => {
       words: /listened on 10\.0\.0\.1:3888, but its peers were refused there/,
       evidence: /Connection refused/,
     });
-    assert.doesNotMatch((await wordsOf(listeningOn('/10.0.0.1:3999'))).join(), /firewall/);
+    assert.doesNotMatch((await descriptionsOf(listeningOn('/10.0.0.1:3999'))).join(), /firewall/);
   });
 });

@@ -24,7 +24,7 @@ const NOT_RUNNING =
   '10:01:00 WARN NIOServerCnxn: Exception causing close of session 0x0: ZooKeeperServer not running';
 
 describe('one line of a short excerpt', () => {
-  it('shows a slow disk, which one line of a whole log does not', async () => {
+  it('shows a slow disk, although the same line in a complete log does not', async () => {
     const expected = { certainty: 'possible', words: /8\.2 s in fsync/, evidence: /8200ms/ } as const;
     await checkDiagnosis('disk/slow-fsync', paste(FSYNC), expected);
     await checkNoDiagnosis('disk/slow-fsync', ensemble({ 1: [FSYNC] }));
@@ -77,10 +77,10 @@ describe('one line of a short excerpt', () => {
     await checkDiagnosis('jvm-pause/without-outage', gc, { ...expected, certainty: 'proven' });
   });
 
-  it('shows a client of a later epoch, but not a follower that lags', async () => {
-    const refusal = (seen: string): Record<string, string> =>
+  it('shows a client that is an epoch ahead, but not a follower that only lags', async () => {
+    const refusal = (clientZxid: string): Record<string, string> =>
       paste(
-        `10:01:00 INFO ZooKeeperServer: Refusing session request for client /10.0.0.7:4000 as it has seen zxid ${seen} our last zxid is 0x100000004 client must try another server`,
+        `10:01:00 INFO ZooKeeperServer: Refusing session request for client /10.0.0.7:4000 as it has seen zxid ${clientZxid} our last zxid is 0x100000004 client must try another server`,
       );
     const expected = { certainty: 'proven', words: /newer zxid/, evidence: /Refusing/ } as const;
     await checkDiagnosis('newer-zxid/client-ahead', refusal('0x700000001'), expected);
@@ -193,7 +193,7 @@ Caused by: java.io.IOException: No space left on device
     });
 });
 
-it("names ClickHouse Keeper's log", async () => {
+it('says that a log is from ClickHouse Keeper, and does not read it', async () => {
   const line =
     '2026.03.02 10:01:00.000000 [ 17 ] {} <Warning> RaftInstance: Election timeout, initiate leader election\n';
   const { unread } = await diagnose({ 'keeper.log': line.repeat(3) });
@@ -227,18 +227,18 @@ it('explains an expiry by the closed connection of that session only', async () 
 });
 
 it('says that a server found no leader only after a long wait for votes', async () => {
-  const wordsAfter = async (ms: number): Promise<string | undefined> =>
+  const causeAfter = async (ms: number): Promise<string | undefined> =>
     (await diagnose(paste(`10:01:00 INFO FastLeaderElection: Notification time out: ${ms}`))).incidents[0]
       ?.cause.words;
-  assert.match((await wordsAfter(60_000)) ?? '', /found no leader/);
-  assert.doesNotMatch((await wordsAfter(400)) ?? '', /found no leader/);
+  assert.match((await causeAfter(60_000)) ?? '', /found no leader/);
+  assert.doesNotMatch((await causeAfter(400)) ?? '', /found no leader/);
 });
 
 describe('what a script or a four-letter word printed', () => {
   const output = (line: string): Record<string, string> => ({
     'console.txt': `Using config: /conf/zoo.cfg\n${line}\n`,
   });
-  const wordsOf = async (files: Record<string, string>): Promise<string[]> =>
+  const descriptionsOf = async (files: Record<string, string>): Promise<string[]> =>
     (await diagnose(files)).problems.flatMap(({ cause, words }) =>
       cause.id === 'unknown/script-report' ? words : [],
     );
@@ -264,7 +264,9 @@ describe('what a script or a four-letter word printed', () => {
       ...output('Starting zookeeper ... FAILED TO START'),
     });
     assert.deepEqual(
-      await wordsOf(output('Unrecognized VM option UseParNewGC\nStarting zookeeper ... FAILED TO START')),
+      await descriptionsOf(
+        output('Unrecognized VM option UseParNewGC\nStarting zookeeper ... FAILED TO START'),
+      ),
       [],
     );
   });

@@ -158,7 +158,7 @@ describe('a connection to the quorum port that ends', () => {
     return ((await correlate('10:01:11', files)).highlights ?? []).map(({ title }) => title).join('\n');
   };
 
-  it('is a lost learner only if a learner made it', async () => {
+  it('counts as a lost learner only if the connection came from a learner', async () => {
     assert.match(await titles(1), /lost its connection to server 1/);
     assert.doesNotMatch(await titles(0), /lost its connection/);
   });
@@ -262,7 +262,7 @@ describe('servers whose logs are silent together', () => {
       ],
     });
 
-  it('froze if polls had queued up', async () => {
+  it('froze if monitoring commands had queued up', async () => {
     const files = allSilent([poll('10:01:15.050', 2), poll('10:01:15.060', 3)]);
     await checkDiagnosis('frozen/process', files, {
       certainty: 'likely',
@@ -273,7 +273,7 @@ describe('servers whose logs are silent together', () => {
     });
   });
 
-  it('are not reported as frozen if no polls had queued up', () =>
+  it('are not reported as frozen if no monitoring commands had queued up', () =>
     checkNoDiagnosis('frozen/process', allSilent([poll('10:01:15.050', 2)])));
 
   it('do not include a quiet leader that dropped the frozen follower in time', () =>

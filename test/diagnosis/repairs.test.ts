@@ -21,10 +21,10 @@ async function onlyIncident(files: Files): Promise<Incident> {
   return incidents[0] as Incident;
 }
 
-const rounds = (minute: string, ...lines: readonly string[]): string[] =>
+const electionRounds = (minute: string, ...lines: readonly string[]): string[] =>
   ['01', '10', '25', '50'].flatMap((second) => lines.map((line) => `${minute}:${second} ${line}`));
 
-const yields = (peer: number): string =>
+const dropsConnection = (peer: number): string =>
   `INFO QuorumCnxManager: Have smaller server identifier, so dropping the connection: (myId:1 --> sid:${peer})`;
 
 const listens = (time: string, ip: string): string =>
@@ -37,10 +37,10 @@ const onLoopback = (...later: readonly string[]): Files =>
       runs('10:00:58'),
       starts('10:01:00'),
       listens('10:01:00', '127.0.1.1'),
-      ...rounds('10:01', yields(2), yields(3)),
+      ...electionRounds('10:01', dropsConnection(2), dropsConnection(3)),
       ...later,
     ],
-    3: rounds(
+    3: electionRounds(
       '10:01',
       'INFO QuorumCnxManager: Received connection request from /10.0.0.1:50000',
       'WARN QuorumCnxManager: Cannot open channel to 1 at election address /127.0.1.1:3888\njava.net.ConnectException: Connection refused',
@@ -72,7 +72,11 @@ describe('a cause after its repair', () => {
   });
 
   it('keeps the advice while the fault lasts', async () => {
-    const again = [starts('10:04:00'), listens('10:04:00', '127.0.1.1'), ...rounds('10:04', yields(2))];
+    const again = [
+      starts('10:04:00'),
+      listens('10:04:00', '127.0.1.1'),
+      ...electionRounds('10:04', dropsConnection(2)),
+    ];
     const { cause } = await onlyIncident(onLoopback(...again));
     assert.equal(cause.id, 'bind-address/loopback');
     assert.equal(cause.fixedAt, undefined);
@@ -167,12 +171,12 @@ describe('why a server is still out', () => {
   const waiting = [
     runs('10:00:58'),
     starts('10:01:00'),
-    ...rounds('10:01', 'INFO FastLeaderElection: Notification time out: 400'),
+    ...electionRounds('10:01', 'INFO FastLeaderElection: Notification time out: 400'),
   ];
   const NO_THREAD = `10:01:01 ERROR NIOServerCnxnFactory: Thread Thread[QuorumConnectionThread-[myid=3]-3,5,main] died
 java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory or process/resource limits reached`;
 
-  it('is the leader that cannot create threads', async () => {
+  it('is explained by a leader that cannot create threads', async () => {
     const { incidents, problems } = await diagnose(ensemble({ 1: waiting, 3: [NO_THREAD] }));
     assert.deepEqual(problems, []);
     assert.match(
@@ -182,13 +186,13 @@ java.lang.OutOfMemoryError: unable to create native thread: possibly out of memo
     assert.match(incidents[0]?.cause.fix ?? '', /limit of threads for server 3/);
   });
 
-  it('is not a follower that cannot create threads', async () => {
+  it('is not explained by a follower that cannot create threads', async () => {
     const { incidents, problems } = await diagnose(ensemble({ 1: waiting, 2: [NO_THREAD] }));
     assert.equal(incidents[0]?.cause.id, 'unknown/not-joined');
     assert.equal(problems[0]?.cause.id, 'memory/out-of-memory');
   });
 
-  it('comes before why it stopped, even if it is unknown', async () => {
+  it('is stated before why it stopped, even if the reason is unknown', async () => {
     const { words, cause } = await onlyIncident(ensemble({ 1: waiting }));
     assert.match(
       words,
@@ -198,21 +202,21 @@ java.lang.OutOfMemoryError: unable to create native thread: possibly out of memo
   });
 });
 
-describe('an error beside a restart', () => {
-  const printed = async (...lines: readonly string[]): Promise<string> => {
+describe('an error in the same logs as a restart', () => {
+  const incidentsOutput = async (...lines: readonly string[]): Promise<string> => {
     const files = ensemble({ 1: [runs('10:00:58'), starts('10:01:00'), follows('10:01:02')], 3: lines });
     return (await lens(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
   };
 
   it('is shown if no finding accounts for it', async () => {
-    const out = await printed(
+    const out = await incidentsOutput(
       '10:03:00 ERROR FinalRequestProcessor: Failed to process a request\njava.lang.NullPointerException',
     );
     assert.match(out, /Failed to process a request/);
   });
 
   it('is not shown if it is only a lost connection', async () => {
-    const out = await printed(
+    const out = await incidentsOutput(
       '10:01:01 ERROR LearnerSender: Could not send a packet\njava.net.SocketException: Broken pipe',
     );
     assert.doesNotMatch(out, /Could not send a packet/);
@@ -248,11 +252,11 @@ describe('a server that was started again just before the logs end', () => {
     ...ensemble(),
     'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:03:58'), ...last),
   });
-  const BEGINS = '10:04:55 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg';
+  const START_BEGINS = '10:04:55 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg';
   const DAMAGED = 'java.io.IOException: CRC check failed';
 
   it('is checked before any repair step', async () => {
-    const { cause } = await onlyIncident(endingWith(failsToStart('10:04:00', DAMAGED), BEGINS));
+    const { cause } = await onlyIncident(endingWith(failsToStart('10:04:00', DAMAGED), START_BEGINS));
     assert.equal(cause.id, 'data-damaged/transaction-log');
     assert.equal(cause.fixedAt, undefined);
     assert.match(
@@ -278,8 +282,8 @@ describe('a server that was started again just before the logs end', () => {
     assert.doesNotMatch(cause.fix ?? '', /The logs end before/);
   });
 
-  it('is not started once more', async () => {
-    const { cause } = await onlyIncident(endingWith(BEGINS));
+  it('gets no advice to start it again', async () => {
+    const { cause } = await onlyIncident(endingWith(START_BEGINS));
     assert.match(cause.fix ?? '', /Check whether it has joined since/);
     assert.doesNotMatch(cause.fix ?? '', /start server 1/);
   });
@@ -301,7 +305,7 @@ describe('two servers that fail to start', () => {
       ]),
     ),
   });
-  const printed = async (files: Files): Promise<string> =>
+  const incidentsOutput = async (files: Files): Promise<string> =>
     (await lens(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
 
   it('each have their cause, evidence and advice', async () => {
@@ -310,29 +314,37 @@ describe('two servers that fail to start', () => {
     assert.ok(alsoSeen.some(({ id }) => id === 'bind-address/not-local'));
     assert.match(words, /Server 2 could not/);
     assert.ok(lines.some(({ text }) => text.includes('Cannot assign')));
-    assert.match(await printed(failing(NOT_LOCAL)), /For server 2 /);
+    assert.match(await incidentsOutput(failing(NOT_LOCAL)), /For server 2 /);
   });
 
   it('share the advice if the fault is the same', async () =>
-    assert.doesNotMatch(await printed(failing(DENIED)), /For server/));
+    assert.doesNotMatch(await incidentsOutput(failing(DENIED)), /For server/));
 });
 
 describe('a server that gets no connection back', () => {
-  const calling = (lastOfLeader: string): Files => ({
+  const withLeaderLogUntil = (leaderLogEnd: string): Files => ({
     ...ensemble({
-      1: [runs('10:00:58'), starts('10:01:00'), ...rounds('10:01', yields(3)), ...rounds('10:04', yields(3))],
+      1: [
+        runs('10:00:58'),
+        starts('10:01:00'),
+        ...electionRounds('10:01', dropsConnection(3)),
+        ...electionRounds('10:04', dropsConnection(3)),
+      ],
     }),
-    'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), runs(lastOfLeader)),
+    'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), runs(leaderLogEnd)),
   });
 
   it('may have a blocked port if its peer is running', async () =>
-    assert.equal((await onlyIncident(calling('10:05:00'))).cause.id, 'unreachable-port/no-callback'));
+    assert.equal(
+      (await onlyIncident(withLeaderLogUntil('10:05:00'))).cause.id,
+      'unreachable-port/no-callback',
+    ));
 
   it('is not blamed if the log of its peer has ended', () =>
-    checkNoDiagnosis('unreachable-port/no-callback', calling('10:00:50')));
+    checkNoDiagnosis('unreachable-port/no-callback', withLeaderLogUntil('10:00:50')));
 });
 
-describe('a second process beside a running server', () => {
+describe('a second process that is started while the server runs', () => {
   const secondStarts = async (...errors: readonly string[]): Promise<(number | undefined)[]> => {
     const failures = errors.map((error, index) => failsToStart(`10:0${index + 1}:00`, error));
     const { problems } = await diagnose(ensemble({ 1: [runs('10:00:58'), ...failures] }));
@@ -345,6 +357,6 @@ describe('a second process beside a running server', () => {
   it('is counted each time that it finds the port in use', async () =>
     assert.deepEqual(await secondStarts(IN_USE, IN_USE), [2, 1]));
 
-  it('does not account for a start that failed differently', async () =>
+  it('is not counted for a start that failed for another reason', async () =>
     assert.deepEqual(await secondStarts(DENIED, IN_USE), [1, 2]));
 });

@@ -14,24 +14,24 @@ import { diagnose, type Files, follows, leads } from '../support/diagnosis.ts';
 import { checkDiagnosisOfSession, checkNoDiagnosisOfSession } from '../support/sessionDiagnosis.ts';
 import { lens } from '../support/terminal.ts';
 
-const at = (myid: number): string => `zk${myid}/10.0.0.${myid}:2181`;
+const addressOf = (myid: number): string => `zk${myid}/10.0.0.${myid}:2181`;
 const dials = (time: string, myid: number): string =>
-  `${time} Opening socket connection to server ${at(myid)}.`;
+  `${time} Opening socket connection to server ${addressOf(myid)}.`;
 const opens = (time: string, myid: number): string => `${dials(time, myid)}
-${time} Socket connection established, initiating session, client: /10.0.5.5:4020${myid}, server: ${at(myid)}`;
+${time} Socket connection established, initiating session, client: /10.0.5.5:4020${myid}, server: ${addressOf(myid)}`;
 const resumes = (time: string, myid: number): string => `${opens(time, myid)}
-${time} Session establishment complete on server ${at(myid)}, session id = ${FIRST_SESSION}, negotiated timeout = 6000`;
+${time} Session establishment complete on server ${addressOf(myid)}, session id = ${FIRST_SESSION}, negotiated timeout = 6000`;
 const timesOut = (time: string, ms: number): string =>
   `${time} Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST_SESSION}`;
 const fails = (time: string, myid: number, exception: string): string =>
-  `${time} Session ${FIRST_SESSION} for server ${at(myid)}, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.\n${exception}`;
-const isClosed = (time: string, myid: number): string =>
+  `${time} Session ${FIRST_SESSION} for server ${addressOf(myid)}, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.\n${exception}`;
+const serverCloses = (time: string, myid: number): string =>
   fails(
     time,
     myid,
     `EndOfStreamException: Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`,
   );
-const isRefused = (time: string, myid: number): string =>
+const serverRefuses = (time: string, myid: number): string =>
   `${dials(time, myid)}\n${fails(time, myid, 'java.net.ConnectException: Connection refused')}`;
 const learnsOfExpiry = (time: string): string => `${opens(time, 2)}
 ${time} Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`;
@@ -166,13 +166,13 @@ describe("in the servers' logs alone", () => {
       fix: /client's log/,
     }));
 
-  it('a client that ended is not just silent', () =>
+  it('a client that exited is not reported as merely silent', () =>
     checkNoDiagnosisOfSession('client-silent/session', killed));
 
   const submits = (time: string): string =>
     `${time} INFO QuorumZooKeeperServer: Submitting global closeSession request for session ${FIRST_SESSION}`;
 
-  it('a close without an expiry is clean', () =>
+  it('a closeSession without an expiry is a clean close', () =>
     checkDiagnosisOfSession('closed-in-order/by-client', serversWithSessions({ 1: [submits('10:02:00')] }), {
       certainty: 'proven',
       outcome: 'closed',
@@ -181,7 +181,7 @@ describe("in the servers' logs alone", () => {
       fix: /^$/,
     }));
 
-  it('a close after an expiry is not clean', () =>
+  it('a closeSession after an expiry is not a clean close', () =>
     checkNoDiagnosisOfSession('closed-in-order/by-client', {
       ...serversWithSessions({ 3: [EXPIRES, submits('10:02:06.001')] }),
       ...client(timesOut('10:02:20', 20_500), `10:02:21 Session: ${FIRST_SESSION} closed`),
@@ -215,28 +215,28 @@ describe('trouble on the servers', () => {
       'zk-2/gc.log': pause('10:02:08.000', 8000),
     }));
 
-  const looks = '10:02:00 INFO QuorumPeer: LOOKING';
+  const startsElection = '10:02:00 INFO QuorumPeer: LOOKING';
   const noQuorum = serversWithSessions({
-    1: [looks, follows('10:02:20')],
-    2: [looks, follows('10:02:20')],
-    3: [looks, leads('10:02:20', 2)],
+    1: [startsElection, follows('10:02:20')],
+    2: [startsElection, follows('10:02:20')],
+    3: [startsElection, leads('10:02:20', 2)],
   });
-  const waits = client(
-    isClosed('10:02:00.100', 1),
-    isRefused('10:02:01', 2),
-    isRefused('10:02:02', 3),
+  const waitingClient = client(
+    serverCloses('10:02:00.100', 1),
+    serverRefuses('10:02:01', 2),
+    serverRefuses('10:02:02', 3),
     resumes('10:02:21', 2),
   );
 
   it('a lost quorum closes the connection', () =>
     checkDiagnosisOfSession(
       'quorum-lost/session',
-      { ...noQuorum, ...waits },
+      { ...noQuorum, ...waitingClient },
       { certainty: 'proven', outcome: 'survived', words: /no quorum for 20/, evidence: /closed socket/ },
     ));
 
   it("a lost quorum is possible in the client's log alone", () =>
-    checkDiagnosisOfSession('quorum-lost/session', waits, {
+    checkDiagnosisOfSession('quorum-lost/session', waitingClient, {
       certainty: 'possible',
       outcome: 'survived',
       words: /down or had no quorum/,
@@ -244,12 +244,12 @@ describe('trouble on the servers', () => {
     }));
 
   it('healthy servers are not diagnosed with a lost quorum', () =>
-    checkNoDiagnosisOfSession('quorum-lost/session', { ...healthy, ...waits }));
+    checkNoDiagnosisOfSession('quorum-lost/session', { ...healthy, ...waitingClient }));
 
-  it('anything else is unknown', () =>
+  it('a disruption that no rule explains has an unknown cause', () =>
     checkDiagnosisOfSession(
       'unknown/session',
-      { ...healthy, ...waits },
+      { ...healthy, ...waitingClient },
       { certainty: 'possible', outcome: 'survived', words: /cause is unknown/, evidence: /closed socket/ },
     ));
 
@@ -258,7 +258,7 @@ describe('trouble on the servers', () => {
 });
 
 describe('a rejected client', () => {
-  const dropped = client(isClosed('10:02:00.010', 1), resumes('10:02:01', 2));
+  const dropped = client(serverCloses('10:02:00.010', 1), resumes('10:02:01', 2));
   const lenError = (id: string): Files =>
     serversWithSessions({
       1: [`10:02:00 WARN NIOServerCnxn: Close of session ${id}\njava.io.IOException: Len error 2000000`],
@@ -290,14 +290,14 @@ describe('a rejected client', () => {
       ...dropped,
     }));
 
-  const reads = (bytes: number): Files =>
+  const receives = (bytes: number): Files =>
     client(
       fails('10:02:00', 1, `java.io.IOException: Packet len ${bytes} is out of range!`),
       resumes('10:02:01', 2),
     );
 
   it('received an oversized response', () =>
-    checkDiagnosisOfSession('packet-too-large/session-response', reads(5_000_000), {
+    checkDiagnosisOfSession('packet-too-large/session-response', receives(5_000_000), {
       certainty: 'proven',
       outcome: 'survived',
       words: /5000000 bytes/,
@@ -305,14 +305,14 @@ describe('a rejected client', () => {
     }));
 
   it('did not receive an oversized response if it read HTTP', () =>
-    checkNoDiagnosisOfSession('packet-too-large/session-response', reads(1_213_486_160)));
+    checkNoDiagnosisOfSession('packet-too-large/session-response', receives(1_213_486_160)));
 
   const retries = client(
-    isClosed('10:02:00', 1),
+    serverCloses('10:02:00', 1),
     opens('10:02:01', 2),
-    isClosed('10:02:01.010', 2),
+    serverCloses('10:02:01.010', 2),
     opens('10:02:02', 3),
-    isClosed('10:02:02.010', 3),
+    serverCloses('10:02:02.010', 3),
   );
   const refusing = (line: (port: number) => string): Files => ({
     ...serversWithSessions({ 2: [`10:02:01.005 ${line(40202)}`], 3: [`10:02:02.005 ${line(40203)}`] }),
@@ -369,7 +369,7 @@ describe('a rejected client', () => {
     checkNoDiagnosisOfSession(
       'auth/session',
       client(
-        isClosed('10:02:00', 1),
+        serverCloses('10:02:00', 1),
         '10:02:01 SASL config status: Will not attempt to authenticate using SASL (unknown error)',
         resumes('10:02:01', 2),
       ),
@@ -386,7 +386,7 @@ describe('the recorded samples', () => {
       ).out,
     );
 
-  it('two backup jobs hold one lock', async () => {
+  it('reports that two backup jobs held the same lock', async () => {
     const { disruptions = [], logs } = (await ask(
       'incident',
       'session',
@@ -400,7 +400,7 @@ describe('the recorded samples', () => {
     );
   });
 
-  it('a client that registers again does not compete with itself', async () => {
+  it('does not report two owners if the same client recreates its znode', async () => {
     const { disruptions = [] } = (await ask('client-pause', 'session', '0x200004141900000')) as SessionAnswer;
     assert.deepEqual(
       disruptions.map(({ outcome, cause }) => [outcome, cause.id]),

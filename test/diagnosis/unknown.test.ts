@@ -27,13 +27,13 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner 1.`;
 const waitsForVotes = (time: string, ms: number): string =>
   `${time} INFO FastLeaderElection: Notification time out: ${ms} ms`;
 
-const only = (files: Files, folder: string): Files =>
+const onlyFolder = (files: Files, folder: string): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => path.startsWith(folder)));
 
 const CONFIG = 'tickTime=2000\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n';
 const GC_LOG = '[2026-03-02T10:00:00.000+0000][0.010s][info][gc] Using G1\n';
 
-const besideEach = (name: string, text: string): Files =>
+const inEachFolder = (name: string, text: string): Files =>
   Object.fromEntries([1, 2, 3].map((myid) => [`zk-${myid}/${name}`, text]));
 
 describe('a connection that ended for no known reason', () => {
@@ -51,8 +51,8 @@ describe('a connection that ended for no known reason', () => {
       'unknown/lost-connection',
       {
         ...files,
-        ...besideEach('gc.log', GC_LOG),
-        ...besideEach('zoo.cfg', `${CONFIG}jvm.pause.monitor=true\n`),
+        ...inEachFolder('gc.log', GC_LOG),
+        ...inEachFolder('zoo.cfg', `${CONFIG}jvm.pause.monitor=true\n`),
       },
       { ...expected, fix: /^Until it happens again, record the quorum traffic on servers 1 and 3/ },
     ));
@@ -89,10 +89,10 @@ describe('a follower that the leader dropped', () => {
       ensemble({ ...dropped, 1: [losesLeader('10:01:09'), follows('10:01:10')] }),
     ));
 
-  it('needs its log if that is missing', () =>
+  it('gets the advice to add its log if that is missing', () =>
     checkDiagnosis(
       'unknown/missing-log',
-      { ...only(ensemble(dropped), 'zk-3'), 'zk-3/zoo.cfg': CONFIG },
+      { ...onlyFolder(ensemble(dropped), 'zk-3'), 'zk-3/zoo.cfg': CONFIG },
       {
         certainty: 'possible',
         servers: [1],
@@ -131,13 +131,13 @@ describe('a server that does not join', () => {
   } as const;
 
   it('asks for the files of its peers', () =>
-    checkDiagnosis('unknown/not-joined', only(all, 'zk-1'), {
+    checkDiagnosis('unknown/not-joined', onlyFolder(all, 'zk-1'), {
       ...expected,
       fix: /^Add the logs of the other servers, and zoo\.cfg of server 1\./,
     }));
 
   it('shares one incident with the others that do not join, and no existing file is requested', async () => {
-    const files = { ...all, ...besideEach('zoo.cfg', CONFIG) };
+    const files = { ...all, ...inEachFolder('zoo.cfg', CONFIG) };
     await checkDiagnosis('unknown/not-joined', files, {
       ...expected,
       servers: [1, 2, 3],
@@ -165,7 +165,7 @@ describe('a server that does not join', () => {
       );
     });
 
-  it('may log nothing but a fatal error', async () => {
+  it('is reported even if it logs nothing but a fatal error', async () => {
     const fatal = '10:00:00 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally';
     const { incidents } = await diagnose({
       'zookeeper.log': serverLog(1, fatal, 'java.lang.IllegalStateException'),

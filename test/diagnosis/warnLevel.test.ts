@@ -26,7 +26,7 @@ const drops = (time: string, myid: number, error: string): string =>
 ${time} WARN LearnerHandler: ******* GOODBYE /10.0.0.${myid}:4100${myid} ********`;
 
 /** Three servers that log only warnings and errors. Server 3 is the leader. */
-const atWarn = (lines: Readonly<Record<number, readonly string[]>>): Files =>
+const warnLevelLogs = (lines: Readonly<Record<number, readonly string[]>>): Files =>
   Object.fromEntries(
     [1, 2, 3].flatMap((myid) => [
       [`zk-${myid}/zookeeper.log`, serverLog(myid, warns('10:00:00'), ...(lines[myid] ?? []))],
@@ -36,7 +36,7 @@ const atWarn = (lines: Readonly<Record<number, readonly string[]>>): Files =>
 
 describe('a leader at level WARN whose followers time out', () => {
   const noticing = (time: string, error = CLOSED, ...before: readonly string[]): Files =>
-    atWarn({
+    warnLevelLogs({
       1: [losesLeader('10:01:10', TIMED_OUT)],
       2: [losesLeader('10:01:10.020', TIMED_OUT)],
       3: [...before, drops(time, 1, error), drops(`${time.slice(0, -1)}5`, 2, error)],
@@ -52,7 +52,7 @@ describe('a leader at level WARN whose followers time out', () => {
 
   it('froze also if a plugin logs at level INFO', () => {
     const plugin = '10:00:30 INFO AuditPlugin: Reloaded 12 rules';
-    const files = atWarn({
+    const files = warnLevelLogs({
       1: [plugin, losesLeader('10:01:10', TIMED_OUT)],
       2: [plugin, losesLeader('10:01:10.020', TIMED_OUT)],
       3: [plugin, drops('10:01:17.000', 1, CLOSED), drops('10:01:17.005', 2, CLOSED)],
@@ -124,7 +124,7 @@ describe('a leader at level WARN whose followers time out', () => {
 
 describe('a follower at level WARN that its leader times out on', () => {
   const noticing = (error: string): Files =>
-    atWarn({ 1: [losesLeader('10:01:15', error)], 3: [drops('10:01:10', 1, TIMED_OUT)] });
+    warnLevelLogs({ 1: [losesLeader('10:01:15', error)], 3: [drops('10:01:10', 1, TIMED_OUT)] });
 
   it('froze if it finds the connection closed seconds later', () =>
     checkDiagnosis('frozen/process', noticing(CLOSED), {
@@ -143,7 +143,7 @@ describe('a follower at level WARN that its leader times out on', () => {
 
 describe('a connection that times out at both ends, at level WARN', () => {
   const timingOut = (...ownLines: readonly string[]): Files =>
-    atWarn({
+    warnLevelLogs({
       1: [losesLeader('10:01:10.300', [TIMED_OUT, ...ownLines].join('\n'))],
       3: [drops('10:01:10', 1, TIMED_OUT)],
     });
@@ -156,13 +156,13 @@ describe('a connection that times out at both ends, at level WARN', () => {
       evidence: /Read timed out/,
     }));
 
-  it('may have been a sync that took too long', () =>
+  it('is not reported as a network timeout if it happened during a sync', () =>
     checkNoDiagnosis(
       'network/timeout',
       timingOut('\tat org.apache.zookeeper.server.quorum.Learner.syncWithLeader(Learner.java:600)'),
     ));
 
-  it('does not keep the server out if a writing thread dies with it', async () => {
+  it('is not a lasting outage if a writing thread dies with the connection', async () => {
     const dies = (error: string): Files =>
       timingOut(
         `10:01:10.350 ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : FollowerRequestProcessor:1\n${error}`,
@@ -179,8 +179,8 @@ describe('a peer that refuses connections, at level WARN', () => {
     '10:00:01 WARN QuorumCnxManager: Cannot open channel to 1 at election address /10.0.0.1:3888\njava.net.ConnectException: Connection refused';
 
   it('was only starting if it follows a leader later', async () => {
-    const causes = async (...ofPeer: readonly string[]): Promise<string[]> =>
-      (await diagnose(atWarn({ 1: ofPeer, 3: [REFUSED] }))).problems.map(({ cause }) => cause.id);
+    const causes = async (...peerLines: readonly string[]): Promise<string[]> =>
+      (await diagnose(warnLevelLogs({ 1: peerLines, 3: [REFUSED] }))).problems.map(({ cause }) => cause.id);
     assert.deepEqual(await causes('10:00:05 WARN Follower: Got zxid 0x100000001 expected 0x1'), []);
     assert.deepEqual(await causes(), ['unreachable-port/refused']);
   });
@@ -188,8 +188,8 @@ describe('a peer that refuses connections, at level WARN', () => {
 
 describe('a connection that is reset, at level WARN', () => {
   const RESET = 'java.net.SocketException: Connection reset';
-  const lost = (own: string): Files =>
-    atWarn({ 1: [losesLeader('10:01:10.020', own)], 3: [drops('10:01:10', 1, RESET)] });
+  const lost = (learnerError: string): Files =>
+    warnLevelLogs({ 1: [losesLeader('10:01:10.020', learnerError)], 3: [drops('10:01:10', 1, RESET)] });
 
   it('was reset from outside only if both ends say so', async () => {
     await checkDiagnosis('network/reset', lost(RESET), {
@@ -220,10 +220,10 @@ describe('slow fsyncs at level WARN', () => {
   } as const;
 
   it('may be freezes if nothing shows that the process ran meanwhile', () =>
-    checkDiagnosis('disk/slow-fsync', atWarn({ 1: fsyncs }), possibly));
+    checkDiagnosis('disk/slow-fsync', warnLevelLogs({ 1: fsyncs }), possibly));
 
   it('may be freezes even if there are too few for a series', () =>
-    checkDiagnosis('disk/slow-fsync', atWarn({ 1: fsyncs.slice(2) }), {
+    checkDiagnosis('disk/slow-fsync', warnLevelLogs({ 1: fsyncs.slice(2) }), {
       ...probably,
       certainty: 'possible',
       words: /possibly/,
@@ -232,24 +232,28 @@ describe('slow fsyncs at level WARN', () => {
   it('may be freezes if the process logged only as it resumed', () =>
     checkDiagnosis(
       'disk/slow-fsync',
-      atWarn({ 1: [warns('10:01:09.998'), ...fsyncs, warns('10:01:56'), fsync(58, 4_000)] }),
+      warnLevelLogs({ 1: [warns('10:01:09.998'), ...fsyncs, warns('10:01:56'), fsync(58, 4_000)] }),
       possibly,
     ));
 
   it('are a slow disk if the process logged during one', () =>
-    checkDiagnosis('disk/slow-fsync', atWarn({ 1: [warns('10:01:09'), ...fsyncs] }), probably));
+    checkDiagnosis('disk/slow-fsync', warnLevelLogs({ 1: [warns('10:01:09'), ...fsyncs] }), probably));
 
   it('are a slow disk if a short GC ran during one', () => {
     const gcLog = `[2026-03-02T10:00:00.010+0000][0.010s][info][gc] Using G1
 [2026-03-02T10:01:29.000+0000][89.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 6.100ms\n`;
-    return checkDiagnosis('disk/slow-fsync', { ...atWarn({ 1: fsyncs }), 'zk-1/gc.log': gcLog }, probably);
+    return checkDiagnosis(
+      'disk/slow-fsync',
+      { ...warnLevelLogs({ 1: fsyncs }), 'zk-1/gc.log': gcLog },
+      probably,
+    );
   });
 });
 
 describe('connections to the quorum port from another host, at level WARN', () => {
   const GARBAGE = 'java.io.IOException: Unreasonable length = 1195725856';
   const from = (host: number): Files =>
-    atWarn({ 3: ['10:01:00', '10:02:20', '10:07:00'].map((time) => drops(time, host, GARBAGE)) });
+    warnLevelLogs({ 3: ['10:01:00', '10:02:20', '10:07:00'].map((time) => drops(time, host, GARBAGE)) });
 
   it('are a port scan if no server has that address', async () => {
     const { incidents, notes } = await diagnose(from(9));

@@ -9,7 +9,7 @@ import { LogFolder } from '../support/logFolder.ts';
 import { snapshotOf } from '../support/recordedRuns.ts';
 import { lens } from '../support/terminal.ts';
 
-it('the all-clear ends with the log that ends first', async () => {
+it('"No incident found" covers only the time until the shortest log ends', async () => {
   const short = serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'));
   const { notes } = await diagnose({ ...ensemble(), 'zk-1/zookeeper.log': short });
   assert.deepEqual(notes, [
@@ -57,9 +57,9 @@ it('a damaged archive is named in incidents and nodes', async () => {
   const lines = Array.from({ length: 3_000 }, (_, index) =>
     runs(`10:01:00.${String(index % 1_000).padStart(3, '0')}`),
   );
-  const packed = gzipSync(serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines.sort()));
+  const compressed = gzipSync(serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines.sort()));
   const folder = new LogFolder();
-  folder.write('zookeeper.log.gz', packed.subarray(0, -200));
+  folder.write('zookeeper.log.gz', compressed.subarray(0, -200));
   for (const command of ['incidents', 'nodes']) {
     const { out } = await lens([command, folder.path, '--json']);
     assert.match((JSON.parse(out) as { notes: string[] }).notes.join('\n'), /log\.gz.*: only partly read: /);
@@ -101,7 +101,7 @@ ${dropped} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \njava.
   );
 });
 
-it('an archive with a skipped link is not called unread', async () => {
+it('an archive with a symbolic link is read, and the link is reported as skipped', async () => {
   const tar = pack();
   for (const [name, text] of Object.entries(ensemble())) tar.entry({ name }, text);
   tar.entry({ name: 'latest.log', type: 'symlink', linkname: 'zk-1/zookeeper.log' });

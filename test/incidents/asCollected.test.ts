@@ -20,7 +20,7 @@ it('a server without a log is not blamed when the leader resumes or is cut off',
   }
 });
 
-it('a leader that does not log when it serves (up to 3.5.9) serves once it has a quorum', async () => {
+it('a leader counts as available once it has a quorum, in versions that log no state change (up to 3.5.9)', async () => {
   const titles = async (...steps: RecordFilter[]): Promise<string[]> =>
     (await incidentsIn('second', steps)).map(({ title }) => title);
   assert.deepEqual(
@@ -30,7 +30,7 @@ it('a leader that does not log when it serves (up to 3.5.9) serves once it has a
 });
 
 describe('the history of leaders', () => {
-  const whoLed = async (from: string, to: string): Promise<string[]> => {
+  const leaderHistory = async (from: string, to: string): Promise<string[]> => {
     const { out } = await lens([
       'nodes',
       collectLogs('first', [between(instantOf(from), instantOf(to))]),
@@ -41,11 +41,19 @@ describe('the history of leaders', () => {
   };
 
   it('shows a quorum while followers wait for a host that is gone', async () => {
-    assert.deepEqual(await whoLed('16:10', '17:40'), ['Leader: server 5', 'No leader', 'Leader: server 4']);
+    assert.deepEqual(await leaderHistory('16:10', '17:40'), [
+      'Leader: server 5',
+      'No leader',
+      'Leader: server 4',
+    ]);
   });
 
   it("does not credit a leader of unknown epoch with the next leader's followers", async () => {
-    assert.deepEqual(await whoLed('15:10', '16:00'), ['Leader: server 4', 'No leader', 'Leader: server 5']);
+    assert.deepEqual(await leaderHistory('15:10', '16:00'), [
+      'Leader: server 4',
+      'No leader',
+      'Leader: server 5',
+    ]);
   });
 });
 

@@ -23,7 +23,7 @@ describe('in the middle of large logs', () => {
     assert.deepEqual((await diagnose(padLogs(files, 6_000_000))).problems, []);
   });
 
-  it('a flood that exceeds the limit prevents a plain all-clear', async () => {
+  it('a flood of messages beyond the limit prevents an unqualified "No incident found"', async () => {
     const flood = Array.from(
       { length: 12_000 },
       () =>

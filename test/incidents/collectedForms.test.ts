@@ -7,7 +7,7 @@ import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/ind
 import { LogFolder } from '../support/logFolder.ts';
 import { lens, shell } from '../support/terminal.ts';
 
-const HEAD =
+const HEADER =
   /^(?<day>\S+) (?<time>\S+),(?<ms>\d+) (?:\S+ )?- (?<level>\w+) +\[(?<thread>.*):(?<class>[\w$]+)@\d+\] - (?<message>.*)$/;
 
 /** The named parts of a line. A line of a stack trace has those of its record's first line. */
@@ -25,13 +25,13 @@ function logOf(server: number, padding: number): Line[] {
   const filler = Array.from({ length: padding }, () =>
     withMessage(`metricsProvider.className is ${'M'.repeat(400)}`),
   );
-  let head: Line = {};
+  let header: Line = {};
   return [first, withMessage(''), ...filler, ...rest].map((line) => {
-    head = HEAD.exec(line)?.groups ?? head;
-    const [year = '', month = '', date = ''] = head['day']!.split('-');
-    const iso = `${head['day']!}T${head['time']!}.${head['ms']!}`;
+    header = HEADER.exec(line)?.groups ?? header;
+    const [year = '', month = '', date = ''] = header['day']!.split('-');
+    const iso = `${header['day']!}T${header['time']!}.${header['ms']!}`;
     return {
-      ...head,
+      ...header,
       line,
       year,
       month,
@@ -46,13 +46,13 @@ function logOf(server: number, padding: number): Line[] {
 const logs = (padding = 0): Line[][] => [1, 2, 3, 4, 5].map((server) => logOf(server, padding));
 
 /**
- * Writes lines with a prefix, and the first line of each record in a layout. Both refer to parts as in
+ * Formats lines with a prefix, and the first line of each record in a layout. Both use placeholders such as
  * `{level}`.
  */
 const formatLines = (lines: readonly Line[], prefix: string, layout = '{line}'): string =>
   lines
     .map((line) =>
-      (prefix + (HEAD.test(line['line']!) ? layout : '{line}')).replace(
+      (prefix + (HEADER.test(line['line']!) ? layout : '{line}')).replace(
         /\{(\w+)\}/g,
         (_, name: string) => line[name]!,
       ),
@@ -80,9 +80,9 @@ const summaryOf = ({ servers, incidents }: IncidentsAnswer): unknown[] => [
   ...incidents.map(({ from, to, words }) => [from, to, words]),
 ];
 
-const COMPOSE = 'zoo{server}-1  | ';
-const REST = '{level} [{thread}] {class} - {message}';
-const BROKER = formatLines(
+const COMPOSE_PREFIX = 'zoo{server}-1  | ';
+const LAYOUT_AFTER_TIME = '{level} [{thread}] {class} - {message}';
+const BROKER_LOG = formatLines(
   logOf(1, 0),
   'broker-1  | ',
   '[{day} {time},{ms}] INFO Loaded the log of a partition (kafka.cluster.Partition)',
@@ -90,7 +90,7 @@ const BROKER = formatLines(
 const byTime = (a: Line, b: Line): number => Number(a['epoch']) - Number(b['epoch']);
 
 /** All servers in one file, a JSON object for each line. */
-const exported = (objectOf: (line: Line) => object): Files => ({
+const asJsonLines = (objectOf: (line: Line) => object): Files => ({
   'all.json': logs()
     .flat()
     .sort(byTime)
@@ -98,8 +98,8 @@ const exported = (objectOf: (line: Line) => object): Files => ({
     .join(''),
 });
 
-/** All servers in one JSON text, as a cloud exports them. */
-const inOneText = (textOf: (lines: Line[]) => unknown, indent?: number): string =>
+/** All servers in one JSON document, as cloud services export them. */
+const asOneJsonDocument = (textOf: (lines: Line[]) => unknown, indent?: number): string =>
   JSON.stringify(textOf(logs().flat().sort(byTime)), undefined, indent);
 
 const googleExport = (lines: Line[]): object[] =>
@@ -119,11 +119,13 @@ const amazonExport = (lines: Line[]): object => ({
   searchedLogStreams: [],
 });
 
-const FORMS: Record<string, () => Files> = {
-  'one server after the other in a file': () => ({ 'all.log': formatLines(logs(200).flat(), COMPOSE) }),
-  'the same, compressed': () => ({ 'all.log.gz': gzipSync(formatLines(logs(200).flat(), COMPOSE)) }),
+const VARIANTS: Record<string, () => Files> = {
+  'one server after the other in a file': () => ({
+    'all.log': formatLines(logs(200).flat(), COMPOSE_PREFIX),
+  }),
+  'the same, compressed': () => ({ 'all.log.gz': gzipSync(formatLines(logs(200).flat(), COMPOSE_PREFIX)) }),
   'the same after the log of a broker': () => ({
-    'all.log': BROKER + formatLines(logs(200).flat(), COMPOSE),
+    'all.log': BROKER_LOG + formatLines(logs(200).flat(), COMPOSE_PREFIX),
   }),
   'the same with colours': () => ({
     'all.log': formatLines(logs(200).flat(), '\x1b[3{server}mzoo{server}_1  |\x1b[0m '),
@@ -139,20 +141,23 @@ const FORMS: Record<string, () => Files> = {
       .join('\n'),
   }),
   'an export of Splunk': () =>
-    exported(({ line, iso, server }) => ({
+    asJsonLines(({ line, iso, server }) => ({
       result: { _raw: line, _time: iso && `${iso}+0000`, host: `zk-${server!}` },
     })),
   'hits of Elasticsearch': () =>
-    exported(({ line, server }) => ({ _source: { message: line, host: { name: `zk-${server!}` } } })),
+    asJsonLines(({ line, server }) => ({ _source: { message: line, host: { name: `zk-${server!}` } } })),
   "a download of Google's Logs Explorer, the newest first": () => ({
-    'logs.json': inOneText(googleExport, 2),
+    'logs.json': asOneJsonDocument(googleExport, 2),
   }),
-  'the same download, compressed': () => ({ 'logs.json.gz': gzipSync(inOneText(googleExport, 2)) }),
+  'the same download, compressed': () => ({ 'logs.json.gz': gzipSync(asOneJsonDocument(googleExport, 2)) }),
   'events of CloudWatch, saved by PowerShell': () => ({
-    'events.json': Buffer.from(`\ufeff${inOneText(amazonExport, 4).replaceAll('\n', '\r\n')}`, 'utf16le'),
+    'events.json': Buffer.from(
+      `\ufeff${asOneJsonDocument(amazonExport, 4).replaceAll('\n', '\r\n')}`,
+      'utf16le',
+    ),
   }),
   'an Elasticsearch response on one line, server by server': () => ({
-    'search.json': inOneText((lines) => ({
+    'search.json': asOneJsonDocument((lines) => ({
       hits: {
         hits: lines
           .sort((a, b) => Number(b['server']) - Number(a['server']))
@@ -217,10 +222,12 @@ const FORMS: Record<string, () => Files> = {
   'classes that log4j did not find': () =>
     inLayout('{day} {time},{ms} [myid:] - {level} [{thread}:?@?] - {message}'),
   'no level': () => inLayout('{iso} [{thread}] {class} - {message}'),
-  'the day first': () => inLayout(`{date}.{month}.{year} {time},{ms} ${REST}`),
-  'the month first': () => inLayout(`{month}/{date}/{year} {time}:{ms} GMT ${REST}`),
-  'only the timestamp of the journal': () => inLayout(REST, '{iso}123+0000 zk{server} java[77]: '),
-  'the day only in the prefix of kubectl': () => inLayout(`{time}.{ms} ${REST}`, '{iso}123456Z '),
+  'the day first': () => inLayout(`{date}.{month}.{year} {time},{ms} ${LAYOUT_AFTER_TIME}`),
+  'the month first': () => inLayout(`{month}/{date}/{year} {time}:{ms} GMT ${LAYOUT_AFTER_TIME}`),
+  'only the timestamp of the journal': () =>
+    inLayout(LAYOUT_AFTER_TIME, '{iso}123+0000 zk{server} java[77]: '),
+  'the day only in the prefix of kubectl': () =>
+    inLayout(`{time}.{ms} ${LAYOUT_AFTER_TIME}`, '{iso}123456Z '),
   logfmt: () => inLayout('ts={iso}Z level={level} thread="{thread}" logger={class} msg="{message}"'),
   'a layout from log4j.properties': () => ({
     ...inLayout(
@@ -233,7 +240,7 @@ const FORMS: Record<string, () => Files> = {
     ),
   }),
   'a layout from log4j2.xml': () => ({
-    ...inLayout(`{epoch} ${REST}`),
+    ...inLayout(`{epoch} ${LAYOUT_AFTER_TIME}`),
     ...eachServer('log4j2.xml', () => '<PatternLayout pattern="%d{UNIX_MILLIS} %-5p [%t] %c - %m%n"/>'),
   }),
   'a layout from logback.xml': () => ({
@@ -245,7 +252,7 @@ const FORMS: Record<string, () => Files> = {
     ),
   }),
   'a layout that differs from the configuration': () => ({
-    ...inLayout(`{iso} ${REST}`),
+    ...inLayout(`{iso} ${LAYOUT_AFTER_TIME}`),
     ...eachServer('logback.xml', () => '<pattern>%d{DATE} %p %m%n</pattern>'),
   }),
 };
@@ -257,20 +264,20 @@ describe('the incident of five servers is the same however their logs were writt
     assert.match(expectedIncidents.join(), /^5,.*froze/);
   });
 
-  for (const [name, files] of Object.entries(FORMS))
+  for (const [name, files] of Object.entries(VARIANTS))
     it(name, async () => assert.deepEqual(summaryOf(await incidentsIn(files())), expectedIncidents));
 
-  it('a short log between long ones, in a file that threads read', async () => {
+  it('a short log between long ones, in a file large enough for worker threads', async () => {
     const lines = [4_500, 10, 4_500, 300, 4_500].flatMap((padding, index) => logOf(index + 1, padding));
     const { out } = await shell('log_lens incidents . --zone UTC --json', {
-      cwd: folderOf({ 'all.log': formatLines(lines, COMPOSE) }),
+      cwd: folderOf({ 'all.log': formatLines(lines, COMPOSE_PREFIX) }),
     });
     assert.deepEqual(summaryOf(JSON.parse(out) as IncidentsAnswer), expectedIncidents);
   });
 });
 
 it("another program in the servers' file is listed after them", async () => {
-  const folder = folderOf({ 'all.log': BROKER + formatLines(logs().flat(), COMPOSE) });
+  const folder = folderOf({ 'all.log': BROKER_LOG + formatLines(logs().flat(), COMPOSE_PREFIX) });
   const { out } = await lens([
     'correlate',
     folder,
@@ -289,7 +296,7 @@ it("another program in the servers' file is listed after them", async () => {
 });
 
 it('servers that are piped in one after the other are distinguished', async () => {
-  const { out } = await lens(['records', '-'], { input: formatLines(logs(200).flat(), COMPOSE) });
+  const { out } = await lens(['records', '-'], { input: formatLines(logs(200).flat(), COMPOSE_PREFIX) });
   assert.deepEqual(
     [...new Set(out.match(/(?<="node":")[^"]+/g))],
     ['zoo1-1', 'zoo2-1', 'zoo3-1', 'zoo4-1', 'zoo5-1'],
@@ -297,11 +304,11 @@ it('servers that are piped in one after the other are distinguished', async () =
 });
 
 it('a GC log belongs to its server even if the first GC is long after the start', async () => {
-  const collection =
+  const gcLine =
     '2026-12-30T18:32:34.980+0800: 86400.228: [Full GC (Ergonomics) 701211K->688120K(1005056K), 3.8810200 secs]\n';
   const { out } = await lens([
     'records',
-    folderOf({ 'zookeeper.out': formatLines(logOf(1, 300), '') + collection }),
+    folderOf({ 'zookeeper.out': formatLines(logOf(1, 300), '') + gcLine }),
   ]);
   assert.match(out.trimEnd().split('\n').at(-1)!, /"format":"gc".*"durationMs":3881/);
 });
@@ -316,17 +323,23 @@ describe('no incident is invented, and the answer says why', () => {
     [
       'the newest line first, with dates that only the configuration explains',
       () => ({
-        ...eachServer('zookeeper.log', (lines) => formatLines(lines.reverse(), '', `{epoch} ${REST}`)),
+        ...eachServer('zookeeper.log', (lines) =>
+          formatLines(lines.reverse(), '', `{epoch} ${LAYOUT_AFTER_TIME}`),
+        ),
         ...eachServer('log4j2.xml', () => '<PatternLayout pattern="%d{UNIX_MILLIS} %-5p [%t] %c - %m%n"/>'),
       }),
       /newest line first/,
     ],
     [
       'day or month',
-      () => inLayout(`05/06/{year} {time},{ms} ${REST}`),
+      () => inLayout(`05/06/{year} {time},{ms} ${LAYOUT_AFTER_TIME}`),
       /either the day or the month could come first/,
     ],
-    ['a layout that is not understood', () => inLayout(`{epoch} ${REST}`), /put its log4j.properties/],
+    [
+      'a layout that is not understood',
+      () => inLayout(`{epoch} ${LAYOUT_AFTER_TIME}`),
+      /put its log4j.properties/,
+    ],
   ];
   for (const [name, files, why] of cases)
     it(name, async () => {

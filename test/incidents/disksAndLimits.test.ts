@@ -13,8 +13,8 @@ const incidentsIn = async (folder: string): Promise<Incident[]> =>
   (JSON.parse((await lens(['incidents', folder, '--zone', 'UTC', '--json'])).out) as IncidentsAnswer)
     .incidents;
 
-/** The logs of a folder, each changed in the same way. */
-const changed = (folder: string, change: (log: string) => string): string =>
+/** Copies the logs of a folder, applies a change to each, and returns the new folder. */
+const modifiedCopy = (folder: string, change: (log: string) => string): string =>
   new LogFolder(
     Object.fromEntries(
       [1, 2, 3].map((id) => {
@@ -59,12 +59,14 @@ describe('a disk that stalls', () => {
   });
 
   it("is the cause even if the servers' clocks differ slightly", async () => {
-    const late = changed(SLOW, (log) => log.replace(/^(2026-12-25 19:10:50),29(\d \[myid:3\])/gm, '$1,09$2'));
+    const late = modifiedCopy(SLOW, (log) =>
+      log.replace(/^(2026-12-25 19:10:50),29(\d \[myid:3\])/gm, '$1,09$2'),
+    );
     assert.equal((await incidentsIn(late))[0]?.cause.kind, 'disk');
   });
 
   it('is not blamed if the process froze during an fsync that ends as it resumes', async () => {
-    const frozen = changed(SLOW, (log) =>
+    const frozen = modifiedCopy(SLOW, (log) =>
       log.replace(/^2026-12-25 19:10:50,\d{3}(?= \[myid:1\])/gm, '2026-12-25 19:10:52,810'),
     );
     assert.equal((await incidentsIn(frozen))[0]?.cause.kind, 'stood-still');
@@ -89,20 +91,20 @@ describe('the answer names a limit that was reached:', () => {
     );
   });
 
-  const USED_UP = 'zxid rollover · server 3';
+  const ROLLOVER_TITLE = 'zxid rollover · server 3';
 
   it('the zxids of an epoch', async () => {
-    assert.equal((await incidentsIn(LIMITS))[2]?.title, USED_UP);
+    assert.equal((await incidentsIn(LIMITS))[2]?.title, ROLLOVER_TITLE);
   });
 
   it('the zxids of an epoch, with the reason on the next line as up to 3.5', async () => {
-    const old = changed(LIMITS, (log) =>
+    const old = modifiedCopy(LIMITS, (log) =>
       log.replaceAll('. For the reason ', '\njava.lang.Exception: shutdown Leader! reason: '),
     );
-    assert.equal((await incidentsIn(old))[2]?.title, USED_UP);
+    assert.equal((await incidentsIn(old))[2]?.title, ROLLOVER_TITLE);
   });
 
-  it('one that ends a server during an election', async () => {
+  it('the limit of open files, which ends a server during an election', async () => {
     assert.match(
       (await incidentsIn(LIMITS))[3]?.words ?? '',
       / Server 3 failed because it reached its limit of open files\..* Server 3 exited during the outage: “As I'm leaving the listener thread/,

@@ -12,7 +12,7 @@ const losesLeader = (time: string, exception: string): string =>
   `${time} WARN Follower: Exception when following the leader\n${exception}\n${time}.010 INFO QuorumPeer: LOOKING`;
 const timesOut = (time: string): string =>
   losesLeader(time, 'java.net.SocketTimeoutException: Read timed out');
-const isHungUpOn = (time: string): string => losesLeader(time, 'java.io.EOFException');
+const seesConnectionClose = (time: string): string => losesLeader(time, 'java.io.EOFException');
 const dropsServer1 = (time: string): string =>
   `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler:
 java.net.SocketTimeoutException: Read timed out
@@ -46,7 +46,7 @@ describe('The start of an outage', () => {
 
   it('is the logged time if the connection was closed', async () => {
     const { from, words } = await onlyIncident(
-      ensemble({ 1: [isHungUpOn('10:01:00'), follows('10:01:02')] }),
+      ensemble({ 1: [seesConnectionClose('10:01:00'), follows('10:01:02')] }),
     );
     assert.equal(timeOf(from), '10:01:00.000');
     assert.match(words, /rejoined after 2\.3 s\./);
@@ -95,7 +95,7 @@ describe('The start of an outage', () => {
 describe('The length of an incident', () => {
   it('is the sum of the outages of a flapping server', async () => {
     const flaps = [10, 20, 30].flatMap((second) => [
-      isHungUpOn(`10:01:${second}`),
+      seesConnectionClose(`10:01:${second}`),
       follows(`10:01:${second + 1}`),
     ]);
     const { words } = await onlyIncident(ensemble({ 1: flaps }));
@@ -110,22 +110,22 @@ describe('The length of an incident', () => {
 });
 
 describe('A server that has not rejoined', () => {
-  const wordsAfter = async (...lines: string[]): Promise<string> =>
-    (await onlyIncident(ensemble({ 1: [isHungUpOn('10:01:00'), ...lines] }))).words;
+  const descriptionAfter = async (...lines: string[]): Promise<string> =>
+    (await onlyIncident(ensemble({ 1: [seesConnectionClose('10:01:00'), ...lines] }))).words;
 
   it('is outside the quorum while it runs', async () =>
-    assert.match(await wordsAfter(), /is still outside the quorum when the logs end\./));
+    assert.match(await descriptionAfter(), /is still outside the quorum when the logs end\./));
 
   it('may serve stale data in read-only mode', async () =>
     assert.match(
-      await wordsAfter('10:01:03 INFO ReadOnlyZooKeeperServer: Read-only server started'),
+      await descriptionAfter('10:01:03 INFO ReadOnlyZooKeeperServer: Read-only server started'),
       /is still read-only when the logs end, and may serve stale data\./,
     ));
 
   it('is not shown as a follower in Nodes while it keeps failing to sync', async () => {
     const attempt = (time: string): string => `${time} INFO QuorumPeer: FOLLOWING`;
     const files = ensemble({
-      1: [isHungUpOn('10:01:00'), attempt('10:01:01'), timesOut('10:01:21'), attempt('10:01:22')],
+      1: [seesConnectionClose('10:01:00'), attempt('10:01:01'), timesOut('10:01:21'), attempt('10:01:22')],
     });
     assert.deepEqual(
       (await nodes(await snapshotOf(files))).nodes.map(({ last }) => last?.words.split(' ')[0]),
@@ -169,7 +169,7 @@ describe('The evidence of an incident', () => {
       ensemble({
         1: [
           '10:01:05 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 15000 ms, total pause: info level: 0, warn level: 1',
-          isHungUpOn('10:01:05'),
+          seesConnectionClose('10:01:05'),
           follows('10:01:06'),
         ],
         3: [dropsServer1('10:01:00')],

@@ -145,7 +145,7 @@ describe('a dropout in an excerpt', () => {
     );
   });
 
-  it('is one incident with others of its server in quick succession, and the quorum stays unknown', async () => {
+  it('is merged with further dropouts of its server in quick succession, and the quorum stays unknown', async () => {
     const { incidents } = await answerForText(
       ...['00', '08', '16', '24'].map((second) => goodbye(`04 10:00:${second},000`, `10.7.0.2:50${second}`)),
       goodbye('04 11:00:00,000', '10.7.0.2:5100'),

@@ -24,18 +24,18 @@ async function incidentsFrom(path: string, zone = 'UTC'): Promise<string> {
 
 const vote = (ownState: string, sid: number, state: string, leader: number, round: number): string =>
   `- INFO  [WorkerReceiver[myid=2]:FastLeaderElection$Messenger$WorkerReceiver@391] - Notification: my state:${ownState}; n.sid:${sid}, n.state:${state}, n.leader:${leader}, n.round:0x${round}, n.peerEpoch:0x1, n.zxid:0x100000014, message format version:0x2, n.config version:0x0`;
-const peer = (message: string, level = 'INFO '): string =>
+const quorumPeerLine = (message: string, level = 'INFO '): string =>
   `- ${level} [QuorumPeer[myid=2](plain=10.1.0.2:2181)(secure=disabled):${message}`;
 
 /** The log of server 2, which follows server 3. */
-const follower = (...lines: readonly (readonly [time: string, line: string])[]): string =>
+const followerLog = (...lines: readonly (readonly [time: string, line: string])[]): string =>
   [
-    ['10:00:00', peer('QuorumPeer@1455] - LOOKING')],
+    ['10:00:00', quorumPeerLine('QuorumPeer@1455] - LOOKING')],
     ['10:00:00', vote('LOOKING', 3, 'LEADING', 3, 1)],
-    ['10:00:00', peer('QuorumPeer@1537] - FOLLOWING')],
-    ['10:00:01', peer('Learner@721] - Learner received UPTODATE message')],
+    ['10:00:00', quorumPeerLine('QuorumPeer@1537] - FOLLOWING')],
+    ['10:00:01', quorumPeerLine('Learner@721] - Learner received UPTODATE message')],
     ...lines,
-    ['10:05:00', peer('Learner@721] - Committing')],
+    ['10:05:00', quorumPeerLine('Learner@721] - Committing')],
   ]
     .map(([time, line]) => `2026-12-18 ${time},000 [myid:2] ${line}\n`)
     .join('');
@@ -80,21 +80,21 @@ No ZooKeeper server log found. These incidents are based on GC logs alone.
     const silence =
       'Follower@128] - Exception when following the leader\njava.net.SocketTimeoutException: Read timed out';
     const folder = new LogFolder({
-      'lost/zookeeper.log': follower(
-        ['10:01:00', peer(silence, 'WARN ')],
-        ['10:01:00', peer('QuorumPeer@1455] - LOOKING')],
+      'lost/zookeeper.log': followerLog(
+        ['10:01:00', quorumPeerLine(silence, 'WARN ')],
+        ['10:01:00', quorumPeerLine('QuorumPeer@1455] - LOOKING')],
         ['10:01:00', vote('LOOKING', 2, 'LOOKING', 2, 2)],
         ['10:01:01', vote('LOOKING', 4, 'LOOKING', 4, 2)],
-        ['10:01:02', peer('QuorumPeer@1537] - FOLLOWING')],
-        ['10:01:03', peer('Learner@721] - Learner received UPTODATE message')],
+        ['10:01:02', quorumPeerLine('QuorumPeer@1537] - FOLLOWING')],
+        ['10:01:03', quorumPeerLine('Learner@721] - Learner received UPTODATE message')],
       ),
-      'alone/zookeeper.log': follower(
-        ['10:01:00', peer(silence, 'WARN ')],
-        ['10:01:00', peer('QuorumPeer@1455] - LOOKING')],
+      'alone/zookeeper.log': followerLog(
+        ['10:01:00', quorumPeerLine(silence, 'WARN ')],
+        ['10:01:00', quorumPeerLine('QuorumPeer@1455] - LOOKING')],
         ['10:01:00', vote('LOOKING', 2, 'LOOKING', 2, 2)],
         ['10:01:01', vote('LOOKING', 3, 'LEADING', 3, 1)],
-        ['10:01:02', peer('QuorumPeer@1537] - FOLLOWING')],
-        ['10:01:03', peer('Learner@721] - Learner received UPTODATE message')],
+        ['10:01:02', quorumPeerLine('QuorumPeer@1537] - FOLLOWING')],
+        ['10:01:03', quorumPeerLine('Learner@721] - Learner received UPTODATE message')],
       ),
     });
     assert.equal(
@@ -113,9 +113,9 @@ No log found for server 3. Outages there are inferred from the other logs, which
     );
   });
 
-  it('does not call a log missing just because it shows no role', async () => {
+  it('does not report a log as missing just because it shows no role', async () => {
     const folder = new LogFolder({
-      'zk-2/zookeeper.log': follower(['10:02:00', vote('FOLLOWING', 4, 'FOLLOWING', 3, 1)]),
+      'zk-2/zookeeper.log': followerLog(['10:02:00', vote('FOLLOWING', 4, 'FOLLOWING', 3, 1)]),
       'zk-4/zookeeper.log':
         '2026-12-18 10:04:00,000 [myid:4] - INFO  [NIOWorkerThread-2:NIOServerCnxn@517] - Processing srvr command from /10.1.0.50:49360\n',
     });
@@ -133,7 +133,7 @@ No outage of server 2 found between 2026-12-18 10:00:01.000 UTC and 2026-12-18 1
     const broken =
       '- WARN  [RecvWorker:4:QuorumCnxManager$RecvWorker@1402] - Connection broken for id 4, my id = 2';
     const folder = new LogFolder({
-      'zookeeper.log': follower(
+      'zookeeper.log': followerLog(
         ['10:02:00', vote('FOLLOWING', 4, 'FOLLOWING', 3, 1)],
         ['10:02:30', broken.replace('id 4', 'id 5135603447292250000')],
         ['10:03:00', broken],

@@ -10,7 +10,9 @@ import { LogFolder } from '../support/logFolder.ts';
 const FIXTURES = join(import.meta.dirname, '..', 'fixtures', 'incidents');
 const SAMPLE = join(import.meta.dirname, '..', '..', 'samples', 'incident');
 
-/** Reads the logs of a folder, and compares the incidents in them: their kind, cause, first server and words. */
+/**
+ * Compares the incidents in a folder with the expected text: kind, cause, server at fault and description.
+ */
 async function checkIncidents(folder: string, expected: string): Promise<void> {
   const { snapshot } = await openPaths([folder], DEFAULT_SETTINGS);
   const answer = await incidents(snapshot);
@@ -66,7 +68,7 @@ describe('a change that operators made', () => {
 });
 
 describe('incidents of real clusters', () => {
-  it('names a pause of the JVM, and packets that were lost, in the sample', () =>
+  it('finds the GC pause and the packet loss in the sample', () =>
     checkIncidents(
       SAMPLE,
       `

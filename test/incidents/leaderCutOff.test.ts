@@ -12,21 +12,21 @@ const outputOf = async (...paths: readonly string[]): Promise<string> =>
     ])
   ).out;
 
-const cutOff = (was: string): RegExp =>
+const cutOffPattern = (verb: string): RegExp =>
   new RegExp(
-    `^1 incident.*\\n\\n.*13:41:17.* Server 3 \\(leader\\) ${was} cut off from .* No writes were possible for about 10 s`,
+    `^1 incident.*\\n\\n.*13:41:17.* Server 3 \\(leader\\) ${verb} cut off from .* No writes were possible for about 10 s`,
   );
 
 it('reports a leader that all followers lost as cut off since their last contact', async () => {
   assert.match(
     await outputOf(...[1, 2, 3].map((myid) => `leaderCutOff/zk-${myid}/zookeeper.log`)),
-    cutOff('was probably'),
+    cutOffPattern('was probably'),
   );
 });
 
 it('packet captures prove that the leader was cut off', async () => {
   const incidents = await outputOf('leaderCutOff');
-  assert.match(incidents, cutOff('was'));
+  assert.match(incidents, cutOffPattern('was'));
   assert.match(incidents, /quorum\.pcap.* retransmission/);
 });
 

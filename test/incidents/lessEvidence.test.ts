@@ -5,7 +5,7 @@ import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incide
 import type { Files } from '../support/diagnosis.ts';
 import { filesOfRun, isServerLog, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 
-/** Another seed tries other cuts. */
+/** Set SEED to cut the logs at other positions. */
 const SEED = Number(process.env['SEED'] ?? 1);
 
 type Random = () => number;
@@ -38,46 +38,50 @@ const MUTATIONS: Readonly<Record<string, (files: Files, random: Random) => Files
     withRecords(files, (records) => records.filter((record) => /^.{0,50}\b(?:WARN|ERROR)\b/.test(record))),
 };
 
-/** These state what happened, but not why. */
-const DESCRIPTIONS = /^(?:unknown\/|ended\/(?:unclear|start-failed))/;
+/** Ids that say what happened, but not why. */
+const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed))/;
 
 const provenCause = ({ cause: { id, certainty } }: Incident): string | undefined =>
-  certainty === 'proven' && !DESCRIPTIONS.test(id) ? id : undefined;
+  certainty === 'proven' && !SYMPTOM_IDS.test(id) ? id : undefined;
 
-/** Lists what `less` states although `whole` shows otherwise. */
-function contradictions(whole: IncidentsAnswer, less: IncidentsAnswer): string[] {
-  const changed = less.incidents.flatMap((incident) => {
+/** Lists the statements of `reduced` that `complete` contradicts. */
+function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): string[] {
+  const changed = reduced.incidents.flatMap((incident) => {
     const id = provenCause(incident);
-    const same = whole.incidents.filter(({ from, to }) => from <= incident.to && incident.from <= to);
-    const known = same.flatMap(({ cause, alsoSeen }) => [cause, ...alsoSeen].map((other) => other.id));
-    const isKept = [incident.cause, ...incident.alsoSeen].some((cause) => known.includes(cause.id));
-    return id !== undefined && same.some(provenCause) && !isKept
-      ? `${known.join(', ')} became ${id}: ${incident.words}`
+    const overlapping = complete.incidents.filter(
+      ({ from, to }) => from <= incident.to && incident.from <= to,
+    );
+    const knownIds = overlapping.flatMap(({ cause, alsoSeen }) =>
+      [cause, ...alsoSeen].map((other) => other.id),
+    );
+    const isKept = [incident.cause, ...incident.alsoSeen].some((cause) => knownIds.includes(cause.id));
+    return id !== undefined && overlapping.some(provenCause) && !isKept
+      ? `${knownIds.join(', ')} became ${id}: ${incident.words}`
       : [];
   });
-  const allClear = less.notes.find((note) => note.startsWith('No incident found between'));
+  const allClear = reduced.notes.find((note) => note.startsWith('No incident found between'));
   const [from = NaN, to = NaN] = (allClear?.match(/\d{4}-\S+ \S+ (?:UTC|[+-]\d\d:\d\d)/g) ?? []).map(
     Date.parse,
   );
   // A server notices only after a timeout that it is out, and a cut log may end before that.
-  const hidden = whole.incidents
+  const hidden = complete.incidents
     .flatMap(({ outages }) => outages)
     .filter((outage) => outage.from >= from && outage.to <= to)
     .map(({ node, how }) => `${node} ${how}, but: ${allClear}`);
   return [...changed, ...hidden];
 }
 
-describe('with less evidence no proven cause changes, and no outage becomes an all-clear', () => {
+describe('with less evidence, no proven cause changes, and no outage is reported as "No incident found"', () => {
   for (const [index, run] of RECORDED_RUNS.entries())
     it(run, async () => {
       const files = filesOfRun(run);
       const random = randomFrom(SEED * 100 + index);
-      const whole = await incidents(await snapshotOf(files));
-      assert.ok(whole.servers > 1);
+      const complete = await incidents(await snapshotOf(files));
+      assert.ok(complete.servers > 1);
       const found: string[] = [];
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
-        const less = await incidents(await snapshotOf(mutate(files, random)));
-        found.push(...contradictions(whole, less).map((words) => `${name}: ${words}`));
+        const reduced = await incidents(await snapshotOf(mutate(files, random)));
+        found.push(...contradictions(complete, reduced).map((contradiction) => `${name}: ${contradiction}`));
       }
       assert.deepEqual(found, []);
     });

@@ -6,7 +6,9 @@ import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Files } from '../support/diagnosis.ts';
 import { filesOfRun, isServerLog, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 
-/** Cuts of each recording, evenly spread over its records. Raise it to search for more failures. */
+/**
+ * The number of points, evenly spread, at which each recording is cut. Raise it to search for more failures.
+ */
 const CUTS = Number(process.env['CUTS'] ?? 4);
 
 const RECORD_START = /^(?=\[?\d{4}-\d\d-\d\d)/m;
@@ -21,10 +23,10 @@ async function recordsByPath(files: Files): Promise<Map<string, TimedRecord[]>> 
   const dated = await (await snapshotOf(files)).dated();
   const logs = Object.entries(files).filter(([path]) => isServerLog(path));
   return new Map(
-    logs.map(([path, whole]) => {
+    logs.map(([path, content]) => {
       const { clock } = dated.find(({ log }) => log.uri.endsWith(path.replaceAll('\\', '/'))) ?? {};
       assert.ok(clock, path);
-      const records = whole.split(RECORD_START).map((text) => {
+      const records = content.split(RECORD_START).map((text) => {
         const [, day, time, ms] = /(\d{4}-\d\d-\d\d).(\d\d:\d\d:\d\d).(\d{3})/.exec(text) ?? [];
         return { text, at: clock.toInstant(stamp(Date.parse(`${day}T${time}.${ms}Z`))) };
       });
@@ -51,40 +53,42 @@ async function cutsOf(files: Files): Promise<Files[]> {
   return [...cuts, files];
 }
 
-/** These state what happened, but not why. */
-const DESCRIPTIONS = /^(?:unknown\/|ended\/(?:unclear|start-failed|crashed))/;
+/** Ids that say what happened, but not why. */
+const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed|crashed))/;
 
 const causesOf = ({ incidents: found, problems }: IncidentsAnswer) => [
   ...found.flatMap(({ cause, alsoSeen, from, to }) =>
-    [cause, ...alsoSeen].map((each) => ({ ...each, from, to })),
+    [cause, ...alsoSeen].map((finding) => ({ ...finding, from, to })),
   ),
   ...problems.map(({ cause, from, to }) => ({ ...cause, from, to })),
 ];
 
 /** Later lines may date the start of an outage more exactly, by up to this much, in ms. */
-const SAME_MS = 1_000;
+const TOLERANCE_MS = 1_000;
 
-/** Lists the proven causes of `less` that `more` no longer names for that time. */
-function lostCauses(less: IncidentsAnswer, more: IncidentsAnswer): string[] {
-  const kept = causesOf(more);
+/** Lists the proven causes in `shorter` that `longer` no longer has for that time. */
+function lostCauses(shorter: IncidentsAnswer, longer: IncidentsAnswer): string[] {
+  const kept = causesOf(longer);
   // GC logs are not cut, so they may continue after the server logs.
-  return causesOf(less)
-    .filter(({ from }) => from <= (less.span?.to ?? Infinity))
-    .filter(({ id, certainty }) => certainty === 'proven' && !DESCRIPTIONS.test(id))
+  return causesOf(shorter)
+    .filter(({ from }) => from <= (shorter.span?.to ?? Infinity))
+    .filter(({ id, certainty }) => certainty === 'proven' && !SYMPTOM_IDS.test(id))
     .filter(
       ({ id, from, to }) =>
-        !kept.some((other) => other.id === id && other.from <= to + SAME_MS && from <= other.to + SAME_MS),
+        !kept.some(
+          (other) => other.id === id && other.from <= to + TOLERANCE_MS && from <= other.to + TOLERANCE_MS,
+        ),
     )
     .map(({ id, words, from }) => `${id} at ${new Date(from).toISOString()}: ${words}`);
 }
 
-describe('more log never takes a proven cause away', () => {
+describe('longer logs never lose a proven cause', () => {
   for (const run of RECORDED_RUNS)
     it(run, async () => {
       const earlier: IncidentsAnswer[] = [];
       for (const files of await cutsOf(filesOfRun(run))) {
         const answer = await incidents(await snapshotOf(files), { isBrief: true });
-        const lost = new Set(earlier.flatMap((less) => lostCauses(less, answer)));
+        const lost = new Set(earlier.flatMap((shorter) => lostCauses(shorter, answer)));
         assert.deepEqual([...lost], []);
         earlier.push(answer);
       }

@@ -31,12 +31,19 @@ const dropsOut = (second: number): string =>
   joins(second + 2);
 
 /** The log of some minutes: one ordinary line in each. */
-function minutes(from: number, to: number): string {
+function logOfMinutes(from: number, to: number): string {
   return Array.from({ length: to - from }, (_, index) => {
     const minute = from + index;
-    const usual = line(60 * minute, 'INFO', 'NIOServerCnxn', 'Processing ruok command from /10.0.0.9:40000');
+    const routineLine = line(
+      60 * minute,
+      'INFO',
+      'NIOServerCnxn',
+      'Processing ruok command from /10.0.0.9:40000',
+    );
     return (
-      (minute === 0 ? joins(0) : '') + usual + (DROPOUTS.includes(minute) ? dropsOut(60 * minute + 30) : '')
+      (minute === 0 ? joins(0) : '') +
+      routineLine +
+      (DROPOUTS.includes(minute) ? dropsOut(60 * minute + 30) : '')
     );
   }).join('');
 }
@@ -45,45 +52,45 @@ const snapshotOf = (files: Record<string, string | Uint8Array>): Promise<Snapsho
   createWorkspace(new LogFolder(files)).snapshot(undefined);
 
 async function newestMinutes(snapshot: Snapshot, fromMinute: number): Promise<number[] | undefined> {
-  const newest = await newestIncidents(snapshot, {}, minutes(fromMinute, 3_000).length);
+  const newest = await newestIncidents(snapshot, {}, logOfMinutes(fromMinute, 3_000).length);
   return newest?.incidents.map(({ from }) => Math.floor((from - START) / 60_000));
 }
 
 describe('the newest incidents', () => {
-  it('read as they do in the complete answer, which they do not change', async () => {
-    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log': minutes(0, 3_000) });
-    const newest = await newestIncidents(snapshot, {}, minutes(1_000, 3_000).length);
+  it('have the same texts as in the complete answer, and do not change that answer', async () => {
+    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log': logOfMinutes(0, 3_000) });
+    const newest = await newestIncidents(snapshot, {}, logOfMinutes(1_000, 3_000).length);
     const all = (await incidents(snapshot)).incidents;
     assert.equal(all.length, 3);
     assert.deepEqual(newest, {
       incidents: all.slice(1).map(({ from, kind, title, words }) => ({ from, kind, title, words })),
       zoneOffsetMinutes: 480,
     });
-    assert.equal(all[2]?.cause.at?.line, minutes(0, 2_800).split('\n').length);
+    assert.equal(all[2]?.cause.at?.line, logOfMinutes(0, 2_800).split('\n').length);
   });
 
-  it('leave out one whose cause may lie before the part that was read', async () => {
-    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log': minutes(0, 3_000) });
+  it('leave out an incident whose cause may precede the part that was read', async () => {
+    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log': logOfMinutes(0, 3_000) });
     assert.deepEqual(await newestMinutes(snapshot, 1_498), [2_800]);
     assert.deepEqual(await newestMinutes(snapshot, 1_490), [1_500, 2_800]);
   });
 
-  it('reach into a rotated file, but extract none', async () => {
+  it('are also found in a rotated file, but no compressed file is extracted', async () => {
     const snapshot = await snapshotOf({
-      'zk-2/zookeeper.log': minutes(2_900, 3_000),
-      'zk-2/zookeeper.log.1': minutes(2_000, 2_900),
-      'zk-2/zookeeper.log.2.gz': gzipSync(minutes(0, 2_000)),
+      'zk-2/zookeeper.log': logOfMinutes(2_900, 3_000),
+      'zk-2/zookeeper.log.1': logOfMinutes(2_000, 2_900),
+      'zk-2/zookeeper.log.2.gz': gzipSync(logOfMinutes(0, 2_000)),
     });
     assert.deepEqual(await newestMinutes(snapshot, 0), [2_800]);
     assert.equal(snapshot.logs.find(({ compressed }) => compressed)?.compressed?.isUnpacked(), false);
   });
 
   it('are not guessed if the newest log of a server is compressed', async () => {
-    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log.gz': gzipSync(minutes(0, 3_000)) });
+    const snapshot = await snapshotOf({ 'zk-2/zookeeper.log.gz': gzipSync(logOfMinutes(0, 3_000)) });
     assert.equal(await newestMinutes(snapshot, 0), undefined);
   });
 
-  it('are not worth a first look in small logs', async () => {
-    assert.equal(isSlowToAnalyse(await snapshotOf({ 'zk-2/zookeeper.log': minutes(0, 3_000) })), false);
+  it('are not searched for first if the logs are small', async () => {
+    assert.equal(isSlowToAnalyse(await snapshotOf({ 'zk-2/zookeeper.log': logOfMinutes(0, 3_000) })), false);
   });
 });

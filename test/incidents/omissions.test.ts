@@ -31,13 +31,13 @@ it('merges omissions with the same note, and keeps only those in the requested t
   ]);
 });
 
-it('what was left out is at the top of every output, and the all-clear says so', async () => {
+it('omissions are at the top of every output, and qualify "No incident found"', async () => {
   const lines = Array.from({ length: 3_000 }, (_, index) =>
     runs(`10:01:00.${String(index % 1_000).padStart(3, '0')}`),
   );
-  const packed = gzipSync(serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines.sort()));
+  const compressed = gzipSync(serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines.sort()));
   const folder = new LogFolder();
-  folder.write('zookeeper.log.gz', packed.subarray(0, -200));
+  folder.write('zookeeper.log.gz', compressed.subarray(0, -200));
   const { out, err } = await lens(['incidents', folder.path]);
   assert.match(out.split('\n')[1] ?? '', /^Incomplete: .*only partly read/);
   assert.match(err, /No incident found between .*, but the analysis is incomplete\./);
@@ -121,7 +121,7 @@ it('a session with many disruptions says how many, and numbers the last ones', a
   assert.deepEqual(/^\d+\. /m.exec(out)?.[0], '21. ');
 });
 
-it('notes that are too large are named, and a small log of another program is not', async () => {
+it('oversized notes are listed as an omission, and a small log of another program is not', async () => {
   const { omissions } = await diagnose({
     ...ensemble(),
     'notes.md': 'Seen again.\n'.repeat(400_000),
@@ -140,8 +140,8 @@ it("says where the analysis of a client's log starts if it has too many lines", 
   assert.match(omissions?.join() ?? '', /^The log of app has too many .* before 2026-03-02 10:01:59/);
 });
 
-it('full GCs in a row are a lower bound only if the run is longer than what is read', async () => {
-  const wordsFor = async (count: number): Promise<string> => {
+it('the count of consecutive full GCs is a lower bound only if there are more than can be read', async () => {
+  const descriptionFor = async (count: number): Promise<string> => {
     const gcs = Array.from(
       { length: count },
       (_, index) =>
@@ -150,6 +150,6 @@ it('full GCs in a row are a lower bound only if the run is longer than what is r
     const { problems } = await diagnose({ ...ensemble(), 'zk-1/gc.log': gcs.join('') });
     return problems.find(({ cause }) => cause.id === 'memory/heap-full')?.words ?? '';
   };
-  assert.match(await wordsFor(30), /After 30 full GCs in a row/);
-  assert.match(await wordsFor(4_000), /After at least \d+ full GCs in a row/);
+  assert.match(await descriptionFor(30), /After 30 full GCs in a row/);
+  assert.match(await descriptionFor(4_000), /After at least \d+ full GCs in a row/);
 });

@@ -9,22 +9,22 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
 const LOST_QUORUM = join(import.meta.dirname, '..', 'fixtures', 'incidents', 'quorum-lost');
-const HEAD = /^(\S+[T ]\S+)(?: \[myid:\d*\])? - ([A-Z]+) *\[(.*?):([\w.$/]+)@\d+\] - (.*)$/;
+const HEADER = /^(\S+[T ]\S+)(?: \[myid:\d*\])? - ([A-Z]+) *\[(.*?):([\w.$/]+)@\d+\] - (.*)$/;
 
 const withPackage = (name: string): string =>
   name.replace(/^o\.a\.z\.(s\.q\.|s\.)?/, 'org.apache.zookeeper.server.');
 
-/** The same lines in other layouts. */
-const FORMS: Record<string, (line: string) => string> = {
+/** Functions that convert a line to other layouts. */
+const LAYOUTS: Record<string, (line: string) => string> = {
   Kafka: (line) =>
     line.replace(
-      HEAD,
+      HEADER,
       (_, date, level, _thread, name: string, message) =>
         `[${date}] ${level} ${message} (${withPackage(name)})`,
     ),
   Strimzi: (line) =>
     line.replace(
-      HEAD,
+      HEADER,
       (_, date, level, thread, name: string, message) =>
         `${date} ${level} ${message} (${withPackage(name)}) [${thread}]`,
     ),
@@ -47,7 +47,7 @@ async function incidentsIn(folder: string): Promise<unknown> {
 }
 
 describe('an incident in logs of another layout', () => {
-  for (const [name, write] of Object.entries(FORMS)) {
+  for (const [name, write] of Object.entries(LAYOUTS)) {
     it(`is the same in the layout of ${name}`, async () => {
       const folder = new LogFolder({});
       cpSync(LOST_QUORUM, folder.path, { recursive: true });

@@ -5,8 +5,8 @@ import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
 
-const line = (time: string, level: string, place: string, says: string): string =>
-  `2023-10-24 ${time},000 [myid:2] - ${level} [main:${place}@12] - ${says}\n`;
+const line = (time: string, level: string, source: string, message: string): string =>
+  `2023-10-24 ${time},000 [myid:2] - ${level} [main:${source}@12] - ${message}\n`;
 
 const lostLeader = (time: string): string =>
   `${line(time, 'WARN', 'Follower', 'Exception when following the leader')}java.io.EOFException\n${line(time, 'WARN', 'QuorumPeer', 'PeerState set to LOOKING')}`;
@@ -45,7 +45,7 @@ it('a crash is found in a rotated log that shows no role before it', async () =>
   assert.match((await incidentRows([path])).out, /Server 2 stopped or crashed.* after at most 10 s/);
 });
 
-it('a link to a log outside the folder is named, one within it is not', async () => {
+it('a symbolic link is reported as unread only if it points outside the folder', async () => {
   const [folder, outside] = [folderOf(closed('10:00:00')), folderOf(closed('10:00:01'))];
   symlinkSync(outside.at('zk-2/zookeeper.log'), folder.at('pod.log'));
   symlinkSync(folder.at('zk-2/zookeeper.log'), folder.at('current.log'));

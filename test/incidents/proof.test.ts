@@ -7,8 +7,8 @@ import { lens } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** The lines that prove each incident in a folder: where they are, and what they prove. */
-async function proofsIn(folder: string, files = ['.']): Promise<string[][]> {
+/** Returns the evidence lines of each incident in a folder, with their positions and titles. */
+async function evidenceIn(folder: string, files = ['.']): Promise<string[][]> {
   const path = join(ROOT, folder);
   const paths = files.map((file) => join(path, file));
   const { incidents } = JSON.parse((await lens(['incidents', ...paths, '--json'])).out) as IncidentsAnswer;
@@ -27,7 +27,7 @@ it('a session that expires before a cut link times out counts for that incident'
 
 describe('each line of an incident says what it proves', () => {
   it('for a GC pause, and for packet loss', async () => {
-    assert.deepEqual(await proofsIn('samples/recorded/incident'), [
+    assert.deepEqual(await evidenceIn('samples/recorded/incident'), [
       [
         'zk-4/gc.log:201  server 4 paused for 15.7 s (Full GC)',
         'zk-5/zookeeper.log:286  server 5 (leader) timed out waiting for server 4',
@@ -45,7 +45,7 @@ describe('each line of an incident says what it proves', () => {
 
   it('for a frozen process, beginning with its last line', async () => {
     const logs = [1, 2, 3].flatMap((id) => [`zk-${id}/zookeeper.log`, `zk-${id}/zoo.cfg`]);
-    assert.deepEqual((await proofsIn('test/fixtures/cutAndFrozen', logs))[1], [
+    assert.deepEqual((await evidenceIn('test/fixtures/cutAndFrozen', logs))[1], [
       'zk-2/zookeeper.log:171  last log line of server 2 before it froze',
       'zk-3/zookeeper.log:208  server 3 (leader) timed out waiting for server 2',
       'zk-2/zookeeper.log:172  server 2 resumed and started a leader election',
@@ -53,13 +53,13 @@ describe('each line of an incident says what it proves', () => {
     ]);
   });
 
-  it('with one line for all followers that lost their leader, and one for all that it lost', async () => {
-    const [frozenLeader] = await proofsIn('test/fixtures/incidents/clocks-off');
+  it('with one line for all followers that lost their leader, and one for all followers that a leader lost', async () => {
+    const [frozenLeader] = await evidenceIn('test/fixtures/incidents/clocks-off');
     assert.deepEqual(
       frozenLeader?.filter((line) => line.includes('timed out waiting')),
       ['zk-2/zookeeper.log:17  servers 1, 2, 4 and 5 timed out waiting for the leader (server 3)'],
     );
-    const [frozenFollowers] = await proofsIn('test/fixtures/incidents/quorum-lost');
+    const [frozenFollowers] = await evidenceIn('test/fixtures/incidents/quorum-lost');
     assert.equal(
       frozenFollowers?.[0],
       'zk-3/zookeeper.log:29  server 3 (leader) timed out waiting for servers 1, 2 and 4',
@@ -67,7 +67,7 @@ describe('each line of an incident says what it proves', () => {
   });
 
   it('for a killed process', async () => {
-    assert.deepEqual((await proofsIn('test/fixtures/incidents/clocks-off'))[1], [
+    assert.deepEqual((await evidenceIn('test/fixtures/incidents/clocks-off'))[1], [
       'zk-3/zookeeper.log:82  server 3 (leader) lost its connection to server 2',
       'zk-2/zookeeper.log:43  server 2 restarted without a clean JVM shutdown',
       'zk-2/zookeeper.log:52  server 2 rejoined',
@@ -75,7 +75,7 @@ describe('each line of an incident says what it proves', () => {
   });
 
   it('for a rolling restart: each shutdown, new leader and rejoin', async () => {
-    assert.deepEqual((await proofsIn('test/fixtures/incidents/rolling-restart'))[0], [
+    assert.deepEqual((await evidenceIn('test/fixtures/incidents/rolling-restart'))[0], [
       'zk-1/gc.log.1:7  the JVM of server 1 shut down cleanly',
       'zk-2/gc.log.1:4  the JVM of server 2 shut down cleanly',
       'zk-2/zookeeper.log:28  server 2 rejoined',

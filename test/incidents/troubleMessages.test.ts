@@ -6,7 +6,7 @@ import { readOnce } from '../../server/src/files/perLog.ts';
 import { rowsOf } from '../../server/src/passes/messageTable.ts';
 import { datedLogOf } from '../support/datedLog.ts';
 
-/** Reads the troubles in a log, as `second: kind of server, how long, count`. */
+/** Checks the trouble messages of a log, formatted as `second: kind (server, duration, count)`. */
 async function checkTroubles(log: string, expected: string): Promise<void> {
   const dated = await datedLogOf(log.trimStart());
   const { table } = await readOnce(dated.log, 'scanLog');

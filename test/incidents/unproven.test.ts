@@ -36,7 +36,7 @@ const votesLooking = (at: string): string =>
 const idle = (at: string): string =>
   line(at, 'INFO ', 'NIOWorkerThread-1:NIOServerCnxn', 'Processing ruok command from /10.7.0.9:4000');
 
-const LEADS =
+const LEADER_LOG =
   line('00:00', 'INFO ', peer(3, 'QuorumPeer'), 'LEADING') +
   joins('00:00', 1) +
   joins('00:00', 2) +
@@ -48,7 +48,7 @@ const LEADS =
   );
 
 /** The only log of server 2 has just one irrelevant warning. */
-const WARNINGS = line('00:00', 'WARN ', peer(2, 'Learner'), 'Got zxid 0x100000001 expected 0x1');
+const WARN_LEVEL_LOG = line('00:00', 'WARN ', peer(2, 'Learner'), 'Got zxid 0x100000001 expected 0x1');
 
 async function incidentsIn(files: Record<string, string>): Promise<IncidentsAnswer['incidents']> {
   const { out } = await lens(['incidents', '.', '--zone', 'UTC', '--json'], {
@@ -59,8 +59,8 @@ async function incidentsIn(files: Record<string, string>): Promise<IncidentsAnsw
 
 async function rowsWith(...lines: readonly string[]): Promise<string[]> {
   const incidents = await incidentsIn({
-    'zk-2/zookeeper.log': WARNINGS,
-    'zk-3/zookeeper.log': LEADS + lines.join(''),
+    'zk-2/zookeeper.log': WARN_LEVEL_LOG,
+    'zk-3/zookeeper.log': LEADER_LOG + lines.join(''),
   });
   return incidents.map(({ title, effect }) => `${title}: ${effect}`);
 }
@@ -98,7 +98,7 @@ describe('a server at level WARN, as its leader logs it', () => {
     ));
 });
 
-describe('a window cut from a log', () => {
+describe('a time window cut out of a log', () => {
   const follower = (end: string): string =>
     line('00:00', 'INFO ', peer(2, 'QuorumPeer'), 'FOLLOWING') +
     line('00:01', 'INFO ', peer(2, 'Learner'), 'Learner received UPTODATE message') +
@@ -115,12 +115,12 @@ describe('a window cut from a log', () => {
   const UNKNOWN = [['quorum unknown · duration unknown', undefined, true]];
 
   it('shows neither duration nor recovery if it ends seconds after the dropout', async () => {
-    assert.deepEqual(await endsOf(LEADS + timesOut('01:00') + idle('01:02')), UNKNOWN);
+    assert.deepEqual(await endsOf(LEADER_LOG + timesOut('01:00') + idle('01:02')), UNKNOWN);
     assert.deepEqual(await endsOf(follower('01:02')), UNKNOWN);
   });
 
   it('shows that the server stayed down if it continues', async () => {
-    assert.deepEqual(await endsOf(LEADS + timesOut('01:00') + idle('03:00')), [
+    assert.deepEqual(await endsOf(LEADER_LOG + timesOut('01:00') + idle('03:00')), [
       ['quorum kept · still down when the logs end', true, undefined],
     ]);
     assert.deepEqual(await endsOf(follower('03:00')), [
@@ -133,7 +133,7 @@ it('a report says which part of its period a GC log covers', async () => {
   const gc = (at: string): string =>
     `[2024-03-04T10:${at}.000+0000][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 3.000ms\n`;
   const folder = new LogFolder({
-    'zk-3/zookeeper.log': LEADS + idle('05:00'),
+    'zk-3/zookeeper.log': LEADER_LOG + idle('05:00'),
     'zk-3/gc.log': gc('00:10') + gc('04:40'),
   });
   await lens(['report', '.', '--output', 'report.md'], { cwd: folder.path });

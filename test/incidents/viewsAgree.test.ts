@@ -19,30 +19,30 @@ async function disagreements(files: Files): Promise<string[]> {
   const snapshot = await snapshotOf(files);
   const all = (await incidents(snapshot)).incidents.filter(({ outages }) => outages.length > 0);
   const [servers, lanes] = [(await nodes(snapshot)).nodes, (await timeline(snapshot))?.lanes ?? []];
-  const found: string[] = [];
+  const disagreeing: string[] = [];
   for (const { node, from, to, how } of all.flatMap(({ outages }) => outages)) {
     // A frozen server keeps its role until it wakes, so the end of an outage is compared.
     const at = to - 0.5;
     const covers = (span: { from: number; to: number }): boolean => span.from <= at && at < span.to;
     const role = servers.find(({ name }) => name === node)?.roles.find(covers);
-    const stretch = lanes.find((lane) => lane.node === node)?.roles.find(covers);
+    const laneRole = lanes.find((lane) => lane.node === node)?.roles.find(covers);
     const outage = `${node} ${how} at ${new Date(from).toISOString()}`;
-    if (to > from && (!role || isAvailable(role, at))) found.push(`Nodes: ${outage}`);
-    if (to > from && stretch?.serving !== false) found.push(`Timeline: ${outage}`);
+    if (to > from && (!role || isAvailable(role, at))) disagreeing.push(`Nodes: ${outage}`);
+    if (to > from && laneRole?.serving !== false) disagreeing.push(`Timeline: ${outage}`);
   }
   const last = all.at(-1);
-  if (!last) return found;
+  if (!last) return disagreeing;
   const moment = new Date(last.from + 1).toISOString();
   const { out } = await lens(['correlate', new LogFolder(files).path, '--at', moment, '--json']);
   const { incident } = JSON.parse(out) as Correlation;
-  return incident?.words === last.words ? found : [...found, `Correlate: ${incident?.words}`];
+  return incident?.words === last.words ? disagreeing : [...disagreeing, `Correlate: ${incident?.words}`];
 }
 
-describe('Incidents, Nodes, the timeline and Correlate agree on who was out', () => {
+describe('Incidents, Nodes, the timeline and Correlate agree on which servers were unavailable', () => {
   for (const run of RECORDED_RUNS)
     it(run, async () => assert.deepEqual(await disagreements(filesOfRun(run)), []));
 
-  const unlogged: Readonly<Record<string, Parameters<typeof ensemble>[0]>> = {
+  const withoutLooking: Readonly<Record<string, Parameters<typeof ensemble>[0]>> = {
     'a critical thread died': {
       1: [
         '10:01:00 ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : SyncThread:1',
@@ -56,7 +56,7 @@ describe('Incidents, Nodes, the timeline and Correlate agree on who was out', ()
       ],
     },
   };
-  for (const [name, lines] of Object.entries(unlogged))
+  for (const [name, lines] of Object.entries(withoutLooking))
     it(`a server that never logs LOOKING after ${name}`, async () => {
       const files = ensemble(lines);
       const { incidents: found } = await incidents(await snapshotOf(files));

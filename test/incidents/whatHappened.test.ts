@@ -9,8 +9,14 @@ import { LogFolder } from '../support/logFolder.ts';
 
 const FIXTURES = join(import.meta.dirname, '..', 'fixtures', 'incidents');
 
-/** What `log-lens correlate` prints around the first line of a log that holds a text, by the titles of its sections. */
-async function around(path: string, file: string, text: string): Promise<ReadonlyMap<string, string>> {
+/**
+ * Runs `log-lens correlate` on the first line that contains a text, and returns the output by section title.
+ */
+async function sectionsAround(
+  path: string,
+  file: string,
+  text: string,
+): Promise<ReadonlyMap<string, string>> {
   const lines = readFileSync(join(path, file), 'utf8').split('\n');
   const line = lines.findIndex((candidate) => candidate.includes(text)) + 1;
   return sectionsOf(path, '--at', `${file}:${line}`);
@@ -25,7 +31,7 @@ async function sectionsOf(...args: readonly string[]): Promise<ReadonlyMap<strin
 
 describe('a correlation during an incident', () => {
   it('begins with what happened, and needs no advice on clocks that are corrected', async () => {
-    const sections = await around(
+    const sections = await sectionsAround(
       join(FIXTURES, 'clocks-off'),
       'zk-2/zookeeper.log',
       'Exception when following the leader',
@@ -48,7 +54,11 @@ describe('a correlation during an incident', () => {
   });
 
   it('says which server paused or froze, and gives the evidence', async () => {
-    const sections = await around(join(FIXTURES, 'quorum-lost'), 'zk-3/zookeeper.log', 'Shutdown called');
+    const sections = await sectionsAround(
+      join(FIXTURES, 'quorum-lost'),
+      'zk-3/zookeeper.log',
+      'Shutdown called',
+    );
     assert.match(
       sections.get('Pauses and freezes') ?? '',
       /^ {2}server \d probably paused or froze for 13\.\d s: its log is silent, and server \d timed out waiting for it/,
@@ -57,7 +67,8 @@ describe('a correlation during an incident', () => {
 
   it('names the servers in the verdicts on packets', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
-    const lines = (await around(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('Key lines') ?? '';
+    const lines =
+      (await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('Key lines') ?? '';
     assert.match(lines, / The process of server 4 paused or froze\. It sent no data for 16\.5 s/);
     assert.match(lines, / server 4 lost the connection to the leader \(server 5\)\n/);
   });
@@ -65,7 +76,11 @@ describe('a correlation during an incident', () => {
   it('counts a line once if two logs of a server have it', async () => {
     const log = readFileSync(join(FIXTURES, 'clocks-off/zk-2/zookeeper.log'), 'utf8');
     const folder = new LogFolder({ 'zk-2/zookeeper.log': log, 'zk-2/zookeeper.out': log });
-    const sections = await around(folder.path, 'zk-2/zookeeper.log', 'Exception when following the leader');
+    const sections = await sectionsAround(
+      folder.path,
+      'zk-2/zookeeper.log',
+      'Exception when following the leader',
+    );
     assert.deepEqual(sections.get('Key lines')?.match(/^ {4}\+.*/gm), [
       '    +2.017 s  server 2 logged an error',
       '    +2.021 s  server 2 lost the connection to the leader',
@@ -77,8 +92,8 @@ describe('a correlation during an incident', () => {
 describe('a correlation far from any incident', () => {
   it('does not report a freeze at the much later end of a quiet period', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
-    const still = (await sectionsOf(sample, '--at', '17:49:10+08:00')).get('Pauses and freezes') ?? '';
-    assert.deepEqual(still.match(/for [\d.]+ s/g), ['for 0.52 s', 'for 0.507 s']);
+    const pauses = (await sectionsOf(sample, '--at', '17:49:10+08:00')).get('Pauses and freezes') ?? '';
+    assert.deepEqual(pauses.match(/for [\d.]+ s/g), ['for 0.52 s', 'for 0.507 s']);
   });
 
   const quiet = new LogFolder(
@@ -113,7 +128,7 @@ describe('a correlation far from any incident', () => {
   });
 });
 
-it('a server whose log is silent gets no all-clear from its GC log alone', async () => {
+it("a GC log without pauses does not rule out a freeze if the server's log is silent", async () => {
   const gc = gcLog('2023-10-24T10:31:00.000+0000') + gcLog('2023-10-24T10:33:00.000+0000');
   const folder = new LogFolder({
     'zk-1/zookeeper.log': zookeeperLine('10:31:00,000', 'LEADING') + zookeeperLine('10:32:00,000', 'LOOKING'),
@@ -123,7 +138,7 @@ it('a server whose log is silent gets no all-clear from its GC log alone', async
     'zk-2/gc.log': gc,
   });
   const verdicts =
-    (await around(folder.path, 'zk-1/zookeeper.log', 'LOOKING')).get('GC pauses by server') ?? '';
+    (await sectionsAround(folder.path, 'zk-1/zookeeper.log', 'LOOKING')).get('GC pauses by server') ?? '';
   assert.match(verdicts, /zk-2 +no pause .*; the server logged too little to rule out a short freeze/);
   assert.doesNotMatch(verdicts, /zk-1 .*too little/);
 });
