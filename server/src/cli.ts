@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { warn } from './terminal/display.ts';
 import { limitHeapGrowth } from './terminal/heap.ts';
 import { run } from './terminal/run.ts';
-import { warn } from './terminal/shown.ts';
 
 limitHeapGrowth();
 

@@ -26,22 +26,22 @@ describe('background work', () => {
     await advance(100);
     assert.deepEqual(done, ['first'], 'no request has arrived');
 
-    background.asked();
+    background.noteRequest();
     wait('roles');
     wait('clocks', 'outdated');
     wait('clocks');
     await advance(800);
-    background.asked();
+    background.noteRequest();
     await advance(800);
     assert.deepEqual(done, ['first'], 'a new request delays it');
     await advance(400);
     assert.deepEqual(done, ['first', 'roles', 'clocks'], 'only the latest work for each key runs');
 
-    background.asked();
+    background.noteRequest();
     wait('last');
     const keepAsking = async (times: number): Promise<void> => {
       for (let time = 0; time < times; time++) {
-        background.asked();
+        background.noteRequest();
         await advance(900);
       }
     };

@@ -11,10 +11,10 @@ import { formatIso } from '../../server/src/log/zone.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { visibleJson } from '../../server/src/protocol/visibleText.ts';
 import { eachRecord } from '../../server/src/reading/records/eachRecord.ts';
-import { isoTimes } from '../../server/src/terminal/isoTimes.ts';
+import { createIsoFormatter } from '../../server/src/terminal/isoTimes.ts';
 import { OutputBuffer } from '../../server/src/terminal/outputBuffer.ts';
-import { recordJson } from '../../server/src/terminal/recordJson.ts';
-import { seeded, randomInt } from '../log/random.ts';
+import { createRecordSerialiser } from '../../server/src/terminal/recordJson.ts';
+import { randomInt, seeded } from '../log/random.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens, shell } from '../support/terminal.ts';
@@ -23,7 +23,7 @@ const FIXTURES = join(import.meta.dirname, '../fixtures');
 
 async function recordsIn(
   bytes: Uint8Array,
-): Promise<{ source: Parameters<typeof recordJson>[0]; records: LogRecord[] }> {
+): Promise<{ source: Parameters<typeof createRecordSerialiser>[0]; records: LogRecord[] }> {
   const recognition = detect(headOf('', bytes, true))!;
   const zone = { name: 'Asia/Shanghai', reason: '', assumed: false };
   const { dialect } = recognition;
@@ -37,7 +37,7 @@ async function recordsIn(
 }
 
 /** The reference implementation of the command's output, checked against JSON.stringify. */
-function referenceJson(source: Parameters<typeof recordJson>[0], record: LogRecord): string {
+function referenceJson(source: Parameters<typeof createRecordSerialiser>[0], record: LogRecord): string {
   const wire = toProtocolRecord(source, record);
   const printed = { ...wire, line: wire.line + 1, endLine: wire.endLine + 1 };
   const json = visibleJson(printed);
@@ -53,7 +53,7 @@ describe('a record as JSON', () => {
       it(`${folder}/${name}: matches the reference implementation`, async () => {
         const { source, records } = await recordsIn(bytes);
         assert.ok(records.length > 0);
-        const json = recordJson(source);
+        const json = createRecordSerialiser(source);
         for (const record of records) assert.equal(json(record), referenceJson(source, record));
       });
     }
@@ -61,7 +61,7 @@ describe('a record as JSON', () => {
 
   it('escapes like JSON, and writes null for numbers that JSON lacks', async () => {
     const { source, records } = await recordsIn(readFileSync(join(FIXTURES, 'zookeeper/logback.log')));
-    const json = recordJson(source);
+    const json = createRecordSerialiser(source);
     const [first] = records;
     const texts = [
       '',
@@ -130,7 +130,7 @@ describe('isoTimes', () => {
   for (const zone of zones) {
     it(`${zone}: matches formatIso`, () => {
       const random = seeded(61);
-      const timeOf = isoTimes(zone);
+      const timeOf = createIsoFormatter(zone);
       for (const change of changes) {
         const around = Date.parse(change);
         for (let round = 0; round < 150; round++) {

@@ -7,7 +7,7 @@ import { rotationStem } from '../../server/src/workspace/nodes/nodeNames.ts';
 import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type FoundSet, rotationsIn, complete } from './rotationPartsHelpers.ts';
+import { complete, type FoundSet, rotationsIn } from './rotationPartsHelpers.ts';
 
 /** Writes logs that each span two times of day, and checks which rotated logs are found. */
 async function check(
@@ -121,7 +121,7 @@ describe('the parts of a rotated log', () => {
     const folder = new ArchiveFolder();
     folder.write('node8/zookeeper.log', zookeeperLine('12:00:00,000', 'LOOKING'));
     folder.write('node8/zookeeper.log.1.gz', gzipSync(zookeeperLine('11:00:00,000', 'LOOKING')));
-    const { filesUnder: expand } = await import('../../server/src/terminal/insidePath.ts');
+    const { filesUnder: expand } = await import('../../server/src/terminal/expandPaths.ts');
     const catalogue = new LogCatalogue();
     const { uris } = await expand(join(folder.path, 'node8'), catalogue.bundles);
     const found = await rotationsIn(uris, false, catalogue);

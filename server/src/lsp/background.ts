@@ -1,9 +1,9 @@
-/** Longer than the connection takes to write a response, which is several turns of the event loop. */
+/** The delay that lets the connection write a response first, which takes several turns of the event loop. */
 const WRITE_DELAY_MS = 5;
 /** The server is idle when no request has arrived for this long. */
 const IDLE_MS = 1_000;
 /** Work begins after this long even if requests keep coming. */
-const MAX_MS = 15_000;
+const MAX_DELAY_MS = 15_000;
 
 /** Runs background work between requests. */
 export class Background {
@@ -13,7 +13,7 @@ export class Background {
   #isRunning = false;
 
   /** Records that a request has arrived. */
-  asked(): void {
+  noteRequest(): void {
     this.#lastRequestAt = performance.now();
   }
 
@@ -39,7 +39,7 @@ export class Background {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#waiting.size > 0) {
-      await this.#idle();
+      await this.#waitUntilIdle();
       const [key, work] = [...this.#waiting][0] ?? [];
       if (key === undefined || !work) break;
       this.#waiting.delete(key);
@@ -48,10 +48,10 @@ export class Background {
     this.#isRunning = false;
   }
 
-  async #idle(): Promise<void> {
-    const latest = performance.now() + MAX_MS;
+  async #waitUntilIdle(): Promise<void> {
+    const deadline = performance.now() + MAX_DELAY_MS;
     for (;;) {
-      const remaining = Math.min(this.#lastRequestAt + IDLE_MS, latest) - performance.now();
+      const remaining = Math.min(this.#lastRequestAt + IDLE_MS, deadline) - performance.now();
       if (remaining <= 0) return;
       await new Promise((resolve) => setTimeout(resolve, remaining).unref());
     }

@@ -26,7 +26,7 @@ import {
   parseSliceUri,
 } from '../protocol/index.ts';
 import type { Context } from './context.ts';
-import { dated, documentInLog } from './documents.ts';
+import { documentInLog, withClock } from './documents.ts';
 
 // Handlers for requests about one open document.
 
@@ -92,20 +92,22 @@ export async function lenses(
   return document ? codeLens(uri, document.source, document.dialect, signal) : [];
 }
 
-/** Returns the detected format of an open file and the lines that show it. Null if the file is not open. */
+/**
+ * Returns the detected format of an open file, and the lines that identify it. Null if the file is not open.
+ */
 export async function detect({ editor }: Context, { uri }: DetectionParams): Promise<DetectionAnswer | null> {
   const source = editor.documents.lines(uri);
   if (!source) return null;
   const slice = parseSliceUri(uri);
   const log = await editor.workspace.catalogue.find(slice?.source ?? uri);
   if (!isLog(log)) return { reason: log.reason, clues: [] };
-  const datedDocument = await dated(
+  const clockedDocument = await withClock(
     { uri, source, log, dialect: log.dialect },
     await editor.workspace.quickSnapshot(log),
   );
   // The first lines of a slice are not those of its log.
-  const head = slice ? { lineCount: 0, lines: () => [] } : source;
-  return datedDocument ? detection(log, head, datedDocument.clock) : null;
+  const firstLines = slice ? { lineCount: 0, lines: () => [] } : source;
+  return clockedDocument ? detection(log, firstLines, clockedDocument.clock) : null;
 }
 
 /**
@@ -117,12 +119,12 @@ export async function cursorAt(
   params: CursorParams,
 ): Promise<CursorAnswer | null> {
   const document = await documentInLog(editor, params.uri, params.line);
-  const datedDocument =
-    document && (await dated(document, await editor.workspace.quickSnapshot(document.log)));
-  if (!datedDocument) return null;
-  const { snapshot } = datedDocument;
+  const clockedDocument =
+    document && (await withClock(document, await editor.workspace.quickSnapshot(document.log)));
+  if (!clockedDocument) return null;
+  const { snapshot } = clockedDocument;
   if (!snapshot.ensembleKnown) background.whenIdle('servers', () => followUp.findServers(snapshot));
-  const servers = snapshot.around(datedDocument.log.uri).ensembleKnown;
-  const member = servers?.memberOf(datedDocument.log.readAs ?? datedDocument.log.uri);
-  return cursor({ ...datedDocument, member, addresses: servers?.addresses }, params);
+  const servers = snapshot.around(clockedDocument.log.uri).ensembleKnown;
+  const member = servers?.memberOf(clockedDocument.log.readAs ?? clockedDocument.log.uri);
+  return cursor({ ...clockedDocument, member, addresses: servers?.addresses }, params);
 }

@@ -2,12 +2,12 @@ import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { LineSource } from '../features/document/view.ts';
 import type { OpenTexts } from '../files/catalogue.ts';
-import { isLog, isFromOtherProgram, type LogFile, orDated } from '../files/logFile.ts';
+import { isFromOtherProgram, isLog, type LogFile, orDated } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
 import type { Clock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
-import { type Slice, parseSliceUri } from '../protocol/documentUris.ts';
+import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
 import { within } from '../reading/promises.ts';
 import { datedAs, type DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -17,14 +17,14 @@ import type { Workspace } from '../workspace/workspace.ts';
 export class Documents implements OpenTexts {
   readonly all = new TextDocuments(TextDocument);
   /**
-   * The last text that was sent with a request. Its versions count down, so that they never equal a
-   * document's.
+   * The last text that was sent with a request. Its version is negative, so that it never equals that of a
+   * synchronised document.
    */
-  #sent = { uri: '', version: 0, text: '' };
+  #sentText = { uri: '', version: 0, text: '' };
 
   /**
-   * Returns the editor's text of a document that is not on disk, or of Markdown, which is queried while it is
-   * edited.
+   * Returns the editor's text of a document that is not on disk. Markdown always comes from the editor,
+   * because it is queried while it is edited.
    */
   unsaved(uri: string): ReturnType<OpenTexts['unsaved']> {
     const document = this.all.get(uri);
@@ -32,15 +32,15 @@ export class Documents implements OpenTexts {
       return { version: document.version, text: document.getText(), isMarkdown: true };
     if (uri.startsWith('file:')) return undefined;
     if (document) return { version: document.version, text: document.getText() };
-    return this.#sent.uri === uri ? this.#sent : undefined;
+    return this.#sentText.uri === uri ? this.#sentText : undefined;
   }
 
   /** Keeps the text that a request carries for a document that the editor does not synchronise. */
-  keepSent(params: object): void {
+  keepSentText(params: object): void {
     const { uri, text } = params as { readonly uri?: unknown; readonly text?: unknown };
     if (typeof uri !== 'string' || typeof text !== 'string') return;
-    if (uri === this.#sent.uri && text === this.#sent.text) return;
-    this.#sent = { uri, version: this.#sent.version - 1, text };
+    if (uri === this.#sentText.uri && text === this.#sentText.text) return;
+    this.#sentText = { uri, version: this.#sentText.version - 1, text };
   }
 
   /** The lines of an open document; undefined when it is not open. */
@@ -72,7 +72,7 @@ export interface DocumentInLog {
 }
 
 /** A document with its clock and the snapshot of all logs. */
-export interface DatedDocument extends DocumentInLog {
+export interface DocumentWithClock extends DocumentInLog {
   readonly snapshot: Snapshot;
   readonly clock: Clock;
   /** The time zones of all logs. */
@@ -92,47 +92,52 @@ export async function documentInLog(
   // Outline, folding and colours of Markdown are left to the editor.
   if (!source || (line === undefined && documents.all.get(uri)?.languageId === 'markdown')) return undefined;
   const slice = parseSliceUri(uri);
-  const found = await workspace.catalogue.find(slice?.source ?? uri);
-  // The same goes for another program's log.
-  const file = line === undefined ? found : orDated(found);
+  const catalogued = await workspace.catalogue.find(slice?.source ?? uri);
+  // Those of another program's log are too, so such a log counts only in requests about a line.
+  const file = line === undefined ? catalogued : orDated(catalogued);
   if (!isLog(file)) return undefined;
   if (file.quoted) return excerptAt(file, source, line ?? 0);
   const log = line === undefined ? file : await partAt(file, line + (slice?.fromLine ?? 0));
-  return { uri, source, log, dialect: dialectIn(log, slice) };
+  return { uri, source, log, dialect: dialectFor(log, slice) };
 }
 
 /** Returns the log that is quoted on a line of Markdown notes. */
 async function excerptAt(notes: LogFile, { lineCount }: LineSource, line: number): Promise<DocumentInLog> {
   const log = await partAt(notes, line);
   const lines = (from: number, to: number): string[] =>
-    Array.from({ length: Math.max(0, to - from) }, (_, at) => log.quoted?.get(from + at) ?? '');
+    Array.from({ length: Math.max(0, to - from) }, (_, index) => log.quoted?.get(from + index) ?? '');
   return { uri: notes.uri, source: { lineCount, lines }, log, dialect: log.dialect };
 }
 
-/** How long a request waits for logs to be dated: if its own log has only uptimes, and otherwise. */
-const DATES_MS = 500;
-const NEIGHBOURS_MS = 20;
+/** How long a request waits for the logs' clocks if its own log needs them, such as one with only uptimes. */
+const CLOCK_WAIT_MS = 500;
+/** The wait for a log that has dates of its own. The other logs can only refine its time zone. */
+const SHORT_CLOCK_WAIT_MS = 20;
 
 /** Finds the clock of a document, as far as it can be determined within a short wait. */
-export async function dated(document: DocumentInLog, snapshot: Snapshot): Promise<DatedDocument | undefined> {
+export async function withClock(
+  document: DocumentInLog,
+  snapshot: Snapshot,
+): Promise<DocumentWithClock | undefined> {
   const needsDates = document.log.dialect.timeBase === 'uptime';
-  const logs = await snapshot.datedWithin(needsDates ? DATES_MS : NEIGHBOURS_MS);
+  const logs = await snapshot.datedWithin(needsDates ? CLOCK_WAIT_MS : SHORT_CLOCK_WAIT_MS);
   const datedLog = document.log.quoted
     ? await snapshot.datedExcerpt(document.log, logs)
-    : (datedAs(document.log.parts?.[0] ?? document.log, logs) ?? (await datedOther(document.log, snapshot)));
+    : (datedAs(document.log.parts?.[0] ?? document.log, logs) ??
+      (await otherProgramWithClock(document.log, snapshot)));
   if (!datedLog) return undefined;
   const { clock } = datedLog;
   const log = document.log.parts ? document.log : datedLog.log;
-  const dialect = dialectIn(log, parseSliceUri(document.uri));
+  const dialect = dialectFor(log, parseSliceUri(document.uri));
   return { ...document, snapshot, log, dialect, clock, zones: logs.map((entry) => entry.clock.zone.name) };
 }
 
 /** Finds the clock of another program's log, which may depend on the servers' clocks. */
-async function datedOther(log: LogFile, snapshot: Snapshot): Promise<DatedLog | undefined> {
+async function otherProgramWithClock(log: LogFile, snapshot: Snapshot): Promise<DatedLog | undefined> {
   if (!isFromOtherProgram(log)) return undefined;
-  await within(DATES_MS, snapshot.ensemble());
+  await within(CLOCK_WAIT_MS, snapshot.ensemble());
   return datedAs(log, await snapshot.dateOtherLogs());
 }
 
-const dialectIn = (log: LogFile, slice: Slice | undefined): Dialect =>
+const dialectFor = (log: LogFile, slice: Slice | undefined): Dialect =>
   (slice ? viewThrough(log, slice) : log).dialect;

@@ -13,18 +13,18 @@ import { uriOfFile } from '../files/fileUris.ts';
 import { LogReader } from '../files/logReader.ts';
 import { useLanguage } from '../language.ts';
 import {
-  parseBundleUri,
   commands,
   type InitializationOptions,
   notifications,
   type OpenTabs,
+  parseBundleUri,
   sourceUriOf,
 } from '../protocol/index.ts';
 import { parseSettings } from '../workspace/settings.ts';
 import { Workspace } from '../workspace/workspace.ts';
 import { Documents } from './documents.ts';
 
-/** Opening the logs waits this long, so that the editor's first requests go first. */
+/** The delay before the logs are opened, so that the editor's first requests are answered first. */
 const OPEN_LOGS_AFTER_MS = 250;
 
 /** The editor's open documents and settings, as plain data. */
@@ -37,7 +37,7 @@ export class Editor {
   /** True for our own client, whose commands may be used in hovers and lenses. */
   hasOurCommands = false;
   /** False if the client declared that it never searches for references to ids. */
-  asksForIds = true;
+  searchesForIds = true;
   /** False for an editor that supports or prefers only plain text. */
   supportsMarkdown = true;
   /** False for an editor that declares no Markdown parser. Terminal editors show a table's raw syntax. */
@@ -45,12 +45,12 @@ export class Editor {
   /** False for an editor that shows a flat outline. */
   nestsSymbols = true;
   /** Requests are answered only between the editor's `initialize` and its `shutdown`. */
-  state: 'expected' | 'here' | 'leaving' = 'expected';
+  state: 'uninitialized' | 'running' | 'shutDown' = 'uninitialized';
   /**
    * The editor's `initialize` parameters, without the process, folders and settings, which only the main
    * thread tracks.
    */
-  greeting: InitializeParams | undefined;
+  initializeParams: InitializeParams | undefined;
   /** Called when it is time to open the logs, so that they are ready for the first request. */
   onReady: (() => void) | undefined;
   readonly #connection: Connection;
@@ -70,24 +70,24 @@ export class Editor {
     this.workspace = new Workspace(this.documents, this.#reader);
     connection.onInitialize((params) => this.#initialize(params));
     connection.onShutdown(() => {
-      this.state = 'leaving';
+      this.state = 'shutDown';
     });
     connection.onInitialized(() => this.#initialized());
     connection.onDidChangeConfiguration(({ settings }) => this.#reconfigure(settings));
     connection.onNotification(notifications.openTabs, ({ uris }: OpenTabs) => {
       this.#tabs = uris;
-      this.#openUris();
+      this.#updateOpenUris();
     });
-    this.documents.all.onDidOpen(() => this.#openUris());
+    this.documents.all.onDidOpen(() => this.#updateOpenUris());
     this.documents.all.onDidClose(({ document }) => {
-      // The next untitled text may have the same name and version. A file is identified by its fingerprint
-      // instead.
+      // Forget a closed text, because the next untitled one may have the same name and version. Files on disk
+      // need not be forgotten: a change is detected by their fingerprint.
       if (
         document.languageId === 'markdown' ||
         (!document.uri.startsWith('file:') && !parseBundleUri(document.uri))
       )
         this.workspace.catalogue.forget(document.uri);
-      this.#openUris();
+      this.#updateOpenUris();
     });
     this.documents.all.listen(connection);
   }
@@ -109,12 +109,16 @@ export class Editor {
   }
 
   #initialize(params: InitializeParams): InitializeResult | ResponseError<InitializeError> {
-    if (this.state !== 'expected')
+    if (this.state !== 'uninitialized')
       return new ResponseError(ErrorCodes.InvalidRequest, 'This server is initialized already.', {
         retry: false,
       });
-    this.state = 'here';
-    this.greeting = { ...params, processId: null, capabilities: { ...params.capabilities, workspace: {} } };
+    this.state = 'running';
+    this.initializeParams = {
+      ...params,
+      processId: null,
+      capabilities: { ...params.capabilities, workspace: {} },
+    };
     if (params.locale !== undefined) useLanguage(params.locale);
     const options = params.initializationOptions as InitializationOptions | undefined;
     if (options?.storage !== undefined) {
@@ -122,7 +126,7 @@ export class Editor {
       this.workspace.catalogue.bundles.store.keepIn(options.storage);
     }
     this.hasOurCommands = options?.clientCommands === true;
-    this.asksForIds = options?.ids !== false;
+    this.searchesForIds = options?.ids !== false;
     const { general, textDocument, workspace } = params.capabilities;
     // The format that an editor prefers comes first.
     this.supportsMarkdown = textDocument?.hover?.contentFormat?.[0] !== 'plaintext';
@@ -158,7 +162,7 @@ export class Editor {
 
   async #initialized(): Promise<void> {
     setTimeout(() => this.onReady?.(), OPEN_LOGS_AFTER_MS).unref();
-    if (this.#supportsFolders) this.#followFolders();
+    if (this.#supportsFolders) this.#watchFolders();
     if (this.#supportsConfiguration) this.workspace.configured = this.#readSettings();
     if (!this.#registersConfiguration) return;
     await this.#connection.client.register(DidChangeConfigurationNotification.type, { section: 'logLens' });
@@ -180,31 +184,31 @@ export class Editor {
     }
   }
 
-  #followFolders(): void {
+  #watchFolders(): void {
     this.#connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
-      const gone = new Set(removed.map(({ uri }) => uri));
+      const removedUris = new Set(removed.map(({ uri }) => uri));
       this.workspace.folders = [
-        ...this.workspace.folders.filter((uri) => !gone.has(uri)),
-        ...onDisk(added.map(({ uri }) => uri)),
+        ...this.workspace.folders.filter((uri) => !removedUris.has(uri)),
+        ...fileUris(added.map(({ uri }) => uri)),
       ];
     });
   }
 
   /**
-   * Prefers the reported tabs, because an editor keeps documents in memory long after their tabs are closed.
-   * A slice counts as its log.
+   * Updates the workspace's list of open files. A slice counts as its log. It prefers the tabs that the
+   * client reports, because an editor keeps documents in memory long after their tabs are closed.
    */
-  #openUris(): void {
+  #updateOpenUris(): void {
     this.workspace.openUris = (this.#tabs ?? this.documents.all.keys()).map(sourceUriOf);
   }
 }
 
-const onDisk = (uris: readonly string[]): string[] => uris.filter((uri) => uri.startsWith('file:'));
+const fileUris = (uris: readonly string[]): string[] => uris.filter((uri) => uri.startsWith('file:'));
 
 function foldersOf(params: InitializeParams): string[] {
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- editors without workspace folders send only these
   const { workspaceFolders, rootUri, rootPath } = params;
   const root = rootUri ?? (rootPath ? uriOfFile(rootPath) : undefined);
   const uris = workspaceFolders?.map(({ uri }) => uri) ?? (root ? [root] : []);
-  return onDisk(uris);
+  return fileUris(uris);
 }

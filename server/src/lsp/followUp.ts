@@ -18,19 +18,23 @@ import type { Background } from './background.ts';
 import { ReadProgress } from './readProgress.ts';
 
 /**
- * The most bytes of logs that are analysed for incidents without a request. Opening the Incidents view is a
- * request.
+ * The maximum size of logs that are analysed for incidents in the background. Larger ones are analysed only
+ * on request, such as when the Incidents view opens.
  */
-const MAX_UNASKED = 1 << 30;
+const MAX_BACKGROUND_ANALYSIS_BYTES = 1 << 30;
 
-/** What is kept of a correlation while logs are read. Whole answers would pile up as the cursor moves. */
+/**
+ * The parts of a correlation that are kept while logs are read. Whole answers would pile up as the cursor
+ * moves.
+ */
 interface PendingCorrelation {
   readonly at: Instant;
   readonly lacksRoles: boolean;
   /** URIs of the logs that already have a clock note. */
-  readonly noted: ReadonlySet<string>;
-  /** URIs of its logs, and its notes, which include those about measured clocks. */
+  readonly urisWithClockNote: ReadonlySet<string>;
+  /** URIs of all correlated logs. */
   readonly uris: readonly string[];
+  /** The notes on the correlation's window, which include those about measured clocks. */
   readonly notes: readonly string[];
 }
 
@@ -41,7 +45,7 @@ export class FollowUp {
   readonly #connection: Connection;
   readonly #background: Background;
   /**
-   * Running reads, keyed by the URIs of their logs. Jumping from record to record waits for the same logs.
+   * The running reads, keyed by the URIs of their logs. Successive correlations often wait for the same logs.
    */
   #reads = new Map<string, Promise<void>>();
   #progress: ReadProgress | undefined;
@@ -57,15 +61,17 @@ export class FollowUp {
 
   /**
    * Follows up on a correlation: reads the logs that it waits for and identifies the servers. When idle, it
-   * also reads for unknown roles and measures the clocks. With `ids`, the same pass builds the id index for
+   * also reads for unknown roles and measures the clocks. With `indexesIds`, the same pass builds the id index for
    * references.
    */
-  after(answer: Correlation, snapshot: Snapshot, ids: boolean): Promise<void> {
+  after(answer: Correlation, snapshot: Snapshot, indexesIds: boolean): Promise<void> {
     const { pivot, logs, membersPending } = answer;
-    return this.#follow(snapshot, this.readAwaited(answer, snapshot, ids), {
+    return this.#follow(snapshot, this.readAwaited(answer, snapshot, indexesIds), {
       at: pivot.instant as Instant,
-      lacksRoles: membersPending ?? [pivot, ...logs].some(({ member }) => member && isUnread(member)),
-      noted: new Set(logs.filter(({ clockNote }) => clockNote !== undefined).map(({ uri }) => uri)),
+      lacksRoles: membersPending ?? [pivot, ...logs].some(({ member }) => member && isRoleUnread(member)),
+      urisWithClockNote: new Set(
+        logs.filter(({ clockNote }) => clockNote !== undefined).map(({ uri }) => uri),
+      ),
       uris: [pivot, ...logs].flatMap(({ uri }) => uri ?? []),
       notes: answer.window.notes ?? [],
     });
@@ -74,11 +80,11 @@ export class FollowUp {
   async #follow(
     snapshot: Snapshot,
     reads: Promise<void>,
-    { at, lacksRoles, noted, uris: asked, notes }: PendingCorrelation,
+    { at, lacksRoles, urisWithClockNote, uris: correlatedUris, notes }: PendingCorrelation,
   ): Promise<void> {
     const ensemble = await this.findServers(snapshot);
-    // The answer did not wait for the clocks to be measured.
-    const stale = asked.filter((uri) =>
+    // Find the logs whose clocks were measured only after the answer was sent.
+    const stale = correlatedUris.filter((uri) =>
       ensemble?.clocks.get(uri)?.error?.notes.some((note) => !notes.includes(note)),
     );
     if (stale.length > 0) await this.#notify({ uris: stale, clocks: true });
@@ -86,13 +92,13 @@ export class FollowUp {
     if (ensemble && lacksRoles) {
       const unread = ensemble.pending.filter((log) => {
         const member = ensemble.memberOf(log.uri);
-        return member && isUnread(memberAt(member, at));
+        return member && isRoleUnread(memberAt(member, at));
       });
       if (unread.length > 0) this.#background.whenIdle('roles', () => this.readForRoles(unread, snapshot));
     }
     this.findIncidentsSoon(snapshot);
     this.#background.whenIdle('clocks', async () => {
-      const uris = (await logsWithWrongClock(snapshot)).filter((uri) => !noted.has(uri));
+      const uris = (await logsWithWrongClock(snapshot)).filter((uri) => !urisWithClockNote.has(uri));
       if (uris.length > 0) await this.#notify({ uris, clocks: true });
     });
   }
@@ -103,14 +109,19 @@ export class FollowUp {
    */
   findIncidentsSoon(snapshot: Snapshot): void {
     const bytes = snapshot.logs.reduce((sum, { size }) => sum + size, 0);
-    const isSent = (known: ClusterIncidents | undefined): boolean =>
-      known !== undefined && this.#notified.has(known);
-    if (bytes > MAX_UNASKED || snapshot.ensemblesKnown.map(incidentsIfReady).every(isSent)) return;
+    const wasNotified = (incidents: ClusterIncidents | undefined): boolean =>
+      incidents !== undefined && this.#notified.has(incidents);
+    if (
+      bytes > MAX_BACKGROUND_ANALYSIS_BYTES ||
+      snapshot.ensemblesKnown.map(incidentsIfReady).every(wasNotified)
+    )
+      return;
     this.#background.whenIdle('incidents', async () => {
-      const found: ClusterIncidents[] = [];
-      for (const part of await snapshot.ensembles()) found.push(await findIncidents(part));
-      if (found.every(isSent)) return;
-      for (const incidents of found) this.#notified.add(incidents);
+      const allIncidents: ClusterIncidents[] = [];
+      for (const ensembleSnapshot of await snapshot.ensembles())
+        allIncidents.push(await findIncidents(ensembleSnapshot));
+      if (allIncidents.every(wasNotified)) return;
+      for (const incidents of allIncidents) this.#notified.add(incidents);
       await this.#notify({ uris: [], members: true });
     });
   }
@@ -142,10 +153,10 @@ export class FollowUp {
   }
 
   /**
-   * Reads the logs that were only probed or not read yet, and identifies the servers if the window depends on
-   * them. The user sees the progress and may cancel. The next correlation resumes the work.
+   * Reads the logs that were only sampled or not read yet, and identifies the servers if the window depends
+   * on them. The user sees the progress and may cancel. The next correlation resumes the work.
    */
-  readAwaited(answer: Correlation, snapshot: Snapshot, ids: boolean): Promise<void> {
+  readAwaited(answer: Correlation, snapshot: Snapshot, indexesIds: boolean): Promise<void> {
     const uris = awaitedUris(answer);
     if (uris.length === 0) return Promise.resolve();
     if (this.#progress?.signal.aborted) {
@@ -155,22 +166,22 @@ export class FollowUp {
     const needsServers = answer.window.provisional === true;
     const key = JSON.stringify([[...uris].sort(), needsServers]);
     const reads = this.#reads;
-    const known = reads.get(key);
-    if (known) return known;
+    const runningRead = reads.get(key);
+    if (runningRead) return runningRead;
     const reading = this.#background
-      .afterAnswer(() => this.#read(uris, snapshot, needsServers, ids))
+      .afterAnswer(() => this.#read(uris, snapshot, needsServers, indexesIds))
       .finally(() => reads.delete(key));
     reads.set(key, reading);
     return reading;
   }
 
-  async #read(uris: string[], snapshot: Snapshot, needsServers: boolean, ids: boolean): Promise<void> {
+  async #read(uris: string[], snapshot: Snapshot, needsServers: boolean, indexesIds: boolean): Promise<void> {
     const logs = uris.flatMap((uri) => {
       const log = snapshot.findAny(uri);
       return log && isLog(log) ? [log] : [];
     });
     const progress = (this.#progress ??= new ReadProgress(this.#connection));
-    await progress.read(logs, ids);
+    await progress.read(logs, indexesIds);
     if (needsServers) await snapshot.ensemble(progress.signal).catch(() => undefined);
     if (progress.isDone) {
       progress.end();
@@ -179,7 +190,7 @@ export class FollowUp {
     if (progress.signal.aborted) return;
     await this.#notify({ uris });
     // The next request may search for a session id.
-    if (ids) for (const log of logs) void log.search?.indexIds().catch(() => undefined);
+    if (indexesIds) for (const log of logs) void log.search?.indexIds().catch(() => undefined);
   }
 
   /** Notifies the client when the remaining sessions have been read. */
@@ -198,4 +209,4 @@ export class FollowUp {
 }
 
 /** Whether a role is unknown because part of a log was not read. Only that case has a note but no role. */
-const isUnread = ({ role, note }: MemberAt): boolean => role === undefined && note !== undefined;
+const isRoleUnread = ({ role, note }: MemberAt): boolean => role === undefined && note !== undefined;

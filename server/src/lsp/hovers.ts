@@ -10,65 +10,66 @@ import { parseSliceUri } from '../protocol/documentUris.ts';
 import type { Incident, Problem } from '../protocol/incidents.ts';
 import { within } from '../reading/promises.ts';
 import type { Context } from './context.ts';
-import { dated, type DocumentInLog, documentInLog } from './documents.ts';
+import { type DocumentInLog, documentInLog, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
 import { sessionHover } from './sessionHover.ts';
 
 /** Explains the token under the pointer, in a format that the editor supports. */
 export async function hoverAt({ editor }: Context, params: HoverParams): Promise<Hover | null> {
-  const found = await explainAt(editor, params);
-  if (!found || !MarkupContent.is(found.contents)) return found;
-  const { value } = found.contents;
-  if (!editor.supportsMarkdown) return { ...found, contents: { kind: 'plaintext', value: plainText(value) } };
+  const result = await explainAt(editor, params);
+  if (!result || !MarkupContent.is(result.contents)) return result;
+  const { value } = result.contents;
+  if (!editor.supportsMarkdown)
+    return { ...result, contents: { kind: 'plaintext', value: plainText(value) } };
   return editor.supportsTables
-    ? found
-    : { ...found, contents: { kind: 'markdown', value: tablesAsLists(value) } };
+    ? result
+    : { ...result, contents: { kind: 'markdown', value: tablesAsLists(value) } };
 }
 
 async function explainAt(editor: Editor, { textDocument, position }: HoverParams): Promise<Hover | null> {
-  const askedAt = performance.now();
+  const requestedAt = performance.now();
   const document = await documentInLog(editor, textDocument.uri, position.line);
-  const found = document && tokenAt(document.source, document.dialect, position);
-  if (!found) return null;
-  const links = editor.hasOurCommands && editor.supportsMarkdown;
-  if (found.token.kind === 'session')
-    return sessionHover(editor, document, { ...position, askedAt }, found.token.id);
-  const popup = links ? { copyLink } : undefined;
+  const located = document && tokenAt(document.source, document.dialect, position);
+  if (!located) return null;
+  const hasLinks = editor.hasOurCommands && editor.supportsMarkdown;
+  if (located.token.kind === 'session')
+    return sessionHover(editor, document, { ...position, requestedAt }, located.token.id);
+  const popup = hasLinks ? { copyLink } : undefined;
   // A hover that does not depend on the time zone, such as on a class name, need not wait for the other logs.
-  const cause = await within(CAUSE_MS, causeAt(editor, document, found, position));
-  const timeless = zoneIndependentHover(withCauseExplanation(found, cause, links), position, popup);
-  if (timeless) return timeless;
-  const datedDocument = await dated(document, await editor.workspace.quickSnapshot(document.log));
-  const datedToken = datedDocument && tokenAt(datedDocument.source, datedDocument.dialect, position);
-  if (!datedToken) return null;
+  const cause = await within(CAUSE_WAIT_MS, causeAt(editor, document, located, position));
+  const immediate = zoneIndependentHover(withCauseExplanation(located, cause, hasLinks), position, popup);
+  if (immediate) return immediate;
+  const clockedDocument = await withClock(document, await editor.workspace.quickSnapshot(document.log));
+  const clockedToken = clockedDocument && tokenAt(clockedDocument.source, clockedDocument.dialect, position);
+  if (!clockedToken) return null;
   const context: HoverContext = {
-    ...datedDocument,
+    ...clockedDocument,
     popup,
-    isExcerpt: datedDocument.log.quoted !== undefined,
+    isExcerpt: clockedDocument.log.quoted !== undefined,
     across: await acrossLogs(
-      datedDocument.snapshot,
-      links ? copyFilterLink : undefined,
-      { uri: datedDocument.log.uri, clock: datedDocument.clock },
-      datedToken,
+      clockedDocument.snapshot,
+      hasLinks ? copyFilterLink : undefined,
+      { uri: clockedDocument.log.uri, clock: clockedDocument.clock },
+      clockedToken,
     ),
-    ...(datedDocument.dialect.connections?.segment
-      ? { frame: lineInLog(datedDocument.uri, position.line) + 1 }
+    ...(clockedDocument.dialect.connections?.segment
+      ? { frame: lineInLog(clockedDocument.uri, position.line) + 1 }
       : {}),
-    ...(links ? { correlateLink: (line: number) => correlateLink(datedDocument.uri, line) } : {}),
+    ...(hasLinks ? { correlateLink: (line: number) => correlateLink(clockedDocument.uri, line) } : {}),
   };
-  return hover(context, position, withCauseExplanation(datedToken, cause, links)) ?? null;
+  return hover(context, position, withCauseExplanation(clockedToken, cause, hasLinks)) ?? null;
 }
 
 /** How long a hover on a message waits to learn whether it is the evidence for a cause, in ms. */
-const CAUSE_MS = 150;
+const CAUSE_WAIT_MS = 150;
 
-type TokenInPlace = NonNullable<ReturnType<typeof tokenAt>>;
+type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
 
 /** Finds the incident or problem whose cause is shown by the message or exception under the pointer. */
 async function causeAt(
   editor: Editor,
   document: DocumentInLog,
-  { token, place }: TokenInPlace,
+  { token, place }: LocatedToken,
   { line }: Position,
 ): Promise<Incident | Problem | undefined> {
   if (token.kind !== 'fact' || !place || !document.dialect.catalogue) return undefined;
@@ -79,24 +80,27 @@ async function causeAt(
   if (!record || text === undefined) return undefined;
   const recordText = [record.message, record.fields['exception'], ...(record.causes ?? [])].join('\n');
   if (!recordText.includes(text.replace(/^Caused by: /, ''))) return undefined;
-  const datedDocument = await dated(document, await editor.workspace.quickSnapshot(document.log));
-  if (!datedDocument) return undefined;
-  const inLog = { ...record, line: lineInLog(datedDocument.uri, record.line) };
+  const clockedDocument = await withClock(document, await editor.workspace.quickSnapshot(document.log));
+  if (!clockedDocument) return undefined;
+  const inLog = { ...record, line: lineInLog(clockedDocument.uri, record.line) };
   return findCauseOf(
     inLog,
-    { uri: datedDocument.log.uri, at: datedDocument.clock.toInstant(record.stamp) },
-    datedDocument.snapshot,
+    { uri: clockedDocument.log.uri, at: clockedDocument.clock.toInstant(record.stamp) },
+    clockedDocument.snapshot,
   );
 }
 
 const withCauseExplanation = (
-  found: TokenInPlace,
+  located: LocatedToken,
   cause: Incident | Problem | undefined,
   hasPage: boolean,
-): TokenInPlace =>
-  cause && found.token.kind === 'fact'
-    ? { ...found, token: { ...found.token, explanation: withCause(found.token.explanation, cause, hasPage) } }
-    : found;
+): LocatedToken =>
+  cause && located.token.kind === 'fact'
+    ? {
+        ...located,
+        token: { ...located.token, explanation: withCause(located.token.explanation, cause, hasPage) },
+      }
+    : located;
 
 /** Converts a line number of a document, which may be a slice, to that of its log. */
 const lineInLog = (uri: string, line: number): number => line + (parseSliceUri(uri)?.fromLine ?? 0);

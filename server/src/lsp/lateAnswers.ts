@@ -1,12 +1,12 @@
 import { within } from '../reading/promises.ts';
 
 /** How long a late answer may be used for a repeated request, in ms. */
-const KEPT_MS = 30_000;
+const MAX_AGE_MS = 30_000;
 
 interface PendingAnswer<Answer> {
   readonly key: readonly unknown[];
   readonly result: Promise<Answer>;
-  /** The last partial answer that it offered. */
+  /** The last partial answer that the work offered. */
   partial?: Answer;
   endedAt?: number;
   /** The earlier work for the same key, if its result was never delivered. */
@@ -30,8 +30,8 @@ export class LateAnswers<Answer extends object> {
     key: readonly unknown[],
     work: (offer: (partial: Answer) => void) => Promise<Answer>,
   ): Promise<Answer | undefined> {
-    const same = this.#last?.key.every((part, index) => part === key[index]) ? this.#last : undefined;
-    const current = same && same.endedAt === undefined ? same : begin(key, work, same);
+    const previous = this.#last?.key.every((part, index) => part === key[index]) ? this.#last : undefined;
+    const current = previous && previous.endedAt === undefined ? previous : startWork(key, work, previous);
     this.#last = current;
     try {
       const answer = await within(ms, current.result);
@@ -40,11 +40,11 @@ export class LateAnswers<Answer extends object> {
       if (current.endedAt !== undefined && this.#last === current) this.#last = undefined;
     }
     const { late, partial } = current;
-    return late && performance.now() - (late.endedAt ?? 0) < KEPT_MS ? late.result : partial;
+    return late && performance.now() - (late.endedAt ?? 0) < MAX_AGE_MS ? late.result : partial;
   }
 }
 
-function begin<Answer>(
+function startWork<Answer>(
   key: readonly unknown[],
   work: (offer: (partial: Answer) => void) => Promise<Answer>,
   late: PendingAnswer<Answer> | undefined,

@@ -4,8 +4,8 @@ import { isSlowToAnalyse, newestIncidents } from '../features/incidents/newestIn
 import type {
   IncidentsAnswer,
   IncidentsParams,
-  PartialResultOptions,
   NewestIncidents,
+  PartialResultOptions,
 } from '../protocol/index.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
@@ -25,7 +25,10 @@ export async function listIncidents(
   return answer;
 }
 
-/** Sends the newest incidents, unless the complete answer comes first. That answer also names what cannot be read. */
+/**
+ * Sends the newest incidents, unless the complete answer comes first. Errors are ignored, because that answer
+ * reports unreadable logs.
+ */
 async function sendNewest(
   connection: Context['connection'],
   token: string | number,
@@ -34,10 +37,11 @@ async function sendNewest(
 ): Promise<void> {
   try {
     const newest = await newestIncidents(snapshot, { signal });
-    if (newest?.incidents.length && !signal.aborted) await connection.sendProgress(NEWEST, token, newest);
+    if (newest?.incidents.length && !signal.aborted)
+      await connection.sendProgress(NEWEST_INCIDENTS_PROGRESS, token, newest);
   } catch {
     return;
   }
 }
 
-const NEWEST = new ProgressType<NewestIncidents>();
+const NEWEST_INCIDENTS_PROGRESS = new ProgressType<NewestIncidents>();

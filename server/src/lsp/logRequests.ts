@@ -38,15 +38,16 @@ import {
   type ClocksAnswer,
   type CorrelateParams,
   type Correlation,
-  type PartialResultOptions,
   type InventoryAnswer,
   type LogHits,
   LOGS_PER_PARTIAL_RESULT,
+  type LogTimeZone,
   type MembersParams,
   type NamedLog,
   type NodesAnswer,
   type NodesParams,
   type OwnersAnswer,
+  type PartialResultOptions,
   type RecordsAnswer,
   type RecordsParams,
   type ReportParams,
@@ -58,7 +59,6 @@ import {
   type SessionsParams,
   sourceUriOf,
   type UnreadFile,
-  type LogTimeZone,
 } from '../protocol/index.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import { FileNames } from '../workspace/fileNames.ts';
@@ -73,18 +73,18 @@ async function correlateLine(
   params: CorrelateParams,
   signal: AbortSignal,
 ): Promise<Correlation> {
-  editor.documents.keepSent(params);
-  const snapshot = await editor.workspace.snapshot(logOf(params), signal);
+  editor.documents.keepSentText(params);
+  const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
   const onDisk = await lineOnDisk(snapshot, (uri) => editor.documents.lines(uri), params, signal);
-  const place = await fromSliceToLog(snapshot, onDisk, signal);
+  const inLog = await fromSliceToLog(snapshot, onDisk, signal);
   // Reading the logs for incidents may correct their clocks.
   if (params.provisional === false) await readServerLogs(snapshot);
-  const answer = await correlate(snapshot, place, editor.workspace.openUris, { signal });
-  void followUp.after(answer, snapshot, editor.asksForIds);
+  const answer = await correlate(snapshot, inLog, editor.workspace.openUris, { signal });
+  void followUp.after(answer, snapshot, editor.searchesForIds);
   if (params.provisional !== false && !areIncidentsKnown(answer, snapshot)) return answer;
   // The servers are known by now, because incidents are derived from them.
-  const named = answer.membersPending ? await withMembers(answer, snapshot.ensembleKnown) : answer;
-  return withWhatHappenedAround(named, snapshot, { signal, isKnown: params.provisional !== false });
+  const withServers = answer.membersPending ? await withMembers(answer, snapshot.ensembleKnown) : answer;
+  return withWhatHappenedAround(withServers, snapshot, { signal, isKnown: params.provisional !== false });
 }
 
 /**
@@ -101,15 +101,15 @@ export async function correlateInParts(
   for (let from = 0; from < answer.logs.length; from += LOGS_PER_PARTIAL_RESULT) {
     signal.throwIfAborted();
     const part = answer.logs.slice(from, from + LOGS_PER_PARTIAL_RESULT);
-    await context.connection.sendProgress(LOGS, partialResultToken, part);
+    await context.connection.sendProgress(LOGS_PROGRESS, partialResultToken, part);
     await new Promise((resolve) => setImmediate(resolve));
   }
   return { ...answer, logs: [] };
 }
 
-const LOGS = new ProgressType<LogHits[]>();
+const LOGS_PROGRESS = new ProgressType<LogHits[]>();
 
-/** Returns the places in other logs at the time of a line, for editors that have no correlation view. */
+/** Returns the locations in other logs at the time of a line, for editors that have no correlation view. */
 export async function otherLogsAt(
   context: Context,
   { textDocument: { uri }, position: { line } }: TextDocumentPositionParams,
@@ -129,7 +129,7 @@ export async function recordsBetween(
   params: RecordsParams,
   signal: AbortSignal,
 ): Promise<RecordsAnswer> {
-  const snapshot = await editor.workspace.snapshot(logOf(params), signal);
+  const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
   return readRecords(snapshot, await fromSliceToLog(snapshot, params, signal), signal);
 }
 
@@ -138,7 +138,7 @@ export async function searchEarlierLines(
   params: SearchPastParams,
   signal: AbortSignal,
 ): Promise<SearchPastAnswer> {
-  const snapshot = await editor.workspace.snapshot(logOf(params), signal);
+  const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
   return searchPast(snapshot, await fromSliceToLog(snapshot, params, signal), { signal });
 }
 
@@ -148,16 +148,16 @@ export function answerAssistant(
   params: AskParams,
   signal: AbortSignal,
 ): Promise<AskAnswer> {
-  const loadQuestion = async (): Promise<ToolContext> => ({
+  const loadContext = async (): Promise<ToolContext> => ({
     snapshot: await workspace.snapshot(undefined, signal),
     names: new FileNames(workspace.folders),
     control: { signal },
   });
-  return ask(loadQuestion, params);
+  return ask(loadContext, params);
 }
 
 /** Returns the URI of the log that a request names, directly or through a slice. '' if it names none. */
-function logOf(params: object): string {
+function logUriOf(params: object): string {
   const { uri } = params as { readonly uri?: unknown };
   return typeof uri === 'string' ? sourceUriOf(uri) : '';
 }
@@ -168,7 +168,7 @@ export async function listNodes(
   params: NodesParams,
   signal: AbortSignal,
 ): Promise<NodesAnswer> {
-  const snapshot = await editor.workspace.snapshot(logOf(params), signal);
+  const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
   const answer = await nodes(snapshot, signal);
   void followUp.findServers(snapshot);
   void followUp.readForRoles(snapshot.ensembleKnown?.pending ?? [], snapshot).catch(() => undefined);
@@ -182,10 +182,10 @@ export async function reportText(
   signal: AbortSignal,
 ): Promise<string> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  const found = await report(snapshot, about, { signal });
+  const content = await report(snapshot, about, { signal });
   const pathOf = (uri: string): string => editor.workspace.shownPath(uri);
-  if (format === 'ticket') return asMarkdown(ticketOf(found, pathOf), 3);
-  return (format === 'html' ? asHtml : asMarkdown)(pageOf(found, pathOf));
+  if (format === 'ticket') return asMarkdown(ticketOf(content, pathOf), 3);
+  return (format === 'html' ? asHtml : asMarkdown)(pageOf(content, pathOf));
 }
 
 /** Adds the servers of its logs to a correlation, and their incidents once these are known. */
@@ -208,11 +208,11 @@ export async function findCommonZone(
   signal: AbortSignal,
 ): Promise<LogTimeZone | null> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  return commonZone(await snapshot.datedWithin(ZONE_MS)) ?? null;
+  return commonZone(await snapshot.datedWithin(ZONE_WAIT_MS)) ?? null;
 }
 
-/** How long the prompt for a time waits for the logs to be dated. */
-const ZONE_MS = 500;
+/** How long the prompt for a time waits for the logs' time zones. */
+const ZONE_WAIT_MS = 500;
 
 export async function listOwners({ editor }: Context): Promise<OwnersAnswer> {
   return owners((await editor.workspace.quickSnapshot()).ensembleKnown);

@@ -30,41 +30,42 @@ export async function referencesAt(
   signal: AbortSignal,
 ): Promise<Location[]> {
   const document = await documentInLog(editor, textDocument.uri, position.line);
-  const found = document && tokenAt(document.source, document.dialect, position);
-  const mention = found && searchTargetOf(found.token);
-  if (!mention) return [];
+  const located = document && tokenAt(document.source, document.dialect, position);
+  const target = located && searchTargetOf(located.token);
+  if (!target) return [];
   const snapshot = await editor.workspace.snapshot(document.log, signal);
   // Session ids are the only values that other programs write the same way as the servers.
-  const logs = logsToSearch([...snapshot.logs, ...(found.token.kind === 'session' ? snapshot.others : [])]);
-  const bar = connection.window.attachWorkDoneProgress(workDoneToken);
-  const progress = startProgress(bar, logs);
+  const logs = logsToSearch([...snapshot.logs, ...(located.token.kind === 'session' ? snapshot.others : [])]);
+  const progressBar = connection.window.attachWorkDoneProgress(workDoneToken);
+  const progress = startProgress(progressBar, logs);
   try {
     const sendPartial =
       partialResultToken === undefined
         ? undefined
-        : (locations: Location[]) => void connection.sendProgress(PLACES, partialResultToken, locations);
-    const inLogs = await findReferences(logs, mention, sendPartial, { signal, progress });
-    const inNotes = await referencesInNotes(snapshot.foreign, mention, signal);
+        : (locations: Location[]) =>
+            void connection.sendProgress(LOCATIONS_PROGRESS, partialResultToken, locations);
+    const inLogs = await findReferences(logs, target, sendPartial, { signal, progress });
+    const inNotes = await referencesInNotes(snapshot.foreign, target, signal);
     sendPartial?.(inNotes);
     const inDecoded: Location[] = [];
-    for (const log of mention.id === undefined ? [] : decodedLogsToSearch(snapshot.logs)) {
-      const places = await inSlices(
+    for (const log of target.id === undefined ? [] : decodedLogsToSearch(snapshot.logs)) {
+      const locations = await inSlices(
         log,
-        await findReferences([log], mention, undefined, { signal }),
+        await findReferences([log], target, undefined, { signal }),
         { signal },
         snapshot,
       );
-      sendPartial?.(places);
-      for (const place of places) inDecoded.push(place);
+      sendPartial?.(locations);
+      for (const location of locations) inDecoded.push(location);
     }
     // Results that were sent as partial results are not repeated.
     return sendPartial ? [] : [...inLogs, ...inNotes, ...inDecoded];
   } finally {
-    bar.done();
+    progressBar.done();
   }
 }
 
-const PLACES = new ProgressType<Location[]>();
+const LOCATIONS_PROGRESS = new ProgressType<Location[]>();
 
 /** Finds where the session or other item at a position originated. */
 export async function definitionAt(
@@ -73,43 +74,46 @@ export async function definitionAt(
   signal: AbortSignal,
 ): Promise<Location[]> {
   const document = await documentInLog(editor, textDocument.uri, position.line);
-  const found = document && tokenAt(document.source, document.dialect, position);
-  if (!found) return [];
+  const located = document && tokenAt(document.source, document.dialect, position);
+  if (!located) return [];
   const { log } = document;
   const snapshot = await editor.workspace.snapshot(log, signal);
-  const bar = connection.window.attachWorkDoneProgress(workDoneToken);
-  bar.begin(t('Searching logs'), undefined, undefined, true);
+  const progressBar = connection.window.attachWorkDoneProgress(workDoneToken);
+  progressBar.begin(t('Searching logs'), undefined, undefined, true);
   try {
-    return await definition(found.token, snapshot, { log, stamp: found.place?.record.stamp }, { signal });
+    return await definition(located.token, snapshot, { log, stamp: located.place?.record.stamp }, { signal });
   } finally {
-    bar.done();
+    progressBar.done();
   }
 }
 
-/** Finds every mention of the same thing in one document. */
+/** Finds every mention in one document of the id or address at a position. */
 export async function highlightsAt(
   { editor }: Context,
   { textDocument, position }: TextDocumentPositionParams,
   signal: AbortSignal,
 ): Promise<DocumentHighlight[]> {
   const document = await documentInLog(editor, textDocument.uri, position.line);
-  const found = document && tokenAt(document.source, document.dialect, position);
-  const mention = found && searchTargetOf(found.token);
-  if (mention) return documentHighlights(document.source, document.dialect, mention, signal);
-  if (found?.token.kind !== 'timestamp') return [];
+  const located = document && tokenAt(document.source, document.dialect, position);
+  const target = located && searchTargetOf(located.token);
+  if (target) return documentHighlights(document.source, document.dialect, target, signal);
+  if (located?.token.kind !== 'timestamp') return [];
   // Without an answer, the editor would highlight the same year on every line.
   const { line } = position;
-  const { start, end } = found.token;
+  const { start, end } = located.token;
   return [{ range: { start: { line, character: start }, end: { line, character: end } } }];
 }
 
 /** Starts a progress bar, and returns a function that reports the bytes searched. */
-function startProgress(bar: WorkDoneProgressReporter, logs: readonly LogFile[]): (bytes: number) => void {
+function startProgress(
+  progressBar: WorkDoneProgressReporter,
+  logs: readonly LogFile[],
+): (bytes: number) => void {
   const total = logs.reduce((sum, { size }) => sum + size, 0);
-  bar.begin(t('Searching logs'), 0, undefined, true);
-  let shown = 0;
+  progressBar.begin(t('Searching logs'), 0, undefined, true);
+  let shownPercent = 0;
   return (bytes) => {
     const percent = Math.min(100, Math.floor((100 * bytes) / Math.max(1, total)));
-    if (percent > shown) bar.report((shown = percent));
+    if (percent > shownPercent) progressBar.report((shownPercent = percent));
   };
 }

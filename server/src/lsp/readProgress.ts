@@ -13,9 +13,9 @@ export class ReadProgress {
   readonly #showTimer = setTimeout(() => void this.#show(), SHOW_AFTER_MS);
   /** The pass over each log, and how many of its bytes were read. */
   readonly #passes = new Map<LogFile, Promise<void>>();
-  readonly #read = new Map<LogFile, number>();
+  readonly #bytesRead = new Map<LogFile, number>();
   #remaining = 0;
-  #shown: WorkDoneProgressServerReporter | undefined;
+  #progressBar: WorkDoneProgressServerReporter | undefined;
   #isEnded = false;
 
   constructor(connection: Connection) {
@@ -36,14 +36,14 @@ export class ReadProgress {
    * Reads each of these logs once, like {@link readWhole}. Errors are reported by later requests about that
    * log.
    */
-  async read(logs: readonly LogFile[], ids: boolean): Promise<void> {
+  async read(logs: readonly LogFile[], indexesIds: boolean): Promise<void> {
     await Promise.all(
       logs.map((log) => {
-        const known = this.#passes.get(log);
-        if (known) return known;
+        const existing = this.#passes.get(log);
+        if (existing) return existing;
         this.#remaining++;
         const progress = (bytes: number): void => this.#report(log, bytes);
-        const pass = readWhole(log, { signal: this.signal, progress }, { ids })
+        const pass = readWhole(log, { signal: this.signal, progress }, { ids: indexesIds })
           .catch(() => undefined)
           .finally(() => this.#remaining--);
         this.#passes.set(log, pass);
@@ -56,26 +56,26 @@ export class ReadProgress {
   end(): void {
     clearTimeout(this.#showTimer);
     this.#isEnded = true;
-    this.#shown?.done();
+    this.#progressBar?.done();
   }
 
   async #show(): Promise<void> {
-    const shown = await this.#connection.window.createWorkDoneProgress();
+    const progressBar = await this.#connection.window.createWorkDoneProgress();
     if (this.#isEnded) return;
-    this.#shown = shown;
-    shown.token.onCancellationRequested(() => this.#stop.abort(new Error(t('cancelled by the user'))));
-    shown.begin(t('Reading logs'), this.#percent(), undefined, true);
+    this.#progressBar = progressBar;
+    progressBar.token.onCancellationRequested(() => this.#stop.abort(new Error(t('cancelled by the user'))));
+    progressBar.begin(t('Reading logs'), this.#percent(), undefined, true);
   }
 
   #report(log: LogFile, bytes: number): void {
-    this.#read.set(log, bytes);
-    this.#shown?.report(this.#percent());
+    this.#bytesRead.set(log, bytes);
+    this.#progressBar?.report(this.#percent());
   }
 
   #percent(): number {
     let [read, total] = [0, 0];
     for (const log of this.#passes.keys()) {
-      read += this.#read.get(log) ?? 0;
+      read += this.#bytesRead.get(log) ?? 0;
       total += log.size;
     }
     return Math.min(100, Math.round((100 * read) / total));

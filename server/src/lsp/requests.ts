@@ -14,15 +14,15 @@ import {
   type BundleReadParams,
   bundleRequests,
   commands,
+  type EnsembleChoice,
   type EvidenceParams,
-  type RecogniseParams,
-  type MergedParams,
-  requests as own,
-  type PageParams,
   type LogDisplayInfoParams,
+  type MergedParams,
+  type PageParams,
+  type RecogniseParams,
+  requests as customRequests,
   type SliceParams,
   type SliceStateParams,
-  type EnsembleChoice,
   type TimelineLineParams,
 } from '../protocol/index.ts';
 import type { Handler } from './context.ts';
@@ -35,8 +35,8 @@ import {
   correlateInParts,
   countLogs,
   explainSession,
+  findCommonZone,
   findSymbols,
-  searchEarlierLines,
   listLogs,
   listNodes,
   listOwners,
@@ -45,22 +45,22 @@ import {
   otherLogsAt,
   recordsBetween,
   reportText,
-  findCommonZone,
+  searchEarlierLines,
 } from './logRequests.ts';
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 
 /**
- * A request's handler, and the response to send after an internal error. If `failed` is undefined, the error
+ * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the error
  * is shown to the user.
  */
 export interface Request {
   readonly handler: Handler;
-  readonly failed: unknown;
+  readonly fallback: unknown;
 }
 
-const request = <Params>(handler: Handler<Params>, failed?: unknown): Request => ({
+const request = <Params>(handler: Handler<Params>, fallback?: unknown): Request => ({
   handler,
-  failed,
+  fallback,
 });
 
 /** All requests that the server handles, by method. */
@@ -81,51 +81,52 @@ export const requests: Readonly<Record<string, Request>> = {
   ),
   'workspace/symbol': request(findSymbols, []),
 
-  [own.recognise]: request(
+  [customRequests.recognise]: request(
     ({ editor }, params: RecogniseParams) => recogniseDocument(editor.workspace.catalogue, params),
     null,
   ),
-  [own.detection]: request(detect, null),
-  [own.cursor]: request(cursorAt, null),
-  [own.inventory]: request(countLogs, null),
-  [own.owners]: request(listOwners, null),
-  [own.members]: request(addMembers, null),
-  [own.zone]: request(findCommonZone, null),
-  [own.logs]: request(listLogs),
-  [own.searchPast]: request(searchEarlierLines),
-  [own.ask]: request(answerAssistant),
-  [own.evidence]: request(async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
-    evidenceToShare(
-      correlation,
-      await workspace.snapshot(undefined, signal),
-      'markdown',
-      (uri) => workspace.shownPath(uri),
-      all,
-    ),
+  [customRequests.detection]: request(detect, null),
+  [customRequests.cursor]: request(cursorAt, null),
+  [customRequests.inventory]: request(countLogs, null),
+  [customRequests.owners]: request(listOwners, null),
+  [customRequests.members]: request(addMembers, null),
+  [customRequests.zone]: request(findCommonZone, null),
+  [customRequests.logs]: request(listLogs),
+  [customRequests.searchPast]: request(searchEarlierLines),
+  [customRequests.ask]: request(answerAssistant),
+  [customRequests.evidence]: request(
+    async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
+      evidenceToShare(
+        correlation,
+        await workspace.snapshot(undefined, signal),
+        'markdown',
+        (uri) => workspace.shownPath(uri),
+        all,
+      ),
   ),
-  [own.page]: request(({ editor }, params: PageParams, signal) =>
+  [customRequests.page]: request(({ editor }, params: PageParams, signal) =>
     editorPage(params, editor.workspace, signal),
   ),
-  [own.report]: request(reportText),
-  [own.merged]: request(async ({ editor }, params: MergedParams, signal) =>
+  [customRequests.report]: request(reportText),
+  [customRequests.merged]: request(async ({ editor }, params: MergedParams, signal) =>
     merged(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
-  [own.timeline]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
+  [customRequests.timeline]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
     timeline(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
   ),
-  [own.charts]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
+  [customRequests.charts]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
     charts(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
   ),
-  [own.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>
+  [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>
     timelineLine(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
-  [own.slice]: request(({ editor }, params: SliceParams, signal) =>
+  [customRequests.slice]: request(({ editor }, params: SliceParams, signal) =>
     slice(editor.workspace, params, { signal }),
   ),
-  [own.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
+  [customRequests.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
     sliceState(editor.workspace, params, signal),
   ),
-  [own.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
+  [customRequests.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
     showing(editor.workspace, params, signal),
   ),
 

@@ -55,8 +55,12 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
     });
 
   /** Forwards a request to the delegate if its handler finds too many files. */
-  const orDelegated = ({ handler, failed }: Request, raw: RawRequest, token: CancellationToken): Request => ({
-    failed,
+  const withDelegation = (
+    { handler, fallback }: Request,
+    raw: RawRequest,
+    token: CancellationToken,
+  ): Request => ({
+    fallback,
     handler: async (...args) => {
       try {
         return await handler(...args);
@@ -71,7 +75,7 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
     connection.onRequest(method, (first: unknown, second?: CancellationToken) => {
       // A request without parameters has only its token.
       const [params, token] = second ? [first, second] : [{}, first as CancellationToken];
-      return answer(context, method, orDelegated(request, { method, params }, token), params, token);
+      return answer(context, method, withDelegation(request, { method, params }, token), params, token);
     });
   connection.onExecuteCommand((params, token) => {
     const { command } = params;
@@ -79,26 +83,26 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
     const request = commandRequests[command];
     const raw = { method: ExecuteCommandRequest.method, params };
     return request
-      ? answer(context, command, orDelegated(request, raw, token), argument, token)
+      ? answer(context, command, withDelegation(request, raw, token), argument, token)
       : new ResponseError(LSPErrorCodes.RequestFailed, `There is no command ${command}`);
   });
   return editor;
 }
 
 /**
- * Runs the handler of one request. A cancelled request does no work, and an impossible one gets an error
- * message. After an internal error, the response is the request's `failed` value.
+ * Runs the handler of one request. A cancelled request does no work, and one that has no answer gets the
+ * reason as an error. After an internal error, the response is the request's `fallback` value.
  */
 async function answer(
   context: Context,
   name: string,
-  { handler, failed }: Request,
+  { handler, fallback }: Request,
   params: unknown,
   token: CancellationToken,
 ): Promise<unknown> {
   const { state } = context.editor;
-  if (state !== 'here') return state === 'expected' ? notInitialized() : shutDown();
-  context.background.asked();
+  if (state !== 'running') return state === 'uninitialized' ? notInitialized() : shutDown();
+  context.background.noteRequest();
   // Let a cancellation that is already in the pipe arrive first.
   await new Promise((resolve) => setImmediate(resolve));
   const abort = new AbortController();
@@ -116,14 +120,14 @@ async function answer(
     }
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
     context.connection.console.error(`${name}: ${details}`);
-    return failed === undefined ? failure() : failed;
+    return fallback === undefined ? internalError() : fallback;
   } finally {
     subscription.dispose();
   }
 }
 
 /** The error shown after an internal failure, so that a waiting user always gets a response. */
-const failure = (): ResponseError =>
+const internalError = (): ResponseError =>
   new ResponseError(
     LSPErrorCodes.RequestFailed,
     t('Log Lens hit an internal error. See its output channel for details.'),

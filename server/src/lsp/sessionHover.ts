@@ -6,7 +6,7 @@ import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disrup
 import { sessionAnswer } from '../features/sessions/session.ts';
 import { copyLink, correlateLink, historyLink, referencesLink } from '../features/text/markdown.ts';
 import { cached } from '../log/cached.ts';
-import { dated, type DatedDocument, type DocumentInLog } from './documents.ts';
+import { type DocumentInLog, type DocumentWithClock, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
 import { LateAnswers } from './lateAnswers.ts';
 
@@ -15,54 +15,57 @@ import { LateAnswers } from './lateAnswers.ts';
  */
 const MAX_WAIT_MS = 70;
 
-/** What is known about a session so far. */
-interface KnownSession extends Omit<HoverSessions, 'links'> {
-  readonly own?: DatedDocument | undefined;
+/** The information about a session that has been found so far. */
+interface SessionInfo extends Omit<HoverSessions, 'links'> {
+  readonly clockedDocument?: DocumentWithClock | undefined;
 }
 
-const NOTHING: KnownSession = { answer: undefined, skippedLogs: 0 };
+const NO_INFO: SessionInfo = { answer: undefined, skippedLogs: 0 };
 
-const answersByEditor = cached(() => new LateAnswers<KnownSession>());
+const answersByEditor = cached(() => new LateAnswers<SessionInfo>());
 
 /**
- * Explains a session id: what it encodes, and as much of its history as can be found quickly. `askedAt` is
+ * Explains a session id: what it encodes, and as much of its history as can be found quickly. `requestedAt` is
  * from `performance.now`.
  */
 export async function sessionHover(
   editor: Editor,
   document: DocumentInLog,
-  { line, character, askedAt }: Position & { readonly askedAt: number },
+  { line, character, requestedAt }: Position & { readonly requestedAt: number },
   id: bigint,
 ): Promise<Hover | null> {
   const { uri } = document;
   const answers = answersByEditor(editor);
-  const { own, ...known } =
+  const { clockedDocument, ...info } =
     (await answers.within(
-      askedAt + MAX_WAIT_MS - performance.now(),
+      requestedAt + MAX_WAIT_MS - performance.now(),
       [id, uri, document.log, editor.workspace.settings],
       (offer) => lookUp(id, document, editor, offer),
-    )) ?? NOTHING;
-  const { dialect } = own ?? document;
-  const here = tokenAt(document.source, dialect, { line, character });
-  if (!here) return null;
+    )) ?? NO_INFO;
+  const { dialect } = clockedDocument ?? document;
+  const located = tokenAt(document.source, dialect, { line, character });
+  if (!located) return null;
   const links = {
     history: historyLink,
-    references: (at: number, column: number): string => referencesLink(uri, at, column),
+    references: (lineNumber: number, column: number): string => referencesLink(uri, lineNumber, column),
     copy: copyLink,
     correlate: correlateLink,
   };
   const text = explainSession(
     id,
-    { line, character: here.token.start, record: here.place?.record },
+    { line, character: located.token.start, record: located.place?.record },
     {
       dialect,
-      clock: own?.clock,
+      clock: clockedDocument?.clock,
       ...(editor.hasOurCommands && editor.supportsMarkdown
-        ? { sessions: { ...known, links }, correlateLink: (at: number) => correlateLink(uri, at) }
-        : { sessions: known }),
+        ? {
+            sessions: { ...info, links },
+            correlateLink: (lineNumber: number) => correlateLink(uri, lineNumber),
+          }
+        : { sessions: info }),
     },
   );
-  const { start, end } = here.token;
+  const { start, end } = located.token;
   return {
     contents: { kind: 'markdown', value: text },
     range: { start: { line, character: start }, end: { line, character: end } },
@@ -77,17 +80,17 @@ async function lookUp(
   id: bigint,
   document: DocumentInLog,
   { workspace }: Editor,
-  offer: (partial: KnownSession) => void,
-): Promise<KnownSession> {
+  offer: (partial: SessionInfo) => void,
+): Promise<SessionInfo> {
   const snapshot = await workspace.quickSnapshot(document.log);
-  const datedDocument = await dated(document, snapshot);
-  offer({ ...NOTHING, own: datedDocument });
+  const datedDocument = await withClock(document, snapshot);
+  offer({ ...NO_INFO, clockedDocument: datedDocument });
   const catalogue = await snapshot.sessionsSoon();
-  if (!catalogue) return { ...NOTHING, own: datedDocument };
+  if (!catalogue) return { ...NO_INFO, clockedDocument: datedDocument };
   const answer = sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf });
-  const known = { own: datedDocument, answer, skippedLogs: catalogue.skipped.length };
-  offer({ ...known, isPartial: true });
+  const info = { clockedDocument: datedDocument, answer, skippedLogs: catalogue.skipped.length };
+  offer({ ...info, isPartial: true });
   // The history is useful even without the causes.
   const explained = await withDisruptions(answer, snapshot, MAX_ANALYSED_BYTES).catch(() => answer);
-  return { ...known, answer: explained };
+  return { ...info, answer: explained };
 }

@@ -33,7 +33,7 @@ export interface Arguments {
 
 /** Parses a command's arguments. Throws {@link UsageError} with the mistake and the valid form. */
 export function parseArguments(argv: readonly string[]): Arguments {
-  const { values, positionals } = parse(argv);
+  const { values, positionals } = parseOptions(argv);
   if (values.language !== undefined && !useLanguage(values.language))
     throw new UsageError(`--language ${values.language}: use en or ${TRANSLATED.join(', ')}`);
   const format = values.json ? 'json' : (values.format ?? 'text');
@@ -45,25 +45,25 @@ export function parseArguments(argv: readonly string[]): Arguments {
     ...(values.at === undefined ? {} : { at: values.at }),
     ...(values.from === undefined ? {} : { from: values.from }),
     ...(values.to === undefined ? {} : { to: values.to }),
-    ...(values.incident === undefined ? {} : { incident: numberOf(values.incident) }),
+    ...(values.incident === undefined ? {} : { incident: parseIncidentNumber(values.incident) }),
     ...(values.output === undefined ? {} : { output: values.output }),
     schema: values.schema ?? false,
     all: values.all ?? false,
-    ...(values.window === undefined ? {} : { windowMs: windowOf(values.window) }),
+    ...(values.window === undefined ? {} : { windowMs: parseWindow(values.window) }),
     format,
     usesCache: values['no-cache'] !== true,
     timings: values.timings ?? false,
     settings: {
       ...DEFAULT_SETTINGS,
-      zones: values.zone === undefined ? [] : [{ pattern: '*', value: zoneOf(values.zone) }],
-      offsets: (values.offset ?? []).map(offsetOf),
+      zones: values.zone === undefined ? [] : [{ pattern: '*', value: parseZone(values.zone) }],
+      offsets: (values.offset ?? []).map(parseOffsetOption),
       correctsClocks: values['no-clock-correction'] !== true,
       masksSecrets: values['no-masking'] !== true,
     },
   };
 }
 
-function parse(argv: readonly string[]): {
+function parseOptions(argv: readonly string[]): {
   values: {
     at?: string;
     from?: string;
@@ -87,7 +87,7 @@ function parse(argv: readonly string[]): {
 } {
   try {
     return parseArgs({
-      args: guardNegatives(argv),
+      args: escapeNegativeValues(argv),
       allowPositionals: true,
       options: {
         at: { type: 'string' },
@@ -119,7 +119,7 @@ function parse(argv: readonly string[]): {
  * Protects values that start with a minus, such as `--zone -05:00` or a negative session id, from being
  * parsed as options.
  */
-function guardNegatives(argv: readonly string[]): string[] {
+function escapeNegativeValues(argv: readonly string[]): string[] {
   const args: string[] = [];
   for (const argument of argv) {
     const last = args.at(-1);
@@ -131,20 +131,20 @@ function guardNegatives(argv: readonly string[]): string[] {
   return args;
 }
 
-function numberOf(text: string): number {
+function parseIncidentNumber(text: string): number {
   if (!/^[1-9]\d{0,8}$/.test(text))
     throw new UsageError(`--incident ${text}: expected a number from the output of log-lens incidents`);
   return Number(text);
 }
 
-function windowOf(text: string): number {
+function parseWindow(text: string): number {
   const ms = parseOffset(/[a-z]$/.test(text) ? text : `${text}s`);
   if (ms === undefined || ms <= 0)
     throw new UsageError(`--window ${text}: expected a duration such as 10s, 500ms or 2min`);
   return ms;
 }
 
-function zoneOf(text: string): string {
+function parseZone(text: string): string {
   const zone = canonicalZone(text);
   if (zone === undefined)
     throw new UsageError(
@@ -153,7 +153,7 @@ function zoneOf(text: string): string {
   return zone;
 }
 
-function offsetOf(text: string): { pattern: string; value: number } {
+function parseOffsetOption(text: string): { pattern: string; value: number } {
   const [pattern, amount] = text.split('=');
   const value = parseOffset(amount ?? '');
   if (!pattern || value === undefined)

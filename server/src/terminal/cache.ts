@@ -11,10 +11,10 @@ export function cacheFolder(
   platform = process.platform,
   home = homeFolder(),
 ): string | undefined {
-  const { LOG_LENS_CACHE: configured, XDG_CACHE_HOME: xdg, LOCALAPPDATA: local } = env;
+  const { LOG_LENS_CACHE: configured, XDG_CACHE_HOME: xdgCache, LOCALAPPDATA: localAppData } = env;
   if (configured) return resolve(configured);
-  if (xdg && isAbsolute(xdg)) return join(xdg, 'log-lens');
-  if (platform === 'win32' && local) return join(local, 'log-lens', 'Cache');
+  if (xdgCache && isAbsolute(xdgCache)) return join(xdgCache, 'log-lens');
+  if (platform === 'win32' && localAppData) return join(localAppData, 'log-lens', 'Cache');
   if (!isAbsolute(home)) return undefined;
   return join(home, platform === 'darwin' ? 'Library/Caches' : '.cache', 'log-lens');
 }

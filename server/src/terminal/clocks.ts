@@ -9,8 +9,8 @@ import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { noServer, openPaths, warnOfUnread } from './openPaths.ts';
-import { describePlace, warn, shownPath } from './shown.ts';
+import { displayPath, formatLocation, warn } from './display.ts';
+import { noServerMessage, openPaths, warnAboutUnread } from './openPaths.ts';
 
 /**
  * `log-lens clocks PATH…`: prints the time zones of the logs, and the offsets between the servers' clocks.
@@ -18,10 +18,10 @@ import { describePlace, warn, shownPath } from './shown.ts';
 export async function clocks(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('clocks: specify log files or a folder');
   const opened = await openPaths(args.paths, args.settings);
-  const isUnreadable = warnOfUnread(opened);
+  const isUnreadable = warnAboutUnread(opened);
   const answer = { ...(await clocksIn(opened.snapshot)), unread: [...opened.unread] };
   for (const note of answer.notes) warn(note);
-  if (answer.nodes.length === 0 && opened.logs.length > 0) warn(noServer());
+  if (answer.nodes.length === 0 && opened.logs.length > 0) warn(noServerMessage());
   print(args.format === 'json' ? `${visibleJson(withOneBasedLines(answer), 2)}\n` : asText(answer));
   if (isUnreadable) return 2;
   return answer.nodes.length > 0 ? 0 : 1;
@@ -32,15 +32,15 @@ function asText({ reference, nodes }: ClocksAnswer): string {
   const heading = reference
     ? `${t('The reference clock is {0}, because {1}.', visibleText(reference.node), reference.reason)}\n\n`
     : '';
-  return heading + nodes.map((node) => `${sectionOf(node).join('\n')}\n`).join('\n');
+  return heading + nodes.map((node) => `${serverSection(node).join('\n')}\n`).join('\n');
 }
 
-function sectionOf(node: NodeClock): string[] {
+function serverSection(node: NodeClock): string[] {
   const { myid, node: name, logs, offsetMs, correctedMs, skew, eras, steps, words } = node;
   const zones = new Map<string, string[]>();
   for (const { uri, zone } of logs) {
     const key = t('{zone} {reason}', { zone: zoneLabel(zone.name), reason: zone.reason });
-    zones.set(key, [...(zones.get(key) ?? []), shownPath(uri)]);
+    zones.set(key, [...(zones.get(key) ?? []), displayPath(uri)]);
   }
   const displayZone = logs[0]?.zone.name ?? 'UTC';
   return [
@@ -70,8 +70,8 @@ const evidenceRows = ({ evidence }: Skew): string[] =>
       t(
         '{0}: sent after {1}, received before {2} (timestamp difference {3})',
         what,
-        describePlace(sent),
-        describePlace(received),
+        formatLocation(sent),
+        formatLocation(received),
         formatDelta(atMost),
       ),
     ),
@@ -79,21 +79,21 @@ const evidenceRows = ({ evidence }: Skew): string[] =>
 
 function stepText({ words, after, before, at }: ClockStep, zone: string): string {
   const times = `${formatMoment(after as Instant, zone)} → ${formatMoment(before as Instant, zone)}`;
-  return `${t('{0}: {1}', words, times)}${at ? `  ${describePlace(at)}` : ''}`;
+  return `${t('{0}: {1}', words, times)}${at ? `  ${formatLocation(at)}` : ''}`;
 }
 
 const row = (label: string, text: string): string => `  ${padToWidth(label, 11)}${visibleText(text)}`;
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: ClocksAnswer): ClocksAnswer {
-  const toOneBasedPlace = <Place extends RecordLocation>(at: Place): Place =>
+  const toOneBasedLocation = <Place extends RecordLocation>(at: Place): Place =>
     at.line === undefined ? at : { ...at, line: at.line + 1 };
   const toOneBasedSkew = (skew: Skew): Skew => ({
     ...skew,
     evidence: skew.evidence.map((bound) => ({
       ...bound,
-      sent: toOneBasedPlace(bound.sent),
-      received: toOneBasedPlace(bound.received),
+      sent: toOneBasedLocation(bound.sent),
+      received: toOneBasedLocation(bound.received),
     })),
   });
   return {
@@ -104,7 +104,7 @@ function withOneBasedLines(answer: ClocksAnswer): ClocksAnswer {
       ...(node.eras
         ? { eras: node.eras.map((era) => (era.skew ? { ...era, skew: toOneBasedSkew(era.skew) } : era)) }
         : {}),
-      steps: node.steps.map((step) => (step.at ? { ...step, at: toOneBasedPlace(step.at) } : step)),
+      steps: node.steps.map((step) => (step.at ? { ...step, at: toOneBasedLocation(step.at) } : step)),
     })),
   };
 }

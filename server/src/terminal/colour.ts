@@ -13,4 +13,4 @@ const STYLES: readonly (readonly [beginning: RegExp, code: string])[] = [
 
 /** Adds colour to a text answer. The text must contain no control characters. */
 export const coloured = (text: string): string =>
-  STYLES.reduce((all, [beginning, code]) => all.replace(beginning, `\u001b[${code}m$&\u001b[0m`), text);
+  STYLES.reduce((all, [pattern, code]) => all.replace(pattern, `\u001b[${code}m$&\u001b[0m`), text);

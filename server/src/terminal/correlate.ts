@@ -12,34 +12,38 @@ import { parseIso } from '../log/zone.ts';
 import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
-import { resolveLine } from '../workspace/resolveLine.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
+import { resolveLine } from '../workspace/resolveLine.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { pivotTime } from './givenTimes.ts';
-import { toOneBasedIncident, toOneBasedPlace } from './incidents.ts';
-import { uriOfPath } from './insidePath.ts';
-import { noLog, type OpenedPaths, openPaths, withOthers } from './openPaths.ts';
+import { displayPath, warn } from './display.ts';
+import { uriOfPath } from './expandPaths.ts';
+import { toOneBasedIncident, toOneBasedLocation } from './incidents.ts';
+import { noLogMessage, type OpenedPaths, openPaths, withOtherPrograms } from './openPaths.ts';
 import { reportReadProgress } from './progress.ts';
-import { warn, shownPath } from './shown.ts';
+import { parseAtTime } from './timeOptions.ts';
 
 /** `log-lens correlate PATH… --at TIME|FILE:LINE`: prints what every log shows around a time or line. */
 export async function correlate(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('correlate: specify log files or a folder');
   if (args.at === undefined)
     throw new UsageError('correlate: specify --at 2023-10-24T10:32:31+08:00 or --at FILE:LINE');
-  const place = placeOf(args.at, args.paths);
-  const paths = place?.outside ? [...args.paths, place.path] : args.paths;
-  const opened = withOthers(await openPaths(paths, args.settings, { maxUnpacked: MAX_UNPACKED }));
+  const fileAndLine = parseFileAndLine(args.at, args.paths);
+  const paths = fileAndLine?.isOutsidePaths ? [...args.paths, fileAndLine.path] : args.paths;
+  const opened = withOtherPrograms(
+    await openPaths(paths, args.settings, { maxUnpacked: MAX_DECOMPRESSED_BYTES }),
+  );
   const { snapshot, logs, unusable, unread } = opened;
   for (const { uri, problem, reason } of unusable)
-    if (problem === 'foreign') warn(t('{0} is not in a supported log format: {1}', shownPath(uri), reason));
+    if (problem === 'foreign') warn(t('{0} is not in a supported log format: {1}', displayPath(uri), reason));
   // Unreadable files are already listed among the logs.
   const reported = new Set(unusable.map(({ uri }) => uri));
   for (const { uri, reason, partly } of unread)
-    if (partly) warn(t('{0}: {1}', shownPath(uri), reason));
-    else if (!reported.has(uri)) warn(t('{0}: not read: {1}', shownPath(uri), reason));
-  if (logs.length === 0) warn(noLog());
-  const start = place ? await lineStart(place, opened) : { time: await pivotTime(args.at, args, snapshot) };
+    if (partly) warn(t('{0}: {1}', displayPath(uri), reason));
+    else if (!reported.has(uri)) warn(t('{0}: not read: {1}', displayPath(uri), reason));
+  if (logs.length === 0) warn(noLogMessage());
+  const start = fileAndLine
+    ? await resolveStartLine(fileAndLine, opened)
+    : { time: await parseAtTime(args.at, args, snapshot) };
   // Reading the logs for incidents may correct their clocks.
   await readServerLogs(snapshot, reportReadProgress);
   const ensemble = await snapshot.ensemble();
@@ -55,18 +59,18 @@ export async function correlate(args: Arguments, print: (text: string) => void):
   const correlation = await correlateInEnsemble(start, scope, options).catch((error: unknown) => {
     throw error instanceof CannotAnswer ? new UsageError(error.message) : error;
   });
-  const known = await withWhatHappenedAround(await withMembers(correlation, ensemble), snapshot);
-  const answer = { ...known, unread: [...unread] };
+  const withIncident = await withWhatHappenedAround(await withMembers(correlation, ensemble), snapshot);
+  const answer = { ...withIncident, unread: [...unread] };
   print(
     args.format === 'json'
       ? `${visibleJson(withOneBasedLines(answer), 2)}\n`
-      : await evidenceToShare(answer, snapshot, args.format, shownPath, args.all),
+      : await evidenceToShare(answer, snapshot, args.format, displayPath, args.all),
   );
   return answer.logs.some(({ nearest }) => nearest) ? 0 : 1;
 }
 
 /** The maximum size of the logs that are decompressed only to identify the servers. */
-const MAX_UNPACKED = 128 << 20;
+const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
 interface PathAndLine {
   readonly path: string;
@@ -77,14 +81,14 @@ interface PathAndLine {
   /** 0-based. */
   readonly line: number;
   /** True if the file is not under any named path. */
-  readonly outside: boolean;
+  readonly isOutsidePaths: boolean;
 }
 
 /**
  * Parses `FILE:LINE`, with the file relative to the current folder or to one of the paths. Returns undefined
  * for a time.
  */
-function placeOf(at: string, paths: readonly string[]): PathAndLine | undefined {
+function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | undefined {
   const match = /^(.+):(\d+)$/.exec(at);
   if (!match || parseIso(at) !== undefined) return undefined;
   const [name, line] = [match[1] ?? '', Number(match[2]) - 1];
@@ -94,24 +98,26 @@ function placeOf(at: string, paths: readonly string[]): PathAndLine | undefined 
     ...paths.map((path) => resolve(path)).filter((path) => path.endsWith(`/${name}`)),
   ];
   const onDisk = candidates.find((candidate) => existsSync(candidate) && statSync(candidate).isFile());
-  const within = paths.filter((path) => isPacked(path)).map((path) => `${resolve(path)}!/${name}`);
-  const inside = [...candidates, ...within].filter((candidate) => parseBundleUri(uriOfPath(candidate)));
-  const [path, ...others] = onDisk === undefined ? inside : [onDisk];
+  const archivePaths = paths.filter((path) => isPacked(path)).map((path) => `${resolve(path)}!/${name}`);
+  const inArchives = [...candidates, ...archivePaths].filter((candidate) =>
+    parseBundleUri(uriOfPath(candidate)),
+  );
+  const [path, ...others] = onDisk === undefined ? inArchives : [onDisk];
   if (path === undefined) {
     if (/^(?:\d{4}-\d\d-\d\d[T ]\d\d|\d\d):\d\d/.test(at)) return undefined;
     throw new UsageError(`--at ${at}: ${name} not found in the current folder or the specified paths`);
   }
   if (line < 0) throw new UsageError(`--at ${at}: line numbers start at 1`);
-  const outside = !paths.some(
-    (named) =>
-      path === resolve(named) ||
-      path.startsWith(join(resolve(named), '/')) ||
-      path.startsWith(`${resolve(named)}!/`),
+  const isOutsidePaths = !paths.some(
+    (namedPath) =>
+      path === resolve(namedPath) ||
+      path.startsWith(join(resolve(namedPath), '/')) ||
+      path.startsWith(`${resolve(namedPath)}!/`),
   );
-  return { path, others, line, outside };
+  return { path, others, line, isOutsidePaths };
 }
 
-async function lineStart(
+async function resolveStartLine(
   { path, others, line }: PathAndLine,
   { snapshot, unusable }: OpenedPaths,
 ): Promise<CorrelationStart> {
@@ -119,8 +125,8 @@ async function lineStart(
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
   if (log && isLog(log)) return resolveLine(snapshot, log, line);
   const uri = uriOfPath(path);
-  const why = [...unusable, ...snapshot.foreign].find((file) => file.uri === uri)?.reason;
-  throw new UsageError(`${shownPath(uri)} is not in a supported log format${why ? `: ${why}` : ''}`);
+  const reason = [...unusable, ...snapshot.foreign].find((file) => file.uri === uri)?.reason;
+  throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
 }
 
 /** Converts the line numbers of an answer to 1-based ones. */
@@ -138,13 +144,15 @@ function withOneBasedLines(answer: Correlation): Correlation {
     ...(answer.still
       ? {
           still: answer.still.map((pause) =>
-            pause.at ? { ...pause, at: toOneBasedPlace(pause.at) } : pause,
+            pause.at ? { ...pause, at: toOneBasedLocation(pause.at) } : pause,
           ),
         }
       : {}),
-    ...(answer.highlights ? { highlights: answer.highlights.map(toOneBasedPlace) } : {}),
-    ...(answer.keyLines ? { keyLines: answer.keyLines.map(toOneBasedPlace) } : {}),
-    ...(answer.overlappingPauses ? { overlappingPauses: answer.overlappingPauses.map(toOneBasedPlace) } : {}),
+    ...(answer.highlights ? { highlights: answer.highlights.map(toOneBasedLocation) } : {}),
+    ...(answer.keyLines ? { keyLines: answer.keyLines.map(toOneBasedLocation) } : {}),
+    ...(answer.overlappingPauses
+      ? { overlappingPauses: answer.overlappingPauses.map(toOneBasedLocation) }
+      : {}),
     logs: answer.logs.map((log) => ({
       ...log,
       ...(log.nearest ? { nearest: toOneBasedHit(log.nearest) } : {}),

@@ -25,8 +25,8 @@ import { clocksOf } from '../workspace/clocks/zones.ts';
 import type { Settings } from '../workspace/settings.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { detectExported, detectInside, type Detection, notLog } from './detectInside.ts';
-import { isPipe } from './insidePath.ts';
+import { detectExported, detectInArchive, type Detection, nonLogDetection } from './detectArchives.ts';
+import { isPipe } from './expandPaths.ts';
 import { openPaths } from './openPaths.ts';
 
 /** `log-lens detect FILE…`: prints each file's format and the confidence, or why it is not recognised. */
@@ -44,41 +44,41 @@ const isStream = (path: string): boolean => path === '-' || isPipe(path);
 
 /** Detects a file, or every possible log in an archive. */
 async function detectPath(path: string, settings: Settings): Promise<Detection[]> {
-  const inside = isStream(path) ? undefined : await detectInside(path, settings);
-  if (inside) return inside;
-  const detection = await withUse(await detectFile(path, settings));
+  const archiveEntries = isStream(path) ? undefined : await detectInArchive(path, settings);
+  if (archiveEntries) return archiveEntries;
+  const detection = await withPurposeNote(await detectFile(path, settings));
   const mayBeExport = !isStream(path) && (detection.format === null || detection.format === 'zookeeper');
   return (mayBeExport ? await detectExported(path, settings) : undefined) ?? [detection];
 }
 
-/** Adds what a log of another program is used for. */
-async function withUse(detection: Detection): Promise<Detection> {
+/** Adds a note on how a log of another program is used. */
+async function withPurposeNote(detection: Detection): Promise<Detection> {
   const { file, dialect, notes = [] } = detection;
   const log = dialect === null || isStream(file) ? undefined : await openLogFile(pathToFileURL(file).href);
   return log && !isLog(log) && log.attachment ? { ...detection, notes: [...notes, log.reason] } : detection;
 }
 
 async function detectFile(file: string, settings: Settings): Promise<Detection> {
-  const data = isStream(file) ? undefined : await detectData(file);
-  if (data) return data;
-  const { first, head, whole } = await headsOf(file).catch((error: unknown) => {
+  const nonText = isStream(file) ? undefined : await detectNonText(file);
+  if (nonText) return nonText;
+  const { first, head, whole } = await readFileStart(file).catch((error: unknown) => {
     throw new UsageError(`${file}: ${readingProblem(error)}`);
   });
   const [best, ...others] = recogniseAll(head);
-  const own = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
-  const accepted = own ?? datedLog(head);
-  const parts = own?.dialect ? partsIn(head, { ...own, dialect: own.dialect }) : [];
+  const supported = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
+  const accepted = supported ?? datedLog(head);
+  const parts = supported?.dialect ? partsIn(head, { ...supported, dialect: supported.dialect }) : [];
   return {
     file,
     format: accepted?.format.id ?? null,
     confidence: accepted?.confidence ?? best?.confidence ?? 0,
     dialect: accepted?.dialect?.name ?? null,
     reason: accepted?.reason ?? causeOf(head) ?? t('not recognised'),
-    refusals: (own ? others : best ? [best, ...others] : []).map(({ format, reason }) => ({
+    refusals: (supported ? others : best ? [best, ...others] : []).map(({ format, reason }) => ({
       format: format.id,
       reason,
     })),
-    ...(accepted && (await zoneOf(file, settings))),
+    ...(accepted && (await detectZone(file, settings))),
     ...(parts.length > 1 && {
       logs: parts.map(({ name, recognition }) => ({ name, format: recognition.format.id })),
     }),
@@ -88,55 +88,68 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
 }
 
 /** Finds a log's time zone with the help of the logs next to it, as every command does. */
-async function zoneOf(file: string, settings: Settings): Promise<Pick<Detection, 'zone'>> {
+async function detectZone(file: string, settings: Settings): Promise<Pick<Detection, 'zone'>> {
   if (isStream(file)) return {};
   const { snapshot, logs, others } = await openPaths([file], { ...settings, offsets: [] });
   const log = logs[0] ?? others[0];
   const zone =
     log &&
-    (logs[0] ? (await clocksOf(snapshot.logs, settings)).get(log.uri) : await clockOfOther(snapshot, log))
-      ?.zone;
+    (logs[0]
+      ? (await clocksOf(snapshot.logs, settings)).get(log.uri)
+      : await clockOfOtherProgram(snapshot, log)
+    )?.zone;
   if (!zone || (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc')) return {};
   const { name, reason, assumed } = zone;
   return { zone: { name, reason, assumed } };
 }
 
-const clockOfOther = async (snapshot: Snapshot, log: LogFile): Promise<Clock | undefined> =>
+const clockOfOtherProgram = async (snapshot: Snapshot, log: LogFile): Promise<Clock | undefined> =>
   (await snapshot.dateOtherLogs()).find((dated) => dated.log.uri === log.uri)?.clock;
 
 /**
  * Detects Markdown notes, a supported binary file, or a known kind of file that is not a log. Otherwise
  * returns undefined.
  */
-async function detectData(file: string): Promise<Detection | undefined> {
+async function detectNonText(file: string): Promise<Detection | undefined> {
   const log = await openLogFile(pathToFileURL(file).href);
   if (!isLog(log))
-    return log.isKnown || (log.attachment && !log.dated) ? { ...notLog(log), file } : undefined;
+    return log.isKnown || (log.attachment && !log.dated) ? { ...nonLogDetection(log), file } : undefined;
   const { format, confidence, reason, dialect } = log.recognition;
   if (log.quoted) {
     const logs = (log.parts ?? []).map(({ uri, recognition }) => ({
       name: uri.slice(log.uri.length + 1),
       format: recognition.format.id,
     }));
-    const why = t('its fenced blocks quote log lines or ids');
-    return { file, format: format.id, confidence, dialect: dialect.name, reason: why, refusals: [], logs };
+    const notesReason = t('its fenced blocks quote log lines or ids');
+    return {
+      file,
+      format: format.id,
+      confidence,
+      dialect: dialect.name,
+      reason: notesReason,
+      refusals: [],
+      logs,
+    };
   }
   if (!log.decoded) return undefined;
   const notes = await log.decoded.notes();
   return { file, format: format.id, confidence, dialect: dialect.name, reason, refusals: [], notes };
 }
 
-/** Reads a file's first lines and the lines that identify it, and says whether that is the whole file. */
-async function headsOf(file: string): Promise<{ first: FileHead; head: FileHead; whole: boolean }> {
-  const read = async (source: ByteSource): ReturnType<typeof headsOf> => {
+/**
+ * Reads the start of a file. `first` has its first lines, `head` has the lines that identify its format, and
+ * `whole` is true if the file has no more.
+ */
+async function readFileStart(file: string): Promise<{ first: FileHead; head: FileHead; whole: boolean }> {
+  const read = async (source: ByteSource): ReturnType<typeof readFileStart> => {
     const isWholeFile = source.size <= HEAD_BYTES;
     const buffer = new Uint8Array(Math.min(HEAD_BYTES, source.size));
     const bytes = buffer.subarray(0, await source.read(buffer, 0));
     const first = headOf(basename(file), headAsUtf8(bytes), isWholeFile);
-    const isAsRead = headAsUtf8(bytes) === bytes;
+    const isUtf8 = headAsUtf8(bytes) === bytes;
     return {
       first,
-      head: isAsRead ? (await recogniseFile(first.name, source, file)).head : first,
+      head: isUtf8 ? (await recogniseFile(first.name, source, file)).head : first,
       whole: isWholeFile,
     };
   };
@@ -161,14 +174,14 @@ function asText(detection: Detection): string {
   } = detection;
   const name = visibleText(file);
   if (format === null) {
-    const why = refusals.map(
+    const refusalLines = refusals.map(
       (refusal) => `  ${t('not {0}: {1}', refusal.format, visibleText(refusal.reason))}\n`,
     );
-    const head =
+    const heading =
       reason === t('not recognised')
         ? t('{0}: not recognised', name)
         : t('{0}: not recognised: {1}', name, visibleText(reason));
-    return `${head}\n${why.join('')}`;
+    return `${heading}\n${refusalLines.join('')}`;
   }
   if (dialect === null) return `${t('{0}: {1}: {2}', name, format, visibleText(reason))}\n`;
   const details = [

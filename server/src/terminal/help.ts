@@ -29,8 +29,10 @@ const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter((command) => co
 const TEXT_COMMANDS = ALL_COMMANDS.filter(
   (command) => !['report', 'merge', 'records', 'mcp'].includes(command),
 );
-const CORRECTING_COMMANDS = ALL_COMMANDS.filter((command) => command !== 'records' && command !== 'detect');
-const SPAN_COMMANDS: readonly Command[] = ['incidents', 'report', 'merge'];
+const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
+  (command) => command !== 'records' && command !== 'detect',
+);
+const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'report', 'merge'];
 
 /** Each option with the commands that accept it and its description. `docs/terminal.md` repeats them. */
 export const OPTIONS: readonly (readonly [
@@ -62,8 +64,8 @@ export const OPTIONS: readonly (readonly [
   ['--format text|markdown|json', ['correlate'], 'output format (default: text)'],
   ['--incident N', ['report'], 'report on one incident, by its number in the output of log-lens incidents'],
   ['--output FILE', ['report'], 'the file to write; must end in .html, .md or .json'],
-  ['--from TIME', SPAN_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32:00'],
-  ['--to TIME', SPAN_COMMANDS, 'end time, in the same format as --from'],
+  ['--from TIME', TIME_RANGE_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32:00'],
+  ['--to TIME', TIME_RANGE_COMMANDS, 'end time, in the same format as --from'],
   ['--schema', ['records'], 'print the JSON Schema of the records and exit'],
   ['--zone IANA|+08:00', ALL_COMMANDS, 'time zone of logs whose timestamps have no UTC offset'],
   [
@@ -73,7 +75,7 @@ export const OPTIONS: readonly (readonly [
   ],
   [
     '--no-clock-correction',
-    CORRECTING_COMMANDS,
+    CLOCK_CORRECTING_COMMANDS,
     'report measured clock offsets and steps, but do not correct them',
   ],
   [
@@ -89,17 +91,17 @@ export const OPTIONS: readonly (readonly [
 
 /** Returns the help for one command, or the list of all commands. */
 export function help(command?: string): string {
-  return command !== undefined && isCommand(command) ? helpOf(command) : overview();
+  return command !== undefined && isCommand(command) ? commandHelp(command) : overview();
 }
 
 export const isCommand = (name: string): name is Command => Object.hasOwn(COMMANDS, name);
 
-function helpOf(command: Command): string {
+function commandHelp(command: Command): string {
   const [usage, description] = COMMANDS[command];
   const options = OPTIONS.filter(([, commands]) => commands.includes(command));
   return (
     `log-lens ${command} ${usage}`.trimEnd() +
-    `\n  ${t(description)}\n${rows(options.map(([form, , description]) => [form, description]))}`
+    `\n  ${t(description)}\n${twoColumns(options.map(([syntax, , description]) => [syntax, description]))}`
   );
 }
 
@@ -116,11 +118,11 @@ function overview(): string {
     t('A Markdown file named on the command line is read for the log lines in its fenced code blocks.'),
     t('Exit codes: 0 success, 1 nothing found, 2 usage error or unreadable input.'),
   ];
-  return `${t('Usage:')}${rows(commands)}\n${notes.join('\n')}\n`;
+  return `${t('Usage:')}${twoColumns(commands)}\n${notes.join('\n')}\n`;
 }
 
 /** Formats two columns after an empty line. Returns '' if there are no rows. */
-function rows(pairs: readonly (readonly [string, string])[]): string {
+function twoColumns(pairs: readonly (readonly [string, string])[]): string {
   const width = Math.max(...pairs.map(([left]) => left.length)) + 2;
   return pairs
     .map(([left, right], index) => `${index === 0 ? '\n' : ''}  ${padToWidth(left, width)}${t(right)}\n`)

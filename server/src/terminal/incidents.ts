@@ -10,28 +10,29 @@ import { visibleJson } from '../protocol/visibleText.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { spanOf } from './givenTimes.ts';
-import { openForDiagnosis, warnOfUnread, withClientLogs } from './openPaths.ts';
+import { displayPath, warn } from './display.ts';
+import { openForDiagnosis, warnAboutUnread, withClientLogs } from './openPaths.ts';
 import { reportReadProgress } from './progress.ts';
-import { shownPath, warn } from './shown.ts';
-import { INPUT } from './stream.ts';
+import { STDIN_PATH } from './stream.ts';
+import { parseTimeRange } from './timeOptions.ts';
 
 /** `log-lens incidents PATH…`: prints when service was lost, which server was at fault, and why. */
 export async function incidents(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('incidents: specify log files or a folder');
-  const paths = await openForDiagnosis(args.paths, args.settings);
-  await readServerLogs(paths.snapshot, reportReadProgress);
-  const opened = await withClientLogs(paths);
+  const namedPaths = await openForDiagnosis(args.paths, args.settings);
+  await readServerLogs(namedPaths.snapshot, reportReadProgress);
+  const opened = await withClientLogs(namedPaths);
   const { snapshot } = opened;
   const unread = opened.unread.filter(
     ({ uri }) => !snapshot.foreign.some((file) => file.uri === uri && file.attachment),
   );
-  // The answer about pasted lines says by itself that nothing was recognised.
+  // For standard input without a log, the answer itself says that nothing was recognised.
   const isRedundant = ({ uri }: { readonly uri: string }): boolean =>
     args.format !== 'json' && snapshot.foreign.some((file) => file.uri === uri && file.isUnrecognised);
-  const isOnlyText = args.paths.every((path) => path === INPUT) && unread.every(isRedundant);
-  const isUnreadable = !(isOnlyText && opened.logs.length === 0) && warnOfUnread({ ...opened, unread });
-  const span = await spanOf(args, snapshot);
+  const isOnlyStandardInput = args.paths.every((path) => path === STDIN_PATH) && unread.every(isRedundant);
+  const isUnreadable =
+    !(isOnlyStandardInput && opened.logs.length === 0) && warnAboutUnread({ ...opened, unread });
+  const span = await parseTimeRange(args, snapshot);
   const isBrief = args.format !== 'json' && !args.all;
   const answer = { ...(await incidentsIn(snapshot, { ...span, isBrief })), unread: [...unread] };
   if (args.format === 'json') print(`${visibleJson(withOneBasedLines(answer), 2)}\n`);
@@ -46,20 +47,20 @@ async function printAnswer(
   { paths, all }: Arguments,
   print: (text: string) => void,
 ): Promise<void> {
-  const { shown, notes: masked } = await forReaders(answer, snapshot);
-  const notes = [...otherNotes(shown), ...masked];
+  const { shown, notes: maskingNotes } = await forReaders(answer, snapshot);
+  const notes = [...otherNotes(shown), ...maskingNotes];
   const zone = mostCommonZone(await snapshot.ensemble());
   const heading = { text: headingOf(answer, zone) };
-  const layout = { ...layoutIn(zone, shownPath), explains: all, isFull: all };
+  const layout = { ...layoutIn(zone, displayPath), explains: all, isFull: all };
   const blocks = [...omissionBlocks(shown), ...findingBlocks(shown, layout)];
-  if (paths.some((path) => path !== INPUT)) {
+  if (paths.some((path) => path !== STDIN_PATH)) {
     for (const note of notes) warn(note);
     print(asText([heading, ...blocks]));
   } else if (answer.incidents.length + answer.problems.length > 0) {
     print(asText(answer.incidents.length > 0 ? [heading, ...blocks] : blocks));
     for (const note of notes) warn(note);
   } else {
-    // If pasted lines show no trouble, what they mean is the answer.
+    // If pasted lines show no incident or problem, print the notes that explain them.
     const texts = (await hasKnownLines(answer, snapshot)) ? notes : [noKnownLines()];
     print(asText([...texts.map((text) => ({ text })), ...blocks]));
   }
@@ -70,25 +71,25 @@ const withOneBasedLines = (answer: IncidentsAnswer): IncidentsAnswer => ({
   ...answer,
   incidents: answer.incidents.map(toOneBasedIncident),
   ...toOneBasedFindings(answer),
-  ...(answer.changes ? { changes: answer.changes.map(toOneBasedPlace) } : {}),
+  ...(answer.changes ? { changes: answer.changes.map(toOneBasedLocation) } : {}),
 });
 
-export const toOneBasedPlace = <Place extends LineLocation>(at: Place): Place => ({
+export const toOneBasedLocation = <Place extends LineLocation>(at: Place): Place => ({
   ...at,
   line: at.line + 1,
 });
 
-const withOneBasedPlace = <Item extends { at?: LineLocation }>(item: Item): Item =>
-  item.at ? { ...item, at: toOneBasedPlace(item.at) } : item;
+const withOneBasedLocation = <Item extends { at?: LineLocation }>(item: Item): Item =>
+  item.at ? { ...item, at: toOneBasedLocation(item.at) } : item;
 
 /** Converts the line numbers of an incident to 1-based ones. */
 export const toOneBasedIncident = (incident: Incident): Incident => ({
   ...incident,
-  cause: withOneBasedPlace(incident.cause),
-  ...(incident.planned && { planned: toOneBasedPlace(incident.planned) }),
-  alsoSeen: incident.alsoSeen.map(withOneBasedPlace),
-  outages: incident.outages.map(withOneBasedPlace),
-  lines: incident.lines.map(toOneBasedPlace),
+  cause: withOneBasedLocation(incident.cause),
+  ...(incident.planned && { planned: toOneBasedLocation(incident.planned) }),
+  alsoSeen: incident.alsoSeen.map(withOneBasedLocation),
+  outages: incident.outages.map(withOneBasedLocation),
+  lines: incident.lines.map(toOneBasedLocation),
 });
 
 type PrintedFindings = Pick<IncidentsAnswer, 'summary' | 'recurrences' | 'problems' | 'patterns'>;
@@ -100,16 +101,16 @@ export const toOneBasedFindings = ({
   problems,
   patterns,
 }: PrintedFindings): PrintedFindings => ({
-  summary: summary.map((entry) => ({ ...entry, cause: withOneBasedPlace(entry.cause) })),
+  summary: summary.map((entry) => ({ ...entry, cause: withOneBasedLocation(entry.cause) })),
   recurrences: recurrences.map((recurrence) => ({
     ...recurrence,
-    cause: withOneBasedPlace(recurrence.cause),
-    inCommon: recurrence.inCommon.map(withOneBasedPlace),
+    cause: withOneBasedLocation(recurrence.cause),
+    inCommon: recurrence.inCommon.map(withOneBasedLocation),
   })),
   problems: problems.map((problem) => ({
     ...problem,
-    cause: withOneBasedPlace(problem.cause),
-    lines: problem.lines.map(toOneBasedPlace),
+    cause: withOneBasedLocation(problem.cause),
+    lines: problem.lines.map(toOneBasedLocation),
   })),
-  patterns: patterns.map(withOneBasedPlace),
+  patterns: patterns.map(withOneBasedLocation),
 });

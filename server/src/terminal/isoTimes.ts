@@ -12,12 +12,12 @@ const MAX_CACHED_MINUTES = 1_000;
  * It falls back to `formatIso` if the offset changes within the minute, or includes seconds as offsets before
  * 1972 did.
  */
-export function isoTimes(zone: string): (moment: Instant) => string {
+export function createIsoFormatter(zone: string): (instant: Instant) => string {
   const byMinute = new Map<number, MinuteAffixes | undefined>();
   let lastMinute = NaN;
   let last: MinuteAffixes | undefined;
-  return (moment) => {
-    const ms = Math.round(moment);
+  return (instant) => {
+    const ms = Math.round(instant);
     const minute = Math.floor(ms / MINUTE);
     if (minute !== lastMinute) {
       if (!byMinute.has(minute)) {
@@ -27,10 +27,10 @@ export function isoTimes(zone: string): (moment: Instant) => string {
       lastMinute = minute;
       last = byMinute.get(minute);
     }
-    if (last === undefined) return formatIso(moment, zone);
-    const rest = ms - minute * MINUTE;
-    const second = Math.floor(rest / 1000);
-    return `${last.before}${TWO_DIGITS[second] ?? ''}.${THREE_DIGITS[rest - second * 1000] ?? ''}${last.after}`;
+    if (last === undefined) return formatIso(instant, zone);
+    const msInMinute = ms - minute * MINUTE;
+    const second = Math.floor(msInMinute / 1000);
+    return `${last.before}${TWO_DIGITS[second] ?? ''}.${THREE_DIGITS[msInMinute - second * 1000] ?? ''}${last.after}`;
   };
 }
 
@@ -48,8 +48,8 @@ function affixesOf(start: number, zone: string): MinuteAffixes | undefined {
 }
 
 /** Returns the numbers below `count` with leading zeros. */
-const padded = (count: number, width: number): string[] =>
+const paddedNumbers = (count: number, width: number): string[] =>
   Array.from({ length: count }, (_, value) => String(value).padStart(width, '0'));
 
-const TWO_DIGITS = padded(60, 2);
-const THREE_DIGITS = padded(1000, 3);
+const TWO_DIGITS = paddedNumbers(60, 2);
+const THREE_DIGITS = paddedNumbers(1000, 3);

@@ -10,17 +10,17 @@ import { visibleText } from '../protocol/visibleText.ts';
 /** Formats the leaders over time, one line per period. Returns '' if the logs show none. */
 export function leadersText(
   { stretches, zone }: ClusterHistory,
-  describePlace: (at: RecordLocation) => string,
+  formatLocation: (at: RecordLocation) => string,
 ): string {
   if (stretches.length === 0) return '';
-  const widest = Math.max(...stretches.map(({ title }) => textWidth(title)));
+  const titleWidth = Math.max(...stretches.map(({ title }) => textWidth(title)));
   const lines = stretches.map(({ from, to, title, details, at }) =>
     [
       `  ${formatMoment(from as Instant, zone)}`,
-      padToWidth(title, widest),
+      padToWidth(title, titleWidth),
       formatSpan(to - from).padStart(11),
       details,
-      ...(at ? [describePlace(at)] : []),
+      ...(at ? [formatLocation(at)] : []),
     ].join('  '),
   );
   return `${t('Leaders')}\n${lines.map(visibleText).join('\n')}\n\n`;

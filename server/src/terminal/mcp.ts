@@ -10,7 +10,7 @@ import { Workspace } from '../workspace/workspace.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { commandReader } from './cache.ts';
 import { serveTools } from './mcpServer.ts';
-import { versionOfPackage } from './version.ts';
+import { packageVersion } from './version.ts';
 
 /** The instructions that an assistant gets for all tools. */
 const INSTRUCTIONS =
@@ -23,7 +23,7 @@ export async function mcp({ paths, settings }: Arguments): Promise<number> {
   const files = [...workspace.openUris, ...workspace.openBundles];
   const names = new FileNames([...workspace.folders, ...files.map((uri) => new URL('.', uri).href)]);
   await serveTools({
-    serverInfo: { name: 'log-lens', title: 'ZooKeeper Log Lens', version: versionOfPackage() },
+    serverInfo: { name: 'log-lens', title: 'ZooKeeper Log Lens', version: packageVersion() },
     instructions: INSTRUCTIONS.replace('{0}', names.base),
     tools: Object.entries(tools).map(([name, tool]) => ({
       name,
@@ -48,13 +48,13 @@ export async function mcp({ paths, settings }: Arguments): Promise<number> {
  */
 function workspaceOf(paths: readonly string[]): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined }, commandReader({ givesWay: true }));
-  const found = paths.map((path) => {
+  const entries = paths.map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat) throw new UsageError(`mcp: ${path}: no such file or folder`);
     return { uri: pathToFileURL(resolve(path)).href, isFolder: stat.isDirectory(), isPacked: isPacked(path) };
   });
-  workspace.folders = found.filter(({ isFolder }) => isFolder).map(({ uri }) => uri);
-  const files = found.filter(({ isFolder }) => !isFolder);
+  workspace.folders = entries.filter(({ isFolder }) => isFolder).map(({ uri }) => uri);
+  const files = entries.filter(({ isFolder }) => !isFolder);
   workspace.openUris = files.filter((file) => !file.isPacked).map(({ uri }) => uri);
   workspace.openBundles = files.filter((file) => file.isPacked).map(({ uri }) => uri);
   return workspace;

@@ -31,7 +31,7 @@ const ERRORS = {
   internal: -32603,
 };
 /** The interval of progress reports, which keep clients from timing out. */
-const PROGRESS_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 1_000;
 
 const send = (message: object): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
 
@@ -46,7 +46,7 @@ type RunningRequests = Map<RequestId | undefined, AbortController>;
  */
 export async function serveTools(server: ToolServer): Promise<void> {
   const running: RunningRequests = new Map();
-  const answering = new Set<Promise<void>>();
+  const pendingAnswers = new Set<Promise<void>>();
   const lines = createInterface({ input: process.stdin });
   process.stdout.once('close', () => {
     lines.close();
@@ -56,11 +56,11 @@ export async function serveTools(server: ToolServer): Promise<void> {
     if (line.trim() === '') continue;
     const answered = answerLine(server, line, running).then((response) => {
       if (response) send(response);
-      answering.delete(answered);
+      pendingAnswers.delete(answered);
     });
-    answering.add(answered);
+    pendingAnswers.add(answered);
   }
-  await Promise.all(answering);
+  await Promise.all(pendingAnswers);
 }
 
 async function answerLine(
@@ -79,13 +79,15 @@ async function answerLine(
   return responses.some(Boolean) ? responses.filter(Boolean) : undefined;
 }
 
-/** Returns undefined for a notification, a response, and a request that was cancelled. */
+/**
+ * Answers one message. Returns undefined for a notification, a response, and a request that was cancelled.
+ */
 async function answer(
   server: ToolServer,
-  given: unknown,
+  received: unknown,
   running: RunningRequests,
 ): Promise<object | undefined> {
-  const message: RpcMessage = typeof given === 'object' && given !== null ? given : {};
+  const message: RpcMessage = typeof received === 'object' && received !== null ? received : {};
   const { id, method, params } = message;
   const hasId = typeof id === 'string' || typeof id === 'number';
   if (method === undefined && ('result' in message || 'error' in message)) return undefined;
@@ -120,7 +122,7 @@ async function respond(
       return { result: { tools } };
     case 'tools/call': {
       const names = tools.map((tool) => tool.name);
-      const name = names.find((known) => known === params.name);
+      const name = names.find((candidate) => candidate === params.name);
       if (name === undefined)
         return failure(ERRORS.invalidParams, `Unknown tool. Available tools: ${names.join(', ')}.`);
       const stop = reportProgress(params._meta?.progressToken, signal);
@@ -143,6 +145,6 @@ function reportProgress(progressToken: RequestId | undefined, signal: AbortSigna
       });
   };
   report();
-  const timer = setInterval(report, PROGRESS_MS);
+  const timer = setInterval(report, PROGRESS_INTERVAL_MS);
   return () => clearInterval(timer);
 }

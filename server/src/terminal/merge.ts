@@ -11,14 +11,14 @@ import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type RecordLines, recordsBetween } from '../reading/records/recordsBetween.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { spanOf } from './givenTimes.ts';
-import { logsWithClocks, openPaths, withOthers } from './openPaths.ts';
+import { displayPath, warn } from './display.ts';
+import { logsWithClocks, openPaths, withOtherPrograms } from './openPaths.ts';
 import { OutputBuffer, type Print } from './outputBuffer.ts';
-import { recordJson } from './recordJson.ts';
-import { warn, shownPath } from './shown.ts';
+import { createRecordSerialiser } from './recordJson.ts';
+import { parseTimeRange } from './timeOptions.ts';
 
 /** The maximum size of the logs that are decompressed only to measure clocks. */
-const MAX_UNPACKED = 128 << 20;
+const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
 /** A time range, including both ends. */
 interface MergeWindow {
@@ -37,16 +37,18 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     throw new UsageError(
       'merge: specify a time range, such as --from 2023-10-24T10:32:00+08:00 --to 2023-10-24T10:33:00+08:00',
     );
-  const opened = withOthers(await openPaths(args.paths, args.settings, { maxUnpacked: MAX_UNPACKED }));
-  // Identifying the servers measures their clocks.
+  const opened = withOtherPrograms(
+    await openPaths(args.paths, args.settings, { maxUnpacked: MAX_DECOMPRESSED_BYTES }),
+  );
+  // Identify the servers first, because that measures their clocks.
   for (const note of clockErrorNotes((await opened.snapshot.ensemble()).clocks.values())) warn(note);
   const window = await windowOf(args, opened.snapshot);
   const { unusable } = opened;
-  for (const { uri, reason } of unusable) warn(`${shownPath(uri)}: ${reason}`);
+  for (const { uri, reason } of unusable) warn(`${displayPath(uri)}: ${reason}`);
   const failed: string[] = [];
-  const streams: Stream[] = [];
+  const cursors: RecordCursor[] = [];
   for (const { log, clock, node } of await logsWithClocks(opened)) {
-    const file = shownPath(log.uri);
+    const file = displayPath(log.uri);
     const { timeBase, describesState } = log.dialect;
     if (describesState) continue;
     if (clock.undated !== undefined || timeBase === 'uptime' || timeBase === 'none') {
@@ -69,13 +71,13 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
           dialect: log.dialect,
           timeIndex,
           read: (use) => log.read(use),
-          ...(createJoiner ? { gather: (records: LogRecord[]) => joinedBy(createJoiner(), records) } : {}),
+          ...(createJoiner ? { gather: (records: LogRecord[]) => joinRecords(createJoiner(), records) } : {}),
         },
         { from: clock.toStamp(window.from), to: clock.toStamp(window.to) },
       );
-      const stream = new Stream({ file, log, clock, node }, batches);
-      await stream.advance();
-      streams.push(stream);
+      const cursor = new RecordCursor({ file, log, clock, node }, batches);
+      await cursor.advance();
+      cursors.push(cursor);
       const problem = log.compressed?.problem();
       if (problem !== undefined) warn(t('{0}: only partly read: {1}', file, problem));
     } catch (error) {
@@ -84,45 +86,45 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
       failed.push(file);
     }
   }
-  const zone = shownZone(args, streams);
-  const count = await printMerged(streams, args.format === 'json' ? undefined : zone, print);
+  const zone = outputZone(args, cursors);
+  const count = await printMerged(cursors, args.format === 'json' ? undefined : zone, print);
   if (unusable.length > 0 || failed.length > 0) return 2;
   return count > 0 ? 0 : 1;
 }
 
 type Joiner = { add(records: LogRecord[]): LogRecord[]; end(): LogRecord[] } | undefined;
 
-const joinedBy = (joiner: Joiner, records: LogRecord[]): LogRecord[] =>
+const joinRecords = (joiner: Joiner, records: LogRecord[]): LogRecord[] =>
   joiner ? [...joiner.add(records), ...joiner.end()] : records;
 
 async function windowOf(args: Arguments, snapshot: Snapshot): Promise<MergeWindow> {
-  const { from = instant(FIRST_MOMENT), to = instant(LAST_MOMENT) } = await spanOf(args, snapshot);
+  const { from = instant(MIN_INSTANT), to = instant(MAX_INSTANT) } = await parseTimeRange(args, snapshot);
   if (from > to) throw new UsageError(`merge: --from ${args.from ?? ''} is after --to ${args.to ?? ''}`);
   return { from, to };
 }
 
 /** The largest instant that a Date can hold, with a margin for UTC offsets. */
-const LAST_MOMENT = 8.64e15 - 2 * 86_400_000;
-const FIRST_MOMENT = -LAST_MOMENT;
+const MAX_INSTANT = 8.64e15 - 2 * 86_400_000;
+const MIN_INSTANT = -MAX_INSTANT;
 
 /** Returns the time zone for text output: that of --zone, of --from as written, or of the first log. */
-function shownZone({ settings, from = '', to = '' }: Arguments, streams: readonly Stream[]): string {
-  const written = /([+-]\d\d)(?::?(\d\d))?$/.exec(
+function outputZone({ settings, from = '', to = '' }: Arguments, cursors: readonly RecordCursor[]): string {
+  const offsetMatch = /([+-]\d\d)(?::?(\d\d))?$/.exec(
     (from.includes('T') ? from : to).replace(/^[^T ]*[T ]/, ''),
   );
   return (
     settings.zones[0]?.value ??
-    (written ? `${written[1]}:${written[2] ?? '00'}` : streams[0]?.source.clock.zone.name) ??
+    (offsetMatch ? `${offsetMatch[1]}:${offsetMatch[2] ?? '00'}` : cursors[0]?.source.clock.zone.name) ??
     'UTC'
   );
 }
 
 /** Steps through the records of one log. */
-class Stream {
+class RecordCursor {
   readonly source: RecordSource;
   readonly #batches: AsyncGenerator<readonly RecordLines[]>;
   #batch: readonly RecordLines[] = [];
-  #at = -1;
+  #index = -1;
   /** The next record and its instant, which is Infinity at the end. */
   next: RecordLines | undefined;
   instant = Infinity;
@@ -134,62 +136,69 @@ class Stream {
 
   /** Steps to the next record. Returns a promise only if that must be read first. */
   advance(): Promise<void> | undefined {
-    this.#at++;
-    if (this.#at >= this.#batch.length) return this.#fill();
-    this.#take();
+    this.#index++;
+    if (this.#index >= this.#batch.length) return this.#readBatch();
+    this.#updateNext();
     return undefined;
   }
 
-  #take(): void {
-    this.next = this.#batch[this.#at];
+  #updateNext(): void {
+    this.next = this.#batch[this.#index];
     this.instant = this.next ? this.source.clock.toInstant(this.next.record.stamp) : Infinity;
   }
 
-  async #fill(): Promise<void> {
+  async #readBatch(): Promise<void> {
     const next = await this.#batches.next();
     this.#batch = next.done ? [] : next.value;
-    this.#at = 0;
-    this.#take();
+    this.#index = 0;
+    this.#updateNext();
   }
 }
 
 /**
- * Prints the records of all streams in time order, and returns their number. Stops when standard output is
+ * Prints the records of all cursors in time order, and returns their number. Stops when standard output is
  * closed.
  */
-async function printMerged(streams: Stream[], zone: string | undefined, print: Print): Promise<number> {
+async function printMerged(cursors: RecordCursor[], zone: string | undefined, print: Print): Promise<number> {
   const output = new OutputBuffer(print);
-  const writers = streams.map(({ source }) => (zone === undefined ? jsonOf(source) : textOf(source, zone)));
+  const writers = cursors.map(({ source }) =>
+    zone === undefined ? jsonWriter(source) : textWriter(source, zone),
+  );
   let count = 0;
   for (;;) {
     let earliest = 0;
-    for (let at = 1; at < streams.length; at++)
-      if ((streams[at]?.instant ?? Infinity) < (streams[earliest]?.instant ?? Infinity)) earliest = at;
-    const stream = streams[earliest];
-    if (!stream?.next) break;
+    for (let index = 1; index < cursors.length; index++)
+      if ((cursors[index]?.instant ?? Infinity) < (cursors[earliest]?.instant ?? Infinity)) earliest = index;
+    const cursor = cursors[earliest];
+    if (!cursor?.next) break;
     count++;
     // JSON keeps every server's copy of a transaction.
-    const key = zone === undefined ? undefined : transactionKey(stream.next.record);
-    const servers = key === undefined ? 1 : await skipCopies(key, stream, streams);
-    if (output.add(writers[earliest]?.(stream.next, servers) ?? '') && !(await output.print())) return count;
-    const more = stream.advance();
-    if (more) await more;
+    const key = zone === undefined ? undefined : transactionKey(cursor.next.record);
+    const serverCount = key === undefined ? 1 : await skipCopies(key, cursor, cursors);
+    if (output.add(writers[earliest]?.(cursor.next, serverCount) ?? '') && !(await output.print()))
+      return count;
+    const pendingRead = cursor.advance();
+    if (pendingRead) await pendingRead;
   }
   await output.print();
   return count;
 }
 
 /** Skips the copies of a transaction in the other logs. Returns how many servers store it. */
-async function skipCopies(key: string, first: Stream, streams: readonly Stream[]): Promise<number> {
-  const copies = streams.filter(({ next }) => next && transactionKey(next.record) === key);
+async function skipCopies(
+  key: string,
+  first: RecordCursor,
+  cursors: readonly RecordCursor[],
+): Promise<number> {
+  const copies = cursors.filter(({ next }) => next && transactionKey(next.record) === key);
   for (const copy of copies) if (copy !== first) await copy.advance();
   return new Set(copies.map(({ source }) => source.node ?? source.file)).size;
 }
 
-type RecordWriter = (record: RecordLines, servers: number) => string;
+type RecordWriter = (record: RecordLines, serverCount: number) => string;
 
-function jsonOf(source: RecordSource): RecordWriter {
-  const json = recordJson(source);
+function jsonWriter(source: RecordSource): RecordWriter {
+  const json = createRecordSerialiser(source);
   return ({ record }) => json(record);
 }
 
@@ -197,13 +206,13 @@ function jsonOf(source: RecordSource): RecordWriter {
  * Formats `2023-10-24 10:32:31.666 +08:00  node9  zookeeper.log:48211  WARN   message`, with continuation
  * lines below.
  */
-function textOf({ file, clock, node }: RecordSource, zone: string): RecordWriter {
+function textWriter({ file, clock, node }: RecordSource, zone: string): RecordWriter {
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
-  return ({ record, lines }, servers) => {
+  return ({ record, lines }, serverCount) => {
     const { line, level = '', message, stamp } = record;
-    const head = `${formatMoment(clock.toInstant(stamp), zone)}  ${name}:${line + 1}  ${level.padEnd(5)}  ${message}`;
+    const firstLine = `${formatMoment(clock.toInstant(stamp), zone)}  ${name}:${line + 1}  ${level.padEnd(5)}  ${message}`;
     const rest = lines.slice(1).map((continuation) => `    ${visibleText(continuation)}\n`);
-    const stored = servers > 1 ? ` (${t('on {0} servers', servers)})` : '';
-    return `${visibleText(head).trimEnd()}${stored}\n${rest.join('')}`;
+    const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
+    return `${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;
   };
 }

@@ -16,41 +16,41 @@ import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { type Arguments, UsageError } from './arguments.ts';
+import { displayPath, formatLocation, warn } from './display.ts';
 import { leadersText } from './leaders.ts';
-import { noServer, openPaths, warnOfUnread } from './openPaths.ts';
-import { describePlace, warn, shownPath } from './shown.ts';
+import { noServerMessage, openPaths, warnAboutUnread } from './openPaths.ts';
 
 /** `log-lens nodes PATH…`: prints the servers and leaders of the cluster. */
 export async function nodes(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('nodes: specify log files or a folder');
   const opened = await openPaths(args.paths, args.settings);
-  const isUnreadable = warnOfUnread(opened);
+  const isUnreadable = warnAboutUnread(opened);
   const answer = { ...(await nodesIn(opened.snapshot)), unread: [...opened.unread] };
   for (const note of answer.notes) warn(note);
-  if (answer.nodes.length === 0 && opened.logs.length > 0) warn(noServer());
+  if (answer.nodes.length === 0 && opened.logs.length > 0) warn(noServerMessage());
   print(args.format === 'json' ? `${visibleJson(withOneBasedLines(answer), 2)}\n` : asText(answer));
   if (isUnreadable) return 2;
   return answer.nodes.length > 0 ? 0 : 1;
 }
 
 function ensembleText({ name, cluster, nodes: all }: EnsembleNodes): string {
-  const sections = all.map((node) => `${[heading(node), ...rowsOf(node), ...rolesOf(node)].join('\n')}\n`);
+  const sections = all.map((node) => `${[heading(node), ...factRows(node), ...roleRows(node)].join('\n')}\n`);
   const title = name === undefined ? '' : `${visibleText(t('Ensemble {0}', name))}\n\n`;
-  return title + leadersText(cluster, describePlace) + sections.join('\n');
+  return title + leadersText(cluster, formatLocation) + sections.join('\n');
 }
 
 function asText(answer: NodesAnswer): string {
-  const rest = answer.others.map((uri) => `  ${visibleText(logName(uri))}\n`).join('');
+  const otherLogs = answer.others.map((uri) => `  ${visibleText(logName(uri))}\n`).join('');
   return (
     byEnsemble(answer).map(ensembleText).join('\n') +
-    (rest === '' ? '' : `\n${t('Logs from unidentified servers')}\n${rest}`)
+    (otherLogs === '' ? '' : `\n${t('Logs from unidentified servers')}\n${otherLogs}`)
   );
 }
 
 /** Returns the path of a log. For an excerpt in notes, its first line is added. */
 function logName(uri: string): string {
   const line = /#L(\d+)$/.exec(uri)?.[1];
-  return line === undefined ? shownPath(uri) : `${shownPath(uri)}:${line}`;
+  return line === undefined ? displayPath(uri) : `${displayPath(uri)}:${line}`;
 }
 
 /** Formats `8 · node8 · 10.255.0.141 · leader until shutdown`. */
@@ -59,14 +59,14 @@ function heading({ myid, name, addresses, last }: Node): string {
   return visibleText(parts.filter((part) => part !== undefined).join(' · '));
 }
 
-function rowsOf(node: Node): string[] {
+function factRows(node: Node): string[] {
   const { tickTime, initLimit, syncLimit, versions, zone, conflicts } = node;
   const timing = [
     ...(tickTime === undefined ? [] : [`tickTime ${tickTime} ms`]),
     ...(initLimit === undefined ? [] : [`initLimit ${initLimit}`]),
     ...(syncLimit === undefined ? [] : [`syncLimit ${syncLimit}`]),
   ];
-  const versionsShown = [
+  const versionTexts = [
     ...versions.zookeeper.map((version) => `ZooKeeper ${version}`),
     ...versions.jdk.map((version) => `JDK ${version}`),
   ];
@@ -80,8 +80,8 @@ function rowsOf(node: Node): string[] {
     ...(node.addresses.length > 0 ? [row(t('addresses'), node.addresses.join(t(', ')))] : []),
     ...(node.client === undefined ? [] : [row('client', `${node.client}${sourceOf(node, 'client')}`)]),
     ...(node.quorum === undefined ? [] : [row('quorum', `${node.quorum}${sourceOf(node, 'quorum')}`)]),
-    ...(versionsShown.length > 0
-      ? [row(t('versions'), `${versionsShown.join(t(', '))}${sourceOf(node, 'ZooKeeper')}`)]
+    ...(versionTexts.length > 0
+      ? [row(t('versions'), `${versionTexts.join(t(', '))}${sourceOf(node, 'ZooKeeper')}`)]
       : []),
     ...(timing.length > 0
       ? [row(t('timeouts'), `${timing.join(t(', '))}${sourceOf(node, 'tickTime')}`)]
@@ -91,7 +91,7 @@ function rowsOf(node: Node): string[] {
       : []),
     row(t('logs'), logs.length > 0 ? logs.join(`\n${' '.repeat(INDENT)}`) : t('none found')),
     ...conflicts.map(({ words, at }) =>
-      row(t('conflict'), t('{0} ({1})', words, at.map(describePlace).join(t('; ')))),
+      row(t('conflict'), t('{0} ({1})', words, at.map(formatLocation).join(t('; ')))),
     ),
   ];
 }
@@ -104,10 +104,10 @@ const row = (label: string, text: string): string =>
 /** Formats the first line that states a fact: `  (node8/zookeeper.log:88)`. */
 function sourceOf({ evidence }: Node, what: string): string {
   const first = evidence.find((fact) => fact.what === what);
-  return first ? `  (${describePlace(first.at)})` : '';
+  return first ? `  (${formatLocation(first.at)})` : '';
 }
 
-function rolesOf({ roles, zone }: Node): string[] {
+function roleRows({ roles, zone }: Node): string[] {
   return roles.map((role, index) => row(index === 0 ? t('roles') : '', roleText(role, zone?.name ?? 'UTC')));
 }
 
@@ -123,18 +123,18 @@ function roleText(
     ...(note === undefined ? [] : [note]),
   ];
   const duration = durationUnknown ? t('unknown') : formatSpan(to - from);
-  const place = at ? `  ${describePlace(at)}` : '';
-  return `${formatMoment(from as Instant, zone)}  ${role.padEnd(10)}  ${duration.padStart(10)}  ${facts.length === 0 ? '' : facts.reduce(withComma)}${place}`;
+  const location = at ? `  ${formatLocation(at)}` : '';
+  return `${formatMoment(from as Instant, zone)}  ${role.padEnd(10)}  ${duration.padStart(10)}  ${facts.length === 0 ? '' : facts.reduce(withComma)}${location}`;
 }
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: NodesAnswer): NodesAnswer {
-  const toOneBasedPlace = (at: RecordLocation): RecordLocation =>
+  const toOneBasedLocation = (at: RecordLocation): RecordLocation =>
     at.line === undefined ? at : { ...at, line: at.line + 1 };
   const toOneBasedHistory = (cluster: ClusterHistory): ClusterHistory => ({
     ...cluster,
-    stretches: cluster.stretches.map((stretch) =>
-      stretch.at ? { ...stretch, at: toOneBasedPlace(stretch.at) } : stretch,
+    stretches: cluster.stretches.map((period) =>
+      period.at ? { ...period, at: toOneBasedLocation(period.at) } : period,
     ),
   });
   const ensembles = answer.ensembles?.map(({ name, cluster }) => ({
@@ -147,9 +147,9 @@ function withOneBasedLines(answer: NodesAnswer): NodesAnswer {
     ...(ensembles && { ensembles }),
     nodes: answer.nodes.map((node) => ({
       ...node,
-      roles: node.roles.map((role) => (role.at ? { ...role, at: toOneBasedPlace(role.at) } : role)),
-      conflicts: node.conflicts.map((conflict) => ({ ...conflict, at: conflict.at.map(toOneBasedPlace) })),
-      evidence: node.evidence.map((fact) => ({ ...fact, at: toOneBasedPlace(fact.at) })),
+      roles: node.roles.map((role) => (role.at ? { ...role, at: toOneBasedLocation(role.at) } : role)),
+      conflicts: node.conflicts.map((conflict) => ({ ...conflict, at: conflict.at.map(toOneBasedLocation) })),
+      evidence: node.evidence.map((fact) => ({ ...fact, at: toOneBasedLocation(fact.at) })),
     })),
   };
 }

@@ -13,21 +13,21 @@ import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { asContextOnly, withNeighbourFacts } from '../workspace/neighbours.ts';
 import type { EnsembleLimits } from '../workspace/nodes/ensemble.ts';
 import { nodeNames } from '../workspace/nodes/nodeNames.ts';
-import { type Settings, settingFor } from '../workspace/settings.ts';
+import { settingFor, type Settings } from '../workspace/settings.ts';
 import { Snapshot } from '../workspace/snapshot.ts';
 import { UsageError } from './arguments.ts';
 import { commandReader } from './cache.ts';
-import { filesUnder, uriOfPath } from './insidePath.ts';
-import { warn, shownPath } from './shown.ts';
+import { displayPath, warn } from './display.ts';
+import { filesUnder, uriOfPath } from './expandPaths.ts';
 import { readStandardInput, standardInput } from './standardInput.ts';
-import { INPUT } from './stream.ts';
+import { STDIN_PATH } from './stream.ts';
 
-export const noLog = (): string => t('no logs found in the given paths');
-export const noServer = (): string => t('the logs do not identify any server');
+export const noLogMessage = (): string => t('no logs found in the given paths');
+export const noServerMessage = (): string => t('the logs do not identify any server');
 
 /** The logs under the paths of a command line. */
 export interface OpenedPaths {
-  /** Also contains the `neighbours`. */
+  /** The snapshot of these logs and of the `neighbours`. */
   readonly snapshot: Snapshot;
   /**
    * The uris of the files next to a log that was named on its own. They show its time zone and its server.
@@ -38,7 +38,7 @@ export interface OpenedPaths {
   readonly logs: readonly LogFile[];
   /** Logs of other programs under the paths. */
   readonly others: readonly LogFile[];
-  /** Files named on the command line, or unreadable ones under a folder named there. */
+  /** Files that were named but are not logs, and unreadable files under a named folder. */
   readonly unusable: readonly Unusable[];
   /** Files that were not read, if they were named or look like logs, archives or supported data. */
   readonly unread: readonly UnreadFile[];
@@ -54,18 +54,18 @@ export async function openPaths(
   settings: Settings,
   limits: EnsembleLimits = { whole: true },
 ): Promise<OpenedPaths> {
-  const texts = paths.includes(INPUT) ? await readStandardInput() : undefined;
+  const texts = paths.includes(STDIN_PATH) ? await readStandardInput() : undefined;
   const catalogue = new LogCatalogue(texts, commandReader({ givesWay: false }));
   catalogue.bundles.store.keepIn(tmpdir());
   const logs = new Map<string, LogFile>();
   const unusable: Unusable[] = [];
   const foreign: Unusable[] = [];
   const leftOut: UnreadFile[] = [];
-  const nearby: string[] = [];
+  const nearbyUris: string[] = [];
   const notes: string[] = [];
   let isCut = false;
   for (const path of paths) {
-    const isInput = path === INPUT;
+    const isInput = path === STDIN_PATH;
     const named = isInput ? standardInput.uris[0] : uriOfPath(path);
     const expanded = isInput ? standardInput : await filesUnder(path, catalogue.bundles);
     const { uris, isTruncated } = expanded;
@@ -78,7 +78,7 @@ export async function openPaths(
     notes.push(...expanded.notes);
     const [first, ...more] = withoutReplaced(files.logs);
     if (first && !first.quoted && more.length === 0 && uris[0] === named && named?.startsWith('file:'))
-      nearby.push(...(await discoverNearby(resolve(path))).uris);
+      nearbyUris.push(...(await discoverNearby(resolve(path))).uris);
     unusable.push(
       ...expanded.unusable,
       ...files.unusable.filter(
@@ -86,28 +86,30 @@ export async function openPaths(
       ),
     );
   }
-  const all = [...logs.values()];
+  const logFiles = [...logs.values()];
   // If there are logs, other named files are there to describe the servers, so they do not count as unread.
-  const named = all.length === 0 ? unusable : unusable.filter(({ problem }) => problem === 'unreadable');
+  const named = logFiles.length === 0 ? unusable : unusable.filter(({ problem }) => problem === 'unreadable');
   const unread = unreadAmong([...foreign, ...named], leftOut, named);
-  const parts = withoutReplaced(all).flatMap((log) => log.parts ?? [log]);
+  const parts = withoutReplaced(logFiles).flatMap((log) => log.parts ?? [log]);
   const others = [...parts.filter(isFromOtherProgram), ...foreign.flatMap(({ dated }) => dated ?? [])];
-  for (const offset of settings.offsets) refuseUnlessUsed(offset, [...all, ...others]);
-  const around = await catalogue.findAll([...new Set(nearby)].filter((uri) => !logs.has(uri)));
-  const seen = new Set(foreign.map(({ uri }) => uri));
-  const nearbyForeign = around.unusable.filter(({ problem, uri }) => problem === 'foreign' && !seen.has(uri));
-  const nearbyLogs = around.logs.filter(({ uri }) => !logs.has(uri));
+  for (const offset of settings.offsets) checkOffsetMatchesLog(offset, [...logFiles, ...others]);
+  const nearbyFiles = await catalogue.findAll([...new Set(nearbyUris)].filter((uri) => !logs.has(uri)));
+  const foreignUris = new Set(foreign.map(({ uri }) => uri));
+  const nearbyForeign = nearbyFiles.unusable.filter(
+    ({ problem, uri }) => problem === 'foreign' && !foreignUris.has(uri),
+  );
+  const nearbyLogs = nearbyFiles.logs.filter(({ uri }) => !logs.has(uri));
   const neighbours = new Set([...nearbyLogs, ...nearbyForeign].map(({ uri }) => uri));
   const snapshot = new Snapshot(
-    { logs: [...all, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },
-    { settings, bundles: catalogue.bundles, reader: catalogue.reader, nameOf: shownPath, limits },
+    { logs: [...logFiles, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },
+    { settings, bundles: catalogue.bundles, reader: catalogue.reader, nameOf: displayPath, limits },
   );
   const isUsed = (log: LogFile): boolean => !snapshot.unusedExcerpts.includes(log);
   const usedParts = parts.filter((log) => isUsed(log) && !isFromOtherProgram(log));
   return {
     snapshot,
     neighbours,
-    files: all,
+    files: logFiles,
     logs: usedParts,
     others: others.filter(isUsed),
     unusable,
@@ -121,10 +123,12 @@ export async function openPaths(
  */
 export async function openForDiagnosis(paths: readonly string[], settings: Settings): Promise<OpenedPaths> {
   const opened = await openPaths(paths, settings);
-  const { snapshot: all, neighbours } = opened;
+  const { snapshot: withNeighbours, neighbours } = opened;
   if (neighbours.size === 0) return opened;
-  const { foreign, notes, isCut, context } = all;
-  const nearbyLogs = [...all.logs, ...all.others].filter(({ uri }) => neighbours.has(fileOf(uri)));
+  const { foreign, notes, isCut, context } = withNeighbours;
+  const nearbyLogs = [...withNeighbours.logs, ...withNeighbours.others].filter(({ uri }) =>
+    neighbours.has(fileOf(uri)),
+  );
   const evidence = [
     ...nearbyLogs,
     ...foreign.filter(({ uri, attachment }) => attachment && neighbours.has(uri)),
@@ -135,7 +139,7 @@ export async function openForDiagnosis(paths: readonly string[], settings: Setti
       t('Other logs beside the named files were not analysed: {0}. Name the folder to include them.', count),
     );
   // The ends of the other logs are enough to identify a server.
-  const sampled = new Snapshot({ logs: all.logs, unusable: foreign }, { ...context, limits: {} });
+  const sampled = new Snapshot({ logs: withNeighbours.logs, unusable: foreign }, { ...context, limits: {} });
   const logs = nearbyLogs.length > 0 ? await withNeighbourFacts(opened.files, sampled) : opened.files;
   const unusable = foreign.map((file) => (neighbours.has(file.uri) ? asContextOnly(file) : file));
   return {
@@ -145,15 +149,15 @@ export async function openForDiagnosis(paths: readonly string[], settings: Setti
   };
 }
 
-/** Adds the dated logs of other programs, for a question about a time. */
-export const withOthers = (opened: OpenedPaths): OpenedPaths =>
+/** Adds the logs of other programs that have timestamps, for a question about a time. */
+export const withOtherPrograms = (opened: OpenedPaths): OpenedPaths =>
   withLogs(
     opened,
     opened.others.filter(({ dialect }) => dialect.timeBase !== 'none'),
   );
 
 /** Adds the logs of other programs that were named, or that share a file with a supported log. */
-export function withNamedOthers(opened: OpenedPaths): OpenedPaths {
+export function withNamedOtherPrograms(opened: OpenedPaths): OpenedPaths {
   const named = new Set(opened.unusable.map(({ uri }) => uri));
   return withLogs(
     opened,
@@ -185,18 +189,18 @@ function withLogs(opened: OpenedPaths, added: readonly LogFile[]): OpenedPaths {
 /**
  * Warns about each unread file, or that there are no logs. Returns true if a file could not be read at all.
  */
-export function warnOfUnread({ snapshot, logs, unread, unusable }: OpenedPaths): boolean {
+export function warnAboutUnread({ snapshot, logs, unread, unusable }: OpenedPaths): boolean {
   for (const uri of new Set(snapshot.unusedExcerpts.map((log) => fileOf(log.uri))))
-    warn(t('{0}: {1}', shownPath(uri), t('excerpts ignored, because server logs were found')));
-  if (logs.length + unread.length === 0) warn(noLog());
+    warn(t('{0}: {1}', displayPath(uri), t('excerpts ignored, because server logs were found')));
+  if (logs.length + unread.length === 0) warn(noLogMessage());
   const unreadable = new Set(
     unusable.filter(({ problem }) => problem === 'unreadable').map(({ uri }) => uri),
   );
   for (const { uri, reason, partly } of unread)
     warn(
       unreadable.has(uri) || partly
-        ? t('{0}: {1}', shownPath(uri), reason)
-        : t('{0}: not read: {1}', shownPath(uri), reason),
+        ? t('{0}: {1}', displayPath(uri), reason)
+        : t('{0}: not read: {1}', displayPath(uri), reason),
     );
   return unreadable.size > 0;
 }
@@ -218,16 +222,16 @@ export async function openSessions(
 ): Promise<{ lookup: SessionLookup & Pick<OpenedPaths, 'unread'>; isUnreadable: boolean; hasLogs: boolean }> {
   const opened = await withClientLogs(await openForDiagnosis(paths, settings));
   const { snapshot, unread } = opened;
-  const isUnreadable = warnOfUnread(opened);
+  const isUnreadable = warnAboutUnread(opened);
   const catalogue = await snapshot.sessions.all({ whole: true });
   return {
-    lookup: { catalogue, nameOf: shownPath, unread },
+    lookup: { catalogue, nameOf: displayPath, unread },
     isUnreadable,
     hasLogs: opened.logs.length > 0,
   };
 }
 
-function refuseUnlessUsed(offset: Settings['offsets'][number], logs: readonly LogFile[]): void {
+function checkOffsetMatchesLog(offset: Settings['offsets'][number], logs: readonly LogFile[]): void {
   const names = nodeNames(logs);
   const isUsed = logs.some((log) => settingFor([offset], log.path ?? '', names.get(log.path ?? '')));
   if (isUsed || logs.length === 0) return;

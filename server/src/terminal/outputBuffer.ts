@@ -15,42 +15,42 @@ const MAX_BYTES_PER_UNIT = 3;
 export class OutputBuffer {
   readonly #print: Print;
   readonly #bytes = Buffer.allocUnsafe(BUFFER_BYTES);
-  #filled = 0;
-  #piece = '';
+  #usedBytes = 0;
+  #pending = '';
 
-  constructor(flush: Print) {
-    this.#print = flush;
+  constructor(print: Print) {
+    this.#print = print;
   }
 
   /**
    * Adds text, which must have no lone surrogates. Returns true if the buffer is full and must be flushed.
    */
   add(text: string): boolean {
-    this.#piece += text;
-    if (this.#piece.length < PIECE_LENGTH) return false;
-    if (this.#room() < 0) return true;
+    this.#pending += text;
+    if (this.#pending.length < PIECE_LENGTH) return false;
+    if (this.#freeBytes() < 0) return true;
     this.#encode();
-    return this.#filled > BUFFER_BYTES / 2;
+    return this.#usedBytes > BUFFER_BYTES / 2;
   }
 
   /** Prints the buffer. Resolves to false once standard output is closed. */
   async print(): Promise<boolean> {
-    if (this.#room() >= 0) this.#encode();
-    const bytes = this.#bytes.subarray(0, this.#filled);
-    this.#filled = 0;
+    if (this.#freeBytes() >= 0) this.#encode();
+    const bytes = this.#bytes.subarray(0, this.#usedBytes);
+    this.#usedBytes = 0;
     if (bytes.length > 0 && !(await this.#print(bytes))) return false;
-    const rest = this.#piece;
-    this.#piece = '';
+    const rest = this.#pending;
+    this.#pending = '';
     return rest === '' || this.#print(rest);
   }
 
   /** Returns the bytes left after encoding the pending text in the worst case. Negative if it may not fit. */
-  #room(): number {
-    return BUFFER_BYTES - this.#filled - MAX_BYTES_PER_UNIT * this.#piece.length;
+  #freeBytes(): number {
+    return BUFFER_BYTES - this.#usedBytes - MAX_BYTES_PER_UNIT * this.#pending.length;
   }
 
   #encode(): void {
-    this.#filled += this.#bytes.write(this.#piece, this.#filled, 'utf8');
-    this.#piece = '';
+    this.#usedBytes += this.#bytes.write(this.#pending, this.#usedBytes, 'utf8');
+    this.#pending = '';
   }
 }

@@ -11,18 +11,18 @@ interface Screen {
   write(text: string): unknown;
 }
 
-/** The share of the logs that has been read, while they are being read. */
-let shareRead: number | undefined;
-let drawnOn: Screen | undefined;
+/** The fraction of the logs that has been read, while they are being read. */
+let fractionRead: number | undefined;
+let activeScreen: Screen | undefined;
 
-export function reportReadProgress(share: number): void {
-  shareRead = share < 1 ? share : undefined;
+export function reportReadProgress(fraction: number): void {
+  fractionRead = fraction < 1 ? fraction : undefined;
 }
 
 /** Erases the progress line, so that other text can be written. */
 export function eraseProgress(): void {
-  drawnOn?.write(ERASE_LINE);
-  drawnOn = undefined;
+  activeScreen?.write(ERASE_LINE);
+  activeScreen = undefined;
 }
 
 /** Shows one line of progress in a terminal while slow work runs, and removes it afterwards. */
@@ -35,11 +35,11 @@ export async function withProgress<Result>(
   const timer = setInterval(() => {
     const ms = Date.now() - startedAt;
     if (ms < DELAY_MS) return;
-    drawnOn = screen;
+    activeScreen = screen;
     const line =
-      shareRead === undefined
+      fractionRead === undefined
         ? t('Analysing logs… {0} s', Math.floor(ms / 1_000))
-        : t('Reading logs… {0}%', Math.floor(100 * shareRead));
+        : t('Reading logs… {0}%', Math.floor(100 * fractionRead));
     screen.write(ERASE_LINE + line);
   }, REDRAW_MS);
   try {

@@ -1,35 +1,35 @@
 import { type RecordSource, toProtocolRecord } from '../features/logs/records.ts';
 import type { FieldValue, LogRecord } from '../log/record.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
-import { isoTimes } from './isoTimes.ts';
+import { createIsoFormatter } from './isoTimes.ts';
 
 /**
  * Returns a function that serialises one log's records as JSON lines.
  *
- * The output equals `visibleJson` of {@link recordOnWire} with 1-based lines, but takes a fifth of the time.
+ * The output equals `visibleJson` of {@link toProtocolRecord} with 1-based lines, but takes a fifth of the time.
  */
-export function recordJson(source: RecordSource): (record: LogRecord) => string {
+export function createRecordSerialiser(source: RecordSource): (record: LogRecord) => string {
   const { log, clock, node } = source;
   const { timeBase } = log.dialect;
-  const isDated = timeBase === 'utc' || timeBase === 'local';
-  const timeOf = isoTimes(clock.zone.name);
-  const begin = `{"file":${quoted(source.file)},"line":`;
+  const logHasDates = timeBase === 'utc' || timeBase === 'local';
+  const formatTime = createIsoFormatter(clock.zone.name);
+  const prefix = `{"file":${quoted(source.file)},"line":`;
   const middle = `"zone":${quoted(clock.zone.name)},"format":${quoted(log.recognition.format.id)}`;
   const nodeField = node === undefined ? '' : `,"node":${quoted(node)}`;
   return (record) => {
-    const dated = isDated && Number.isFinite(record.stamp);
-    const instant = dated ? clock.toInstant(record.stamp) : undefined;
-    const when =
+    const hasDate = logHasDates && Number.isFinite(record.stamp);
+    const instant = hasDate ? clock.toInstant(record.stamp) : undefined;
+    const timeFields =
       instant === undefined
         ? '"instant":null,"time":null,'
-        : `"instant":${jsonValue(instant)},"time":"${timeOf(instant)}",`;
+        : `"instant":${jsonValue(instant)},"time":"${formatTime(instant)}",`;
     const level = record.level ? `,"level":"${record.level}"` : '';
     const kind = record.kind ? `,"kind":${quotedName(record.kind)}` : '';
     const fields =
-      dated && record.eventPeriod
-        ? spanText(source, record, record.eventPeriod)
+      hasDate && record.eventPeriod
+        ? fieldsWithPeriod(source, record, record.eventPeriod)
         : `${fieldsText(record.fields)}}`;
-    return `${begin}${record.line + 1},"endLine":${record.endLine + 1},${when}${middle}${level}${kind}${nodeField},"message":${quoted(record.message)},"fields":${fields}}\n`;
+    return `${prefix}${record.line + 1},"endLine":${record.endLine + 1},${timeFields}${middle}${level}${kind}${nodeField},"message":${quoted(record.message)},"fields":${fields}}\n`;
   };
 }
 
@@ -45,7 +45,7 @@ function fieldsText(fields: LogRecord['fields']): string {
 }
 
 /** Writes the fields, with the instants at which the event began and ended. */
-function spanText(source: RecordSource, record: LogRecord, { start, end }: RecordDuration): string {
+function fieldsWithPeriod(source: RecordSource, record: LogRecord, { start, end }: EventPeriod): string {
   const { fields } = record;
   if ('startInstant' in fields || 'endInstant' in fields) {
     return `${fieldsText(toProtocolRecord(source, record).fields)}}`;
@@ -56,7 +56,7 @@ function spanText(source: RecordSource, record: LogRecord, { start, end }: Recor
   return `${fieldsJson}${comma}"startInstant":${jsonValue(clock.toInstant(start))},"endInstant":${jsonValue(clock.toInstant(end))}}`;
 }
 
-type RecordDuration = NonNullable<LogRecord['eventPeriod']>;
+type EventPeriod = NonNullable<LogRecord['eventPeriod']>;
 
 function jsonValue(value: FieldValue): string {
   if (typeof value === 'string') return quoted(value);

@@ -7,13 +7,13 @@ import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { isPipe } from './insidePath.ts';
-import { logsWithClocks, openPaths, withNamedOthers } from './openPaths.ts';
+import { displayPath, warn } from './display.ts';
+import { isPipe } from './expandPaths.ts';
+import { logsWithClocks, openPaths, withNamedOtherPrograms } from './openPaths.ts';
 import { OutputBuffer, type Print } from './outputBuffer.ts';
-import { recordJson } from './recordJson.ts';
+import { createRecordSerialiser } from './recordJson.ts';
 import { RECORD_SCHEMA } from './recordSchema.ts';
-import { warn, shownPath } from './shown.ts';
-import { INPUT, type LogInput, openStream } from './stream.ts';
+import { type LogInput, openStream, STDIN_PATH } from './stream.ts';
 
 /**
  * `log-lens records FILE…`: prints one JSON object per record and line. With `--schema`, prints their schema.
@@ -25,39 +25,39 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     return 0;
   }
   if (args.paths.length === 0) throw new UsageError('records: specify a log file, or - for standard input');
-  const streams = args.paths.filter((path) => path === INPUT || isPipe(path));
+  const streams = args.paths.filter((path) => path === STDIN_PATH || isPipe(path));
   const files = args.paths.filter((path) => !streams.includes(path));
-  const offsets = args.settings.offsets.filter(({ pattern }) => pattern !== INPUT);
+  const offsets = args.settings.offsets.filter(({ pattern }) => pattern !== STDIN_PATH);
   let count = 0;
   for (const path of new Set(streams)) count += await printAll(await openStream(path, args), print);
-  const opened = withNamedOthers(await openPaths(files, { ...args.settings, offsets }));
+  const opened = withNamedOtherPrograms(await openPaths(files, { ...args.settings, offsets }));
   const { unusable } = opened;
-  for (const { uri, reason } of unusable) warn(t('{0}: {1}', shownPath(uri), reason));
+  for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));
   if (opened.logs.length + unusable.length === 0)
-    for (const { uri, reason } of opened.unread) warn(t('{0}: not read: {1}', shownPath(uri), reason));
-  const all = await logsWithClocks(opened);
-  const byFile = listsBy(all, ({ log }) => fileOf(log.uri));
+    for (const { uri, reason } of opened.unread) warn(t('{0}: not read: {1}', displayPath(uri), reason));
+  const clockedLogs = await logsWithClocks(opened);
+  const byFile = listsBy(clockedLogs, ({ log }) => fileOf(log.uri));
   const warnings = new Set<string>();
-  for (const { log, clock } of all) {
+  for (const { log, clock } of clockedLogs) {
     if (clock.zone.assumed && log.dialect.timeBase === 'local') {
       const warning = t(
         '{0}: time zone {1} {2}',
-        shownPath(log.uri),
+        displayPath(log.uri),
         zoneLabel(clock.zone.name),
         clock.zone.reason,
       );
       if (!warnings.has(warning)) warn(warning);
       warnings.add(warning);
     }
-    if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', shownPath(log.uri), clock.zone.reason));
+    if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', displayPath(log.uri), clock.zone.reason));
     if (clock.undated !== undefined)
-      warn(t('{0}: the log has only JVM uptimes, and {1}', shownPath(log.uri), clock.undated));
-    for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', shownPath(log.uri), note));
+      warn(t('{0}: the log has only JVM uptimes, and {1}', displayPath(log.uri), clock.undated));
+    for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', displayPath(log.uri), note));
     // Logs that share a file are printed together, when the first of them is reached.
     const inFile = byFile.get(fileOf(log.uri)) ?? [];
     if (inFile[0]?.log !== log) continue;
-    const file = shownPath(log.uri);
-    const sources = inFile.map((dated) => ({ file, log: dated.log, clock: dated.clock, node: dated.node }));
+    const file = displayPath(log.uri);
+    const sources = inFile.map((entry) => ({ file, log: entry.log, clock: entry.clock, node: entry.node }));
     // Each excerpt in notes is a separate text in memory.
     const inputsIn = (bytes: ByteSource): Promise<LogInput[]> =>
       Promise.all(
@@ -70,7 +70,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
       );
     count += await log.read(async (bytes) => printAll(await inputsIn(bytes), print));
     const problem = log.compressed?.problem();
-    if (problem !== undefined) warn(t('{0}: only partly read: {1}', shownPath(log.uri), problem));
+    if (problem !== undefined) warn(t('{0}: only partly read: {1}', displayPath(log.uri), problem));
   }
   if (unusable.length > 0) return 2;
   return count > 0 ? 0 : 1;
@@ -96,11 +96,11 @@ async function printAll(inputs: readonly LogInput[], print: Print): Promise<numb
 /** Yields the records of several logs as batches of JSON lines, in file order. */
 async function* inFileOrder(inputs: readonly LogInput[]): AsyncGenerator<Iterable<string>> {
   const logs = inputs.map(({ source, chunks }) => ({
-    json: recordJson(source),
+    json: createRecordSerialiser(source),
     batches: eachRecordOfLog(chunks, source.log),
     records: [] as readonly LogRecord[],
-    at: 0,
-    isOver: false,
+    index: 0,
+    isDone: false,
   }));
   const [only, ...others] = logs;
   if (only && others.length === 0) {
@@ -109,21 +109,21 @@ async function* inFileOrder(inputs: readonly LogInput[]): AsyncGenerator<Iterabl
   }
   for (;;) {
     for (const log of logs) {
-      while (!log.isOver && log.at === log.records.length) {
+      while (!log.isDone && log.index === log.records.length) {
         const next = await log.batches.next();
-        log.isOver = next.done === true;
+        log.isDone = next.done === true;
         log.records = next.done ? [] : next.value;
-        log.at = 0;
+        log.index = 0;
       }
     }
-    const open = logs.filter((log) => log.at < log.records.length);
-    const lineOf = (log: (typeof logs)[number]): number => log.records[log.at]?.line ?? Infinity;
-    const [first] = open.sort((a, b) => lineOf(a) - lineOf(b));
+    const remaining = logs.filter((log) => log.index < log.records.length);
+    const lineOf = (log: (typeof logs)[number]): number => log.records[log.index]?.line ?? Infinity;
+    const [first] = remaining.sort((a, b) => lineOf(a) - lineOf(b));
     if (!first) return;
-    const until = Math.min(...open.filter((log) => log !== first).map(lineOf));
-    const from = first.at;
-    while (lineOf(first) <= until && first.at < first.records.length) first.at++;
-    yield linesOf(first.records.slice(from, first.at), first.json);
+    const nextOtherLine = Math.min(...remaining.filter((log) => log !== first).map(lineOf));
+    const from = first.index;
+    while (lineOf(first) <= nextOtherLine && first.index < first.records.length) first.index++;
+    yield linesOf(first.records.slice(from, first.index), first.json);
   }
 }
 

@@ -10,17 +10,17 @@ export async function replaceFile(path: string, text: string): Promise<void> {
   // A pipe or a device cannot be replaced.
   if (existing && !existing.isFile()) return writeFile(target, text);
   if (existing) await access(target, constants.W_OK);
-  const draft = `${target}.${process.pid}.tmp`;
+  const tempFile = `${target}.${process.pid}.tmp`;
   try {
-    await writeFile(draft, text, { flag: 'wx', mode: existing?.mode });
-    if (existing) await chmod(draft, existing.mode);
-    await rename(draft, target);
+    await writeFile(tempFile, text, { flag: 'wx', mode: existing?.mode });
+    if (existing) await chmod(tempFile, existing.mode);
+    await rename(tempFile, target);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     // The file may be writable in a read-only folder, or be bind-mounted into a container.
-    const isInPlace = existing && (code === 'EACCES' || code === 'EBUSY');
-    if (code !== 'EEXIST') await rm(draft, { force: true }).catch(() => undefined);
-    if (!isInPlace) throw error;
+    const canWriteInPlace = existing && (code === 'EACCES' || code === 'EBUSY');
+    if (code !== 'EEXIST') await rm(tempFile, { force: true }).catch(() => undefined);
+    if (!canWriteInPlace) throw error;
     await writeFile(target, text);
   }
 }

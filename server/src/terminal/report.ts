@@ -11,16 +11,16 @@ import type { Report, ReportSubject } from '../protocol/report.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { spanOf } from './givenTimes.ts';
-import { toOneBasedIncident, toOneBasedPlace, toOneBasedFindings } from './incidents.ts';
-import { uriOfPath } from './insidePath.ts';
-import { openForDiagnosis, warnOfUnread, withClientLogs } from './openPaths.ts';
+import { displayPath, warn } from './display.ts';
+import { uriOfPath } from './expandPaths.ts';
+import { toOneBasedFindings, toOneBasedIncident, toOneBasedLocation } from './incidents.ts';
+import { openForDiagnosis, warnAboutUnread, withClientLogs } from './openPaths.ts';
 import { replaceFile } from './replaceFile.ts';
-import { shownPath, warn } from './shown.ts';
+import { parseTimeRange } from './timeOptions.ts';
 
 const WRITERS: Readonly<Record<string, (report: Report) => string>> = {
-  '.html': (report) => asHtml(pageOf(report, shownPath)),
-  '.md': (report) => asMarkdown(pageOf(report, shownPath)),
+  '.html': (report) => asHtml(pageOf(report, displayPath)),
+  '.md': (report) => asMarkdown(pageOf(report, displayPath)),
   '.json': (report) => `${visibleJson(withOneBasedLines(report), 2)}\n`,
 };
 
@@ -33,23 +33,23 @@ export async function report(args: Arguments, print: (text: string) => void): Pr
   const write = WRITERS[extname(output).toLowerCase()];
   if (!write) throw new UsageError(`--output ${output}: the file name must end in .html, .md or .json`);
   const opened = await withClientLogs(await openForDiagnosis(paths, args.settings));
-  const isUnreadable = warnOfUnread(opened);
+  const isUnreadable = warnAboutUnread(opened);
   if (opened.snapshot.findAny(uriOfPath(output)))
     throw new UsageError(`--output ${output}: refusing to overwrite one of the logs`);
-  const found = await readReport(opened.snapshot, await subjectOf(args, opened.snapshot)).catch(
+  const content = await readReport(opened.snapshot, await subjectOf(args, opened.snapshot)).catch(
     (error: unknown) => {
       if (!(error instanceof CannotAnswer)) throw error;
       warn(error.message);
       return undefined;
     },
   );
-  if (!found) return 1;
+  if (!content) return 1;
   const { shown: unread, notes } = await forReaders(opened.unread, opened.snapshot);
-  const whole = { ...found, unread: [...unread], notes: [...new Set([...found.notes, ...notes])] };
-  await replaceFile(resolve(output), write(whole)).catch((error: unknown) => {
+  const complete = { ...content, unread: [...unread], notes: [...new Set([...content.notes, ...notes])] };
+  await replaceFile(resolve(output), write(complete)).catch((error: unknown) => {
     throw new UsageError(`--output ${output}: cannot write the file: ${readingProblem(error)}`);
   });
-  print(`${output}: ${visibleText(pageOf(found, shownPath).title)}\n`);
+  print(`${output}: ${visibleText(pageOf(content, displayPath).title)}\n`);
   return isUnreadable ? 2 : 0;
 }
 
@@ -60,26 +60,26 @@ async function subjectOf(args: Arguments, snapshot: Snapshot): Promise<ReportSub
       throw new UsageError('report: --incident cannot be combined with --from or --to');
     return { incident };
   }
-  return spanOf(args, snapshot);
+  return parseTimeRange(args, snapshot);
 }
 
-const withOneBasedPlace = <Item extends { at?: LineLocation }>(item: Item): Item =>
-  item.at ? { ...item, at: toOneBasedPlace(item.at) } : item;
+const withOneBasedLocation = <Item extends { at?: LineLocation }>(item: Item): Item =>
+  item.at ? { ...item, at: toOneBasedLocation(item.at) } : item;
 
 /** Converts the line numbers of a report to 1-based ones. */
-const withOneBasedLines = (found: Report): Report => ({
-  ...found,
+const withOneBasedLines = (content: Report): Report => ({
+  ...content,
   sections: undefined,
-  incidents: found.incidents.map((incident) => ({ ...incident, ...toOneBasedIncident(incident) })),
-  ...toOneBasedFindings(found),
-  changes: found.changes.map(toOneBasedPlace),
-  clients: found.clients.map(({ name, disruptions }) => ({
+  incidents: content.incidents.map((incident) => ({ ...incident, ...toOneBasedIncident(incident) })),
+  ...toOneBasedFindings(content),
+  changes: content.changes.map(toOneBasedLocation),
+  clients: content.clients.map(({ name, disruptions }) => ({
     name,
-    disruptions: disruptions.map(withOneBasedPlace),
+    disruptions: disruptions.map(withOneBasedLocation),
   })),
-  servers: found.servers.map((server) => ({
+  servers: content.servers.map((server) => ({
     ...server,
-    still: server.still.map(withOneBasedPlace),
-    lines: server.lines.map(toOneBasedPlace),
+    still: server.still.map(withOneBasedLocation),
+    lines: server.lines.map(toOneBasedLocation),
   })),
 });

@@ -5,6 +5,7 @@ import { clocks } from './clocks.ts';
 import { coloured, wantsColour } from './colour.ts';
 import { correlate } from './correlate.ts';
 import { detect } from './detect.ts';
+import { warn } from './display.ts';
 import { type Command, COMMANDS, help, isCommand } from './help.ts';
 import { incidents } from './incidents.ts';
 import { merge } from './merge.ts';
@@ -15,8 +16,7 @@ import { records } from './records.ts';
 import { report } from './report.ts';
 import { session } from './session.ts';
 import { sessions } from './sessions.ts';
-import { warn } from './shown.ts';
-import { versionOfPackage } from './version.ts';
+import { packageVersion } from './version.ts';
 
 /** The commands whose output is a single text. */
 const textCommands: Partial<
@@ -41,13 +41,13 @@ export async function run(argv: readonly string[], print: Print): Promise<number
   try {
     if (command === 'help' || argv.some(isHelp)) {
       const { paths } = parseArguments(
-        argv.filter((word, at) => !isHelp(word) && !(at === 0 && word === 'help')),
+        argv.filter((argument, index) => !isHelp(argument) && !(index === 0 && argument === 'help')),
       );
       await print(help(paths[0]));
       return 0;
     }
     if (command === '--version') {
-      await print(`${versionOfPackage()}\n`);
+      await print(`${packageVersion()}\n`);
       return 0;
     }
     if (!isCommand(command)) throw new UsageError(unknownCommandMessage(command));
@@ -78,13 +78,13 @@ async function runCommand(command: Command, args: Arguments, print: Print): Prom
   return code ?? 0;
 }
 
-const isHelp = (word: string): boolean => word === '--help' || word === '-h';
+const isHelp = (argument: string): boolean => argument === '--help' || argument === '-h';
 
-function unknownCommandMessage(wrong: string): string {
+function unknownCommandMessage(command: string): string {
   const names = Object.keys(COMMANDS).join(', ');
-  if (existsSync(wrong))
-    return `missing command. To see what happened, run log-lens incidents ${wrong} (see --help)`;
-  return wrong === ''
+  if (existsSync(command))
+    return `missing command. To see what happened, run log-lens incidents ${command} (see --help)`;
+  return command === ''
     ? `missing command. Use one of ${names} (see --help)`
-    : `unknown command ${wrong}. Use one of ${names} (see --help)`;
+    : `unknown command ${command}. Use one of ${names} (see --help)`;
 }

@@ -6,8 +6,8 @@ import { type LineLocation, otherNotes } from '../protocol/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../protocol/session.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { openForDiagnosis, warnOfUnread, withClientLogs } from './openPaths.ts';
-import { warn, shownPath } from './shown.ts';
+import { displayPath, warn } from './display.ts';
+import { openForDiagnosis, warnAboutUnread, withClientLogs } from './openPaths.ts';
 
 /** `log-lens session ID [PATH…]`: decodes a session id, and adds its history if logs are given. */
 export async function session(args: Arguments, print: (text: string) => void): Promise<number> {
@@ -20,10 +20,10 @@ export async function session(args: Arguments, print: (text: string) => void): P
     );
   const opened =
     paths.length === 0 ? undefined : await withClientLogs(await openForDiagnosis(paths, args.settings));
-  const isUnreadable = opened && warnOfUnread(opened);
+  const isUnreadable = opened && warnAboutUnread(opened);
   const lookup = opened && {
     catalogue: await opened.snapshot.sessions.all({ whole: true }),
-    nameOf: shownPath,
+    nameOf: displayPath,
   };
   const answer = opened
     ? await withDisruptions(explainSession(id, lookup) ?? decoded, opened.snapshot)
@@ -32,7 +32,7 @@ export async function session(args: Arguments, print: (text: string) => void): P
   print(
     args.format === 'json'
       ? `${visibleJson(withOneBasedLines(answer), 2)}\n`
-      : sessionText(opened ? (await forReaders(answer, opened.snapshot)).shown : answer, zone, shownPath),
+      : sessionText(opened ? (await forReaders(answer, opened.snapshot)).shown : answer, zone, displayPath),
   );
   const { logs = { notes: [] } } = answer;
   for (const note of args.format === 'json' ? logs.notes : otherNotes(logs)) warn(note);
@@ -54,25 +54,25 @@ function withOneBasedLines({ disruptions, ...rest }: SessionAnswer): SessionAnsw
         ? {
             seen: {
               ...seen,
-              ...(seen.first ? { first: toOneBasedPlace(seen.first) } : {}),
-              ...(seen.last ? { last: toOneBasedPlace(seen.last) } : {}),
+              ...(seen.first ? { first: toOneBasedLocation(seen.first) } : {}),
+              ...(seen.last ? { last: toOneBasedLocation(seen.last) } : {}),
             },
           }
         : {}),
-      ...(expiryCause?.at ? { expiryCause: { ...expiryCause, at: toOneBasedPlace(expiryCause.at) } } : {}),
-      life: logs.life.map(toOneBasedPlace),
+      ...(expiryCause?.at ? { expiryCause: { ...expiryCause, at: toOneBasedLocation(expiryCause.at) } } : {}),
+      life: logs.life.map(toOneBasedLocation),
     },
   };
 }
 
 const toOneBasedDisruption = ({ cause, lines, ...disruption }: SessionDisruption): SessionDisruption => ({
   ...disruption,
-  cause: { ...cause, ...(cause.at && { at: toOneBasedPlace(cause.at) }) },
-  lines: lines.map(toOneBasedPlace),
+  cause: { ...cause, ...(cause.at && { at: toOneBasedLocation(cause.at) }) },
+  lines: lines.map(toOneBasedLocation),
 });
 
-/** Converts the line number of a place to a 1-based one. */
-export const toOneBasedPlace = <Place extends LineLocation>(place: Place): Place => ({
-  ...place,
-  line: place.line + 1,
+/** Converts the line number of a location to a 1-based one. */
+export const toOneBasedLocation = <Place extends LineLocation>(location: Place): Place => ({
+  ...location,
+  line: location.line + 1,
 });

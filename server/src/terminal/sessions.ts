@@ -8,9 +8,9 @@ import type { ListedSession, SessionsAnswer } from '../protocol/session.ts';
 import { padToWidth } from '../protocol/textWidth.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { type Arguments, UsageError } from './arguments.ts';
+import { displayPath, warn } from './display.ts';
 import { openSessions } from './openPaths.ts';
-import { toOneBasedPlace } from './session.ts';
-import { warn, shownPath } from './shown.ts';
+import { toOneBasedLocation } from './session.ts';
 
 /** `log-lens sessions PATH…`: lists the sessions in the logs, and their Java hash collisions. */
 export async function sessions(args: Arguments, print: (text: string) => void): Promise<number> {
@@ -39,9 +39,9 @@ function asText({ sessions: all, collisions }: SessionsAnswer, zone: (uri: strin
 
 function rowOf({ id, myid, logs, lines, first }: ListedSession, zone: (uri: string) => string): string {
   const server = t('server {0}', String(myid).padEnd(3));
-  const words = `${id.padEnd(18)}  ${server}  ${padToWidth(countText(logs, lines), 20)}`;
-  if (!first) return words.trimEnd();
-  return `${words}  ${formatMoment(instant(first.instant), zone(first.uri))}  ${visibleText(shownPath(first.uri))}:${first.line + 1}`;
+  const columns = `${id.padEnd(18)}  ${server}  ${padToWidth(countText(logs, lines), 20)}`;
+  if (!first) return columns.trimEnd();
+  return `${columns}  ${formatMoment(instant(first.instant), zone(first.uri))}  ${visibleText(displayPath(first.uri))}:${first.line + 1}`;
 }
 
 /** Converts the line numbers of an answer to 1-based ones. */
@@ -49,7 +49,7 @@ const withOneBasedLines = (answer: SessionsAnswer): SessionsAnswer => ({
   ...answer,
   sessions: answer.sessions.map((session) => ({
     ...session,
-    ...(session.first ? { first: toOneBasedPlace(session.first) } : {}),
-    ...(session.last ? { last: toOneBasedPlace(session.last) } : {}),
+    ...(session.first ? { first: toOneBasedLocation(session.first) } : {}),
+    ...(session.last ? { last: toOneBasedLocation(session.last) } : {}),
   })),
 });

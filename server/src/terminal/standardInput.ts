@@ -1,7 +1,7 @@
 import type { OpenTexts } from '../files/catalogue.ts';
 import { uriOfText, withText } from '../workspace/pastedText.ts';
 import { UsageError } from './arguments.ts';
-import type { FilesUnderPath } from './insidePath.ts';
+import type { FilesUnderPath } from './expandPaths.ts';
 
 const NAME = 'stdin';
 /** Standard input is held in memory, because an analysis reads a log more than once. */

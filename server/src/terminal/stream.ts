@@ -22,10 +22,10 @@ import { headAsUtf8, utf16In, utf8Of } from '../reading/text/utf16.ts';
 import { inNearestYear } from '../workspace/clocks/dateOtherLogs.ts';
 import { settingFor } from '../workspace/settings.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { warn } from './shown.ts';
+import { warn } from './display.ts';
 
 /** The path that means standard input. */
-export const INPUT = '-';
+export const STDIN_PATH = '-';
 
 /** A log, and the bytes of its file. */
 export interface LogInput {
@@ -33,53 +33,62 @@ export interface LogInput {
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
-/** The number of bytes that are buffered to find all sources in a stream that names them. */
-const MAX_HELD = 64 << 20;
-/** A stream that is silent for this long is following a live log. */
+/**
+ * The maximum number of bytes that are buffered to find all sources in a stream whose lines name their
+ * source.
+ */
+const MAX_BUFFERED_BYTES = 64 << 20;
+/** A stream that is silent for this long is assumed to follow a live log, so buffering stops. */
 const PAUSE_MS = 2_000;
 
 /** Recognises the logs that come through standard input or a pipe, which can be read only once. */
 export async function openStream(path: string, args: Arguments): Promise<LogInput[]> {
-  const stream = new HeldStream(path === INPUT ? process.stdin : createReadStream(path));
-  let held = await stream.hold(HEAD_BYTES);
-  const first = headAsUtf8(held.subarray(0, HEAD_BYTES));
-  if (detect(headOf('', first, false))?.sourceOf) held = await stream.hold(MAX_HELD, PAUSE_MS);
-  const text = bytesSource(headAsUtf8(held));
+  const stream = new PeekableStream(path === STDIN_PATH ? process.stdin : createReadStream(path));
+  let buffered = await stream.peek(HEAD_BYTES);
+  const firstBytes = headAsUtf8(buffered.subarray(0, HEAD_BYTES));
+  if (detect(headOf('', firstBytes, false))?.sourceOf)
+    buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
+  const text = bytesSource(headAsUtf8(buffered));
   const { head, verdict } = await recogniseFile('', text);
-  const found = 'found' in verdict ? verdict.found : datedLog(head);
-  const what = path === INPUT ? 'standard input' : 'the piped input';
-  if (!found)
+  const recognised = 'found' in verdict ? verdict.found : datedLog(head);
+  const inputName = path === STDIN_PATH ? 'standard input' : 'the piped input';
+  if (!recognised)
     throw new UsageError(
-      [`${path}: ${what} is not in a supported log format`, causeOf(head)].filter(Boolean).join(': '),
+      [`${path}: ${inputName} is not in a supported log format`, causeOf(head)].filter(Boolean).join(': '),
     );
   const sourceOf = (recognition: Recognised, node?: string): RecordSource => {
     const { dialect } = recognition;
-    return { file: path, log: { dialect, recognition }, clock: clockOf(dialect, first, path, args), node };
+    return {
+      file: path,
+      log: { dialect, recognition },
+      clock: clockOf(dialect, firstBytes, path, args),
+      node,
+    };
   };
-  const source = sourceOf(found);
+  const source = sourceOf(recognised);
   const { zone } = source.clock;
   if (zone.assumed) warn(t('{0}: time zone {1} {2}', path, zone.name, zone.reason));
-  if (found.parts && stream.hasEnded)
-    return partsIn(head, found).map(({ name, recognition }) => ({
+  if (recognised.parts && stream.hasEnded)
+    return partsIn(head, recognised).map(({ name, recognition }) => ({
       source: sourceOf(recognition, name),
       chunks: chunksOf(text),
     }));
-  if (found.parts)
+  if (recognised.parts)
     warn(
       t(
         '{0}: logs that start later in this stream are skipped. Save the stream to a file to read them all',
         path,
       ),
     );
-  const encoding = utf16In(held);
+  const encoding = utf16In(buffered);
   return [{ source, chunks: encoding ? utf8Of(stream.all(), encoding) : stream.all() }];
 }
 
 /** A stream whose beginning can be inspected before it is read. */
-class HeldStream {
+class PeekableStream {
   hasEnded = false;
   readonly #chunks: AsyncIterator<Buffer, undefined>;
-  readonly #held: Buffer[] = [];
+  readonly #buffered: Buffer[] = [];
   #size = 0;
   #next: Promise<IteratorResult<Buffer, undefined>> | undefined;
 
@@ -88,22 +97,22 @@ class HeldStream {
   }
 
   /** Reads until `bytes` are buffered, or the stream ends or pauses. Returns all buffered bytes. */
-  async hold(bytes: number, pauseMs?: number): Promise<Buffer> {
+  async peek(bytes: number, pauseMs?: number): Promise<Buffer> {
     while (this.#size < bytes && !this.hasEnded) {
       this.#next ??= this.#chunks.next();
       const next = await (pauseMs === undefined ? this.#next : within(pauseMs, this.#next));
       if (!next) break;
       this.#next = undefined;
       if (next.done) this.hasEnded = true;
-      else this.#held.push(next.value);
+      else this.#buffered.push(next.value);
       this.#size += next.value?.length ?? 0;
     }
-    return Buffer.concat(this.#held);
+    return Buffer.concat(this.#buffered);
   }
 
   async *all(): AsyncGenerator<Uint8Array> {
     try {
-      yield* this.#held.splice(0);
+      yield* this.#buffered.splice(0);
       for (let next = await (this.#next ?? this.#chunks.next()); !next.done; next = await this.#chunks.next())
         yield next.value;
     } finally {
@@ -112,8 +121,8 @@ class HeldStream {
   }
 }
 
-/** Returns the clock of a log without neighbouring files. `head` has its first bytes. */
-function clockOf(dialect: Dialect, head: Uint8Array, path: string, args: Arguments): Clock {
+/** Returns the clock of a log without neighbouring files. `firstBytes` are its first bytes. */
+function clockOf(dialect: Dialect, firstBytes: Uint8Array, path: string, args: Arguments): Clock {
   const configured = args.settings.zones[0]?.value;
   const zone = {
     name: dialect.writtenOffset ?? configured ?? (dialect.timeBase === 'local' ? systemZone() : 'UTC'),
@@ -121,9 +130,10 @@ function clockOf(dialect: Dialect, head: Uint8Array, path: string, args: Argumen
     assumed: dialect.timeBase === 'local' && configured === undefined,
   };
   const offset = offsetOf(path, args);
-  const written = dialect.timeBase === 'local' ? localClock(zone, offset) : utcClock(zone, offset);
-  const [firstRecord] = dialect.placeholderYear === undefined ? [] : dialect.read(sectionOf(head, 0, 0));
-  return firstRecord ? inNearestYear(written, dialect.placeholderYear ?? 0, firstRecord.stamp) : written;
+  const clock = dialect.timeBase === 'local' ? localClock(zone, offset) : utcClock(zone, offset);
+  const [firstRecord] =
+    dialect.placeholderYear === undefined ? [] : dialect.read(sectionOf(firstBytes, 0, 0));
+  return firstRecord ? inNearestYear(clock, dialect.placeholderYear ?? 0, firstRecord.stamp) : clock;
 }
 
 /**

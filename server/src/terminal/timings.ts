@@ -8,13 +8,13 @@ interface StepTiming {
 }
 
 /** Steps that take less time and read nothing are not listed. */
-const MIN_MS = 1;
+const MIN_LISTED_MS = 1;
 
 /** Adds up time and bytes by step. Both count for the innermost step only. */
 class StepTimer implements Timer {
   readonly #steps = new Map<string, StepTiming>();
   readonly #current = new AsyncLocalStorage<StepTiming>();
-  readonly #outside: StepTiming = { calls: 0, ms: 0, bytes: 0 };
+  readonly #outsideSteps: StepTiming = { calls: 0, ms: 0, bytes: 0 };
 
   time<Result>(name: string, work: () => Result): Result {
     const step = this.#steps.get(name) ?? { calls: 0, ms: 0, bytes: 0 };
@@ -34,18 +34,18 @@ class StepTimer implements Timer {
   }
 
   countBytes(bytes: number): void {
-    (this.#current.getStore() ?? this.#outside).bytes += bytes;
+    (this.#current.getStore() ?? this.#outsideSteps).bytes += bytes;
   }
 
   /** Formats a table with the slowest step first. */
   report(totalMs: number, cpuMs: number): string {
     const steps = [...this.#steps].sort(([, a], [, b]) => b.ms - a.ms);
-    const shown = steps.filter(([, { ms, bytes }]) => ms >= MIN_MS || bytes > 0);
-    const bytes = steps.reduce((sum, [, step]) => sum + step.bytes, this.#outside.bytes);
+    const shown = steps.filter(([, { ms, bytes }]) => ms >= MIN_LISTED_MS || bytes > 0);
+    const bytes = steps.reduce((sum, [, step]) => sum + step.bytes, this.#outsideSteps.bytes);
     return [
       `${'ms'.padStart(8)}${'bytes read'.padStart(15)}${'calls'.padStart(8)}  step\n`,
       ...shown.map(([name, step]) => row(Math.max(0, step.ms), step.bytes, step.calls, name)),
-      row(undefined, this.#outside.bytes, undefined, 'other reads, such as recognising files'),
+      row(undefined, this.#outsideSteps.bytes, undefined, 'other reads, such as recognising files'),
       row(totalMs, bytes, undefined, `total, with ${Math.round(cpuMs)} ms of CPU time`),
     ].join('');
   }

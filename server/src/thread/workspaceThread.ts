@@ -126,7 +126,7 @@ export class WorkspaceThread implements Delegate {
       this.#client.sendNotification(method, params).catch(() => undefined),
     );
     connection.listen();
-    connection.sendRequest('initialize', this.#editor.greeting).catch(() => undefined);
+    connection.sendRequest('initialize', this.#editor.initializeParams).catch(() => undefined);
     void connection.sendNotification('initialized', {});
     return { connection, documents: new Map() };
   }

@@ -6,18 +6,18 @@ import { expandPath, isPacked } from '../files/discover.ts';
 import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts';
 import { leftOut, logsInside, notOpenedText } from '../files/packed/bundleDiscovery.ts';
 import type { Bundles } from '../files/packed/bundles.ts';
-import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
+import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { UsageError } from './arguments.ts';
-import { warn, shownPath } from './shown.ts';
+import { displayPath, warn } from './display.ts';
 
 /** Converts a path to a uri. The path may point into an archive: `node8.tar.gz!/var/log/zookeeper.log`. */
 export function uriOfPath(path: string): string {
   if (!existsSync(path)) {
-    for (let at = path.indexOf('!/'); at >= 0; at = path.indexOf('!/', at + 1)) {
-      const file = path.slice(0, at);
+    for (let index = path.indexOf('!/'); index >= 0; index = path.indexOf('!/', index + 1)) {
+      const file = path.slice(0, index);
       if (!existsSync(file) || !statSync(file).isFile()) continue;
-      const inside = path.slice(at + 2).split('!/');
+      const inside = path.slice(index + 2).split('!/');
       if (inside.length > 1 && inside.at(-1) === '') inside.pop();
       return bundleUri({ file: pathToFileURL(resolve(file)).href, inside });
     }
@@ -57,20 +57,23 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
       leftOut: [],
     };
   }
-  const place = parseBundleUri(uri);
-  if (place && place.inside.join('') !== '')
+  const bundlePath = parseBundleUri(uri);
+  if (bundlePath && bundlePath.inside.join('') !== '')
     return { uris: [uri], unusable: [], notes: [], isTruncated: false, leftOut: [] };
   const { uris, isTruncated, archives, notes, deniedFolders, links } = await expandPath(
-    place ? fileURLToPath(place.file) : path,
+    bundlePath ? fileURLToPath(bundlePath.file) : path,
   ).catch((error: unknown) => {
     throw new UsageError(`${path}: ${readingProblem(error)}`);
   });
-  const isNamed = place !== undefined || (uris[0] === uri && isPacked(basename(path)));
-  const inside = await logsInside(bundles, isNamed ? { named: uris } : { named: [], others: archives });
-  for (const { uri: archive, words } of inside.notes) warn(t('{0}: {1}', shownPath(archive), words));
+  const isNamedArchive = bundlePath !== undefined || (uris[0] === uri && isPacked(basename(path)));
+  const inside = await logsInside(
+    bundles,
+    isNamedArchive ? { named: uris } : { named: [], others: archives },
+  );
+  for (const { uri: archive, words } of inside.notes) warn(t('{0}: {1}', displayPath(archive), words));
   if (inside.notOpened.length > 0) warn(t('{0}: {1}', path, notOpenedText(inside.notOpened.length)));
   return {
-    uris: [...(isNamed ? [] : uris), ...inside.uris],
+    uris: [...(isNamedArchive ? [] : uris), ...inside.uris],
     unusable: [...inside.unusable, ...deniedFolders.map(deniedFolder)],
     notes,
     isTruncated,

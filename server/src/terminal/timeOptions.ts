@@ -9,50 +9,50 @@ import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 
 const TIME_OF_DAY = /^\d\d:\d\d(?!\d)/;
-const ZONE = /(?:Z|UTC|[+-]\d\d:?\d\d)$/i;
+const ZONE_SUFFIX = /(?:Z|UTC|[+-]\d\d:?\d\d)$/i;
 
 /**
  * Parses the time to correlate around. If the logs' time zone applies, the result has no zone, so that the
  * answer says where the zone came from.
  */
-export async function pivotTime(given: string, args: Arguments, snapshot: Snapshot): Promise<string> {
-  const time = await timeWithZone('--at', given, args, snapshot);
-  return ZONE.test(given) || args.settings.zones.length > 0 ? time : time.replace(ZONE, '');
+export async function parseAtTime(text: string, args: Arguments, snapshot: Snapshot): Promise<string> {
+  const time = await timeWithZone('--at', text, args, snapshot);
+  return ZONE_SUFFIX.test(text) || args.settings.zones.length > 0 ? time : time.replace(ZONE_SUFFIX, '');
 }
 
 /**
  * Converts the value of an option such as `--from` to ISO 8601.
  *
- * A missing time zone comes from --zone or from the logs, and a missing date is the only one on which the
- * logs have that time. Throws {@link UsageError} if the value is not a time, or if the logs cannot supply the
- * rest.
+ * A missing time zone comes from --zone or from the logs. A missing date comes from the logs, if they have
+ * that time on only one day. Throws {@link UsageError} if the value is not a time, or if the logs cannot
+ * supply the rest.
  */
 async function timeWithZone(
   option: string,
-  given: string,
+  text: string,
   { settings }: Pick<Arguments, 'settings'>,
   snapshot: Snapshot,
 ): Promise<string> {
-  if (parseIso(given) !== undefined) return given;
-  const isTimeOfDay = TIME_OF_DAY.test(given);
-  const local = parseLocalIso(given);
+  if (parseIso(text) !== undefined) return text;
+  const isTimeOfDay = TIME_OF_DAY.test(text);
+  const local = parseLocalIso(text);
   if (local === undefined && !isTimeOfDay)
     throw new UsageError(
-      `${option} ${given}: expected a time such as 2023-10-24T10:32:31.666+08:00${option === '--at' ? ', or FILE:LINE' : ''}`,
+      `${option} ${text}: expected a time such as 2023-10-24T10:32:31.666+08:00${option === '--at' ? ', or FILE:LINE' : ''}`,
     );
   const configured = settings.zones[0]?.value;
   const logsZone = configured === undefined ? commonZone(await snapshot.dated()) : undefined;
   // An assumed time zone would be a guess that the user cannot see before the answer.
   const zone = configured ?? (logsZone?.assumed === false ? logsZone.name : undefined);
-  if (zone === undefined && !ZONE.test(given)) {
-    const example = `${given}${offsetText((await incidents(snapshot)).zoneOffsetMinutes ?? 0)}`;
+  if (zone === undefined && !ZONE_SUFFIX.test(text)) {
+    const example = `${text}${offsetText((await incidents(snapshot)).zoneOffsetMinutes ?? 0)}`;
     throw new UsageError(
-      `${option} ${given}: cannot determine the time zone, because the logs do not all state the same one. Add a UTC offset, as in ${example}, or use --zone`,
+      `${option} ${text}: cannot determine the time zone, because the logs do not all state the same one. Add a UTC offset, as in ${example}, or use --zone`,
     );
   }
   if (local === undefined) {
-    const parsed = parseEnteredTime(given, undefined, await incidents(snapshot));
-    if ('problem' in parsed) throw new UsageError(`${option} ${given}: ${parsed.problem}`);
+    const parsed = parseEnteredTime(text, undefined, await incidents(snapshot));
+    if ('problem' in parsed) throw new UsageError(`${option} ${text}: ${parsed.problem}`);
     return parsed.time;
   }
   const clock = localClock({ name: zone ?? 'UTC', reason: 'of --zone', assumed: false });
@@ -60,13 +60,13 @@ async function timeWithZone(
 }
 
 /** Returns the instants of --from and --to, if given. */
-export async function spanOf(
+export async function parseTimeRange(
   args: Pick<Arguments, 'from' | 'to' | 'settings'>,
   snapshot: Snapshot,
 ): Promise<{ readonly from?: Instant; readonly to?: Instant }> {
   const { from, to } = args;
-  const timeOf = async (option: string, given: string): Promise<Instant> =>
-    parseIso(await timeWithZone(option, given, args, snapshot)) ?? instant(NaN);
+  const timeOf = async (option: string, text: string): Promise<Instant> =>
+    parseIso(await timeWithZone(option, text, args, snapshot)) ?? instant(NaN);
   return {
     ...(from === undefined ? {} : { from: await timeOf('--from', from) }),
     ...(to === undefined ? {} : { to: await timeOf('--to', to) }),

@@ -7,23 +7,23 @@ import { HEAD_BYTES, headOf } from '../formats/detect.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
 import { clocksOf } from '../workspace/clocks/zones.ts';
 import type { Settings } from '../workspace/settings.ts';
-import { filesUnder, uriOfPath } from './insidePath.ts';
-import { warn, shownPath } from './shown.ts';
+import { displayPath, warn } from './display.ts';
+import { filesUnder, uriOfPath } from './expandPaths.ts';
 
 /** Detects the files in an archive, or one of them. Returns undefined for any other path. */
-export async function detectInside(path: string, settings: Settings): Promise<Detection[] | undefined> {
+export async function detectInArchive(path: string, settings: Settings): Promise<Detection[] | undefined> {
   if (!isPacked(basename(path)) && !parseBundleUri(uriOfPath(path))) return undefined;
   const catalogue = new LogCatalogue();
   const { uris, unusable } = await filesUnder(path, catalogue.bundles);
-  for (const { uri, reason } of unusable) warn(t('{0}: {1}', shownPath(uri), reason));
+  for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));
   // The file is not an archive despite its name, so it is read directly.
   if (uris.some((uri) => !parseBundleUri(uri))) return undefined;
-  const { logs, unusable: others } = await catalogue.findAll(uris);
+  const { logs, unusable: nonLogs } = await catalogue.findAll(uris);
   const clocks = await clocksOf(logs, settings);
   const detected = await Promise.all(
-    logs.filter((log) => !isConverted(log)).map((log) => detectionOf(log, clocks)),
+    logs.filter((log) => !isExport(log)).map((log) => detectionOf(log, clocks)),
   );
-  return [...detected, ...others.filter((file) => !isConverted(file)).map(notLog)].sort((a, b) =>
+  return [...detected, ...nonLogs.filter((file) => !isExport(file)).map(nonLogDetection)].sort((a, b) =>
     a.file < b.file ? -1 : 1,
   );
 }
@@ -32,30 +32,30 @@ export async function detectInside(path: string, settings: Settings): Promise<De
  * Whether a file is a JSON or CSV export. A log that is merely reordered keeps its name, and is detected
  * directly.
  */
-const isConverted = (file: LogFile | Unusable): boolean =>
+const isExport = (file: LogFile | Unusable): boolean =>
   file.readAs !== undefined &&
-  (!isLog(file) || basename(shownPath(file.readAs)) !== basename(shownPath(file.uri)));
+  (!isLog(file) || basename(displayPath(file.readAs)) !== basename(displayPath(file.uri)));
 
 /** Detects the log in a JSON or CSV export. Returns undefined for any other file. */
 export async function detectExported(path: string, settings: Settings): Promise<Detection[] | undefined> {
   const file = await new LogCatalogue().find(uriOfPath(path));
-  return file.readAs !== undefined && isConverted(file)
-    ? detectInside(shownPath(file.readAs), settings)
+  return file.readAs !== undefined && isExport(file)
+    ? detectInArchive(displayPath(file.readAs), settings)
     : undefined;
 }
 
 async function detectionOf(log: LogFile, clocks: Awaited<ReturnType<typeof clocksOf>>): Promise<Detection> {
   const { format, confidence, reason, dialect } = log.recognition;
   const zone = clocks.get(log.uri)?.zone;
-  const isDated = dialect.timeBase === 'local' || dialect.timeBase === 'utc';
+  const hasDates = dialect.timeBase === 'local' || dialect.timeBase === 'utc';
   const detection: Detection = {
-    file: shownPath(log.uri),
+    file: displayPath(log.uri),
     format: format.id,
     confidence,
     dialect: dialect.name,
     reason,
     refusals: [],
-    ...(zone && isDated && { zone: { name: zone.name, reason: zone.reason, assumed: zone.assumed } }),
+    ...(zone && hasDates && { zone: { name: zone.name, reason: zone.reason, assumed: zone.assumed } }),
   };
   if (log.decoded) return { ...detection, notes: await log.decoded.notes() };
   const head = await log.read(async (source) => {
@@ -71,8 +71,8 @@ async function detectionOf(log: LogFile, clocks: Awaited<ReturnType<typeof clock
 }
 
 /** Describes a file that is not a log. One that is used as evidence has a format. */
-export const notLog = ({ uri, reason, attachment }: Unusable): Detection => ({
-  file: shownPath(uri),
+export const nonLogDetection = ({ uri, reason, attachment }: Unusable): Detection => ({
+  file: displayPath(uri),
   format: attachment?.kind ?? null,
   confidence: attachment ? 1 : 0,
   dialect: null,
@@ -80,7 +80,7 @@ export const notLog = ({ uri, reason, attachment }: Unusable): Detection => ({
   refusals: [],
 });
 
-/** What `log-lens detect --json` prints per file. */
+/** The result that `log-lens detect --json` prints for each file. */
 export interface Detection {
   file: string;
   format: string | null;

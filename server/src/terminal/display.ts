@@ -14,18 +14,18 @@ export function warn(text: string): void {
 }
 
 /** Formats `node8/zookeeper.log:88`, or the byte offset if the line is unknown. */
-export const describePlace = ({ uri, line, byteOffset }: RecordLocation): string =>
-  line === undefined ? t('{0} at byte {1}', shownPath(uri), byteOffset) : `${shownPath(uri)}:${line + 1}`;
+export const formatLocation = ({ uri, line, byteOffset }: RecordLocation): string =>
+  line === undefined ? t('{0} at byte {1}', displayPath(uri), byteOffset) : `${displayPath(uri)}:${line + 1}`;
 
 /**
  * Returns the path to show for a uri, relative to the current folder if that is shorter. A part of a file
  * shows as the file.
  */
-export function shownPath(uri: string): string {
-  const inside = parseBundleUri(uri);
-  if (inside) return [shownPath(inside.file), ...inside.inside].join('!/');
+export function displayPath(uri: string): string {
+  const bundlePath = parseBundleUri(uri);
+  if (bundlePath) return [displayPath(bundlePath.file), ...bundlePath.inside].join('!/');
   if (!uri.startsWith('file:')) return nameOfText(uri) ?? uri;
   const path = fileURLToPath(uri);
-  const near = relative(process.cwd(), path);
-  return near.length < path.length ? near : path;
+  const relativePath = relative(process.cwd(), path);
+  return relativePath.length < path.length ? relativePath : path;
 }
