@@ -14,21 +14,24 @@ const BACKGROUND_PRIORITY = 5;
 const PROCESS_LIMIT_MS = 30 * 60_000;
 /** The same on every machine, and not UTC, which would hide a dependence on the local time zone. */
 const TIME_ZONE = 'America/New_York';
+/** Test processes are short-lived and allocate much. Less compiling and fewer GCs save a fifth of their CPU time. */
+const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /**
  * Bundles and runs tests that need no editor.
  * @param {string[]} files paths from the project root
  * @param {object} [options]
- * @param {boolean} [options.listsTests] print every test, not only the files
+ * @param {boolean} [options.listsTests] print every test, and name the one that causes an uncaught error
  * @param {boolean} [options.inBackground] run at a low priority, while the editor tests wait for their editor
  * @returns {Promise<import('./stageResult.mjs').StageResult>}
  */
 export async function runUnitTests(files, { listsTests = false, inBackground = false } = {}) {
   const folder = path.join(root, 'dist-test', `unit-${process.pid}`);
   process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
-  const processes = writeEntryPoints(await bundleTests(files, folder), folder);
+  const processes = writeEntryPoints(await bundleTests(files, folder), folder, listsTests);
   if (inBackground) os.setPriority(BACKGROUND_PRIORITY);
   process.env.TZ = TIME_ZONE;
+  process.execArgv.push(...V8_FLAGS);
   keepCertificatesForNpm();
   const concurrency = os.availableParallelism();
   const events = run({ files: [...processes.keys()], concurrency, timeout: PROCESS_LIMIT_MS });
@@ -40,14 +43,17 @@ export async function runUnitTests(files, { listsTests = false, inBackground = f
  * @param {Map<string, string>} sources the source of each bundle
  * @returns {Map<string, string[]>} the test files of each script
  */
-function writeEntryPoints(sources, folder) {
+function writeEntryPoints(sources, folder, tracksErrors) {
   const urls = new Map([...sources].map(([bundle, source]) => [source, pathToFileURL(bundle).href]));
   const loader = JSON.stringify(new URL('loadInOrder.mjs', import.meta.url));
   return new Map(
     groupByProcess([...urls.keys()]).map((group, index) => {
       const script = path.join(folder, `process-${index}.mjs`);
       const files = JSON.stringify(group.map((source) => ({ source, bundleUrl: urls.get(source) })));
-      fs.writeFileSync(script, `import { loadInOrder } from ${loader};\nawait loadInOrder(${files});\n`);
+      fs.writeFileSync(
+        script,
+        `import { loadInOrder } from ${loader};\nawait loadInOrder(${files}, ${tracksErrors});\n`,
+      );
       return [script, group];
     }),
   );
