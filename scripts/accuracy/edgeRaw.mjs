@@ -59,7 +59,7 @@ async function checkRaw(file, files, { min, max, notePattern }) {
   if (lost < min || lost > max) return `${lost} records lost, ${min} to ${max} expected`;
   if (notePattern === undefined) return undefined;
   const log = await openFile(file);
-  const notes = isLog(log) ? ((await log.printed?.notes()) ?? []) : [];
+  const notes = isLog(log) ? ((await log.decoded?.notes()) ?? []) : [];
   return notes.some((note) => notePattern.test(note)) ? undefined : 'nothing is said of its damage';
 }
 

@@ -22,7 +22,8 @@ export async function checkServing(ensemble) {
 
 /**
  * Writes one more marker, which shows that the servers are one ensemble, and looks for all markers on each.
- * @param {import('./ensemble.mjs').Ensemble} ensemble @param {import('./workload.mjs').Workload} workload
+ * @param {import('./ensemble.mjs').Ensemble} ensemble
+ * @param {import('./workload.mjs').Workload} workload
  * @returns {Promise<string[]>}
  */
 export async function checkMarkers({ servers }, workload) {
@@ -61,7 +62,12 @@ export function checkOutages(gaps) {
     .map(({ step, ms }) => `Step ${step} stopped writes for ${(ms / 1000).toFixed(1)} s without saying so`);
 }
 
-/** Says whether the logs still show the cause after the repair. @param {import('./diagnose.mjs').Answer} answer @param {string} id @returns {string} */
+/**
+ * Says whether the logs still show the cause after the repair.
+ * @param {import('./diagnose.mjs').Answer} answer
+ * @param {string} id
+ * @returns {string}
+ */
 export function describeAfterwards({ incidents, problems }, id) {
   const matches = [...incidents, ...problems].filter(({ cause }) => cause.id === id);
   if (matches.length === 0) return 'not named';

@@ -18,8 +18,10 @@ function int(value) {
 const lengthPrefixed = (value) => Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 
 /**
- * Returns the reply to a four-letter command, or '' if there is none. @param {string} address @param {string}
- * word @returns {Promise<string>}
+ * Returns the reply to a four-letter command, or '' if there is none.
+ * @param {string} address
+ * @param {string} word
+ * @returns {Promise<string>}
  */
 export function sendFourLetterCommand(address, word) {
   return new Promise((resolve) => {
@@ -35,7 +37,10 @@ export function sendFourLetterCommand(address, word) {
 export class Session {
   #socket;
   #received = Buffer.alloc(0);
-  /** Answers come in the order of the requests. @type {{ resolve(answer: Buffer): void, reject(error: Error): void }[]} */
+  /**
+   * Answers come in the order of the requests.
+   * @type {{ resolve(answer: Buffer): void, reject(error: Error): void }[]}
+   */
   #waiting = [];
   #xid = 0;
 
@@ -56,7 +61,10 @@ export class Session {
 
   /**
    * Runs `use` in a session, and closes the session.
-   * @template T @param {string} address @param {(session: Session) => Promise<T>} use @returns {Promise<T>}
+   * @template T
+   * @param {string} address
+   * @param {(session: Session) => Promise<T>} use
+   * @returns {Promise<T>}
    */
   static async with(address, use) {
     const session = await Session.open(address);
@@ -89,7 +97,11 @@ export class Session {
     await this.#request('setData', [lengthPrefixed(path), lengthPrefixed(data), int(-1)]);
   }
 
-  /** The children, once the server has caught up with its leader. @param {string} path @returns {Promise<string[]>} */
+  /**
+   * The children, once the server has caught up with its leader.
+   * @param {string} path
+   * @returns {Promise<string[]>}
+   */
   async children(path) {
     await this.#request('sync', [lengthPrefixed(path)]);
     const answer = await this.#request('getChildren', [lengthPrefixed(path), Buffer.alloc(1)]);

@@ -15,7 +15,9 @@ const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /**
  * Collects the logs into `folder`, and writes the output of log-lens next to it.
- * @param {import('./ensemble.mjs').Ensemble} ensemble @param {string} folder @returns {Promise<Answer>}
+ * @param {import('./ensemble.mjs').Ensemble} ensemble
+ * @param {string} folder
+ * @returns {Promise<Answer>}
  */
 export async function diagnose(ensemble, folder) {
   ensemble.collect(folder);
@@ -24,7 +26,12 @@ export async function diagnose(ensemble, folder) {
   return JSON.parse(json);
 }
 
-/** The output of `log-lens incidents`. @param {string} folder @param {string[]} flags @returns {Promise<string>} */
+/**
+ * The output of `log-lens incidents`.
+ * @param {string} folder
+ * @param {string[]} flags
+ * @returns {Promise<string>}
+ */
 export async function runIncidents(folder, ...flags) {
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,
@@ -38,7 +45,11 @@ export async function runIncidents(folder, ...flags) {
   return stdout;
 }
 
-/** Returns the most important cause, which a user would act on. @param {Answer} answer @returns {Cause | undefined} */
+/**
+ * Returns the most important cause, which a user would act on.
+ * @param {Answer} answer
+ * @returns {Cause | undefined}
+ */
 export function mainCause({ summary, incidents, problems }) {
   return (summary?.[0] ?? incidents.findLast(({ open }) => open) ?? problems.at(-1) ?? incidents.at(-1))
     ?.cause;

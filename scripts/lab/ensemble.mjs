@@ -13,7 +13,11 @@ const SETTINGS = {
   preAllocSize: 64,
 };
 
-/** The value of a server's `server.N` line. @param {Server} server @returns {string} */
+/**
+ * The value of a server's `server.N` line.
+ * @param {Server} server
+ * @returns {string}
+ */
 export const memberAddress = (server) => `${server.domainName}:2888:3888`;
 
 export class Ensemble {
@@ -23,7 +27,10 @@ export class Ensemble {
     this.servers = Array.from({ length: size }, (_, index) => new Server(index + 1, folder));
   }
 
-  /** Boots and configures the hosts. @param {import('./requirements.mjs').Installation} installation */
+  /**
+   * Boots and configures the hosts.
+   * @param {import('./requirements.mjs').Installation} installation
+   */
   async create(installation) {
     const names = this.servers.map(({ address, domainName, name }) => `${address} ${domainName} ${name}\n`);
     for (const server of this.servers) {
@@ -37,7 +44,10 @@ export class Ensemble {
     }
   }
 
-  /** Starts the servers and waits until they serve. @param {Server[]} servers */
+  /**
+   * Starts the servers and waits until they serve.
+   * @param {Server[]} servers
+   */
   async start(servers = this.servers) {
     await Promise.all(servers.map((server) => server.start()));
     for (const server of servers) await waitUntil(`${server.name} serves`, () => server.mode());
@@ -57,12 +67,18 @@ export class Ensemble {
     return server;
   }
 
-  /** The mode of each server. @returns {Promise<(string | undefined)[]>} */
+  /**
+   * The mode of each server.
+   * @returns {Promise<(string | undefined)[]>}
+   */
   modes() {
     return Promise.all(this.servers.map((server) => server.mode()));
   }
 
-  /** Copies logs and configuration into one folder per server, as an operator does. @param {string} target */
+  /**
+   * Copies logs and configuration into one folder per server, as an operator does.
+   * @param {string} target
+   */
   collect(target) {
     rmSync(target, { recursive: true, force: true });
     for (const server of this.servers) {

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { createNetwork } from './host.mjs';
 
-/** Sets up the namespaces that lab.mjs gave this process. @returns {import('./runFaults.mjs').Plan} */
+/**
+ * Sets up the namespaces that lab.mjs gave this process.
+ * @returns {import('./runFaults.mjs').Plan}
+ */
 export function enterLab() {
   if (process.pid !== 1)
     throw new Error('Start the lab with `npm run lab`, which gives it namespaces of its own.');

@@ -25,11 +25,12 @@ import { poll } from './wait.mjs';
 const STATEMENT = /^(?:A|An|The|This|That|It|Its|Their|No|Writes|Clients|Later|Without|zk\w+\.sh|\w+ shows) /;
 const REQUIREMENT = /^It worked if|\b(?:must|needs?|should|has to|have to)\b/;
 
-/** @param {string} words the text of the step @returns {string[]} */
+/** @param {string} words @returns {string[]} */
 const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=\S)/);
 
 /**
- * @param {import('./diagnose.mjs').Cause} cause @param {import('./runFault.mjs').Lab} lab
+ * @param {import('./diagnose.mjs').Cause} cause
+ * @param {import('./runFault.mjs').Lab} lab
  * @param {SentenceHandler[]} faultHandlers for sentences that need knowledge of this fault
  * @returns {Promise<{ begun: { from: number, risk?: string }[], failure?: string }>}
  */
@@ -59,8 +60,8 @@ export async function followAdvice(cause, lab, faultHandlers) {
 }
 
 /**
- * Waits for the next write unless writes have stopped, so that a gap is blamed on the right step. @param
- * {import('./workload.mjs').Workload} workload
+ * Waits for the next write unless writes have stopped, so that a gap is blamed on the right step.
+ * @param {import('./workload.mjs').Workload} workload
  */
 async function awaitNextWrite({ writes }) {
   const count = writes.length;
@@ -68,7 +69,8 @@ async function awaitNextWrite({ writes }) {
 }
 
 /**
- * @param {import('./diagnose.mjs').Step} step @param {Omit<Task, 'words' | 'takeCommand'>} context
+ * @param {import('./diagnose.mjs').Step} step
+ * @param {Omit<Task, 'words' | 'takeCommand'>} context
  * @param {SentenceHandler[]} handlers
  */
 async function carryOut({ words, command }, context, handlers) {

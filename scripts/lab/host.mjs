@@ -9,7 +9,11 @@ const BRIDGE = 'lab';
 const COMMAND_TIMEOUT_MS = 60_000;
 export const CLIENT_ADDRESS = '10.77.0.100';
 
-/** Returns the path of a file in the `host` folder. @param {string} name @returns {string} */
+/**
+ * Returns the path of a file in the `host` folder.
+ * @param {string} name
+ * @returns {string}
+ */
 export const hostFile = (name) => fileURLToPath(new URL(`host/${name}`, import.meta.url));
 
 /** @param {string} args */
@@ -64,18 +68,28 @@ export class Host {
     await once(this.#process, 'close');
   }
 
-  /** Limits the traffic to the host. @param {string} rate such as `1mbit` */
+  /**
+   * Limits the traffic to the host.
+   * @param {string} rate such as `1mbit`
+   */
   throttle(rate) {
     const args = `qdisc add dev ${this.#link} root tbf rate ${rate} burst 16kb latency 200ms`;
     execFileSync('tc', args.split(' '), { env: { PATH } });
   }
 
-  /** Drops larger packets to and from the host, without telling the sender. @param {number} bytes */
+  /**
+   * Drops larger packets to and from the host, without telling the sender.
+   * @param {number} bytes
+   */
   limitPacketSize(bytes) {
     ip(`link set ${this.#link} mtu ${bytes}`);
   }
 
-  /** Runs a shell command on the host. @param {string} command @returns {Promise<{ ok: boolean, output: string }>} */
+  /**
+   * Runs a shell command on the host.
+   * @param {string} command
+   * @returns {Promise<{ ok: boolean, output: string }>}
+   */
   async run(command) {
     const namespaces = `/proc/${this.#process.pid}/ns`;
     const flags = Object.entries({ mount: 'mnt', net: 'net', uts: 'uts', pid: 'pid_for_children' }).map(
@@ -97,8 +111,9 @@ export class Host {
   }
 
   /**
-   * Like `run`, but returns the output, and throws if the command fails. @param {string} command @returns
-   * {Promise<string>}
+   * Like `run`, but returns the output, and throws if the command fails.
+   * @param {string} command
+   * @returns {Promise<string>}
    */
   async runOrThrow(command) {
     const { ok, output } = await this.run(command);
@@ -108,13 +123,19 @@ export class Host {
   }
 
   /**
-   * Returns the path at which the lab can reach a file of the host. @param {string} path @returns {string}
+   * Returns the path at which the lab can reach a file of the host.
+   * @param {string} path
+   * @returns {string}
    */
   path(path) {
     return `/proc/${this.#process.pid}/root${path}`;
   }
 
-  /** Returns the text of a file, or '' if it does not exist. @param {string} path @returns {string} */
+  /**
+   * Returns the text of a file, or '' if it does not exist.
+   * @param {string} path
+   * @returns {string}
+   */
   read(path) {
     return existsSync(this.path(path)) ? readFileSync(this.path(path), 'utf8') : '';
   }

@@ -31,7 +31,11 @@ const PROGRAMS = {
 };
 export const PATH = `${process.env.PATH}:/usr/sbin:/sbin`;
 
-/** The files of a class path, with `folder/*` expanded. @param {string} [classPath] @returns {string[]} */
+/**
+ * The files of a class path, with `folder/*` expanded.
+ * @param {string} [classPath]
+ * @returns {string[]}
+ */
 export function findJars(classPath) {
   if (!classPath) return DEBIAN_JARS;
   return classPath.split(delimiter).flatMap((entry) => {
@@ -43,13 +47,20 @@ export function findJars(classPath) {
   });
 }
 
-/** The flags of `unshare` for the lab's own namespaces. @returns {string[]} */
+/**
+ * The flags of `unshare` for the lab's own namespaces.
+ * @returns {string[]}
+ */
 export function unshareFlags() {
   const user = process.getuid() === 0 ? [] : ['--map-root-user'];
   return [...user, '--net', '--mount', '--pid', '--mount-proc', '--kill-child'];
 }
 
-/** One sentence for each thing that is missing. @param {Installation} installation @returns {string[]} */
+/**
+ * One sentence for each thing that is missing.
+ * @param {Installation} installation
+ * @returns {string[]}
+ */
 export function findMissing({ jars, scripts }) {
   if (process.platform !== 'linux') return ['The lab needs Linux. Run it in a virtual machine.'];
   const isOnPath = (program) => PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));

@@ -19,7 +19,8 @@ const MARKERS = 50;
 const DIAGNOSIS_SECONDS = 40;
 
 /**
- * @param {import('./faults/index.mjs').Fault} fault @param {import('./runFaults.mjs').Plan} plan
+ * @param {import('./faults/index.mjs').Fault} fault
+ * @param {import('./runFaults.mjs').Plan} plan
  * @returns {Promise<Result>}
  */
 export async function runFault(fault, { installation, folder, keep }) {
@@ -62,8 +63,10 @@ async function findCause(fault, ensemble, folder) {
 }
 
 /**
- * @param {import('./diagnose.mjs').Cause} cause @param {import('./faults/index.mjs').Fault} fault
- * @param {Lab} lab @param {Result} result
+ * @param {import('./diagnose.mjs').Cause} cause
+ * @param {import('./faults/index.mjs').Fault} fault
+ * @param {Lab} lab
+ * @param {Result} result
  */
 async function followAndCheck(cause, fault, lab, result) {
   const { ensemble, workload } = lab;

@@ -9,14 +9,21 @@ const CHECK_SECONDS = 45;
 /** For a sentence that does not apply to the lab's hosts, or that leaves nothing to do. */
 export const nothingToDo = () => undefined;
 
-/** Runs the printed command, or else `ownCommand`. @param {import('./followAdvice.mjs').Task} task @param {string} [ownCommand] */
+/**
+ * Runs the printed command, or else `ownCommand`.
+ * @param {import('./followAdvice.mjs').Task} task
+ * @param {string} [ownCommand]
+ */
 export async function runOnEach({ servers, takeCommand }, ownCommand) {
   const command = takeCommand(ownCommand);
   if (!command || servers.length === 0) throw new Error('It does not say what to run where');
   for (const server of servers) await server.runOrThrow(command);
 }
 
-/** Restarts the servers, and waits between them only if the step says so. @param {import('./followAdvice.mjs').Task} task */
+/**
+ * Restarts the servers, and waits between them only if the step says so.
+ * @param {import('./followAdvice.mjs').Task} task
+ */
 async function restart({ servers, words, takeCommand }) {
   const command = takeCommand('zkServer.sh restart');
   for (const server of servers) {

@@ -35,7 +35,11 @@ export class Server extends Host {
     for (const path of [at('conf', 'java.env'), at('../hosts')]) writeFileSync(path, '');
   }
 
-  /** Sets a key of zoo.cfg. @param {string} key @param {string | number} value */
+  /**
+   * Sets a key of zoo.cfg.
+   * @param {string} key
+   * @param {string | number} value
+   */
   set(key, value) {
     this.unset(key);
     this.edit(CONFIG, (text) => `${text}${key}=${value}\n`);
@@ -47,7 +51,11 @@ export class Server extends Host {
     this.edit(CONFIG, (text) => others(text).join('\n'));
   }
 
-  /** The value of a key of zoo.cfg. @param {string} key @returns {string | undefined} */
+  /**
+   * The value of a key of zoo.cfg.
+   * @param {string} key
+   * @returns {string | undefined}
+   */
   get(key) {
     const lines = this.read(CONFIG).split('\n');
     return lines.findLast((line) => line.startsWith(`${key}=`))?.slice(key.length + 1);
@@ -73,7 +81,10 @@ export class Server extends Host {
     return (await this.run('ps -C java')).ok;
   }
 
-  /** `leader`, `follower`, `observer` or `standalone`, if it serves. @returns {Promise<string | undefined>} */
+  /**
+   * `leader`, `follower`, `observer` or `standalone`, if it serves.
+   * @returns {Promise<string | undefined>}
+   */
   async mode() {
     return /^Mode: (\w+)/m.exec(await sendFourLetterCommand(this.address, 'srvr'))?.[1];
   }

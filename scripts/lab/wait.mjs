@@ -4,7 +4,10 @@ export { sleep };
 
 /**
  * Calls `check` until its result is truthy or time runs out. Returns the last result.
- * @template T @param {() => T | Promise<T>} check @param {number} seconds @returns {Promise<T>}
+ * @template T
+ * @param {() => T | Promise<T>} check
+ * @param {number} seconds
+ * @returns {Promise<T>}
  */
 export async function poll(check, seconds) {
   const deadline = Date.now() + seconds * 1000;
@@ -15,7 +18,11 @@ export async function poll(check, seconds) {
   }
 }
 
-/** Like `poll`, but throws when time runs out. @param {string} description @param {() => unknown} check */
+/**
+ * Like `poll`, but throws when time runs out.
+ * @param {string} description
+ * @param {() => unknown} check
+ */
 export async function waitUntil(description, check, seconds = 60) {
   if (!(await poll(check, seconds))) throw new Error(`Waited ${seconds} s in vain until ${description}`);
 }

@@ -16,7 +16,12 @@ export class Workload {
   #writers = [];
   #isStopped = false;
 
-  /** Creates marker znodes. @param {import('./server.mjs').Server} server @param {number} count @param {Buffer} [data] */
+  /**
+   * Creates marker znodes.
+   * @param {import('./server.mjs').Server} server
+   * @param {number} count
+   * @param {Buffer} [data]
+   */
 
   async mark(server, count, data) {
     const names = Array.from({ length: count }, (_, index) => `marker-${this.markers.length + index}`);
@@ -26,7 +31,10 @@ export class Workload {
     this.markers.push(...names);
   }
 
-  /** Keeps writing through each of the servers. @param {import('./server.mjs').Server[]} servers */
+  /**
+   * Keeps writing through each of the servers.
+   * @param {import('./server.mjs').Server[]} servers
+   */
   start(servers) {
     this.#writers.push(...servers.map((server) => this.#keepWriting(server)));
   }

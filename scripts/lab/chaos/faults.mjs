@@ -12,9 +12,9 @@ import { poll, sleep } from '../wait.mjs';
  *
  * @typedef {object} ChaosFault
  * @property {string} name
- * @property {(scene: FaultContext) => string} describe
- * @property {(scene: FaultContext) => Promise<unknown>} begin
- * @property {(scene: FaultContext) => Promise<unknown>} [repair] absent if the fault is over at once
+ * @property {(context: FaultContext) => string} describe
+ * @property {(context: FaultContext) => Promise<unknown>} begin
+ * @property {(context: FaultContext) => Promise<unknown>} [repair] absent if the fault is over at once
  */
 
 const FILES = `${DATA}/version-2`;
@@ -26,11 +26,19 @@ const RESETS = 3;
 /** @param {Server} server @param {string} name */
 const signal = (server, name) => server.runOrThrow(`kill -${name} $(cat ${DATA}/zookeeper_server.pid)`);
 
-/** Runs a command on both ends of each link. @param {Server} server @param {Server[]} peers @param {(to: Server) => string} command */
+/**
+ * Runs a command on both ends of each link.
+ * @param {Server} server
+ * @param {Server[]} peers
+ * @param {(to: Server) => string} command
+ */
 const onLinks = (server, peers, command) =>
   Promise.all(peers.flatMap((peer) => [server.run(command(peer)), peer.run(command(server))]));
 
-/** Cuts links silently, by sending their packets to an unused MAC address. @param {(scene: FaultContext) => Server[]} peersOf */
+/**
+ * Cuts links silently, by sending their packets to an unused MAC address.
+ * @param {(context: FaultContext) => Server[]} peersOf
+ */
 const cut = (peersOf) => ({
   begin: (context) =>
     onLinks(
@@ -106,7 +114,9 @@ export const linkFaults = [
 
 /**
  * Stops the server, changes its files and starts it. The repair stops it, restores the files and starts it.
- * @param {string} name @param {string} description @param {(scene: FaultContext) => string} command
+ * @param {string} name
+ * @param {string} description
+ * @param {(context: FaultContext) => string} command
  * @returns {ChaosFault}
  */
 const restartWith = (name, description, command) => ({

@@ -12,7 +12,11 @@ const MARKERS = 50;
 const SETTLE_MS = 8000;
 const REJOIN_SECONDS = 15;
 
-/** @param {string} seed @param {import('../runFaults.mjs').Plan} plan @returns {Promise<string>} what to print */
+/**
+ * @param {string} seed
+ * @param {import('../runFaults.mjs').Plan} plan
+ * @returns {Promise<string>} what to print
+ */
 export async function runSeed(seed, { installation, folder, keep }) {
   const target = join(keep, `seed-${seed}`);
   const logs = join(target, 'logs');
@@ -58,8 +62,10 @@ export async function runSeed(seed, { installation, folder, keep }) {
 }
 
 /**
- * Waits until a write through the server succeeds. Gives up after a while, since another fault may prevent it.
- * @param {import('../server.mjs').Server} server @param {Workload} workload
+ * Waits until a write through the server succeeds. Gives up after a while, since another fault may prevent
+ * it.
+ * @param {import('../server.mjs').Server} server
+ * @param {Workload} workload
  */
 async function awaitWrite({ name }, { writesThrough }) {
   const since = Date.now();
@@ -68,7 +74,8 @@ async function awaitWrite({ name }, { writesThrough }) {
 
 /**
  * Carries out the faults and their repairs. No server has two faults at a time.
- * @param {import('./draw.mjs').DrawnFault[]} faults @param {import('../runFault.mjs').Lab} lab
+ * @param {import('./draw.mjs').DrawnFault[]} faults
+ * @param {import('../runFault.mjs').Lab} lab
  * @returns {Promise<import('./truth.mjs').Action[]>}
  */
 async function injectFaults(faults, { ensemble, workload }) {
@@ -106,7 +113,8 @@ async function injectFaults(faults, { ensemble, workload }) {
 
 /**
  * @param {Pick<import('./draw.mjs').DrawnFault, 'hitsLeader' | 'choice'>} targetChoice
- * @param {import('../server.mjs').Server[]} available @param {Ensemble} ensemble
+ * @param {import('../server.mjs').Server[]} available
+ * @param {Ensemble} ensemble
  */
 async function chooseServers({ hitsLeader, choice }, available, ensemble) {
   const modes = await Promise.all(available.map((server) => server.mode()));

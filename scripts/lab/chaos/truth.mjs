@@ -22,7 +22,10 @@ export function gapsIn(times, start, end) {
     .filter(({ from, to }) => to - from >= MIN_GAP_MS);
 }
 
-/** Formats a local time, as in the server logs. @param {number} at */
+/**
+ * Formats a local time, as in the server logs.
+ * @param {number} at
+ */
 const formatTime = (at) => `${new Date(at).toTimeString().slice(0, 8)}.${Math.floor((at % 1000) / 100)}`;
 
 /** @param {Gap[]} gaps */

@@ -11,7 +11,11 @@ const LIMIT = 10;
 const SECURE_PORT = 2281;
 const KEYS = STORE_SETTINGS['keyStore.location'];
 
-/** Whether the server answers srvr over TLS. @param {import('../server.mjs').Server} server @param {number} port */
+/**
+ * Whether the server answers srvr over TLS.
+ * @param {import('../server.mjs').Server} server
+ * @param {number} port
+ */
 async function answersTls(server, port) {
   const socket = connect(port, server.address, {
     pfx: readFileSync(server.path(KEYS)),
@@ -42,7 +46,11 @@ const setStores = {
   },
 };
 
-/** Handles the final check of a fault without an outage: the line is no longer logged. @param {string} line @returns {import('../followAdvice.mjs').SentenceHandler} */
+/**
+ * Handles the final check of a fault without an outage: the line is no longer logged.
+ * @param {string} line
+ * @returns {import('../followAdvice.mjs').SentenceHandler}
+ */
 const checkLineStops = (line) => ({
   sentence: /^It worked if new logs no longer have these lines\.$/,
   async act({ lab }) {

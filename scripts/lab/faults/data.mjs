@@ -8,7 +8,10 @@ const FILES = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
 const NOT_LOADED = 'Unable to load database on disk';
 
-/** Returns a `provoke` function that runs a shell command in version-2 of the stopped server 1. @param {string} command */
+/**
+ * Returns a `provoke` function that runs a shell command in version-2 of the stopped server 1.
+ * @param {string} command
+ */
 const damage =
   (command, symptom = NOT_LOADED) =>
   (/** @type {import('../runFault.mjs').Lab} */ lab) =>

@@ -10,7 +10,10 @@ export const STORE_SETTINGS = {
   'trustStore.password': PASSWORD,
 };
 
-/** Gives a server a key store, and a trust store with its own certificate. @param {import('../server.mjs').Server} server */
+/**
+ * Gives a server a key store, and a trust store with its own certificate.
+ * @param {import('../server.mjs').Server} server
+ */
 export async function createStores(server) {
   const keytool = `keytool -J-XX:TieredStopAtLevel=1 -storepass ${PASSWORD} -keystore`;
   await server.runOrThrow(`${keytool} ${KEYS} -genkeypair -keyalg EC -dname CN=${server.domainName}`);
