@@ -12,15 +12,16 @@ const SHARED = dataUrl('');
 const CORPUS = new URL('corpus/tcpmon/', SHARED);
 const SCHEMA = new URL('facts/tcpmon-schema.json', SHARED);
 
-async function log(path: string): Promise<LogFile> {
+async function openLog(path: string): Promise<LogFile> {
   const found = await openLogFile(new URL(path, CORPUS).href);
   assert.ok(isLog(found), `${path}: ${isLog(found) ? '' : found.reason}`);
   return found;
 }
 
-const textOf = async (path: string): Promise<Buffer> => (await log(path)).read((source) => readAll(source));
+const textOf = async (path: string): Promise<Buffer> =>
+  (await openLog(path)).read((source) => readAll(source));
 const notesOf = async (path: string): Promise<readonly string[] | undefined> =>
-  (await log(path)).decoded?.notes();
+  (await openLog(path)).decoded?.notes();
 const exported = (host: string): Buffer => readFileSync(new URL(`exports/${host}.txt`, CORPUS));
 
 describe('raw samples', () => {
@@ -45,7 +46,7 @@ describe('raw samples', () => {
 
   it('every damaged sample is read as far as possible, with the expected notes', async () => {
     const whole = (await textOf('edge/raw/tcpmon-dataf-14')).toString();
-    const wanted: Readonly<Record<string, readonly [min: number, notes: readonly RegExp[]]>> = {
+    const expected: Readonly<Record<string, readonly [min: number, notes: readonly RegExp[]]>> = {
       'tcpmon-dataf-10.zst': [1, []],
       'tcpmon-dataf-14': [1, []],
       'tcpmon-dataf-3': [0.98, [/^the last record is truncated \(252 of 309 bytes/]],
@@ -65,7 +66,7 @@ describe('raw samples', () => {
         assert.ok(!isLog(empty) && empty.reason.startsWith('empty tcpmon data file'));
         continue;
       }
-      const [minShare, notes] = wanted[name] ?? assert.fail(`${name} is new here`);
+      const [minShare, notes] = expected[name] ?? assert.fail(`${name} is new here`);
       const host = name.endsWith('.tar') ? 'cut' : 'raw';
       const lines = (await textOf(`edge/raw/${name}`)).toString().split('\n');
       const intact = new Set(whole.replaceAll('Hostname=raw', `Hostname=${host}`).split('\n'));

@@ -148,7 +148,7 @@ describe('a connection that times out at both ends, at level WARN', () => {
       3: [drops('10:01:10', 1, TIMED_OUT)],
     });
 
-  it('was cut', () =>
+  it('is reported as a network timeout', () =>
     checkDiagnosis('network/timeout', timingOut(), {
       certainty: 'likely',
       servers: [1],

@@ -22,7 +22,7 @@ import { cached } from '../log/cached.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { overlapText } from './heldTwice.ts';
+import { overlapText } from './ephemeralOverlap.ts';
 import type { ClusterIncidents } from './incidents.ts';
 
 export interface DiagnosedDisruption extends Disruption {

@@ -27,8 +27,8 @@ import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { DiagnosedIncident } from './classify.ts';
+import { failedElection } from './incidentTexts.ts';
 import { mainCauseOf } from './mainCause.ts';
-import { failedElection } from './words.ts';
 
 /** The maximum number of evidence lines for one incident. */
 const MAX_LINES = 8;

@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import { capitalised, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
+import { type IncidentTexts } from './incidentTexts.ts';
 import { labelWithServers, withAmount } from './titles.ts';
-import { type IncidentTexts } from './words.ts';
 
 /** The texts for many sessions that expired while every server was available. */
 export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions): IncidentTexts {

@@ -20,8 +20,8 @@ import type { Snapshot } from '../workspace/snapshot.ts';
 import { type DiagnosedIncident, incidentsFrom, withoutDisprovedQuorumLoss } from './classify.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
-import { withoutPauseEchoes } from './lateNotices.ts';
 import { withNotJoined } from './notJoined.ts';
+import { withoutPauseEchoes } from './pauseEchoes.ts';
 import { mergeRollingRestarts } from './rollingRestarts.ts';
 import { backdateToServiceStop } from './serviceStop.ts';
 

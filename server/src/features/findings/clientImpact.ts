@@ -3,7 +3,7 @@ import { parseSessionId } from '../../cluster/ids.ts';
 import { messagesOf } from '../../facts/messages/messages.ts';
 import { hasTransactions } from '../../facts/storage/writes.ts';
 import { disruptionsOf } from '../../incidents/disruptions.ts';
-import { ephemeralOverlapText } from '../../incidents/heldTwice.ts';
+import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';

@@ -17,9 +17,9 @@ import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
+import { incidentTexts } from '../../incidents/incidentTexts.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
-import { incidentTexts } from '../../incidents/words.ts';
 import { only } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type {

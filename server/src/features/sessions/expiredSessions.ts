@@ -7,7 +7,7 @@ import { hasServerLogs } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf } from '../../facts/sessions/episodes.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
-import { ephemeralOverlapText } from '../../incidents/heldTwice.ts';
+import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident, IncidentsParams, Problem } from '../../protocol/incidents.ts';

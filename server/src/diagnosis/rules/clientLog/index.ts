@@ -1,9 +1,9 @@
 import type { Rule } from '../../rule.ts';
+import { clientLost } from './connectionLost.ts';
+import { clientDeadlineExceeded } from './deadlineExceeded.ts';
 import { clientHandshake } from './handshake.ts';
-import { clientLost } from './lost.ts';
 import { clientNoAuth } from './noAuth.ts';
 import { clientNoConnection } from './noConnection.ts';
-import { clientDeadlineExceeded } from './ranLate.ts';
 import { clientRefused } from './refused.ts';
 import { clientRequestFailed } from './requestFailed.ts';
 import { clientTlsFailed } from './tls.ts';

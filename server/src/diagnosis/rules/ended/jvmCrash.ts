@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
-import { fromEndReports } from '../../endTexts.ts';
+import { fromEndReports } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const jvmCrash: Rule = {

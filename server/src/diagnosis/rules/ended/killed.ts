@@ -3,7 +3,7 @@ import { kernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { endEvidence, findExitWithoutError } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const killed: Rule = {
   id: 'ended/killed',

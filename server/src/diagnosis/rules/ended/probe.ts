@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { fromEndReports, restartTexts } from '../../endTexts.ts';
+import { fromEndReports, restartTexts } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const probeRestart: Rule = {

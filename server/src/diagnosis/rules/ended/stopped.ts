@@ -3,7 +3,7 @@ import { launcherLog } from '../../../advice/inspect.ts';
 import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, findExitWithoutError } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const stopped: Rule = {
   id: 'ended/stopped',

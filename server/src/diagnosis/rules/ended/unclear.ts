@@ -4,7 +4,7 @@ import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, findExitWithoutError } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const endedUnclear: Rule = {
   id: 'ended/unclear',

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { endEvidence, findExitWithoutError } from './quietEnd.ts';
+import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const unresponsive: Rule = {
   id: 'ended/unresponsive',

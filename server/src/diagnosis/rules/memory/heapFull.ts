@@ -5,8 +5,8 @@ import { serverName } from '../../../facts/names.ts';
 import { type FullHeap, findFullHeap, fullHeapsOf } from '../../../facts/pauses/fullHeap.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
+import { heapEvidence } from './heapEvidence.ts';
 import { repairByLargerHeap } from './heapRaised.ts';
-import { heapEvidence } from './memoryTexts.ts';
 
 export const heapFull: Rule = {
   id: 'memory/heap-full',

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { raiseThreadLimit } from '../../../advice/memory.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
-import { fromEndReports } from '../../endTexts.ts';
+import { fromEndReports } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const nativeMemory: Rule = {

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
-import { fromEndReports, restartTexts } from '../../endTexts.ts';
+import { fromEndReports, restartTexts } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const oomKilled: Rule = {

@@ -12,12 +12,12 @@ import { findFullHeap, maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
 import { isRunning } from '../../../facts/peers/peers.ts';
 import { nextPeriod } from '../../../facts/roles/periods.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
-import { type EndTexts, fromEndReports } from '../../endTexts.ts';
 import { describeError, serverSentence } from '../../errorRule.ts';
 import { findRepeats, problemFields, repeatsOf } from '../../repeats.ts';
+import { type EndTexts, fromEndReports } from '../../reportedExits.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { heapEvidence } from './heapEvidence.ts';
 import { repairByLargerHeap } from './heapRaised.ts';
-import { heapEvidence } from './memoryTexts.ts';
 
 const fromConsole = fromEndReports('java-memory', ({ line, server, at }: EndReport, name) =>
   describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at),

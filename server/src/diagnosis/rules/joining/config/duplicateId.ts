@@ -6,7 +6,7 @@ import { asEvidence } from '../../../../facts/evidence.ts';
 import { isSuperseded, neverJoined, joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { claimedId, twinsOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
-import { lastLineEvidence } from '../findings.ts';
+import { lastLineEvidence } from '../findingParts.ts';
 
 export const duplicateId: Rule = {
   id: 'duplicate-id/myid',

@@ -9,7 +9,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedStartFields } from '../findings.ts';
+import { errorSentence, failedStartFields } from '../findingParts.ts';
 
 /** Chooses the advice by the error text, which often misleads or says too little. */
 function fixFor(text: string, deployment: Deployment, servers: readonly Server[]): Steps {

@@ -4,7 +4,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { isServing } from '../../../../facts/cluster.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStartFields } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findingParts.ts';
 
 export const myidMissing: Rule = {
   id: 'config-mismatch/myid-missing',

@@ -5,7 +5,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { failedStartFields } from '../findings.ts';
+import { failedStartFields } from '../findingParts.ts';
 
 const NOT_LISTED = /My id (-?\d+) not in the peer list/;
 

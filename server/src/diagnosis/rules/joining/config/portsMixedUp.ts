@@ -8,7 +8,7 @@ import { boundAddress, filterByKind, startErrors, fullText } from '../../../../f
 import { startupOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { failedStartFields } from '../findings.ts';
+import { failedStartFields } from '../findingParts.ts';
 
 export const portsMixedUp: Rule = {
   id: 'config-mismatch/client-port',

@@ -19,7 +19,7 @@ import {
 import { firstExtra, findOutliers, type VoterList, voterLists } from '../../../../facts/peers/serverLists.ts';
 import { nextPeriod } from '../../../../facts/roles/periods.ts';
 import type { Rule } from '../../../rule.ts';
-import { lastLineEvidence } from '../findings.ts';
+import { lastLineEvidence } from '../findingParts.ts';
 
 /** Either list may be the intended one, so the operator chooses. */
 const fix: Advice = (deployment, servers) => [

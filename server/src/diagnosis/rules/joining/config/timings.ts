@@ -7,7 +7,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { findOutliers } from '../../../../facts/peers/serverLists.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence } from '../findings.ts';
+import { configEvidence } from '../findingParts.ts';
 
 export const timingsDiffer: Rule = {
   id: 'config-mismatch/timings',

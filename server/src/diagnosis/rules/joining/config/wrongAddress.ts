@@ -18,7 +18,7 @@ import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import { isSameNetwork } from '../../../../facts/peers/sightings.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Finding, Rule } from '../../../rule.ts';
-import { configEvidence, dialEvidence, lastLineEvidence, listenerEvidence } from '../findings.ts';
+import { configEvidence, dialEvidence, lastLineEvidence, listenerEvidence } from '../findingParts.ts';
 import { natCheck, natSentence } from '../nat.ts';
 
 /**

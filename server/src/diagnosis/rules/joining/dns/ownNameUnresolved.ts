@@ -11,7 +11,7 @@ import { DNS_SETTLING_MS, failedCallbacks } from '../../../../facts/peers/dials.
 import { boundAddress, neverJoined, matching, spanOf, startErrors } from '../../../../facts/peers/joinLog.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
-import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findings.ts';
+import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findingParts.ts';
 
 /**
  * The advice includes a restart, because the listener gives up after a few tries while the process keeps

@@ -11,7 +11,7 @@ import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, dialEvidence, podNameNote } from '../findings.ts';
+import { configEvidence, dialEvidence, podNameNote } from '../findingParts.ts';
 
 export const peerUnresolved: Rule = {
   id: 'dns/peer-unresolved',

@@ -8,7 +8,7 @@ import { dialsToLivePeers } from '../../../../facts/peers/dials.ts';
 import { persists, spanOf } from '../../../../facts/peers/joinLog.ts';
 import { isSameNetwork, sightingOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence } from '../findings.ts';
+import { dialEvidence } from '../findingParts.ts';
 import { natCheck, natSentence } from '../nat.ts';
 
 export const staleAddress: Rule = {

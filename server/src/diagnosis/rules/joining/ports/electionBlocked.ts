@@ -10,7 +10,7 @@ import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import { shift } from '../../../../log/instant.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findings.ts';
+import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findingParts.ts';
 
 export const electionBlocked: Rule = {
   id: 'unreachable-port/election',

@@ -10,7 +10,7 @@ import { joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
-import { configEvidence, dialEvidence, listenerEvidence } from '../findings.ts';
+import { configEvidence, dialEvidence, listenerEvidence } from '../findingParts.ts';
 
 export const loopback: ExcerptRule = {
   id: 'bind-address/loopback',

@@ -6,7 +6,7 @@ import { dialsOf, failedCallbacks, unansweredCalls } from '../../../../facts/pee
 import { neverJoined, peerIdOf } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, lastLineEvidence, listenerEvidence, openPortsFix } from '../findings.ts';
+import { dialEvidence, lastLineEvidence, listenerEvidence, openPortsFix } from '../findingParts.ts';
 
 export const noCallback: Rule = {
   id: 'unreachable-port/no-callback',

@@ -6,7 +6,7 @@ import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { boundAddress, NOT_LOCAL, startErrors } from '../../../../facts/peers/joinLog.ts';
 import { twinsOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStartFields } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findingParts.ts';
 
 export const notLocal: Rule = {
   id: 'bind-address/not-local',

@@ -18,7 +18,7 @@ import {
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
-import { dialEvidence } from '../findings.ts';
+import { dialEvidence } from '../findingParts.ts';
 
 /** The operating system localises the message, and a timeout has the same exception type. */
 const REFUSED =

@@ -4,7 +4,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { configName } from '../../../../advice/settings.ts';
 import { boundAddress, startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, failedStartFields } from '../findings.ts';
+import { configEvidence, failedStartFields } from '../findingParts.ts';
 
 /**
  * The operating system localises the message. A failure to bind an unprivileged port on all addresses also

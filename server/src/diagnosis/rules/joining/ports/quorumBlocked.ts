@@ -13,7 +13,7 @@ import {
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findings.ts';
+import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findingParts.ts';
 
 export const quorumBlocked: Rule = {
   id: 'unreachable-port/quorum',

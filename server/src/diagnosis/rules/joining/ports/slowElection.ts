@@ -8,7 +8,7 @@ import { dialsOf, peersOf } from '../../../../facts/peers/dials.ts';
 import { joinLogOf, matching, peerIdOf, spanOf } from '../../../../facts/peers/joinLog.ts';
 import { versionOf } from '../../../../facts/setup/versions.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence } from '../findings.ts';
+import { dialEvidence } from '../findingParts.ts';
 
 /** From these releases, a server connects to its peers in parallel. */
 const PARALLEL_DIALS = ['3.5.8', '3.6.1'];

@@ -9,7 +9,7 @@ import { joinLogOf } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, lastLineEvidence, listenerEvidence } from '../findings.ts';
+import { configEvidence, lastLineEvidence, listenerEvidence } from '../findingParts.ts';
 
 export const wildcard: Rule = {
   id: 'bind-address/wildcard',

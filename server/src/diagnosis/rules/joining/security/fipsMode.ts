@@ -7,7 +7,7 @@ import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
 import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disruption.ts';
 import type { ProblemFinding, Rule } from '../../../rule.ts';
-import { handshakeVerbPhrase, lastLineEvidence } from '../findings.ts';
+import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
 /** The client warns as it connects, and fails once it has a session, in ms. */
 const CONNECTING_MS = 60_000;

@@ -3,7 +3,7 @@ import { restartChangedServers } from '../../../../advice/restart.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { suspectedServers, errorSentence, handshakeEvidence } from '../findings.ts';
+import { suspectedServers, errorSentence, handshakeEvidence } from '../findingParts.ts';
 
 /** Errors that mean that the two ends have no protocol or cipher suite in common. */
 const MISMATCH =

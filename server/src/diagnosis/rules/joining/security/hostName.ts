@@ -4,7 +4,7 @@ import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { quoteLog } from '../../../../protocol/quoteLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
+import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
 export const hostNameMismatch: Rule = {
   id: 'tls/quorum-host-name',

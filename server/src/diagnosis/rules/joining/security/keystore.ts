@@ -11,7 +11,7 @@ import {
   fullText,
 } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, errorSentence, lastLineEvidence } from '../findings.ts';
+import { configEvidence, errorSentence, lastLineEvidence } from '../findingParts.ts';
 
 const UNUSABLE_STORE =
   /(?:Key|Trust)Manager(?:Exception|$)|SSLContextException|[Kk]ey[Ss]tore (?:password|was tampered|format)|trustAnchors/m;

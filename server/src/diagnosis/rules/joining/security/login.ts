@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, failedStartFields } from '../findings.ts';
+import { errorSentence, failedStartFields } from '../findingParts.ts';
 
 function fixFor(text: string): string {
   if (/JAAS configuration|login configuration|Configuration Error|No such file/.test(text))

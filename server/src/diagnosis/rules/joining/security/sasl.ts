@@ -3,7 +3,7 @@ import { restartChangedServers } from '../../../../advice/restart.ts';
 import { handshakeFailuresOf } from '../../../../facts/peers/handshakes.ts';
 import { matching, persists, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
+import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
 function fixFor(reasons: string): string {
   if (/Clock skew/.test(reasons))

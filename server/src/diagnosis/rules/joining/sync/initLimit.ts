@@ -19,7 +19,7 @@ import type { ExcerptRule } from '../../../excerptRule.ts';
 import { formatServerTime } from '../../../repairs.ts';
 import { problemFields, repeatsOf } from '../../../repeats.ts';
 import type { Repair } from '../../../rule.ts';
-import { configEvidence, lastLineEvidence } from '../findings.ts';
+import { configEvidence, lastLineEvidence } from '../findingParts.ts';
 
 /** The limit also covers the steps before the transfer, so the transfer itself may get less. */
 const MIN_SHARE_OF_LIMIT = 0.75;

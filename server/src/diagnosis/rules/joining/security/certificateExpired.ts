@@ -5,7 +5,7 @@ import { formatServerList } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
+import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
 export const certificateExpired: Rule = {
   id: 'tls/quorum-certificate-expired',

@@ -10,7 +10,7 @@ import {
   errorSentence,
   handshakeVerbPhrase,
   handshakeEvidence,
-} from '../findings.ts';
+} from '../findingParts.ts';
 
 export const certificateUntrusted: Rule = {
   id: 'tls/quorum-certificate-untrusted',

@@ -5,7 +5,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { matching } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, errorSentence, handshakeEvidence } from '../findings.ts';
+import { configEvidence, errorSentence, handshakeEvidence } from '../findingParts.ts';
 
 export const certificateRejected: Rule = {
   id: 'tls/quorum-certificate-rejected',

@@ -12,7 +12,7 @@ import { startupOf } from '../../../../facts/peers/peers.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Instant } from '../../../../log/instant.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, suspectedServers, handshakeVerbPhrase, handshakeEvidence } from '../findings.ts';
+import { configEvidence, suspectedServers, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
 /** Whether a server uses TLS towards its peers, and the line that shows it. */
 interface TlsMode {

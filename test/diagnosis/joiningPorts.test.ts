@@ -1,0 +1,167 @@
+import { describe, it } from 'node:test';
+import { checkDiagnosis, checkNoDiagnosis, ensemble, type Files, follows } from '../support/diagnosis.ts';
+import {
+  cannotFollow,
+  cannotListen,
+  cannotOpenChannel,
+  cannotReachPeers,
+  configs,
+  CONNECTION_REQUEST,
+  dropsConnection,
+  failsToStart,
+  listens,
+  onlyServer1,
+  REFUSED,
+  repeated,
+  restarted,
+  TIMED_OUT,
+  vote,
+  zooCfg,
+} from './joiningLogs.ts';
+
+describe('addresses and ports', () => {
+  it('finds a server that listens on loopback', async () => {
+    const bound = (address: string): Files =>
+      restarted([listens('10:04:00.500', address), ...repeated(dropsConnection(2), dropsConnection(3))], {
+        3: repeated(CONNECTION_REQUEST, cannotOpenChannel(1, REFUSED, '/127.0.1.1:3888')),
+      });
+    await checkDiagnosis('bind-address/loopback', bound('zk1.test/127.0.1.1:3888'), {
+      certainty: 'proven',
+      servers: [1],
+      words: /loopback only \(127\.0\.1\.1:3888\)/,
+      evidence: /bind port/,
+      fix: /remove zk1\.test from the line for 127\.0\.1\.1/,
+    });
+    // Loopback works if all servers are on one host.
+    await checkNoDiagnosis(
+      'bind-address/loopback',
+      restarted([
+        listens('10:04:00.500', '/127.0.0.1:3881'),
+        ...repeated(cannotOpenChannel(3, REFUSED, '/127.0.0.1:3883')),
+      ]),
+    );
+  });
+
+  it('distinguishes an address that is not local from a port in use', async () => {
+    const notLocal = restarted(cannotListen('java.net.BindException: Cannot assign requested address'));
+    const inUse = restarted(cannotListen('java.net.BindException: Address already in use'));
+    await checkDiagnosis('bind-address/not-local', notLocal, {
+      certainty: 'proven',
+      words: /10\.9\.9\.9:3888, which is not an address of its host/,
+      evidence: /Cannot assign/,
+      fix: /quorumListenOnAllIPs/,
+    });
+    await checkNoDiagnosis('bind-address/not-local', inUse);
+    await checkDiagnosis('bind-address/port-in-use', inUse, {
+      certainty: 'proven',
+      words: /port 3888, which was in use/,
+      evidence: /already in use/,
+    });
+    await checkNoDiagnosis('bind-address/port-in-use', notLocal);
+  });
+
+  it('names the client port and the port of the AdminServer', async () => {
+    const inUse = 'java.net.BindException: Address already in use';
+    await checkDiagnosis('bind-address/port-in-use', failsToStart('Unexpected exception', inUse), {
+      certainty: 'proven',
+      words: /port 2181/,
+      evidence: /already in use/,
+    });
+    const admin =
+      'org.apache.zookeeper.server.admin.AdminServer$AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands';
+    await checkDiagnosis(
+      'bind-address/port-in-use',
+      failsToStart('Unable to start AdminServer', admin, inUse),
+      {
+        certainty: 'proven',
+        words: /AdminServer, because port 8080/,
+        evidence: /already in use/,
+        fix: /admin\.serverPort/,
+      },
+    );
+  });
+
+  it('blames 0.0.0.0 only in the versions with that bug', async () => {
+    const wildcard = (line: string): Files => ({
+      ...restarted([`10:04:00.600 ${vote(1, 'LOOKING')}`, ...repeated(line)]),
+      ...configs(zooCfg([2, 3], 'server.1=0.0.0.0:2888:3888\n')),
+    });
+    await checkDiagnosis(
+      'bind-address/wildcard',
+      wildcard(dropsConnection(3).replace('myId:1 --> sid:3', '3, 1')),
+      {
+        certainty: 'likely',
+        words: /ZOOKEEPER-2164/,
+        evidence: /server\.1=0\.0\.0\.0/,
+      },
+    );
+    await checkNoDiagnosis('bind-address/wildcard', wildcard(dropsConnection(3)));
+  });
+
+  it('finds a blocked election port', async () => {
+    const expected = {
+      words: /election port 3888 .*firewall/,
+      evidence: /timed out/,
+      command: /^nc -vz 10\.0\.0\.3 3888$/,
+    };
+    const files = restarted(cannotReachPeers(TIMED_OUT));
+    await checkDiagnosis('unreachable-port/election', files, {
+      ...expected,
+      certainty: 'likely',
+      servers: [1],
+    });
+    await checkDiagnosis('unreachable-port/election', onlyServer1(files), {
+      ...expected,
+      certainty: 'possible',
+    });
+    // An outage that begins with a read timeout is a cut of the whole link, not of one port.
+    const silence =
+      '10:04:00 WARN Follower: Exception when following the leader\njava.net.SocketTimeoutException: Read timed out';
+    await checkNoDiagnosis(
+      'unreachable-port/election',
+      ensemble({ 1: [silence, '10:04:00.100 INFO QuorumPeer: LOOKING', ...cannotReachPeers(TIMED_OUT)] }),
+    );
+  });
+
+  it('finds a blocked quorum port', async () => {
+    await checkDiagnosis('unreachable-port/quorum', cannotFollow('/10.0.0.3:2888', TIMED_OUT), {
+      certainty: 'proven',
+      servers: [1],
+      words: /quorum port 2888 of server 3\. Votes still passed/,
+      evidence: /connecting to/,
+    });
+    const noVotes = restarted(
+      repeated(`WARN Learner: Unexpected exception, tries=0, connecting to /10.0.0.3:2888\n${TIMED_OUT}`),
+    );
+    await checkNoDiagnosis('unreachable-port/quorum', noVotes);
+  });
+
+  it('finds peers that do not connect back', async () => {
+    await checkDiagnosis(
+      'unreachable-port/no-callback',
+      restarted(repeated(dropsConnection(2), dropsConnection(3))),
+      {
+        certainty: 'possible',
+        words: /reached servers 2 and 3 but got no connection back/,
+        evidence: /smaller server identifier/,
+      },
+    );
+    await checkNoDiagnosis(
+      'unreachable-port/no-callback',
+      restarted(repeated(dropsConnection(2), vote(2, 'LOOKING'))),
+    );
+  });
+
+  it('names the peers that refuse, unless they start later', async () => {
+    await checkDiagnosis('unreachable-port/refused', onlyServer1(restarted(cannotReachPeers(REFUSED))), {
+      certainty: 'possible',
+      servers: [2, 3],
+      words: /not running there/,
+      evidence: /refused/,
+    });
+    await checkNoDiagnosis(
+      'unreachable-port/refused',
+      onlyServer1(restarted([...cannotReachPeers(REFUSED), follows('10:04:55')])),
+    );
+  });
+});
