@@ -110,6 +110,8 @@ export interface NodeRole {
   at?: RecordLocation;
   /** True if the role began before the log. `from` is then the start of the log. */
   beganBefore?: true;
+  /** For `down`: true if it begins at the process's last record, which is earlier than its death. */
+  isSilence?: true;
   /** True if the logs show this role for only one instant, as excerpts do. `to` then equals `from`. */
   durationUnknown?: true;
   /** An explanation for the user. */

@@ -6,7 +6,7 @@ import type { Clock } from '../../log/clock.ts';
 import type { LocatedFact } from '../../log/server.ts';
 import { formatMoment, offsetMinutes } from '../../log/zone.ts';
 import { roleLabel } from '../../protocol/member.ts';
-import type { EnsembleNodes, Node, NodesAnswer } from '../../protocol/nodes.ts';
+import type { EnsembleNodes, Node, NodeRole, NodesAnswer } from '../../protocol/nodes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
@@ -87,10 +87,9 @@ function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, C
     ...(zone ? { zone: { ...zone } } : {}),
     versions: { zookeeper: versionsOf(ownFacts, 'ZooKeeper'), jdk: versionsOf(ownFacts, 'JDK') },
     ...Object.fromEntries(numbers),
-    roles: (hasNoKnownRole ? [] : periods).map(({ at, ...period }, index) => ({
-      ...period,
+    roles: (hasNoKnownRole ? [] : periods).map((period, index) => ({
+      ...toNodeRole(period),
       ...(isDurationUnknown(period, periods[index + 1]) && { durationUnknown: true as const }),
-      ...(at ? { at: toProtocolPlace(at) } : {}),
       ...(zone ? { zoneOffsetMinutes: offsetMinutes(zone.name, period.from) } : {}),
     })),
     ...lastOnWire(periods, zone?.name ?? 'UTC'),
@@ -101,6 +100,16 @@ function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, C
       count,
       at: toProtocolPlace(at),
     })),
+  };
+}
+
+/** Converts a period to the protocol, where some of its fields were released under other names. */
+function toNodeRole({ at, servingFrom, startsAtLastRecord, ...period }: RolePeriod): NodeRole {
+  return {
+    ...period,
+    ...(servingFrom !== undefined && { serves: servingFrom }),
+    ...(startsAtLastRecord && { isSilence: true }),
+    ...(at && { at: toProtocolPlace(at) }),
   };
 }
 
