@@ -1,4 +1,6 @@
 // Reads the protobuf fields of tcpmon's raw data in sequence. Part of the kernel of measure.ts.
+//
+// Data is "ordinary" if this fast path can measure it. Anything else is left to the TypeScript printers.
 
 /** A longer text is not ordinary. */
 const MAX_TEXT_BYTES: usize = 1000;

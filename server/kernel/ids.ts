@@ -4,10 +4,10 @@
 import { gather, markAt } from './marks';
 
 /** Bytes of the file that share a filter. */
-const CELL: f64 = 262144;
+const CELL_BYTES: f64 = 262144;
 /** The size of a filter while it is filled. It is folded to a smaller size before it is written. */
-const FILTER: usize = 1024;
-const MIN_FILTER: usize = 16;
+const FILTER_BYTES: usize = 1024;
+const MIN_FILTER_BYTES: usize = 16;
 /** Shortest id in hex digits: shorter ones have less than 33 bits, and are left out. */
 const MIN_DIGITS: u64 = 9;
 /** Shortest id in decimal digits. */
@@ -34,8 +34,8 @@ export function beginIds(p: usize, offset: f64, filter: usize, out: usize): void
   filterAt = filter;
   outAt = out;
   outBytes = 0;
-  cellEnd = offset + CELL;
-  memory.fill(filter, 0, FILTER);
+  cellEnd = offset + CELL_BYTES;
+  memory.fill(filter, 0, FILTER_BYTES);
   digitsBefore = 0;
   twosBefore = 0;
   foursBefore = 0;
@@ -57,7 +57,7 @@ export function idsIn(from: usize, to: usize, offset: f64): void {
     const at = offset + <f64>(i - from);
     if (at >= cellEnd) {
       idsEnd();
-      cellEnd += CELL;
+      cellEnd += CELL_BYTES;
     }
     const end = min(to, i + <usize>(cellEnd - at));
     searchIds(i, end, true);
@@ -67,12 +67,12 @@ export function idsIn(from: usize, to: usize, offset: f64): void {
 
 /** Writes the filter of the current cell. */
 export function idsEnd(): void {
-  let size = FILTER;
+  let size = FILTER_BYTES;
   let set = bitsIn(size);
   // A filter that is three quarters full passes a third of all ids, so it is dropped and the text is always
   // read.
-  if (set * 4 > 8 * FILTER * 3) size = 0;
-  while (size > MIN_FILTER) {
+  if (set * 4 > 8 * FILTER_BYTES * 3) size = 0;
+  while (size > MIN_FILTER_BYTES) {
     const half = size >> 1;
     const folded = bitsFolded(half);
     // With fewer than three sixteenths of its bits set, it passes one id in eight hundred.
@@ -85,7 +85,7 @@ export function idsEnd(): void {
   store<u32>(outAt + outBytes, <u32>size);
   memory.copy(outAt + outBytes + 4, filterAt, size);
   outBytes += 4 + size;
-  memory.fill(filterAt, 0, FILTER);
+  memory.fill(filterAt, 0, FILTER_BYTES);
 }
 
 function bitsIn(size: usize): usize {
@@ -126,10 +126,10 @@ function hexOf(text: v128): v128 {
   return v128.or(digitsOf(text), lettersOf(text));
 }
 
-/** Searches `[from, to)` for ids, 64 bytes at a time, and adds them to the filter when `adds`. */
+/** Searches `[from, to)` for ids, 64 bytes at a time, and adds them to the filter when `shouldAdd`. */
 // @ts-ignore: decorator
 @inline
-function searchIds(from: usize, to: usize, adds: bool): void {
+function searchIds(from: usize, to: usize, shouldAdd: bool): void {
   const colon = i8x16.splat(0x3a);
   const last = i8x16.splat(0x61);
   let digitsUpTo = digitsBefore;
@@ -154,7 +154,7 @@ function searchIds(from: usize, to: usize, adds: bool): void {
     twosUpTo = twos;
     foursUpTo = fours;
     ninesUpTo = nines;
-    if (!adds) continue;
+    if (!shouldAdd) continue;
     count = gather(ninths, <i32>(i - from), count);
     // `data:`
     const e = v128.and(i8x16.eq(a, colon), i8x16.eq(v128.load(i - 1), last));
@@ -201,8 +201,8 @@ function addRun(p: usize): void {
   addHex(whole, length, decimals, isPrefixed);
   // Some texts end the id at the first capital letter.
   const capitals = v128.and(letters, i8x16.eq(v128.and(text, i8x16.splat(0x20)), i8x16.splat(0)));
-  const small = min(ctz(i8x16.bitmask(capitals) | 0x10000), length);
-  if (small < length && small > 0) addHex(whole, small, decimals, isPrefixed);
+  const lowerCaseLength = min(ctz(i8x16.bitmask(capitals) | 0x10000), length);
+  if (lowerCaseLength < length && lowerCaseLength > 0) addHex(whole, lowerCaseLength, decimals, isPrefixed);
   if (decimals >= MIN_DECIMAL) addDecimal(p);
 }
 

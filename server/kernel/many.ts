@@ -5,7 +5,7 @@
  * The size of a piece's row: its text's address and length, the piece's offset in it, and the next row with
  * the same hash.
  */
-const ROW: usize = 16;
+const ROW_BYTES: usize = 16;
 /**
  * How many steps are looked up before any is compared, so that their loop stays in registers. Their positions
  * and groups take 4 bytes each.
@@ -17,9 +17,9 @@ const GROUP: usize = 4;
 /**
  * Finds where a text starts in `[p, p + length)`, and returns the number of matches.
  *
- * Writes at most `most` of them to `out`, unordered, as offsets from `p`. `table` maps each hash to a 1-based
- * row number. A piece has four bytes, and starts at most `farthest` bytes into its text. `near` is a buffer
- * for one batch. Reads up to twice the longest text past the end.
+ * Writes at most `maxMatches` of them to `out`, unordered, as offsets from `p`. `table` maps each hash to a
+ * 1-based row number. A piece has four bytes, and starts at most `maxPieceOffset` bytes into its text.
+ * `scratch` is a buffer for one batch. Reads up to twice the longest text past the end.
  */
 export function findMany(
   p: usize,
@@ -27,35 +27,37 @@ export function findMany(
   table: usize,
   rows: usize,
   step: usize,
-  farthest: usize,
-  near: usize,
+  maxPieceOffset: usize,
+  scratch: usize,
   out: usize,
-  most: i32,
+  maxMatches: i32,
 ): i32 {
   const end = p + <usize>length;
-  const last = end + farthest;
-  let places: i32 = 0;
+  const last = end + maxPieceOffset;
+  let matchCount: i32 = 0;
   for (let from = p; from < last; from += BATCH * step) {
-    const filled = lookUp(from, min(last, from + BATCH * step), table, step, near);
-    const kept = placesOfGroups(near, filled, table, step);
+    const filled = lookUp(from, min(last, from + BATCH * step), table, step, scratch);
+    const kept = positionsOfGroups(scratch, filled, table, step);
     for (let candidate = filled; candidate < kept; candidate += 4) {
       const at = <usize>load<u32>(candidate);
       for (let number = rowAt(at, table); number != 0; ) {
-        const row = rows + (number - 1) * ROW;
+        const row = rows + (number - 1) * ROW_BYTES;
         number = <usize>load<u32>(row, 12);
         const begin = at - <usize>load<u32>(row, 8);
         if (begin < p || begin >= end || !isAt(begin, <usize>load<u32>(row), <usize>load<u32>(row, 4))) continue;
-        if (places < most) store<u32>(out + (<usize>places << 2), <u32>(begin - p));
-        places++;
+        if (matchCount < maxMatches) store<u32>(out + (<usize>matchCount << 2), <u32>(begin - p));
+        matchCount++;
       }
     }
   }
-  return places;
+  return matchCount;
 }
 
-/** Writes to `near` the start of each group in which a hash has a row, and returns the end of that list. */
-function lookUp(from: usize, to: usize, table: usize, step: usize, near: usize): usize {
-  let filled = near;
+/**
+ * Writes to `scratch` the start of each group in which a hash has a row, and returns the end of that list.
+ */
+function lookUp(from: usize, to: usize, table: usize, step: usize, scratch: usize): usize {
+  let filled = scratch;
   for (let at = from; at < to; at += GROUP * step) {
     const half = at + 2 * step;
     const anyRow = rowAt(at, table) | rowAt(at + step, table) | rowAt(half, table) | rowAt(half + step, table);
@@ -82,9 +84,9 @@ function isAt(at: usize, text: usize, length: usize): bool {
 }
 
 /** Appends the positions in these groups whose hash has a row, and returns the end of that list. */
-function placesOfGroups(near: usize, filled: usize, table: usize, step: usize): usize {
+function positionsOfGroups(scratch: usize, filled: usize, table: usize, step: usize): usize {
   let kept = filled;
-  for (let group = near; group < filled; group += 4) {
+  for (let group = scratch; group < filled; group += 4) {
     let at = <usize>load<u32>(group);
     for (let index: usize = 0; index < GROUP; index++, at += step) {
       store<u32>(kept, <u32>at);

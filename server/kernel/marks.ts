@@ -5,7 +5,7 @@
 let marksAt: usize = 0;
 
 /** Sets the buffer for the positions. */
-export function keepMarks(at: usize): void {
+export function setMarksBuffer(at: usize): void {
   marksAt = at;
 }
 

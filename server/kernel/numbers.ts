@@ -48,8 +48,8 @@ export function numberIn(bytes: i64, bits: i64): i64 {
 export function moreDigits(value: i64): i32 {
   // Branchless: take the digits of the largest number with this many bits, minus one if the value is below
   // that power of ten.
-  const most = <i32>(((64 - clz(value | 1)) * 1233) >> 12);
-  return most - <i32>(value < load<i64>(powersAt + (<usize>most << 3)));
+  const upperBound = <i32>(((64 - clz(value | 1)) * 1233) >> 12);
+  return upperBound - <i32>(value < load<i64>(powersAt + (<usize>upperBound << 3)));
 }
 
 /**

@@ -1,27 +1,28 @@
-// Scans gigabytes of log for line ends, head lines, and ids (AssemblyScript). scripts/kernel.mjs compiles it
-// with the files that it imports into src/reading/kernel/kernelBytes.ts; src/reading/kernel/kernel.ts lays out its memory. It must agree
-// with src/reading/indexing/timeIndex.ts: test/reading/scan.test.ts compares the two.
-import { asks, findByShape, stampLikeLast } from './alike';
+// Scans gigabytes of log for line ends, header lines, and ids (AssemblyScript). scripts/kernel.mjs compiles
+// it with the files that it imports into src/reading/kernel/kernelBytes.ts; src/reading/kernel/kernel.ts lays
+// out its memory. It must agree with src/reading/indexing/timeIndex.ts: test/reading/scan.test.ts compares
+// the two.
+import { usesFinder, findByShape, stampFromPrefix } from './headerPrefix';
 import { digit, twoDigits } from './digits';
 import { idsIn, idsEnd } from './ids';
 import { gather, markAt } from './marks';
-export { askOutside, keepBeginning } from './alike';
+export { useHeaderFinder, setHeaderPrefix } from './headerPrefix';
 export { beginIds, takeIdBytes } from './ids';
 export { find } from './find';
 export { adler32 } from './adler';
 export { findMany } from './many';
-export { keepMarks } from './marks';
+export { setMarksBuffer } from './marks';
 
 /**
- * The size of one row of the time index: the block's first byte and line, its earliest and latest timestamp, its
- * dated heads, and its setback.
+ * The size of one row of the time index: the block's first byte and line, its earliest and latest timestamp,
+ * its record count, and its setback.
  */
-const ROW: usize = 48;
+const ROW_BYTES: usize = 48;
 /** The length of a timestamp: `2023-10-24T10:32:31,666`. */
-const STAMP: usize = 23;
+const STAMP_BYTES: usize = 23;
 
-// The shape of head lines after the timestamp: optionally `bracket`…`]` within `bracketLimit` bytes, the text
-// `then`, and `capitals` capital letters.
+// The shape of header lines after the timestamp: optionally `bracket`…`]` within `bracketLimit` bytes, the
+// text `then`, and `capitals` capital letters.
 let bracketAt: usize = 0;
 let bracketLength: i32 = 0;
 let bracketLimit: i32 = 0;
@@ -34,14 +35,14 @@ let minuteKey: v128 = i8x16.splat(0);
 let minuteMs: f64 = NaN;
 /** The highest valid second in that minute. No time follows `24:00:00`. */
 let lastSecond: i32 = 60;
-// The text after the timestamps of three recent heads, if it fits into 16 bytes. Three, because a log mostly
-// uses three levels. A mask for each says which bytes are compared.
+// The text after the timestamps of three recent headers, if it fits into 16 bytes. Three, because a log
+// mostly uses three levels. A mask for each says which bytes are compared.
 let tailA: v128 = i8x16.splat(0);
 let tailB: v128 = i8x16.splat(0);
 let tailC: v128 = i8x16.splat(0);
-let countsA: v128 = i8x16.splat(0);
-let countsB: v128 = i8x16.splat(0);
-let countsC: v128 = i8x16.splat(0);
+let maskA: v128 = i8x16.splat(0);
+let maskB: v128 = i8x16.splat(0);
+let maskC: v128 = i8x16.splat(0);
 /** Bytes before the capitals in each. */
 let lengthA: i32 = 0;
 let lengthB: i32 = 0;
@@ -50,17 +51,17 @@ let tailsKnown: bool = false;
 
 let blockBytes: f64 = 0;
 /**
- * The next head at or after this byte starts a block. Blocks start at the first head after each multiple of
- * `blockBytes`.
+ * The next header at or after this byte starts a block. Blocks start at the first header after each multiple
+ * of `blockBytes`.
  */
 let nextBlock: f64 = 0;
 let rowAt: usize = 0;
 let rows: i32 = 0;
 let blockOffset: f64 = 0;
 let blockLine: f64 = 0;
-let least: f64 = Infinity;
-let greatest: f64 = -Infinity;
-let heads: f64 = 0;
+let minStamp: f64 = Infinity;
+let maxStamp: f64 = -Infinity;
+let recordCount: f64 = 0;
 let setback: f64 = 0;
 let line: f64 = 0;
 /** Whether the current line has had only NUL bytes so far. Its text starts after them. */
@@ -68,13 +69,14 @@ let inNuls: bool = false;
 let nulLineOffset: f64 = 0;
 /** The file offset at which the search for that text continues. */
 let nulsRead: f64 = 0;
-// Columns of `columnBytes` each for the heads, if they are listed individually instead of counted in the time index.
+// Columns of `columnBytes` each for the headers, if they are listed individually instead of counted in the
+// time index.
 let columnsAt: usize = 0;
 let columnBytes: usize = 0;
-let headCount: usize = 0;
+let headerCount: usize = 0;
 let hasBlock: bool = false;
 
-/** Sets the shape of head lines; see HeaderShape in src/log/format.ts. */
+/** Sets the shape of header lines; see HeaderShape in src/log/format.ts. */
 export function shape(bracket: usize, bracketBytes: i32, limit: i32, then: usize, thenBytes: i32, capitalLetters: i32): void {
   bracketAt = bracket;
   bracketLength = bracketBytes;
@@ -86,9 +88,10 @@ export function shape(bracket: usize, bracketBytes: i32, limit: i32, then: usize
 }
 
 /**
- * Begins a pass at byte `offset` and line `firstLine` of a file. The first block begins there when `opens`, else at the first head.
+ * Begins a pass at byte `offset` and line `firstLine` of a file. The first block begins there when
+ * `startsBlock`, else at the first header.
  */
-export function begin(rowsAt: usize, bytesPerBlock: f64, offset: f64, firstLine: f64, opens: bool): void {
+export function begin(rowsAt: usize, bytesPerBlock: f64, offset: f64, firstLine: f64, startsBlock: bool): void {
   minuteKey = i8x16.splat(0);
   minuteMs = NaN;
   tailsKnown = false;
@@ -97,19 +100,19 @@ export function begin(rowsAt: usize, bytesPerBlock: f64, offset: f64, firstLine:
   rows = 0;
   line = firstLine;
   inNuls = false;
-  hasBlock = opens;
+  hasBlock = startsBlock;
   nextBlock = offset;
   columnsAt = 0;
-  if (opens) openBlock(offset);
+  if (startsBlock) openBlock(offset);
 }
 
 function openBlock(offset: f64): void {
   blockOffset = offset;
   nextBlock = (floor<f64>(offset / blockBytes) + 1) * blockBytes;
   blockLine = line;
-  least = Infinity;
-  greatest = -Infinity;
-  heads = 0;
+  minStamp = Infinity;
+  maxStamp = -Infinity;
+  recordCount = 0;
   setback = 0;
 }
 
@@ -128,12 +131,12 @@ export function linesEnded(): f64 {
 /** Writes the current block as a row. */
 export function finish(): void {
   if (!hasBlock) return;
-  const p = rowAt + <usize>rows * ROW;
+  const p = rowAt + <usize>rows * ROW_BYTES;
   store<f64>(p, blockOffset);
   store<f64>(p, blockLine, 8);
-  store<f64>(p, least, 16);
-  store<f64>(p, greatest, 24);
-  store<f64>(p, heads, 32);
+  store<f64>(p, minStamp, 16);
+  store<f64>(p, maxStamp, 24);
+  store<f64>(p, recordCount, 32);
   store<f64>(p, setback, 40);
   rows++;
 }
@@ -177,14 +180,14 @@ function daysIn(year: i32, month: i32): i32 {
 
 /**
  * Checks the text after a timestamp, at `p`. Returns the number of bytes before its capital letters, or -1 if
- * the line is not a head.
+ * the line is not a header.
  */
 function tailAt(p: usize): i32 {
   const text = v128.load(p);
   if (tailsKnown) {
-    if (isTail(text, tailA, countsA)) return lengthA;
-    if (isTail(text, tailB, countsB)) return lengthB;
-    if (isTail(text, tailC, countsC)) return lengthC;
+    if (isTail(text, tailA, maskA)) return lengthA;
+    if (isTail(text, tailB, maskB)) return lengthB;
+    if (isTail(text, tailC, maskC)) return lengthC;
   }
   let at = p;
   let index: i32 = 0;
@@ -206,38 +209,41 @@ function tailAt(p: usize): i32 {
     if (byte < 0x41 || byte > 0x5a) return -1;
   }
   const before = <i32>(at - p);
-  if (before + capitals <= 16) keepTail(text, before);
+  if (before + capitals <= 16) rememberTail(text, before);
   return before;
 }
 
 // @ts-ignore: decorator
 @inline
-function isTail(text: v128, tail: v128, counts: v128): bool {
-  return !v128.any_true(v128.and(v128.xor(text, tail), counts));
+function isTail(text: v128, tail: v128, mask: v128): bool {
+  return !v128.any_true(v128.and(v128.xor(text, tail), mask));
 }
 
-function keepTail(text: v128, before: i32): void {
-  const places = i8x16(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);
-  const counts = i8x16.lt_u(places, i8x16.splat(<i8>(before + capitals)));
+function rememberTail(text: v128, before: i32): void {
+  const indexes = i8x16(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);
+  const mask = i8x16.lt_u(indexes, i8x16.splat(<i8>(before + capitals)));
   tailC = tailsKnown ? tailB : text;
-  countsC = tailsKnown ? countsB : counts;
+  maskC = tailsKnown ? maskB : mask;
   lengthC = tailsKnown ? lengthB : before;
   tailB = tailsKnown ? tailA : text;
-  countsB = tailsKnown ? countsA : counts;
+  maskB = tailsKnown ? maskA : mask;
   lengthB = tailsKnown ? lengthA : before;
   tailA = text;
-  countsA = counts;
+  maskA = mask;
   lengthA = before;
   tailsKnown = true;
 }
 
-/** Counts the line at byte `offset` of the file if it is a head. Its text begins at `p`, `inset` bytes after the line. */
+/**
+ * Counts the line at byte `offset` of the file if it is a header. Its text begins at `p`, `inset` bytes after
+ * the line.
+ */
 // @ts-ignore: decorator
 @inline
-function headAt(p: usize, offset: f64, inset: f64): void {
-  if (asks) {
-    const stamp = stampLikeLast(p);
-    if (stamp == stamp) countHead(stamp, offset);
+function headerAt(p: usize, offset: f64, inset: f64): void {
+  if (usesFinder) {
+    const stamp = stampFromPrefix(p);
+    if (stamp == stamp) countHeader(stamp, offset);
     return;
   }
   if (!i8x16.all_true(i8x16.eq(v128.load(p), minuteKey)) && !readMinute(p)) return;
@@ -250,39 +256,39 @@ function headAt(p: usize, offset: f64, inset: f64): void {
   if (second > lastSecond) return;
   const millisecond =
     <i32>((digits >> 32) & 15) * 100 + <i32>((digits >> 40) & 15) * 10 + <i32>((digits >> 48) & 15);
-  const before = tailAt(p + STAMP);
+  const before = tailAt(p + STAMP_BYTES);
   if (before < 0) return;
   const stamp = minuteMs + <f64>(second * 1000 + millisecond);
   if (columnsAt != 0) {
-    addHead(stamp, offset, offset + inset + <f64>(<i32>STAMP + before));
+    addHeader(stamp, offset, offset + inset + <f64>(<i32>STAMP_BYTES + before));
     return;
   }
-  countHead(stamp, offset);
+  countHeader(stamp, offset);
 }
 
-/** Adds a head at byte `offset` of the file to its block. */
+/** Adds a header at byte `offset` of the file to its block. */
 // @ts-ignore: decorator
 @inline
-function countHead(stamp: f64, offset: f64): void {
+function countHeader(stamp: f64, offset: f64): void {
   if (offset >= nextBlock) {
     finish();
     hasBlock = true;
     openBlock(offset);
   }
-  if (stamp < least) least = stamp;
-  if (stamp > greatest) greatest = stamp;
-  else if (greatest - stamp > setback) setback = greatest - stamp;
-  heads += 1;
+  if (stamp < minStamp) minStamp = stamp;
+  if (stamp > maxStamp) maxStamp = stamp;
+  else if (maxStamp - stamp > setback) setback = maxStamp - stamp;
+  recordCount += 1;
 }
 
-/** Adds a head to the columns. */
-function addHead(stamp: f64, offset: f64, capitalsOffset: f64): void {
-  const at = columnsAt + (headCount << 3);
+/** Adds a header to the columns. */
+function addHeader(stamp: f64, offset: f64, capitalsOffset: f64): void {
+  const at = columnsAt + (headerCount << 3);
   store<f64>(at, stamp);
   store<f64>(at + columnBytes, offset);
   store<f64>(at + 2 * columnBytes, line);
   store<f64>(at + 3 * columnBytes, capitalsOffset);
-  headCount++;
+  headerCount++;
 }
 
 /** Looks at the line that begins at `p`, after a byte order mark and NUL bytes. The scan ends at `end`. */
@@ -299,7 +305,7 @@ function lineStart(p: usize, offset: f64, end: usize): void {
       return;
     }
   }
-  headAt(at, offset, <f64>(at - p));
+  headerAt(at, offset, <f64>(at - p));
 }
 
 /** Looks at the first line of a pass, at `p`. `length` bytes will be scanned. */
@@ -311,7 +317,7 @@ export function firstLine(p: usize, offset: f64, length: i32): void {
  * Whether the current line has had nothing but NUL bytes. Searches the `length` bytes at `p`, which are at byte `offset` of the file, for its
  * text.
  */
-export function passNuls(p: usize, length: i32, offset: f64): bool {
+export function skipNuls(p: usize, length: i32, offset: f64): bool {
   if (!inNuls) return false;
   const end = p + <usize>length;
   let at = p + <usize>(nulsRead - offset);
@@ -319,33 +325,34 @@ export function passNuls(p: usize, length: i32, offset: f64): bool {
   nulsRead = offset + <f64>(at - p);
   if (at >= end) return true;
   inNuls = false;
-  headAt(at, nulLineOffset, nulsRead - nulLineOffset);
+  headerAt(at, nulLineOffset, nulsRead - nulLineOffset);
   return false;
 }
 
 /**
- * Scans `[p, p + length)`, which is at byte `offset` of the file: for line ends and the heads after them when `lines`, for ids when `ids`.
- * A line that begins at `p + length` counts when `wants`. Reads ahead after `length`, which must be a multiple of 64 for ids, or
- * followed by NUL bytes at the end of the file.
+ * Scans `[p, p + length)`, which is at byte `offset` of the file: for line ends and the headers after them
+ * when `lines`, for ids when `ids`. A line that begins at `p + length` counts when `includesNextLine`. Reads
+ * ahead after `length`, which must be a multiple of 64 for ids, or followed by NUL bytes at the end of the
+ * file.
  */
-export function scan(p: usize, length: i32, offset: f64, wants: bool, lines: bool, ids: bool): void {
-  if (lines) passNuls(p, length, offset);
+export function scan(p: usize, length: i32, offset: f64, includesNextLine: bool, lines: bool, ids: bool): void {
+  if (lines) skipNuls(p, length, offset);
   const end = p + <usize>length;
-  // Work in stretches that fit the L1 cache, because each is read twice.
-  for (let from = p; from < end; from += STRETCH) {
-    const to = min(from + STRETCH, end);
-    if (lines) linesIn(p, from, to, end, offset, wants);
+  // Work in segments that fit the L1 cache, because each is read twice.
+  for (let from = p; from < end; from += SEGMENT_BYTES) {
+    const to = min(from + SEGMENT_BYTES, end);
+    if (lines) linesIn(p, from, to, end, offset, includesNextLine);
     if (ids) idsIn(from, to, offset + <f64>(from - p));
   }
 }
 
 /**
- * The size of a stretch. The marks take two bytes for each of its bytes: see MARKS in
+ * The size of a segment. The marks take two bytes for each of its bytes: see MARKS in
  * src/reading/kernel/kernel.ts.
  */
-const STRETCH: usize = 8192;
+const SEGMENT_BYTES: usize = 8192;
 
-function linesIn(p: usize, from: usize, to: usize, end: usize, offset: f64, wants: bool): void {
+function linesIn(p: usize, from: usize, to: usize, end: usize, offset: f64, includesNextLine: bool): void {
   const newline = i8x16.splat(10);
   let count: i32 = 0;
   for (let i = from; i < to; i += 64) {
@@ -363,25 +370,26 @@ function linesIn(p: usize, from: usize, to: usize, end: usize, offset: f64, want
     const start = from + markAt(index) + 1;
     line += 1;
     // Nearly every line of a log begins with a digit, or with the tab of a stack trace.
-    if ((asks || load<u8>(start) != 0x09) && (start < end || wants)) lineStart(start, offset + <f64>(start - p), end);
+    if ((usesFinder || load<u8>(start) != 0x09) && (start < end || includesNextLine)) lineStart(start, offset + <f64>(start - p), end);
   }
 }
 
 /**
- * Lists the heads in the `length` bytes at `p`, and returns their number. Reads ahead past `length`.
+ * Lists the headers in the `length` bytes at `p`, and returns their number. Reads ahead past `length`.
  *
- * With `begins`, a new list starts at the beginning of a line. Otherwise the bytes continue those of the last
- * call, at `offset` from its first. Four columns of `bytes` each at `columns` hold each head's timestamp,
- * byte, line, and the byte of its capitals. A head right after these bytes counts if `wants` is set.
+ * With `startsList`, a new list starts at the beginning of a line. Otherwise the bytes continue those of the
+ * last call, at `offset` from its first. Four columns of `bytes` each at `columns` hold each header's
+ * timestamp, byte, line, and the byte of its capitals. A header right after these bytes counts if
+ * `includesNextLine` is set.
  */
-export function headsIn(p: usize, length: i32, begins: bool, offset: f64, wants: bool, columns: usize, bytes: usize): i32 {
-  if (begins) begin(0, 0, 0, 0, false);
+export function headersIn(p: usize, length: i32, startsList: bool, offset: f64, includesNextLine: bool, columns: usize, bytes: usize): i32 {
+  if (startsList) begin(0, 0, 0, 0, false);
   columnsAt = columns;
   columnBytes = bytes;
-  headCount = 0;
-  if (begins) lineStart(p, 0, p + <usize>length);
-  scan(p, length, offset, wants, true, false);
-  return <i32>headCount;
+  headerCount = 0;
+  if (startsList) lineStart(p, 0, p + <usize>length);
+  scan(p, length, offset, includesNextLine, true, false);
+  return <i32>headerCount;
 }
 
 /** Ends the pass: writes the last block and the last filter of ids. */

@@ -12,7 +12,7 @@ import { type ProbedPart, probePackets } from '../../server/src/packets/packetPr
 import { PacketText } from '../../server/src/packets/packetText.ts';
 import { firstSection } from '../../server/src/packets/sections.ts';
 import {
-  lookAround,
+  readAround,
   type Neighbourhood,
   type StampWindow,
 } from '../../server/src/reading/around/neighbourhood.ts';
@@ -67,11 +67,11 @@ async function checkInstant(
 ): Promise<void> {
   const around: StampWindow = { stamp, from: stamp - 2_000, to: stamp + 2_000, limit: 20 };
   const timeIndex = timeIndexOfPackets(index, LINE_BYTES);
-  const whole = await lookAround(open(), dialect, timeIndex, around);
+  const whole = await readAround(open(), dialect, timeIndex, around);
   const part = await partAround(bytes, around);
   assert.ok(part, `a part around ${new Date(stamp).toISOString()}`);
   const text = new PacketText(new MemorySource(bytes), new PacketPrinter(part.index, part.layout));
-  const found = await lookAround(text, dialect, timeIndexOfPackets(part.index, LINE_BYTES), around);
+  const found = await readAround(text, dialect, timeIndexOfPackets(part.index, LINE_BYTES), around);
   const lineOf = (byte: number): number => packetForKey(index, packetKey(part.index, byte / LINE_BYTES));
   assert.deepEqual(
     shown(found, lineOf),

@@ -85,7 +85,7 @@ const exports = fc.array(fc.tuple(fc.nat(9), fc.nat(4)), { minLength: 1, maxLeng
 export async function checkRecords(text: string): Promise<void> {
   const bytes = Buffer.from(text);
   for (const dialect of dialectsOf(text, true)) {
-    const { headLines, stamps } = blockOf(bytes, dialect);
+    const { headerLines, stamps } = blockOf(bytes, dialect);
     const finder = dialect.headerFinder();
     const found = text.split('\n').flatMap((line, index) => {
       const lineBytes = Buffer.from(line.replace(/^\ufeff/, '').replace(/\r$/, ''));
@@ -93,7 +93,7 @@ export async function checkRecords(text: string): Promise<void> {
       return Number.isNaN(stamp) ? [] : [[index, stamp]];
     });
     assert.deepEqual(
-      Array.from(headLines, (line, index) => [line, stamps[index]]),
+      Array.from(headerLines, (line, index) => [line, stamps[index]]),
       found,
     );
     const lines = new Set((await recordsOf(bytes, dialect)).map(({ line }) => line));

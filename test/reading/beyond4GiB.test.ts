@@ -1,6 +1,6 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
-import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
+import { readAround } from '../../server/src/reading/around/neighbourhood.ts';
 import { joinUnits, scanUnit, UNIT_STEP } from '../../server/src/reading/indexing/scan.ts';
 import { BLOCK_BYTES, buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { findText, type FoundLine } from '../../server/src/reading/search/findText.ts';
@@ -35,7 +35,13 @@ describe('in a file larger than 4 GiB', () => {
         { from: 2 ** 32, to: source.size },
       ];
       const units = ranges.map((range, at) =>
-        scanUnit(source, dialect.headerShape, { ...range, line: 0, opens: at === 0, lines: true, ids: true }),
+        scanUnit(source, dialect.headerShape, {
+          ...range,
+          line: 0,
+          startsBlock: at === 0,
+          lines: true,
+          ids: true,
+        }),
       );
       return joinUnits(await Promise.all(units));
     });
@@ -66,15 +72,15 @@ describe('in a file larger than 4 GiB', () => {
   });
 
   it('the records around a timestamp are read', async () => {
-    const whole = { from: START, line: 0, opens: true, lines: true, ids: false };
+    const whole = { from: START, line: 0, startsBlock: true, lines: true, ids: false };
     const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     await withFile(path, async (source) => {
       const unit = { ...whole, to: source.size };
       const shifted = joinUnits([await scanUnit(source, dialect.headerShape, unit)]);
       for (const { stamp } of log.records.filter((_, at) => at % 500 === 250)) {
         const around = { stamp, from: stamp - 2_000, to: stamp + 2_000, limit: 20 };
-        const { hits } = await lookAround(source, dialect, shifted, around);
-        const expected = await lookAround(sourceOf(log.bytes), dialect, timeIndex, around);
+        const { hits } = await readAround(source, dialect, shifted, around);
+        const expected = await readAround(sourceOf(log.bytes), dialect, timeIndex, around);
         assert.deepEqual(
           hits.map(({ byteOffset, message }) => [byteOffset - START, message]),
           expected.hits.map(({ byteOffset, message }) => [byteOffset, message]),

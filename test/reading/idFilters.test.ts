@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import { printedForms } from '../../server/src/cluster/ids.ts';
 import {
   CELL_BYTES,
-  cellsWith,
+  findCellsWith,
   filtersOf,
   joinFilters,
   isIndexedId,
@@ -16,7 +16,7 @@ import { idsIn, plainFilters } from './plainIds.ts';
 const bytesOf = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
 async function scan(text: string, from = 0, to = text.length, maxRead?: number): Promise<Uint8Array> {
-  const unit = { from, to, line: 0, opens: from === 0, lines: false, ids: true };
+  const unit = { from, to, line: 0, startsBlock: from === 0, lines: false, ids: true };
   return (await scanUnit(sourceOf(bytesOf(text), maxRead), undefined, unit)).filters;
 }
 
@@ -87,7 +87,7 @@ describe('id filters', () => {
 
   it('are the same whether or not the time index is built in the same scan', async () => {
     const text = trickyText(11, 700_000);
-    const unit = { from: 0, to: text.length, line: 0, opens: true, lines: true, ids: true };
+    const unit = { from: 0, to: text.length, line: 0, startsBlock: true, lines: true, ids: true };
     const { filters } = await scanUnit(sourceOf(bytesOf(text)), dialect.headerShape, unit);
     assert.deepEqual(filters, await scan(text));
   });
@@ -97,9 +97,10 @@ describe('id filters', () => {
     const filters = filtersOf([await scan(text)]);
     const filed = idsIn(text);
     assert.ok(filed.length > 10_000);
-    for (const { id, at } of filed) assert.ok(cellsWith(filters, id).includes(Math.floor(at / CELL_BYTES)));
+    for (const { id, at } of filed)
+      assert.ok(findCellsWith(filters, id).includes(Math.floor(at / CELL_BYTES)));
     const quiet = filtersOf([await scan('Expiring session 0x2001776d0d90000 '.padEnd(5 * CELL_BYTES))]);
-    assert.deepEqual(cellsWith(quiet, 0x2001776d0d90000n), [0]);
+    assert.deepEqual(findCellsWith(quiet, 0x2001776d0d90000n), [0]);
     assert.ok(quiet.bits.length < 5 * 20);
   });
 
@@ -111,7 +112,7 @@ describe('id filters', () => {
     ).join('');
     const filters = filtersOf([await scan(storm.padEnd(3 * CELL_BYTES))]);
     assert.equal(filters.starts[1], 0);
-    assert.ok(cellsWith(filters, 0x123456789abcdefn).includes(0));
+    assert.ok(findCellsWith(filters, 0x123456789abcdefn).includes(0));
   });
 });
 

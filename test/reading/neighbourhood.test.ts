@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
 import {
   type StampWindow,
-  lookAround,
+  readAround,
   type Neighbourhood,
 } from '../../server/src/reading/around/neighbourhood.ts';
 import { buildTimeIndex, type TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
@@ -123,7 +123,7 @@ for (const [name, traits] of Object.entries(logs)) {
           to: stamp + (random() < 0.8 ? reach : 0),
           limit: randomInt(random, 1, 40),
         };
-        const answer = await lookAround(sourceOf(log.bytes), dialect, timeIndex, around);
+        const answer = await readAround(sourceOf(log.bytes), dialect, timeIndex, around);
         assert.deepEqual(summarise(answer), bruteForce(log.records, around), JSON.stringify(around));
         for (const record of answer.hits) {
           const {
@@ -142,7 +142,7 @@ for (const [name, traits] of Object.entries(logs)) {
 
     it('counts every record if the window covers the whole log', async () => {
       const { min: from, max: to } = timeIndex.range!;
-      const answer = await lookAround(sourceOf(log.bytes), dialect, timeIndex, {
+      const answer = await readAround(sourceOf(log.bytes), dialect, timeIndex, {
         stamp: from,
         from,
         to,
@@ -161,7 +161,7 @@ describe('looking around', () => {
     assert.ok(timeIndex.count > 12);
     const { stamp } = log.records[6_000]!;
     const source = sourceOf(log.bytes);
-    await lookAround(source, dialect, timeIndex, { stamp, from: stamp - 100, to: stamp + 100, limit: 10 });
+    await readAround(source, dialect, timeIndex, { stamp, from: stamp - 100, to: stamp + 100, limit: 10 });
     assert.ok(source.reads() <= 4, `${source.reads()} blocks of ${timeIndex.count}`);
   });
 
@@ -178,7 +178,7 @@ describe('looking around', () => {
         indexed.map(async ({ bytes, records, timeIndex }) => {
           const { stamp } = records[100 * round]!;
           const around = { stamp, from: stamp - 2_000 * round, to: stamp + 2_000 * round, limit: 12 };
-          const answer = await lookAround(sourceOf(bytes), dialect, timeIndex, around);
+          const answer = await readAround(sourceOf(bytes), dialect, timeIndex, around);
           assert.deepEqual(summarise(answer), bruteForce(records, around));
         }),
       );
@@ -193,7 +193,7 @@ describe('looking around', () => {
     const { min: moment } = timeIndex.range!;
     for (const stamp of [moment, moment - 9_000, moment + 9_000]) {
       const around = { stamp, from: stamp - 10, to: stamp + 10, limit: 3 };
-      const { nearest } = await lookAround(sourceOf(bytes), dialect, timeIndex, around);
+      const { nearest } = await readAround(sourceOf(bytes), dialect, timeIndex, around);
       assert.equal(nearest?.line, 3_000, `from ${stamp - moment} ms`);
     }
   });
@@ -202,7 +202,7 @@ describe('looking around', () => {
     for (const text of ['', 'nothing of ours\n'.repeat(9_000)]) {
       const source = sourceOf(Buffer.from(text));
       const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
-      const answer = await lookAround(source, dialect, timeIndex, { stamp: 5, from: 0, to: 10, limit: 10 });
+      const answer = await readAround(source, dialect, timeIndex, { stamp: 5, from: 0, to: 10, limit: 10 });
       assert.deepEqual(summarise(answer), {
         before: undefined,
         after: undefined,
@@ -218,7 +218,7 @@ describe('looking around', () => {
     const timeIndex = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
     const broken = { size: bytes.length, read: () => Promise.reject(new Error('EIO')) };
     await assert.rejects(
-      lookAround(broken, dialect, timeIndex, { stamp: 0, from: 0, to: 1, limit: 1 }),
+      readAround(broken, dialect, timeIndex, { stamp: 0, from: 0, to: 1, limit: 1 }),
       /EIO/,
     );
   });

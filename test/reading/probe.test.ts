@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detectAny } from '../../server/src/formats/detect.ts';
-import { lookAroundUnindexed } from '../../server/src/reading/around/lookAroundUnindexed.ts';
-import { lookAround, type Neighbourhood } from '../../server/src/reading/around/neighbourhood.ts';
+import { readAround, type Neighbourhood } from '../../server/src/reading/around/neighbourhood.ts';
 import { probe } from '../../server/src/reading/around/probe.ts';
-import { ProbedHeads } from '../../server/src/reading/around/probedHeads.ts';
+import { ProbedHeaders } from '../../server/src/reading/around/probedHeaders.ts';
+import { readAroundUnindexed } from '../../server/src/reading/around/readAroundUnindexed.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
@@ -48,7 +48,7 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
     const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
     const { min: first, max: last } = timeIndex.range ?? assert.fail('no stamps');
     const random = seeded(traits.seed);
-    const sharedHeads = new ProbedHeads();
+    const sharedHeads = new ProbedHeaders();
     for (let round = 0; round < questions; round++) {
       const stamp =
         random() < 0.4
@@ -56,15 +56,15 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
           : randomInt(random, first - 60_000, last + 60_000);
       const reach = oneOf(random, [0, 100, 5_000, 60_000]);
       const around = { stamp, from: stamp - reach, to: stamp + reach, limit: randomInt(random, 1, 40) };
-      const heads = round % 2 === 0 ? sharedHeads : new ProbedHeads();
+      const heads = round % 2 === 0 ? sharedHeads : new ProbedHeaders();
       const probed = await probe(source, dialect, around, { probed: heads });
       assert.ok(probed);
-      const unread = await lookAroundUnindexed(source, dialect, around, heads);
+      const unread = await readAroundUnindexed(source, dialect, around, heads);
       assert.ok(unread);
-      const expected = summarise(await lookAround(source, dialect, timeIndex, around));
+      const expected = summarise(await readAround(source, dialect, timeIndex, around));
       assert.deepEqual(summarise(unread), expected, JSON.stringify(around));
       assert.deepEqual(
-        summarise(await lookAround(source, dialect, probed, around)),
+        summarise(await readAround(source, dialect, probed, around)),
         expected,
         JSON.stringify(around),
       );
@@ -91,9 +91,9 @@ for (const [name, head] of Object.entries(LAYOUTS)) {
     for (let round = 0; round < 40; round++) {
       const { stamp } = oneOf(random, log.records);
       const around = { stamp, from: stamp - 5_000, to: stamp + 5_000, limit: randomInt(random, 1, 40) };
-      const unread = await lookAroundUnindexed(source, layout, around, new ProbedHeads());
+      const unread = await readAroundUnindexed(source, layout, around, new ProbedHeaders());
       assert.ok(unread && unread.hits.length > 0);
-      assert.deepEqual(summarise(unread), summarise(await lookAround(source, layout, timeIndex, around)));
+      assert.deepEqual(summarise(unread), summarise(await readAround(source, layout, timeIndex, around)));
     }
   });
 }
@@ -129,7 +129,7 @@ describe('a probe', () => {
       reads++;
       return source.read(into, position);
     };
-    const sharedHeads = new ProbedHeads();
+    const sharedHeads = new ProbedHeaders();
     const readsAt = async (share: number): Promise<number> => {
       const { stamp } = log.records[share * 60_000] ?? assert.fail();
       const before = reads;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { it, mock } from 'node:test';
-import { QuickFileCalls } from '../../server/src/reading/source/smallCalls.ts';
+import { QuickFileCalls } from '../../server/src/reading/source/quickFileCalls.ts';
 
 const MOUNTS = String.raw`/dev/vda1 / ext4 rw 0 0
 filer:/logs /mnt/logs nfs4 rw,hard 0 0

@@ -158,7 +158,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
         const units: ScannedUnit[] = [];
         for (let from = 0; from < all.length; from += steps * UNIT_STEP) {
           const to = Math.min(all.length, from + steps * UNIT_STEP);
-          const unit = { from, to, line: 0, opens: from === 0, lines: true, ids: false };
+          const unit = { from, to, line: 0, startsBlock: from === 0, lines: true, ids: false };
           units.push(await scanUnit(sourceOf(all, steps === 2 ? 90_001 : undefined), shape, unit));
         }
         assert.deepEqual(joinUnits(units), plain, `${steps} at once`);
@@ -175,7 +175,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
           from: 0,
           to: UNIT_STEP,
           line: 0,
-          opens: true,
+          startsBlock: true,
           lines: true,
           ids: true,
         }),
@@ -183,7 +183,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
           from: UNIT_STEP,
           to: all.length,
           line: 0,
-          opens: false,
+          startsBlock: false,
           lines: true,
           ids: true,
         }),

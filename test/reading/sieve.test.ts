@@ -4,7 +4,7 @@ import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
 import { mayMatter } from '../../server/src/formats/tcpmon/mayMatter.ts';
 import { trackedValue } from '../../server/src/formats/tcpmon/series.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
-import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
+import { readAround } from '../../server/src/reading/around/neighbourhood.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { seeded, randomInt } from '../log/random.ts';
@@ -61,7 +61,7 @@ for (const lineEnd of ['\n', '\r\n']) {
     assert.ok(steps.length >= 5 && steps.length < 100, `${steps.length} steps`);
     assert.ok(timeIndex.recordCounts.reduce((a, b) => a + b) > 45_000);
     const around = { stamp: from + 3_000, from, to, limit: 200 };
-    const found = await lookAround(source, dialect, timeIndex, around);
+    const found = await readAround(source, dialect, timeIndex, around);
     const places = (records: readonly LogRecord[]) =>
       records
         .filter(({ detail }) => !detail)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, describe, it, mock } from 'node:test';
-import { QuickFileCalls } from '../../server/src/reading/source/smallCalls.ts';
+import { QuickFileCalls } from '../../server/src/reading/source/quickFileCalls.ts';
 
 let now = 0;
 mock.method(performance, 'now', () => now);

@@ -66,11 +66,11 @@ async function bothWays(text: string, min: number): Promise<{ all: LogRecord[]; 
   return withBlocks({ source, dialect, timeIndex, signal: undefined }, async (blocks) => {
     const places: HeaderPosition[] = [];
     for (let index = 0; index < timeIndex.count; index++) {
-      const { starts } = await blocks.changeLinesAt(index);
-      starts.forEach((_, head) => places.push({ index, head, sieved: true }));
+      const { starts } = await blocks.readChangedLines(index);
+      starts.forEach((_, header) => places.push({ index, header, isFiltered: true }));
     }
     const all = await blocks.decode(places);
-    return { all, few: await blocks.decode(await blocks.changing(places, min)) };
+    return { all, few: await blocks.decode(await blocks.filterChanges(places, min)) };
   });
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { detectAny } from '../../server/src/formats/detect.ts';
-import { scanTimeIndex, scannedHeads } from '../../server/src/reading/indexing/scan.ts';
+import { scanTimeIndex, headerMatcherOf } from '../../server/src/reading/indexing/scan.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { sourceOf } from './generatedLog.ts';
@@ -54,7 +54,7 @@ for (const [name, write] of Object.entries(LOGS)) {
       if (at % 3 === 0) lines.push(continuation, `${time.join(':')} is no date`);
     }
     const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
-    const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
+    const heads = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
     for (const end of ['\n', '\r\n']) {
       const bytes = Buffer.from(lines.join(end));
       const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
@@ -75,7 +75,7 @@ it('a scan distinguishes times that differ only in their UTC offset', async () =
   const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
   const bytes = Buffer.from(lines.join('\n'));
   const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
-  const heads = scannedHeads(dialect) ?? assert.fail('it can be scanned');
+  const heads = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
   assert.equal((plain.range?.max ?? 0) - (plain.range?.min ?? 0), 3_600_000 + 57_000 - 1_000);
   assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
 });

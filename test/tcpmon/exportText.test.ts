@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, headOf } from '../../server/src/formats/detect.ts';
-import { lookAround } from '../../server/src/reading/around/neighbourhood.ts';
+import { readAround } from '../../server/src/reading/around/neighbourhood.ts';
 import { PRINTED_BLOCK_BYTES, buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { readBlock, changeLinesOf } from '../../server/src/reading/records/block.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
@@ -84,7 +84,7 @@ describe('the text of raw data', () => {
     const { source, raws } = open();
     const stamp = (FIRST + 60) * 1000;
     const around = { stamp, from: stamp - 1000, to: stamp + 1000, limit: 20 };
-    const found = await lookAround(source, dialectOf(text), index.timeIndex, around);
+    const found = await readAround(source, dialectOf(text), index.timeIndex, around);
     assert.deepEqual([found.before, found.after], [0, 1000]);
     assert.ok(found.hits.length === 20 && found.hits.every((hit) => Math.abs(hit.stamp - stamp) <= 1000));
     const taken = raws[0]!.bytesRead / busy[0]!.length;

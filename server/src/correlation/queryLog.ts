@@ -5,9 +5,9 @@ import type { Clock } from '../log/clock.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import type { LogHits } from '../protocol/correlation.ts';
-import { lookAroundUnindexed } from '../reading/around/lookAroundUnindexed.ts';
-import { type StampWindow, lookAround, type Neighbourhood } from '../reading/around/neighbourhood.ts';
-import { ProbedHeads } from '../reading/around/probedHeads.ts';
+import { type StampWindow, readAround, type Neighbourhood } from '../reading/around/neighbourhood.ts';
+import { ProbedHeaders } from '../reading/around/probedHeaders.ts';
+import { readAroundUnindexed } from '../reading/around/readAroundUnindexed.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { describeAnswer, emptyAnswer, type LogAnswer, toLogHits } from './logAnswer.ts';
@@ -105,7 +105,7 @@ function probeUnindexed(
   return log.decoded
     ? probeBinaryFile(log, stampWindow, control)
     : log.read((source) =>
-        lookAroundUnindexed(source, log.dialect, stampWindow, probedHeadsOf(log), control.signal),
+        readAroundUnindexed(source, log.dialect, stampWindow, probedHeadersOf(log), control.signal),
       );
 }
 
@@ -121,7 +121,7 @@ async function probeBinaryFile(
   const part = await log.decoded?.partAround?.(stampWindow, control);
   if (!part?.timeIndex.range) return undefined;
   const records = await part.read((source) =>
-    lookAround(source, log.dialect, part.timeIndex, stampWindow, control.signal),
+    readAround(source, log.dialect, part.timeIndex, stampWindow, control.signal),
   );
   const withFileOffset = (record: LogRecord): LogRecord => ({
     ...record,
@@ -143,10 +143,10 @@ async function readThroughIndex(
 ): Promise<Neighbourhood | undefined> {
   const timeIndex = await log.timeIndex(control);
   if (!timeIndex.range) return undefined;
-  return log.read((source) => lookAround(source, log.dialect, timeIndex, stampWindow, control.signal));
+  return log.read((source) => readAround(source, log.dialect, timeIndex, stampWindow, control.signal));
 }
 
-const probedHeadsOf = cached(() => new ProbedHeads());
+const probedHeadersOf = cached(() => new ProbedHeaders());
 
 /** Describes the damage to a file. Empty if the file is intact. */
 function damageText(log: LogFile, notes: readonly string[] = []): string[] {

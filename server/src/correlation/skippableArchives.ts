@@ -4,7 +4,7 @@ import { type Instant, shift } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
-import { GUARD_MS } from '../reading/around/probe.ts';
+import { MAX_DISORDER_MS } from '../reading/around/probe.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { byRotation, nameOf, rotationSets } from '../workspace/rotation/rotation.ts';
 import type { SkippedArchives, CorrelationQuery } from './query.ts';
@@ -36,10 +36,10 @@ export async function findSkippableArchives(
       const { log } = datedLog;
       if (!log.compressed || log.compressed.isUnpacked()) continue;
       const next = logsWithStart?.[index + 1];
-      if (next && shift(next.start, GUARD_MS) < query.window.from)
+      if (next && shift(next.start, MAX_DISORDER_MS) < query.window.from)
         skipped.set(log.uri, endsBefore(next, query));
       // The oldest file is never skipped as too late, so that there is a nearest record.
-      else if (index > 0 && shift(start, -GUARD_MS) > query.window.to)
+      else if (index > 0 && shift(start, -MAX_DISORDER_MS) > query.window.to)
         skipped.set(log.uri, startsAfter(start, query));
     }
   }

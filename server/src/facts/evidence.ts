@@ -55,11 +55,11 @@ export async function lastLineUpTo(at: Instant, server: Server): Promise<LineLoc
       const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
       for (const index of blocks.reverse()) {
         if (to - (timeIndex.max[index] ?? to) >= (last?.ageMs ?? Infinity)) continue;
-        const { stamps, headLines, firstLine } = (await blockAt(log, index)).block;
+        const { stamps, headerLines, firstLine } = (await blockAt(log, index)).block;
         for (let head = stamps.length - 1; head >= 0; head--) {
           const ageMs = to - (stamps[head] ?? NaN);
           if (ageMs >= 0 && ageMs <= to - from && ageMs < (last?.ageMs ?? Infinity))
-            last = { uri: log.uri, line: firstLine + (headLines[head] ?? 0), ageMs };
+            last = { uri: log.uri, line: firstLine + (headerLines[head] ?? 0), ageMs };
         }
       }
     } catch {

@@ -7,7 +7,7 @@ import { type Instant, instant } from '../log/instant.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
 import type { LineLocation } from '../protocol/incidents.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { statOf } from '../reading/source/smallCalls.ts';
+import { statOf } from '../reading/source/quickFileCalls.ts';
 import { pathOfUri } from './fileUris.ts';
 import { folderOwnerOf, isGeneric } from './genericFolder.ts';
 

@@ -114,9 +114,9 @@ export async function recordOnLine(log: LogFile, line: number): Promise<LogRecor
   const index = blockOfLine(timeIndex, line);
   let cached = await blockAt(log, index);
   if (cached.block.starts.length === 0 && index + 1 < timeIndex.count) cached = await blockAt(log, index + 1);
-  const { headLines, firstLine } = cached.block;
-  if (headLines.length === 0) return undefined;
-  const next = bisect(headLines.length, (head) => firstLine + (headLines[head] ?? 0) > line);
+  const { headerLines, firstLine } = cached.block;
+  if (headerLines.length === 0) return undefined;
+  const next = bisect(headerLines.length, (head) => firstLine + (headerLines[head] ?? 0) > line);
   const records = cached.recordsAt(Math.max(0, next - 1));
   return records.find(({ endLine }) => endLine >= line) ?? records.at(-1);
 }

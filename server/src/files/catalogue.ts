@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { fingerprintOf } from '../reading/source/smallCalls.ts';
+import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { notesLog } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
 import { isLog, type LogFile, openLogText, orDated, type Unusable } from './logFile.ts';

@@ -5,7 +5,7 @@ import { basename, dirname, extname, join, sep } from 'node:path';
 import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { QuickFileCalls, statOf } from '../reading/source/smallCalls.ts';
+import { QuickFileCalls, statOf } from '../reading/source/quickFileCalls.ts';
 import { uriOfFile } from './fileUris.ts';
 import { isGeneric } from './genericFolder.ts';
 

@@ -28,7 +28,7 @@ import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { withLog } from '../reading/source/hole.ts';
-import { parseFingerprint, statOf } from '../reading/source/smallCalls.ts';
+import { parseFingerprint, statOf } from '../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { KeyedQueue } from './keyedQueue.ts';
 

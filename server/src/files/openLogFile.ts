@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { bytesAt, withFile } from '../reading/source/byteSource.ts';
 import { withoutHole } from '../reading/source/hole.ts';
 import { cachedFile } from '../reading/source/openFiles.ts';
-import { fingerprintOf } from '../reading/source/smallCalls.ts';
+import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import { hasCrLineEnds } from '../reading/text/lineEnds.ts';
 import { UTF16_HEAD_BYTES, utf16In } from '../reading/text/utf16.ts';

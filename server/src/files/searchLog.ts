@@ -1,5 +1,5 @@
 import type { Endpoint } from '../log/endpoint.ts';
-import { CELL_BYTES, CELL_MARGIN, cellsWith } from '../reading/indexing/idFilters.ts';
+import { CELL_BYTES, CELL_MARGIN, findCellsWith } from '../reading/indexing/idFilters.ts';
 import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { findText, type FoundLine, type SearchRange, type OnLines } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -30,7 +30,7 @@ export async function searchLog(
     );
     control.progress?.(log.size);
   } else if (index && typeof wanted === 'bigint') {
-    const cells = cellsWith(index.ids, wanted);
+    const cells = findCellsWith(index.ids, wanted);
     await log.read((source) => {
       const ranges = rangesOf(cells, index.timeIndex, source.size);
       return searchRanges(source, ranges, index.timeIndex, needles, onLines, control);

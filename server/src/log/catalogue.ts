@@ -21,7 +21,7 @@ export const THREAD_DUMP = 'Full thread dump';
 
 /** The search texts for the messages of a server log. */
 export interface Catalogue {
-  /** The text right before the message on every head line. Empty if the layout guarantees none. */
+  /** The text right before the message on every header line. Empty if the layout guarantees none. */
   readonly beforeMessage: string;
   /** The texts of the scan. Always returns the same array. */
   scanTexts(): readonly SearchText[];

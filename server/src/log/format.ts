@@ -156,7 +156,7 @@ export interface Dialect {
    * Creates a filter for the lines that pass {@link mayMatter}, which drops values that never change. The
    * first `minLines` lines of each group that was stored together are always kept.
    */
-  sieve?(minLines: number): LineSieve;
+  sieve?(minLines: number): ChangeFilter;
   /** Creates the state that one pass carries from section to section, such as the last value of a counter. */
   memory?(): object;
   /**
@@ -212,7 +212,7 @@ export interface HeaderShape {
 }
 
 /** Selects the lines that one request needs. See {@link Dialect.sieve}. */
-export interface LineSieve {
+export interface ChangeFilter {
   /**
    * Takes the next head line `bytes[start, end)` in file order, with its stamp. The bytes must not change
    * afterwards.

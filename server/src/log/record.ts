@@ -6,13 +6,13 @@ export type Level = 'FATAL' | 'ERROR' | 'WARN' | 'INFO' | 'DEBUG' | 'TRACE';
 export type FieldValue = string | number | boolean;
 export type Fields = Readonly<Record<string, FieldValue>>;
 
-/** One log entry: a head line and its continuation lines. */
+/** One log entry: a header line and its continuation lines. */
 export interface LogRecord {
-  /** 0-based line of the head in the file. */
+  /** 0-based line of the header in the file. */
   readonly line: number;
   /** 0-based last line, equal to `line` for a record of one line. */
   readonly endLine: number;
-  /** The byte offset of the head line. */
+  /** The byte offset of the header line. */
   readonly byteOffset: number;
   /** When the record was written, on the file's own clock. NaN if it has no time. */
   readonly stamp: Stamp;

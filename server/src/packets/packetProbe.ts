@@ -1,5 +1,5 @@
-import { GUARD_MS, placeBetween } from '../reading/around/probe.ts';
-import { type ProbedHead, ProbedHeads } from '../reading/around/probedHeads.ts';
+import { MAX_DISORDER_MS, chooseProbeOffset } from '../reading/around/probe.ts';
+import { type ProbedHeader, ProbedHeaders } from '../reading/around/probedHeaders.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { endOfValidFrame, MIN_CHAIN_FRAMES } from './findNextFrame.ts';
@@ -67,7 +67,7 @@ class PacketProbe {
   /** Where the first packet begins. */
   readonly #first: number;
   readonly #control: TaskControl;
-  readonly #samples = new ProbedHeads();
+  readonly #samples = new ProbedHeaders();
   readonly #bytes = new Uint8Array(LEAD_BYTES + TAIL_BYTES);
 
   constructor(source: ByteSource, section: CaptureSection, first: number, control: TaskControl) {
@@ -85,12 +85,12 @@ class PacketProbe {
   ): Promise<{ start: number; end: number }> {
     const first = await this.#packetFrom(this.#first);
     const last = await this.#packetFrom(this.#source.size - CHAIN_BYTES);
-    if (first && last && last.stamp < first.stamp - GUARD_MS) throw new UncertainError();
+    if (first && last && last.stamp < first.stamp - MAX_DISORDER_MS) throw new UncertainError();
     // The time range may have no packets, so the nearest ones are included. They too may be out of order.
-    const previous = (await this.#around(from - GUARD_MS)).low;
-    const start = previous && (await this.#around(previous.stamp - GUARD_MS)).low;
-    const after = (await this.#around(to + GUARD_MS)).high;
-    const end = after && (await this.#around(after.stamp + GUARD_MS)).high;
+    const previous = (await this.#around(from - MAX_DISORDER_MS)).low;
+    const start = previous && (await this.#around(previous.stamp - MAX_DISORDER_MS)).low;
+    const after = (await this.#around(to + MAX_DISORDER_MS)).high;
+    const end = after && (await this.#around(after.stamp + MAX_DISORDER_MS)).high;
     const windowStart = Math.floor((start?.offset ?? 0) / trackingWindowBytes) * trackingWindowBytes;
     const firstTracked = await this.#packetFrom(windowStart - trackingWindowBytes);
     return { start: firstTracked?.offset ?? this.#first, end: end?.offset ?? this.#source.size };
@@ -100,17 +100,17 @@ class PacketProbe {
    * Finds two packets at most a block apart: the first is earlier than `target`, and the second is not.
    * Undefined means the start or end of the file.
    */
-  async #around(target: number): Promise<{ low: ProbedHead | undefined; high: ProbedHead | undefined }> {
+  async #around(target: number): Promise<{ low: ProbedHeader | undefined; high: ProbedHeader | undefined }> {
     let { low, high } = this.#samples.around(target);
     const { size } = this.#source;
     let [start, end] = [low?.offset ?? this.#first, high?.offset ?? size];
     for (let step = 0; end - start > BLOCK_BYTES; step++) {
-      const offset = placeBetween(low, high && { ...high, offset: end }, size, target, step);
+      const offset = chooseProbeOffset(low, high && { ...high, offset: end }, size, target, step);
       const packet = await this.#packetFrom(offset);
       const isInOrder =
         !packet ||
-        (packet.stamp >= (low?.stamp ?? -Infinity) - GUARD_MS &&
-          packet.stamp <= (high?.stamp ?? Infinity) + GUARD_MS);
+        (packet.stamp >= (low?.stamp ?? -Infinity) - MAX_DISORDER_MS &&
+          packet.stamp <= (high?.stamp ?? Infinity) + MAX_DISORDER_MS);
       if (!isInOrder) throw new UncertainError();
       if (packet && packet.stamp < target) [low, start] = [packet, packet.offset];
       else [high, end] = [packet, offset];
@@ -119,7 +119,7 @@ class PacketProbe {
   }
 
   /** Finds the first packet that starts at or after an offset. Undefined if there is none. */
-  async #packetFrom(offset: number): Promise<ProbedHead | undefined> {
+  async #packetFrom(offset: number): Promise<ProbedHeader | undefined> {
     this.#control.signal?.throwIfAborted();
     const position = Math.max(this.#first, offset - LEAD_BYTES);
     const bytesRead = await this.#source.read(this.#bytes, position);

@@ -1,7 +1,7 @@
 import { MAX_FAILED_REQUESTS, type ParsedClientLine } from '../log/clientEvent.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
-import { stampBefore } from '../reading/records/headsNear.ts';
+import { stampBefore } from '../reading/records/nearbyHeaders.ts';
 import { type BufferedBytes, findText, type FoundLine } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
@@ -84,7 +84,7 @@ async function readClientLines(
     }
   };
   const needles = clients.texts.map((text) => Buffer.from(text));
-  await findText(source, needles, take, control, { from: 0, to: source.size, isBare: true });
+  await findText(source, needles, take, control, { from: 0, to: source.size, omitsBytes: true });
   const ownLines = withoutForeign(lines);
   return ownLines.length === 0
     ? { lines: ownLines }

@@ -29,8 +29,8 @@ export function threadScanner(
       await inOrder(partsOf(from, size, partBytes), control, {
         begin: (part, partControl) => {
           const isFirst = part.from === from;
-          const opens = part.from === 0 || (isFirst && wanted.lines);
-          const unit = { ...part, ...wanted, line: isFirst ? line : 0, opens };
+          const startsBlock = part.from === 0 || (isFirst && wanted.lines);
+          const unit = { ...part, ...wanted, line: isFirst ? line : 0, startsBlock };
           return threads.run(
             { kind: 'scan', path, range, ino, shape, unit, dialect: hasUniformHeaders && dialect.name },
             urgency,

@@ -3,7 +3,7 @@ import { CELL_BYTES, filtersOf, type IdFilters } from '../reading/indexing/idFil
 import {
   joinUnits,
   type ScannedUnit,
-  scannedHeads,
+  headerMatcherOf,
   scanUnit,
   type ScanUnit,
 } from '../reading/indexing/scan.ts';
@@ -44,8 +44,8 @@ export interface Scanner {
 /** Creates a scanner that runs in the calling thread. */
 export const scannerOf = (source: ByteSource, dialect: Dialect, control: TaskControl = {}): Scanner => ({
   scan: async (from, wanted) => {
-    const unit = { ...from, ...wanted, to: source.size, opens: wanted.lines || from.from === 0 };
-    return [await scanUnit(source, scannedHeads(dialect), unit, control)];
+    const unit = { ...from, ...wanted, to: source.size, startsBlock: wanted.lines || from.from === 0 };
+    return [await scanUnit(source, headerMatcherOf(dialect), unit, control)];
   },
   buildTimeIndex: (from) => buildTimeIndex(source, dialect.headerFinder(from.line), control, from),
 });
@@ -90,7 +90,7 @@ async function readIndex(
   start: BlockStart,
   ids: boolean,
 ): Promise<Pick<LogIndex, 'timeIndex' | 'ids'>> {
-  if (!scannedHeads(dialect)) {
+  if (!headerMatcherOf(dialect)) {
     const timeIndex = await scanner.buildTimeIndex(start);
     return ids ? { timeIndex, ids: await idsFrom(scanner, start.byte) } : { timeIndex };
   }

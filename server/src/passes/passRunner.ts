@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { deserialize, serialize } from 'node:v8';
 import { withLog } from '../reading/source/hole.ts';
-import { parseFingerprint } from '../reading/source/smallCalls.ts';
+import { parseFingerprint } from '../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
 import { type FileToRead, fromBytes, type Pass } from './pass.ts';

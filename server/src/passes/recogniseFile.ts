@@ -15,7 +15,7 @@ import {
 } from '../formats/detect.ts';
 import type { FileHead } from '../log/format.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
-import { statOf } from '../reading/source/smallCalls.ts';
+import { statOf } from '../reading/source/quickFileCalls.ts';
 import { readTextHead } from '../reading/text/decodeText.ts';
 import { linesWith } from '../reading/text/lines.ts';
 import { Yielder } from '../reading/yielder.ts';

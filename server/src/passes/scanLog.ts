@@ -1,6 +1,6 @@
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
-import { headBefore, stampBefore } from '../reading/records/headsNear.ts';
+import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { joinTables, type MessageTable, rowsOf, tableBefore } from './messageTable.ts';
@@ -50,7 +50,7 @@ export const scanLog: Pass<ScannedLog> = {
     const resume = earlier?.readTo;
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
     const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
-    const last = Math.max(from, await headBefore(source, dialect, size));
+    const last = Math.max(from, await findHeaderBefore(source, dialect, size));
     const body = await searchMessages(source, dialect, texts, { from, to: last, line }, control);
     const tail = await searchMessages(source, dialect, texts, { from: last, to: size, line: body.line });
     const table = joinTables([

@@ -2,7 +2,7 @@ import type { ScanMode, SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
-import { headBefore, lineAfter } from '../reading/records/headsNear.ts';
+import { findHeaderBefore, lineAfter } from '../reading/records/nearbyHeaders.ts';
 import { findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -17,7 +17,7 @@ import {
   rowLimit,
   type TableRow,
 } from './messageTable.ts';
-import { type FoundHead, searchRecords } from './searchRecords.ts';
+import { type FoundHeader, searchRecords } from './searchRecords.ts';
 
 /** Whole records of a log: the bytes `[from, to)`. */
 export interface RecordRange {
@@ -97,7 +97,7 @@ async function partsOf(
   const parts: RecordRange[] = [];
   for (let { from, line } = whole; from < whole.to;) {
     const near = from + PART_BYTES;
-    const head = near + PART_BYTES / 4 < whole.to ? await headBefore(source, dialect, near) : whole.to;
+    const head = near + PART_BYTES / 4 < whole.to ? await findHeaderBefore(source, dialect, near) : whole.to;
     const to = head === near ? await lineAfter(source, near) : head;
     parts.push({ from, to, line });
     if (dialect.restamp && to < whole.to)
@@ -138,7 +138,7 @@ class TextSearch {
   }
 
   /** Whether the record on a line has to be parsed. Otherwise it is counted, or noted as left out. */
-  needs(head: FoundHead, table: PartTable): boolean {
+  needs(head: FoundHeader, table: PartTable): boolean {
     const { mode, names } = this.text;
     if (mode === 'unlimited') return true;
     const stamp = head.stamp();
@@ -180,7 +180,7 @@ class PartTable {
     this.#firstLine = firstLine;
   }
 
-  take(head: FoundHead, searches: readonly TextSearch[]): void {
+  take(head: FoundHeader, searches: readonly TextSearch[]): void {
     let record: LogRecord | undefined;
     for (const index of head.texts) {
       const search = searches[index];

@@ -37,13 +37,13 @@ export async function searchRecords(
   file: ByteSource,
   dialect: Dialect,
   wanted: WantedLines,
-  visit: (found: FoundHead) => unknown,
+  visit: (found: FoundHeader) => unknown,
   control: TaskControl = {},
 ): Promise<{ readonly byte: number; readonly line: number }> {
   const { texts, linesBehind, from = { byte: 0, line: 0 }, to = file.size, isInTrace } = wanted;
   const { byte, line: firstLine } = from;
   const source = dialect.isColoured ? withoutColours(file) : file;
-  const found = new FoundHead(source, dialect, linesBehind);
+  const found = new FoundHeader(source, dialect, linesBehind);
   let lastLine = -1;
   let visited = 0;
   const { to: end, lineEnds } = await findText(
@@ -69,7 +69,7 @@ export async function searchRecords(
       return isWanted;
     },
     control,
-    { from: byte, to, isBare: true, ...(firstLine !== undefined && { beginsLine: true }) },
+    { from: byte, to, omitsBytes: true, ...(firstLine !== undefined && { beginsLine: true }) },
   );
   return { byte: end, line: (firstLine ?? 0) + lineEnds };
 }
@@ -100,7 +100,7 @@ interface CachedRecord {
 }
 
 /** A line with some of the texts. */
-export class FoundHead {
+export class FoundHeader {
   /** 0-based. */
   line = 0;
   /** Byte in the log at which the line begins. */

@@ -6,7 +6,7 @@ import type { ServerFact } from '../log/server.ts';
 import { sharedMoment } from '../log/sharedMoment.ts';
 import { buildTimeIndex } from '../reading/indexing/timeIndex.ts';
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
-import { headBefore, lineAfter } from '../reading/records/headsNear.ts';
+import { findHeaderBefore, lineAfter } from '../reading/records/nearbyHeaders.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
 import { MissingLineDetector } from './missingLines.ts';
@@ -92,7 +92,7 @@ async function readEnds(
     const { spans, ...facts } = await readStretches(source, dialect, [part], control);
     return { ...facts, first: spans[0]?.first, last: spans[0]?.last, unread: undefined };
   }
-  const head = await headBefore(source, dialect, part.from + END_BYTES);
+  const head = await findHeaderBefore(source, dialect, part.from + END_BYTES);
   const tail = await lineAfter(source, part.to - END_BYTES);
   const ends = [
     { ...part, to: head },

@@ -1,6 +1,6 @@
 import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
-import { stampBefore } from '../reading/records/headsNear.ts';
+import { stampBefore } from '../reading/records/nearbyHeaders.ts';
 import { type LineInChunk, visitLinesWith } from '../reading/search/linesWith.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';

@@ -1,24 +1,24 @@
 import { Yielder } from './yielder.ts';
 
 /**
- * Runs `work` on every item, at most `width` at a time, and returns the results in order. It yields between
- * items, because synchronous work would block other tasks. Rejects with the first failure.
+ * Runs `work` on every item, at most `concurrency` at a time, and returns the results in order. It yields
+ * between items, because synchronous work would block other tasks. Rejects with the first failure.
  */
 export async function mapConcurrently<Item, Result>(
   items: readonly Item[],
-  width: number,
+  concurrency: number,
   work: (item: Item) => Promise<Result> | Result,
 ): Promise<Result[]> {
   const results: Result[] = [];
   let next = 0;
   const yielder = new Yielder();
-  const lane = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     for (let at = next++; at < items.length; at = next++) {
       results[at] = await work(items[at] as Item);
       await yielder.yieldIfDue();
     }
   };
-  await Promise.all(Array.from({ length: Math.min(width, items.length) }, lane));
+  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, runWorker));
   return results;
 }
 

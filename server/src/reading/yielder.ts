@@ -6,13 +6,13 @@ export interface TaskControl {
 }
 
 /** The longest time that work runs without yielding, in ms. */
-const STRETCH_MS = 8;
+const MAX_BUSY_MS = 8;
 /**
  * After work has run this long, a waiting request gets all the event loop turns that it needs to be read,
  * answered and written.
  */
-const LONG_MS = 25;
-const TURNS_OF_REQUEST = 8;
+const LONG_BUSY_MS = 25;
+const TURNS_PER_REQUEST = 8;
 
 /** Lets the event loop run other work during a long task. */
 export class Yielder {
@@ -31,9 +31,9 @@ export class Yielder {
   /** Yields to the event loop if the last yield was 8 ms ago. Rejects with the signal's reason. */
   async yieldIfDue(): Promise<void> {
     const busyMs = performance.now() - this.#since;
-    if (busyMs <= STRETCH_MS) return;
+    if (busyMs <= MAX_BUSY_MS) return;
     this.throwIfAborted();
-    const turns = busyMs > LONG_MS ? TURNS_OF_REQUEST : 1;
+    const turns = busyMs > LONG_BUSY_MS ? TURNS_PER_REQUEST : 1;
     for (let turn = 0; turn < turns; turn++) await yieldToOthers();
     this.#since = performance.now();
   }

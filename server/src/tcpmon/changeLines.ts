@@ -16,7 +16,7 @@ export class ChangeLines {
   readonly #dialect: Dialect;
   readonly #starts: number[] = [];
   readonly #stamps: number[] = [];
-  readonly #headLines: number[] = [];
+  readonly #headerLines: number[] = [];
   readonly #offsets: number[] = [];
   #line = 0;
   #bytes = 0;
@@ -59,7 +59,7 @@ export class ChangeLines {
     if (skipsCheck || this.#mayMatter(text.bytes, this.#start, text.length - 1)) {
       this.#starts.push(this.#start);
       this.#stamps.push(stamp);
-      this.#headLines.push(this.#line);
+      this.#headerLines.push(this.#line);
       this.#offsets.push(this.#bytes);
     } else text.length = this.#start;
     this.skipLine(size);
@@ -82,7 +82,7 @@ export class ChangeLines {
       bytes: this.text.bytes.subarray(0, this.text.length),
       starts: Float64Array.from(this.#starts),
       stamps: Float64Array.from(this.#stamps),
-      headLines: Float64Array.from(this.#headLines),
+      headerLines: Float64Array.from(this.#headerLines),
       offsets: Float64Array.from(this.#offsets, (bytes) => offset + bytes),
     };
   }

@@ -8,7 +8,7 @@ import { Damaged, isZeros } from './limits.ts';
 
 /** The usual upper bound of a member's header size, and the maximum that is searched. */
 const USUAL_HEAD_BYTES = 4 << 10;
-const MAX_HEAD_BYTES = 256 << 10;
+const MAX_HEADER_BYTES = 256 << 10;
 /** The size of a member's trailer: its checksum and its size. */
 const TAIL_BYTES = 8;
 
@@ -21,7 +21,7 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
   let isWrong = false;
   while (reader.bytesLeft > 0) {
     const head =
-      headBytes(await reader.peek(USUAL_HEAD_BYTES)) ?? headBytes(await reader.peek(MAX_HEAD_BYTES));
+      headBytes(await reader.peek(USUAL_HEAD_BYTES)) ?? headBytes(await reader.peek(MAX_HEADER_BYTES));
     if (head === undefined) {
       await refuseRest(source, reader.position);
       break;
@@ -46,7 +46,7 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
 
 /** Throws {@link Damaged} unless only zeros follow, which tapes and copies leave as padding. */
 async function refuseRest(source: ByteSource, from: number): Promise<void> {
-  const rest = new Uint8Array(Math.min(MAX_HEAD_BYTES, source.size - from));
+  const rest = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - from));
   if (isZeros(rest.subarray(0, await source.read(rest, from)))) return;
   if (from === 0) throw new Damaged(t('the {0} data is corrupt', 'gzip'));
   throw new Damaged(t('{0} bytes of trailing garbage after the {1} data', source.size - from, 'gzip'));

@@ -5,7 +5,7 @@ import { runOnce } from '../files/runOnce.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { indexSource } from '../passes/indexLog.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { headBefore } from '../reading/records/headsNear.ts';
+import { findHeaderBefore } from '../reading/records/nearbyHeaders.ts';
 import { subSource, yieldingSource } from '../reading/source/byteSource.ts';
 import { rotationStem } from './nodes/nodeNames.ts';
 
@@ -46,7 +46,7 @@ async function newestPart(set: readonly LogFile[], bytes: number): Promise<Newes
 async function endOf(log: LogFile, bytes: number): Promise<LogFile> {
   const { uri, path, recognition, dialect, fingerprint, isOwn } = log;
   const { from, size } = await log.read(async (source) => {
-    const start = await headBefore(source, dialect, Math.max(0, source.size - bytes));
+    const start = await findHeaderBefore(source, dialect, Math.max(0, source.size - bytes));
     return { from: start, size: source.size - start };
   });
   const read: LogFile['read'] = (use) => log.read((source) => use(subSource(source, from, size)));

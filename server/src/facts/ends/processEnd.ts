@@ -101,7 +101,7 @@ async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 
     const [from, to] = [clock.toStamp(span.from), clock.toStamp(span.to)];
     if (timeIndex.range.min <= to) wasWriting = true;
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= from)) {
-      const { bytes, starts, stamps, firstLine, headLines } = (await blockAt(log, index)).block;
+      const { bytes, starts, stamps, firstLine, headerLines } = (await blockAt(log, index)).block;
       const head = starts.findIndex((start, at) => {
         const headStamp = stamps[at] ?? NaN;
         return (
@@ -113,7 +113,7 @@ async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 
       if (head >= 0)
         return {
           uri: log.uri,
-          line: firstLine + (headLines[head] ?? 0),
+          line: firstLine + (headerLines[head] ?? 0),
           at: clock.toInstant(stamp(stamps[head] ?? NaN)),
         };
     }

@@ -211,12 +211,12 @@ async function readTrouble(
   // An increase of a counter is visible only in comparison with the previous second.
   const begin = from - 2 * dialect.resolution;
   const decode = async (blocks: Blocks): Promise<LogRecord[]> => {
-    const sieved = dialect.mayMatter !== undefined;
+    const isFiltered = dialect.mayMatter !== undefined;
     const places: HeaderPosition[] = [];
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= begin)) {
-      const { stamps } = sieved ? await blocks.changeLinesAt(index) : await blocks.at(index);
-      stamps.forEach((stamp, head) => {
-        if (stamp >= begin && stamp <= to) places.push({ index, head, sieved });
+      const { stamps } = isFiltered ? await blocks.readChangedLines(index) : await blocks.at(index);
+      stamps.forEach((stamp, header) => {
+        if (stamp >= begin && stamp <= to) places.push({ index, header, isFiltered });
       });
     }
     return blocks.decode(places);

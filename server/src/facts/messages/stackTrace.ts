@@ -13,9 +13,9 @@ async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
   const log = server.logs.find((datedLog) => datedLog.log.uri === uri)?.log;
   if (!log) return '';
   const timeIndex = await log.timeIndex();
-  const { bytes, offset, firstLine, headLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;
+  const { bytes, offset, firstLine, headerLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;
   const head = line - firstLine;
-  const nextHead = headLines.find((other) => other > head);
+  const nextHead = headerLines.find((other) => other > head);
   return sectionOf(bytes, offset, firstLine)
     .lines.slice(head + 1, nextHead)
     .join('\n');

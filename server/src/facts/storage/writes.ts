@@ -3,7 +3,7 @@ import { searchLog } from '../../files/searchLog.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Highlight, Writer } from '../../protocol/incidents.ts';
-import { headIn } from '../../reading/records/headsNear.ts';
+import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
@@ -145,7 +145,7 @@ export async function withClients<Item extends Pick<Writer, 'session' | 'client'
   for (const log of logs)
     await searchLog(log, needles, (lines) => {
       for (const { bytes, offset, line } of lines) {
-        const record = bytes && headIn(bytes, log.dialect, offset, line);
+        const record = bytes && parseHeaderLine(bytes, log.dialect, offset, line);
         const { sessionId, address } = record?.fields ?? {};
         // The name of a thread has the address of a server.
         if (

@@ -73,7 +73,7 @@ async function findMovedLine(
       const start = block.starts[at] ?? 0;
       if (other !== stamp) return;
       if (decoder.decode(block.bytes.subarray(start, lineEnd(block.bytes, start))) !== text) return;
-      const place = block.firstLine + (block.headLines[at] ?? 0) + line - head.line;
+      const place = block.firstLine + (block.headerLines[at] ?? 0) + line - head.line;
       if (nearest === undefined || Math.abs(place - line) < Math.abs(nearest - line)) nearest = place;
     });
   }

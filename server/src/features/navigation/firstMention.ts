@@ -135,7 +135,7 @@ async function* datedMentions(
     const block = await log.read((source) => readBlock(source, log.dialect, timeIndex, index));
     for (const location of blockEntries) {
       const within = location.range.start.line - block.firstLine;
-      const head = block.headLines.findLastIndex((line) => line <= within);
+      const head = block.headerLines.findLastIndex((line) => line <= within);
       const stamp = block.stamps[head];
       if (stamp === undefined || !Number.isFinite(stamp)) continue;
       const [record] = change ? recordsOf(block, log.dialect, head, head + 1) : [];

@@ -10,7 +10,7 @@ import { parseIso, parseLocalIso } from '../../log/zone.ts';
 import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
-import { lookAround } from '../../reading/around/neighbourhood.ts';
+import { readAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
@@ -119,7 +119,7 @@ async function placeOf(
     limit: 1,
   };
   const neighbours = await dated.read((source) =>
-    lookAround(source, dialect, timeIndex, around, control.signal),
+    readAround(source, dialect, timeIndex, around, control.signal),
   );
   const { nearest, before, after } = neighbours;
   if (!nearest)

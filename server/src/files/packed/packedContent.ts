@@ -1,6 +1,6 @@
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import { withoutHole } from '../../reading/source/hole.ts';
-import { statOf } from '../../reading/source/smallCalls.ts';
+import { statOf } from '../../reading/source/quickFileCalls.ts';
 import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
 import { UTF16_HEAD_BYTES, utf16In, utf8Of } from '../../reading/text/utf16.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';

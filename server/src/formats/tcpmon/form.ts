@@ -1,4 +1,4 @@
-import type { LineSieve } from '../../log/format.ts';
+import type { ChangeFilter } from '../../log/format.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
 import type { Precision } from './epoch.ts';
@@ -29,7 +29,7 @@ export interface ExportForm {
   /** True if a value is written in this dialect's style. The default accepts numbers and quoted words. */
   readonly isValue?: (written: string) => boolean;
   /** Set if lines can be checked for changes without parsing them. See `Dialect.sieve`. */
-  readonly sieve?: (min: number) => LineSieve;
+  readonly sieve?: (min: number) => ChangeFilter;
   /** Finds the tokens on a line that is not a sample, if the dialect has such lines. */
   tokens?(line: string): Token[];
 }

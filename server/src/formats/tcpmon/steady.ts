@@ -1,4 +1,4 @@
-import type { LineSieve } from '../../log/format.ts';
+import type { ChangeFilter } from '../../log/format.ts';
 import { OLD_NAMES } from './mayMatter.ts';
 
 /** A tracked value, and whether it has stayed the same so far. */
@@ -18,7 +18,7 @@ interface Steady {
  * It works on strings, because a loop over bytes is slow until the JIT has optimised it, and this runs only
  * once per answer.
  */
-export class SteadySieve implements LineSieve {
+export class SteadySieve implements ChangeFilter {
   readonly #minLines: number;
   readonly #values = new Map<string, Steady>();
   /** The value of each line. Undefined for a line that is always needed. */

@@ -10,36 +10,39 @@ export const priorityOf = (weight: number): number => (weight >= 4 ? weight : Ma
 const PRIORITIES = [6, 5, 4, 1, 0];
 
 /**
- * The numbers stored per head: block, index among that block's heads, priority, weight, distance from the
+ * The numbers stored per header: block, index among that block's headers, priority, weight, distance from the
  * pivot.
  */
 const COLUMNS = 5;
-/** A buffer that all windows reuse in turn, because one query has several windows of a few hundred heads. */
+/**
+ * A buffer that all windows reuse in turn, because one query has several windows of a few hundred headers.
+ */
 let rows = new Float64Array(COLUMNS * 1024);
 
 /**
- * Ranks the heads in a window, given in file order, before they are decoded. The next window reuses the same
- * memory, so nothing may be awaited between the first call and the last.
+ * Ranks the headers in a window, given in file order, before they are decoded. The next window reuses the
+ * same memory, so nothing may be awaited between the first call and the last.
  */
-class WindowHeads {
+class WindowHeaders {
   #filled = 0;
   readonly #priorityCounts = [0, 0, 0, 0, 0, 0, 0];
   #nearest = 0;
 
-  /** Adds a head. `distance` is measured from the pivot. */
-  add(block: number, head: number, weight: number, distance: number): void {
+  /** Adds a header. `distance` is measured from the pivot. */
+  add(block: number, header: number, weight: number, distance: number): void {
     const at = this.#filled;
     if (at === rows.length) rows = doubled(rows);
     const priority = priorityOf(weight);
     rows[at] = block;
-    rows[at + 1] = head;
+    rows[at + 1] = header;
     rows[at + 2] = priority;
     rows[at + 3] = weight;
     rows[at + 4] = distance;
     this.#filled += COLUMNS;
     this.#priorityCounts[priority] = (this.#priorityCounts[priority] ?? 0) + 1;
-    const further = distance - (rows[this.#nearest + 4] ?? 0);
-    if (further < 0 || (further === 0 && weight > (rows[this.#nearest + 3] ?? 0))) this.#nearest = at;
+    const extraDistance = distance - (rows[this.#nearest + 4] ?? 0);
+    if (extraDistance < 0 || (extraDistance === 0 && weight > (rows[this.#nearest + 3] ?? 0)))
+      this.#nearest = at;
   }
 
   get count(): number {
@@ -47,18 +50,18 @@ class WindowHeads {
   }
 
   /**
-   * Chooses the `limit` heads to show, in file order. It prefers the highest priority, then the nearest, then the
-   * first in the file. The nearest of all is always included, on top of the limit if a nearer one may be
-   * outside the window.
+   * Chooses the `limit` headers to show, in file order. It prefers the highest priority, then the nearest,
+   * then the first in the file. The nearest of all is always included, on top of the limit if a nearer one
+   * may be outside the window.
    */
   mostSevere(limit: number, isNearestInside: boolean): HeaderPosition[] {
     const nearest = rows[this.#nearest + 2] ?? 0;
-    let min = this.#minShown(limit);
-    if (isNearestInside && nearest < min.priority) min = this.#minShown(limit - 1);
-    const { priority, room } = min;
-    const { within, ties } = this.#reach(priority, room);
+    let lowest = this.#lowestShownPriority(limit);
+    if (isNearestInside && nearest < lowest.priority) lowest = this.#lowestShownPriority(limit - 1);
+    const { priority, room: freeRows } = lowest;
+    const { cutoff, ties } = this.#cutoffDistance(priority, freeRows);
     // The nearest wins over all others at the same distance, wherever they are in the file.
-    const isAmongTies = nearest === priority && rows[this.#nearest + 4] === within;
+    const isAmongTies = nearest === priority && rows[this.#nearest + 4] === cutoff;
     let remaining = isNearestInside && isAmongTies ? ties - 1 : ties;
     const chosen: HeaderPosition[] = [];
     for (let at = 0; at < this.#filled; at += COLUMNS) {
@@ -67,51 +70,51 @@ class WindowHeads {
       const isShown =
         (isNearestInside && at === this.#nearest) ||
         rowPriority > priority ||
-        (rowPriority === priority && (distance < within || (distance === within && remaining-- > 0))) ||
+        (rowPriority === priority && (distance < cutoff || (distance === cutoff && remaining-- > 0))) ||
         at === this.#nearest;
-      if (isShown) chosen.push({ index: rows[at] ?? 0, head: rows[at + 1] ?? 0, sieved: false });
+      if (isShown) chosen.push({ index: rows[at] ?? 0, header: rows[at + 1] ?? 0, isFiltered: false });
     }
     return chosen;
   }
 
-  /** Finds the lowest priority that is shown, and how many of its heads fit. */
-  #minShown(limit: number): { priority: number; room: number } {
-    let room = limit;
+  /** Finds the lowest priority that is shown, and how many of its headers fit. */
+  #lowestShownPriority(limit: number): { priority: number; room: number } {
+    let freeRows = limit;
     for (const priority of PRIORITIES) {
       const samePriority = this.#priorityCounts[priority] ?? 0;
-      if (samePriority >= room) return { priority, room };
-      room -= samePriority;
+      if (samePriority >= freeRows) return { priority, room: freeRows };
+      freeRows -= samePriority;
     }
-    return { priority: 0, room };
+    return { priority: 0, room: freeRows };
   }
 
   /**
-   * Finds the distance within which `room` heads of one priority are, and how many of them are at exactly that
-   * distance.
+   * Finds the distance that includes the nearest `freeRows` headers of one priority. `ties` is how many of
+   * them are at exactly that distance.
    */
-  #reach(priority: number, room: number): { within: number; ties: number } {
+  #cutoffDistance(priority: number, freeRows: number): { cutoff: number; ties: number } {
     const samePriority = this.#priorityCounts[priority] ?? 0;
-    if (samePriority <= room) return { within: Infinity, ties: Infinity };
-    if (room === 0) return { within: -Infinity, ties: 0 };
+    if (samePriority <= freeRows) return { cutoff: Infinity, ties: Infinity };
+    if (freeRows === 0) return { cutoff: -Infinity, ties: 0 };
     const distances = new Float64Array(samePriority);
     let count = 0;
-    // Go outwards from the pivot. A log is almost always in time order, so the nearest heads come first.
+    // Go outwards from the pivot. A log is almost always in time order, so the nearest headers come first.
     for (let at = this.#nearest; at >= 0; at -= COLUMNS)
       if (rows[at + 2] === priority) distances[count++] = rows[at + 4] ?? 0;
     for (let at = this.#nearest + COLUMNS; at < this.#filled; at += COLUMNS)
       if (rows[at + 2] === priority) distances[count++] = rows[at + 4] ?? 0;
-    smallestFirst(distances, room);
-    const within = distances[room - 1] ?? -Infinity;
-    return { within, ties: room - distances.indexOf(within) };
+    moveSmallestToFront(distances, freeRows);
+    const cutoff = distances[freeRows - 1] ?? -Infinity;
+    return { cutoff, ties: freeRows - distances.indexOf(cutoff) };
   }
 }
 
 /** Up to this count, insertion takes a tenth of the time of a full sort. */
-const FEW = 64;
+const MAX_INSERTION_SORT_COUNT = 64;
 
-/** Moves the `count` smallest values to the front, in order. The rest of the array is left undefined. */
-function smallestFirst(distances: Float64Array, count: number): void {
-  if (count > FEW) {
+/** Moves the `count` smallest values to the front, in order. The rest of the array has arbitrary values. */
+function moveSmallestToFront(distances: Float64Array, count: number): void {
+  if (count > MAX_INSERTION_SORT_COUNT) {
     distances.sort();
     return;
   }
@@ -125,38 +128,38 @@ function smallestFirst(distances: Float64Array, count: number): void {
 }
 
 /**
- * The ranked heads of a window, and the distance to the nearest one on each side, or Infinity if there is
+ * The ranked headers of a window, and the distance to the nearest one on each side, or Infinity if there is
  * none.
  */
-export interface Weighed {
-  readonly inside: WindowHeads;
+export interface RankedWindow {
+  readonly inside: WindowHeaders;
   readonly before: number;
   readonly after: number;
 }
 
 /**
- * Ranks the heads of blocks that are in a window, by the levels that the dialect finds. Takes the blocks in
+ * Ranks the headers in a time window by their log levels. Takes the blocks in
  * file order.
  */
-export function weighHeads(
+export function rankHeaders(
   blocks: readonly (readonly [index: number, block: Block])[],
   dialect: Dialect,
   { stamp, from, to }: { readonly stamp: number; readonly from: number; readonly to: number },
-): Weighed {
-  const inside = new WindowHeads();
+): RankedWindow {
+  const inside = new WindowHeaders();
   let before = Infinity;
   let after = Infinity;
   for (const [index, { stamps, starts, capitals, bytes }] of blocks) {
-    for (let head = 0; head < stamps.length; head++) {
-      const written = stamps[head] ?? NaN;
-      if (!(written >= from && written <= to)) continue;
-      const distance = Math.abs(written - stamp);
-      if (written <= stamp) before = Math.min(before, distance);
+    for (let header = 0; header < stamps.length; header++) {
+      const headerStamp = stamps[header] ?? NaN;
+      if (!(headerStamp >= from && headerStamp <= to)) continue;
+      const distance = Math.abs(headerStamp - stamp);
+      if (headerStamp <= stamp) before = Math.min(before, distance);
       else after = Math.min(after, distance);
-      const at = (capitals ?? starts)[head];
+      const at = (capitals ?? starts)[header];
       const level =
-        at === undefined ? undefined : dialect.levelAt?.(bytes, at, starts[head + 1] ?? bytes.length);
-      inside.add(index, head, weightOf(level), distance);
+        at === undefined ? undefined : dialect.levelAt?.(bytes, at, starts[header + 1] ?? bytes.length);
+      inside.add(index, header, weightOf(level), distance);
     }
   }
   return { inside, before, after };

@@ -11,8 +11,8 @@ export interface Nearest {
 }
 
 /**
- * Finds the nearest timestamps on both sides of one. It checks the blocks already read, then reads the most
- * promising ones by their time ranges, until none can hold a nearer timestamp.
+ * Finds the nearest timestamps before and after `stamp`. It checks the blocks already read, then reads the
+ * most promising ones by their time ranges, until none can hold a nearer timestamp.
  */
 export async function nearestStamps(blocks: Blocks, stamp: number): Promise<Nearest> {
   const tried = new Set<number>();

@@ -1,10 +1,10 @@
 import type { Dialect, Purpose } from '../../log/format.ts';
 import { type LogRecord, weight } from '../../log/record.ts';
-import { blocksAround, blocksWhere, countHeads, type WindowBlocks } from '../indexing/findBlocks.ts';
+import { blocksAround, blocksWhere, countRecords, type WindowBlocks } from '../indexing/findBlocks.ts';
 import type { TimeIndex } from '../indexing/timeIndex.ts';
 import { type Blocks, type HeaderPosition, withBlocks } from '../records/blocks.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import { priorityOf, weighHeads } from './mostSevere.ts';
+import { priorityOf, rankHeaders } from './mostSevere.ts';
 import { type Nearest, nearestStamps } from './nearestStamp.ts';
 
 /** The records of one file around a timestamp. */
@@ -41,17 +41,17 @@ export interface StampWindow {
  * Reads the records around a timestamp in one file. The result is exact for any record order. Records have
  * only what a list row shows, unless kinds are requested. Rejects with an I/O error.
  */
-export async function lookAround(
+export async function readAround(
   source: ByteSource,
   dialect: Dialect,
   timeIndex: TimeIndex,
   around: StampWindow,
   signal?: AbortSignal,
 ): Promise<Neighbourhood> {
-  return withBlocks({ source, dialect, timeIndex, signal }, (blocks) => look(blocks, around));
+  return withBlocks({ source, dialect, timeIndex, signal }, (blocks) => readNeighbourhood(blocks, around));
 }
 
-async function look(blocks: Blocks, around: StampWindow): Promise<Neighbourhood> {
+async function readNeighbourhood(blocks: Blocks, around: StampWindow): Promise<Neighbourhood> {
   // The nearest records are usually in the window, and then need no further reads.
   const { records, total, around: near } = await recordsIn(blocks, around);
   const { before, after } = near ?? (await nearestStamps(blocks, around.stamp));
@@ -65,136 +65,145 @@ async function look(blocks: Blocks, around: StampWindow): Promise<Neighbourhood>
 
 const purposeOf = ({ kinds }: Pick<StampWindow, 'kinds'>): Purpose | undefined => (kinds ? undefined : 'row');
 
-/** How many records are decoded for one answer. In a busier window, those nearest to the pivot are. */
+/** How many records are decoded for one answer. A busier window keeps those nearest to the pivot. */
 const MAX_DECODED = 20_000;
-/** How many heads are read beyond each edge of the window, because an event may extend into it. */
-const BEYOND = 40;
-/** No event lasts this long, so heads further away are not read. */
+/** How many headers are read beyond each edge of the window, because an event may extend into it. */
+const EDGE_HEADERS = 40;
+/** No event lasts this long, so headers further away are not read. */
 const MAX_DURATION_MS = 24 * 3_600_000;
 /** How many details are shown if there is nothing else. */
 const MAX_DETAILS = 5;
 
-interface RecordsIn {
+interface WindowRecords {
   readonly records: LogRecord[];
   readonly total: number;
   /** The nearest records on both sides, if both are in the window and all of it was read. */
   readonly around?: Nearest | undefined;
 }
 
-async function recordsIn(blocks: Blocks, around: StampWindow): Promise<RecordsIn> {
+async function recordsIn(blocks: Blocks, around: StampWindow): Promise<WindowRecords> {
   const { stamp, from, to } = around;
   const { dialect } = blocks;
   if (canRankByLevel(dialect)) return mostSevereIn(blocks, around);
-  const context = contextOf(dialect);
-  const { places: inside, headsBeyond, details } = await placesBetween(blocks, around, from - context);
-  const maxDecoded = details > 0 ? MAX_SIEVED : MAX_DECODED;
-  const lasting = dialect.resolution >= 1000 ? [] : await placesBeyond(blocks, around);
+  const context = contextMsOf(dialect);
+  const {
+    positions: inside,
+    recordsBeyond,
+    details,
+  } = await findHeadersInWindow(blocks, around, from - context);
+  const maxDecoded = details > 0 ? MAX_DECODED_FILTERED : MAX_DECODED;
+  const atEdges = dialect.resolution >= 1000 ? [] : await findHeadersAtEdges(blocks, around);
   const near =
     inside.length <= maxDecoded
       ? inside
       : inside.sort((a, b) => Math.abs(a.stamp - stamp) - Math.abs(b.stamp - stamp)).slice(0, maxDecoded);
-  const places = new Map(
-    [...near, ...lasting].map((place) => [`${place.index}:${place.head}:${place.sieved}`, place]),
+  const positions = new Map(
+    [...near, ...atEdges].map((position) => [
+      `${position.index}:${position.header}:${position.isFiltered}`,
+      position,
+    ]),
   );
   const isIn = (item: { readonly stamp: number }): boolean => item.stamp >= from && item.stamp <= to;
-  const chosen = [...places.values()].sort(inFileOrder);
-  const changing = await blocks.changing(chosen, Math.max(around.limit, MAX_DETAILS));
-  const steady = changing === chosen ? 0 : chosen.filter(isIn).length - changing.filter(isIn).length;
-  const decoded = await blocks.decode(changing, purposeOf(around));
-  const lastsInto = ({ eventPeriod }: LogRecord): boolean =>
+  const chosen = [...positions.values()].sort(inFileOrder);
+  const changed = await blocks.filterChanges(chosen, Math.max(around.limit, MAX_DETAILS));
+  const unchangedCount = changed === chosen ? 0 : chosen.filter(isIn).length - changed.filter(isIn).length;
+  const decoded = await blocks.decode(changed, purposeOf(around));
+  const extendsIntoWindow = ({ eventPeriod }: LogRecord): boolean =>
     eventPeriod !== undefined && eventPeriod.start <= to && eventPeriod.end >= from;
-  const records = decoded.filter((record) => isIn(record) || lastsInto(record));
+  const records = decoded.filter((record) => isIn(record) || extendsIntoWindow(record));
   const important = records.filter((record) => !record.detail).length;
-  const shown = important || records.length + steady + details;
-  return { records, total: shown + inside.length - near.length + headsBeyond };
+  const shown = important || records.length + unchangedCount + details;
+  return { records, total: shown + inside.length - near.length + recordsBeyond };
 }
 
 /**
  * How many milliseconds to read before a window. A format with one-second samples compares each with the
  * previous second.
  */
-const contextOf = ({ resolution }: Dialect): number => (resolution >= 1000 ? 2 * resolution : 0);
+const contextMsOf = ({ resolution }: Dialect): number => (resolution >= 1000 ? 2 * resolution : 0);
 
 /** Whether records can be ranked by their level alone, before they are decoded. */
 export const canRankByLevel = (dialect: Dialect): boolean =>
-  dialect.levelAt !== undefined && !dialect.mayMatter && contextOf(dialect) === 0;
+  dialect.levelAt !== undefined && !dialect.mayMatter && contextMsOf(dialect) === 0;
 
 /** Ranks records by their level, and decodes only those that are shown. */
-async function mostSevereIn(blocks: Blocks, around: StampWindow): Promise<RecordsIn> {
+async function mostSevereIn(blocks: Blocks, around: StampWindow): Promise<WindowRecords> {
   const { timeIndex, dialect } = blocks;
-  const { near, headsBeyond } = blocksAround(timeIndex, around, MAX_BYTES);
-  const { inside, before, after } = weighHeads(await blocks.readAll(near), dialect, around);
-  const isAll = headsBeyond === 0 && before < Infinity && after < Infinity;
+  const { near, recordsBeyond } = blocksAround(timeIndex, around, MAX_BYTES);
+  const { inside, before, after } = rankHeaders(await blocks.readAll(near), dialect, around);
+  const isComplete = recordsBeyond === 0 && before < Infinity && after < Infinity;
   return {
-    records: await blocks.decode(inside.mostSevere(around.limit, isAll), purposeOf(around)),
-    total: inside.count + headsBeyond,
-    around: isAll ? { before, after } : undefined,
+    records: await blocks.decode(inside.mostSevere(around.limit, isComplete), purposeOf(around)),
+    total: inside.count + recordsBeyond,
+    around: isComplete ? { before, after } : undefined,
   };
 }
 
-/** How many bytes are read for one window. In a wider one, only the blocks nearest to the pivot are. */
+/** How many bytes are read for one window. A wider window keeps the blocks nearest to the pivot. */
 const MAX_BYTES = 16 << 20;
-/** The same limit if only head lines that may show a change are kept. */
-const MAX_BYTES_SIEVED = 192 << 20;
+/** The same limit if only header lines that may show a change are kept. */
+const MAX_BYTES_FILTERED = 192 << 20;
 /** How many of those records are decoded: four seconds of a host with 5,000 sockets. */
-const MAX_SIEVED = 80_000;
+const MAX_DECODED_FILTERED = 80_000;
 
-const inFileOrder = (a: HeaderPosition, b: HeaderPosition): number => a.index - b.index || a.head - b.head;
+const inFileOrder = (a: HeaderPosition, b: HeaderPosition): number =>
+  a.index - b.index || a.header - b.header;
 
-type StampedPlace = HeaderPosition & { readonly stamp: number };
+type StampedPosition = HeaderPosition & { readonly stamp: number };
 
-interface PlacesBetween extends Pick<WindowBlocks, 'headsBeyond'> {
-  readonly places: StampedPlace[];
-  /** How many heads were skipped because they are details. */
+interface HeadersInWindow extends Pick<WindowBlocks, 'recordsBeyond'> {
+  readonly positions: StampedPosition[];
+  /** How many headers were skipped because they are details. */
   readonly details: number;
 }
 
 /**
- * Finds the heads between two timestamps. If there are too many to decode, it keeps those that may show a
+ * Finds the headers between two timestamps. If there are too many to decode, it keeps those that may show a
  * change, if the dialect can identify them.
  */
-async function placesBetween(
+async function findHeadersInWindow(
   blocks: Blocks,
   { stamp, to }: StampWindow,
   from: number,
-): Promise<PlacesBetween> {
+): Promise<HeadersInWindow> {
   const { recordCounts } = blocks.timeIndex;
   const window = { stamp, from, to };
   const whole = blocksAround(blocks.timeIndex, window, Infinity);
-  const sieved =
-    blocks.dialect.mayMatter !== undefined && countHeads(blocks.timeIndex, whole.near) > MAX_DECODED;
-  const maxBytes = sieved ? MAX_BYTES_SIEVED : MAX_BYTES;
-  const { near, headsBeyond } = blocksAround(blocks.timeIndex, window, maxBytes);
-  const places: StampedPlace[] = [];
+  const isFiltered =
+    blocks.dialect.mayMatter !== undefined && countRecords(blocks.timeIndex, whole.near) > MAX_DECODED;
+  const maxBytes = isFiltered ? MAX_BYTES_FILTERED : MAX_BYTES;
+  const { near, recordsBeyond } = blocksAround(blocks.timeIndex, window, maxBytes);
+  const positions: StampedPosition[] = [];
   let details = 0;
-  if (!sieved) await blocks.readAll(near);
+  if (!isFiltered) await blocks.readAll(near);
   for (const index of near) {
-    const { stamps } = sieved ? await blocks.changeLinesAt(index) : await blocks.at(index);
-    details += sieved ? (recordCounts[index] ?? 0) - stamps.length : 0;
-    for (let head = 0; head < stamps.length; head++) {
-      const headStamp = stamps[head] ?? NaN;
-      if (headStamp >= from && headStamp <= to) places.push({ index, head, stamp: headStamp, sieved });
+    const { stamps } = isFiltered ? await blocks.readChangedLines(index) : await blocks.at(index);
+    details += isFiltered ? (recordCounts[index] ?? 0) - stamps.length : 0;
+    for (let header = 0; header < stamps.length; header++) {
+      const headerStamp = stamps[header] ?? NaN;
+      if (headerStamp >= from && headerStamp <= to)
+        positions.push({ index, header, stamp: headerStamp, isFiltered });
     }
   }
-  return { places, headsBeyond, details };
+  return { positions, recordsBeyond, details };
 }
 
-/** Finds heads just outside the window: a pause may have begun before it, or be reported after it. */
-async function placesBeyond(blocks: Blocks, { from, to }: StampWindow): Promise<StampedPlace[]> {
-  const { before: past = Infinity } = await nearestStamps(blocks, from);
-  const { after: future = Infinity } = await nearestStamps(blocks, to);
-  const places: StampedPlace[] = [];
+/** Finds the headers just outside the window: a pause may have begun before it, or be reported after it. */
+async function findHeadersAtEdges(blocks: Blocks, { from, to }: StampWindow): Promise<StampedPosition[]> {
+  const { before: gapBefore = Infinity } = await nearestStamps(blocks, from);
+  const { after: gapAfter = Infinity } = await nearestStamps(blocks, to);
+  const positions: StampedPosition[] = [];
   for (const [index, { stamps }] of blocks.read) {
-    const last = past > MAX_DURATION_MS ? -1 : stamps.lastIndexOf(from - past);
-    const first = future > MAX_DURATION_MS ? -1 : stamps.indexOf(to + future);
-    for (let head = Math.max(0, last - BEYOND); head <= last; head++) {
-      places.push({ index, head, stamp: stamps[head] ?? NaN, sieved: false });
+    const last = gapBefore > MAX_DURATION_MS ? -1 : stamps.lastIndexOf(from - gapBefore);
+    const first = gapAfter > MAX_DURATION_MS ? -1 : stamps.indexOf(to + gapAfter);
+    for (let header = Math.max(0, last - EDGE_HEADERS); header <= last; header++) {
+      positions.push({ index, header, stamp: stamps[header] ?? NaN, isFiltered: false });
     }
-    for (let head = first; first >= 0 && head < Math.min(stamps.length, first + BEYOND); head++) {
-      places.push({ index, head, stamp: stamps[head] ?? NaN, sieved: false });
+    for (let header = first; first >= 0 && header < Math.min(stamps.length, first + EDGE_HEADERS); header++) {
+      positions.push({ index, header, stamp: stamps[header] ?? NaN, isFiltered: false });
     }
   }
-  return places;
+  return positions;
 }
 
 /** Reads the nearest records if none is in the window. A busy second may fill several blocks with them. */
@@ -208,14 +217,14 @@ async function recordsOutside(
   const mayHold = (first: number, last: number): boolean =>
     [stamp - minDistance, stamp + minDistance].some((at) => first <= at && at <= last);
   for (const index of blocksWhere(blocks.timeIndex, mayHold)) await blocks.at(index);
-  const places: HeaderPosition[] = [];
+  const positions: HeaderPosition[] = [];
   for (const [index, { stamps }] of blocks.read) {
-    stamps.forEach((headStamp, head) => {
-      if (Math.abs(headStamp - stamp) === minDistance && places.length < MAX_DECODED)
-        places.push({ index, head, sieved: false });
+    stamps.forEach((headerStamp, header) => {
+      if (Math.abs(headerStamp - stamp) === minDistance && positions.length < MAX_DECODED)
+        positions.push({ index, header, isFiltered: false });
     });
   }
-  return blocks.decode(places, purposeOf(around));
+  return blocks.decode(positions, purposeOf(around));
 }
 
 /** Finds the most severe record at a given distance from a timestamp. Ties go to the first. */
@@ -237,11 +246,11 @@ function chooseHits(
   nearest: LogRecord | undefined,
   { stamp, from, to, limit }: StampWindow,
 ): readonly LogRecord[] {
-  const plain = records.filter((record) => !record.detail || record === nearest);
-  const onlyDetails = plain.every((record) => record.detail);
-  const inTime = nearest !== undefined && nearest.stamp >= from && nearest.stamp <= to;
-  const maxHits = onlyDetails && inTime ? Math.min(limit, MAX_DETAILS) : limit;
-  const shown = onlyDetails ? records : plain;
+  const mainRecords = records.filter((record) => !record.detail || record === nearest);
+  const onlyDetails = mainRecords.every((record) => record.detail);
+  const isNearestInWindow = nearest !== undefined && nearest.stamp >= from && nearest.stamp <= to;
+  const maxHits = onlyDetails && isNearestInWindow ? Math.min(limit, MAX_DETAILS) : limit;
+  const shown = onlyDetails ? records : mainRecords;
   if (shown.length <= maxHits) return inTimeOrder(shown);
   const ranked = shown.map((record, order) => ({
     record,

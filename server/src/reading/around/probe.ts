@@ -1,20 +1,20 @@
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { stamp } from '../../log/instant.ts';
-import { scannedHeads, scanTimeIndex } from '../indexing/scan.ts';
+import { headerMatcherOf, scanTimeIndex } from '../indexing/scan.ts';
 import { BLOCK_BYTES, buildTimeIndex, type TimeIndex } from '../indexing/timeIndex.ts';
 import { takeMemory, returnMemory, SLOT_BYTES } from '../records/slots.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
-import { type ProbedHead, ProbedHeads } from './probedHeads.ts';
+import { type ProbedHeader, ProbedHeaders } from './probedHeaders.ts';
 
 /**
- * Bisects an unindexed file for the part with the timestamps from `from` to `to`, and builds a time index for that
- * part only. It takes about twenty small reads for any file size, and fewer with heads that were `probed`
- * before. The part also includes the records just before and after the span. Its `lines` are NaN, because
- * they were not counted.
+ * Bisects an unindexed file for the part with the timestamps from `from` to `to`, and builds a time index for
+ * that part only. It takes about twenty small reads for any file size, and fewer with headers that were
+ * `probed` before. The part also includes the records just before and after the span. Its `lines` are NaN,
+ * because they were not counted.
  *
- * The result is exact if records are out of order by at most {@link GUARD_MS}. A clock that was set back can
- * hide records, so the answer is provisional until the whole file is read.
+ * The result is exact if records are out of order by at most {@link MAX_DISORDER_MS}. A clock that was set
+ * back can hide records, so the answer is provisional until the whole file is read.
  *
  * Undefined if bisection does not work: unordered records, no timestamp within reach of a probe, or a span
  * that covers too much of the file. Rejects with the signal's reason or an I/O error.
@@ -22,11 +22,11 @@ import { type ProbedHead, ProbedHeads } from './probedHeads.ts';
 export const probe: Probe = (source, dialect, span, options) =>
   withProbe(source, dialect, options, async (probed) => {
     // If the span has no records, the nearest ones are needed, and they can be just as much out of order.
-    const before = await lastBefore(probed, span.from - GUARD_MS);
-    const start = before && (await someBefore(probed, before));
+    const before = await findLastBefore(probed, span.from - MAX_DISORDER_MS);
+    const start = before && (await findHeaderWellBefore(probed, before));
     const first = start?.offset ?? 0;
-    const after = await headWellAfter(probed, first, span.to + GUARD_MS);
-    const end = after && (await headWellAfter(probed, after.offset, after.stamp + GUARD_MS));
+    const after = await findHeaderWellAfter(probed, first, span.to + MAX_DISORDER_MS);
+    const end = after && (await findHeaderWellAfter(probed, after.offset, after.stamp + MAX_DISORDER_MS));
     return indexBetween(probed, first, end?.offset ?? source.size);
   });
 
@@ -36,9 +36,9 @@ export const probe: Probe = (source, dialect, span, options) =>
  */
 export const probeSpan: Probe = (source, dialect, span, options) =>
   withProbe(source, dialect, options, async (probed) => {
-    const start = await lastBefore(probed, span.from - GUARD_MS);
+    const start = await findLastBefore(probed, span.from - MAX_DISORDER_MS);
     const first = start?.offset ?? 0;
-    const end = await firstAfter(probed, first, span.to + GUARD_MS);
+    const end = await findFirstAfter(probed, first, span.to + MAX_DISORDER_MS);
     const last = end?.offset ?? source.size;
     return last - first <= SLOT_BYTES ? oneBlock(first, last) : indexBetween(probed, first, last);
   });
@@ -47,68 +47,71 @@ type Probe = (
   source: ByteSource,
   dialect: Dialect,
   span: { readonly from: number; readonly to: number },
-  options?: { readonly signal?: AbortSignal | undefined; readonly probed?: ProbedHeads },
+  options?: { readonly signal?: AbortSignal | undefined; readonly probed?: ProbedHeaders },
 ) => Promise<TimeIndex | undefined>;
 
 async function withProbe(
   source: ByteSource,
   dialect: Dialect,
-  { signal, probed = new ProbedHeads() }: Parameters<Probe>[3] = {},
+  { signal, probed = new ProbedHeaders() }: Parameters<Probe>[3] = {},
   find: (probed: ProbedFile) => Promise<TimeIndex>,
 ): Promise<TimeIndex | undefined> {
   if (!dialect.isInOrder) return undefined;
   try {
-    return await find({ source, dialect, finder: dialect.headerFinder(), heads: probed, signal });
+    return await find({ source, dialect, finder: dialect.headerFinder(), headers: probed, signal });
   } catch (error) {
-    if (error instanceof OutOfReach) return undefined;
+    if (error instanceof CannotBisect) return undefined;
     throw error;
   }
 }
 
 /** Records that wait for a lock while others are written are out of order by less than this. */
-export const GUARD_MS = 5_000;
-/** Enough for a few records. More is read after a longer one. */
+export const MAX_DISORDER_MS = 5_000;
+/** Enough for a few records. A probe reads more if they contain no header. */
 const PROBE_BYTES = 2 * 1024;
 /** A probe gives up within a record that is longer than this. */
 const MAX_PROBE_BYTES = 4 << 20;
-/** The most that is read for one answer. */
+/** The maximum number of bytes that are read for one answer. */
 const MAX_BYTES = 64 << 20;
 
 /** Thrown if bisection does not work for this file or query. */
-class OutOfReach extends Error {}
+class CannotBisect extends Error {}
 
-/** A file that is being bisected, with the heads found in it so far. */
+/** A file that is being bisected, with the headers found in it so far. */
 interface ProbedFile {
   readonly source: ByteSource;
   readonly dialect: Dialect;
   readonly finder: HeaderFinder;
-  readonly heads: ProbedHeads;
+  readonly headers: ProbedHeaders;
   readonly signal: AbortSignal | undefined;
 }
 
-/** Finds a head before `target` whose successor is not. Undefined if no head is before it. */
-async function lastBefore(probed: ProbedFile, target: number): Promise<ProbedHead | undefined> {
+/**
+ * Finds a header that is earlier than `target`, within about a block of the last such header. Undefined if
+ * there is none.
+ */
+async function findLastBefore(probed: ProbedFile, target: number): Promise<ProbedHeader | undefined> {
   const { size } = probed.source;
-  let { low, high } = probed.heads.around(target);
+  let { low, high } = probed.headers.around(target);
   for (let step = 0; (high?.offset ?? size) - (low?.offset ?? 0) > BLOCK_BYTES; step++) {
     const end = high?.offset ?? size;
-    const at = placeBetween(low, high, size, target, step);
-    const head = await headFrom(probed, at, end);
-    if (head && head.stamp < target) low = head;
-    else high = { offset: at, stamp: head?.stamp ?? high?.stamp ?? NaN };
+    const at = chooseProbeOffset(low, high, size, target, step);
+    const header = await readNextHeader(probed, at, end);
+    if (header && header.stamp < target) low = header;
+    else high = { offset: at, stamp: header?.stamp ?? high?.stamp ?? NaN };
   }
   return low;
 }
 
 /**
- * Chooses where to probe between two heads for the first one at or after `target`.
+ * Chooses where to probe between two headers for the first one at or after `target`.
  *
  * Logs grow at a fairly constant rate, so it interpolates: first a little before the estimate, then a little
  * after it, which brings both bounds close. Every third step takes the middle, for logs that do not.
  */
-export function placeBetween(
-  low: ProbedHead | undefined,
-  high: ProbedHead | undefined,
+export function chooseProbeOffset(
+  low: ProbedHeader | undefined,
+  high: ProbedHeader | undefined,
   size: number,
   target: number,
   step: number,
@@ -116,82 +119,92 @@ export function placeBetween(
   const [start, end] = [low?.offset ?? 0, high?.offset ?? size];
   if (!low && step === 0) return start;
   if (!high && step <= 1) return end - BLOCK_BYTES / 2;
-  const share = low && high ? (target - low.stamp) / (high.stamp - low.stamp) : NaN;
+  const fraction = low && high ? (target - low.stamp) / (high.stamp - low.stamp) : NaN;
   const middle = (start + end) / 2;
-  const aside = [-BLOCK_BYTES / 2, BLOCK_BYTES / 2][step % 3];
-  const place =
-    aside === undefined || !(share >= 0 && share <= 1) ? middle : start + share * (end - start) + aside;
-  return Math.floor(Math.min(end - BLOCK_BYTES / 4, Math.max(start + BLOCK_BYTES / 4, place)));
+  const margin = [-BLOCK_BYTES / 2, BLOCK_BYTES / 2][step % 3];
+  const offset =
+    margin === undefined || !(fraction >= 0 && fraction <= 1)
+      ? middle
+      : start + fraction * (end - start) + margin;
+  return Math.floor(Math.min(end - BLOCK_BYTES / 4, Math.max(start + BLOCK_BYTES / 4, offset)));
 }
 
-/** Finds a head that is earlier than `from` by more than GUARD_MS, usually a few blocks before it. */
-async function someBefore(probed: ProbedFile, from: ProbedHead): Promise<ProbedHead | undefined> {
+/**
+ * Finds a header that is earlier than `from` by more than {@link MAX_DISORDER_MS}, usually a few blocks
+ * before it.
+ */
+async function findHeaderWellBefore(
+  probed: ProbedFile,
+  from: ProbedHeader,
+): Promise<ProbedHeader | undefined> {
   for (let stride = BLOCK_BYTES / 2; stride < from.offset; stride *= 2) {
-    const head = await headFrom(probed, from.offset - stride, from.offset);
-    if (head && head.stamp < from.stamp - GUARD_MS) return head;
+    const header = await readNextHeader(probed, from.offset - stride, from.offset);
+    if (header && header.stamp < from.stamp - MAX_DISORDER_MS) return header;
   }
   return undefined;
 }
 
 /**
- * Finds a head at least a block after the first one later than `target`. Undefined if the file ends first.
+ * Finds a header at least a block after the first one later than `target`. Undefined if the file ends first.
  */
-async function headWellAfter(
+async function findHeaderWellAfter(
   probed: ProbedFile,
   start: number,
   target: number,
-): Promise<ProbedHead | undefined> {
+): Promise<ProbedHeader | undefined> {
   const { size } = probed.source;
   for (let stride = BLOCK_BYTES; start + stride < size; stride *= 2) {
-    if (stride > MAX_BYTES) throw new OutOfReach();
-    const head = await headFrom(probed, start + stride, size);
-    if (!head) return undefined;
-    if (head.stamp > target) return headFrom(probed, head.offset + BLOCK_BYTES, size);
+    if (stride > MAX_BYTES) throw new CannotBisect();
+    const header = await readNextHeader(probed, start + stride, size);
+    if (!header) return undefined;
+    if (header.stamp > target) return readNextHeader(probed, header.offset + BLOCK_BYTES, size);
   }
   return undefined;
 }
 
-/** Finds a head later than `target`, usually a few blocks after `start`. Undefined if the file ends first. */
-async function firstAfter(
+/**
+ * Finds a header later than `target`, usually a few blocks after `start`. Undefined if the file ends first.
+ */
+async function findFirstAfter(
   probed: ProbedFile,
   start: number,
   target: number,
-): Promise<ProbedHead | undefined> {
-  const { high } = probed.heads.around(target + 1);
+): Promise<ProbedHeader | undefined> {
+  const { high } = probed.headers.around(target + 1);
   if (high && high.offset > start && high.offset - start <= SLOT_BYTES) return high;
   const { size } = probed.source;
   for (let at = start + BLOCK_BYTES; at < size; at += Math.max(BLOCK_BYTES, (at - start) / 2)) {
-    if (at - start > MAX_BYTES) throw new OutOfReach();
-    const head = await headFrom(probed, Math.floor(at), size);
-    if (!head || head.stamp > target) return head;
+    if (at - start > MAX_BYTES) throw new CannotBisect();
+    const header = await readNextHeader(probed, Math.floor(at), size);
+    if (!header || header.stamp > target) return header;
   }
   return undefined;
 }
 
-/** Reads the first head that starts after a line end between two offsets. Undefined if there is none. */
-async function headFrom(
-  { source, finder, heads, signal }: ProbedFile,
+/** Reads the first header that starts after a line end between two offsets. Undefined if there is none. */
+async function readNextHeader(
+  { source, finder, headers, signal }: ProbedFile,
   from: number,
   to: number,
-): Promise<ProbedHead | undefined> {
+): Promise<ProbedHeader | undefined> {
   signal?.throwIfAborted();
   if (from >= source.size) return undefined;
   for (let size = PROBE_BYTES; ; size *= 8) {
-    // A head that starts before `to` may end after it.
+    // A header that starts before `to` may end after it.
     const memory = takeMemory(Math.min(size, source.size - from));
     const { bytes } = memory;
     try {
       const read = await source.read(bytes, from);
       const isEnd = from + read >= source.size;
-      const first = firstHead(bytes.subarray(0, read), finder, isEnd, to - from);
+      const first = firstHeader(bytes.subarray(0, read), finder, isEnd, to - from);
       if (first === undefined) return undefined;
       if (first !== 'none yet') {
-        const head = { offset: from + first.offset, stamp: first.stamp };
-        heads.add(head);
-        return head;
+        const header = { offset: from + first.offset, stamp: first.stamp };
+        headers.add(header);
+        return header;
       }
       if (isEnd) return undefined;
-      if (size >= MAX_PROBE_BYTES) throw new OutOfReach();
+      if (size >= MAX_PROBE_BYTES) throw new CannotBisect();
     } finally {
       returnMemory(memory);
     }
@@ -199,14 +212,14 @@ async function headFrom(
 }
 
 /**
- * Finds the first head in `bytes` that starts after a line end and before `to`. Undefined if there is none.
+ * Finds the first header in `bytes` that starts after a line end and before `to`. Undefined if there is none.
  */
-function firstHead(
+function firstHeader(
   bytes: Uint8Array,
   finder: HeaderFinder,
   isEnd: boolean,
   to: number,
-): ProbedHead | undefined | 'none yet' {
+): ProbedHeader | undefined | 'none yet' {
   for (let lineFeed = bytes.indexOf(LF); lineFeed >= 0;) {
     const start = lineFeed + 1;
     if (start >= to) return undefined;
@@ -241,11 +254,11 @@ async function indexBetween(
     size: end,
     read: (into, position) => source.read(into.subarray(0, Math.max(0, end - position)), position),
   };
-  const heads = scannedHeads(dialect);
+  const headers = headerMatcherOf(dialect);
   const from = { byte: start, line: 0 };
-  const timeIndex = await (heads
-    ? scanTimeIndex(part, heads, { signal }, from)
+  const timeIndex = await (headers
+    ? scanTimeIndex(part, headers, { signal }, from)
     : buildTimeIndex(part, dialect.headerFinder(), { signal }, from));
-  if (!timeIndex.range) throw new OutOfReach();
+  if (!timeIndex.range) throw new CannotBisect();
   return { ...timeIndex, lines: timeIndex.lines.fill(NaN) };
 }

@@ -5,94 +5,97 @@ import type { TimeIndex } from './timeIndex.ts';
 /**
  * The number of spans per group. A gigabyte has about 32,000 blocks, and no query should examine them all.
  */
-const FAN = 32;
+const GROUP_SIZE = 32;
 
-/** Time spans in file order: of single blocks, or of groups of {@link FAN} spans from the level below. */
+/**
+ * Time spans in file order: of single blocks, or of groups of {@link GROUP_SIZE} spans from the level below.
+ */
 interface StampSpans {
   readonly min: Float64Array;
   readonly max: Float64Array;
 }
 
 /**
- * Finds the blocks, in file order, whose earliest and latest timestamp satisfy `holds`. Whole groups are
- * skipped by their span, so if `holds` is true for a span, it must be true for every span that contains it.
+ * Finds the blocks, in file order, whose earliest and latest timestamp satisfy `matches`. Whole groups are
+ * skipped by their span, so if `matches` is true for a span, it must be true for every span that contains it.
  */
-export function blocksWhere(timeIndex: TimeIndex, holds: (min: number, max: number) => boolean): number[] {
+export function blocksWhere(timeIndex: TimeIndex, matches: (min: number, max: number) => boolean): number[] {
   const levels = levelsOf(timeIndex);
   const blocks: number[] = [];
-  const look = (level: number, from: number): void => {
+  const search = (level: number, from: number): void => {
     const { min, max } = levels[level] as StampSpans;
-    const end = Math.min(min.length, from + FAN);
+    const end = Math.min(min.length, from + GROUP_SIZE);
     for (let at = from; at < end; at++) {
-      if (!holds(min[at] ?? Infinity, max[at] ?? -Infinity)) continue;
+      if (!matches(min[at] ?? Infinity, max[at] ?? -Infinity)) continue;
       if (level === 0) blocks.push(at);
-      else look(level - 1, at * FAN);
+      else search(level - 1, at * GROUP_SIZE);
     }
   };
-  look(levels.length - 1, 0);
+  search(levels.length - 1, 0);
   return blocks;
 }
 
 /**
- * Finds the block with the lowest `offer` below `limit`, or -1. `offer` is computed from a block's earliest
- * and latest timestamp, and must not be higher for an enclosing span. Blocks in `except` are skipped.
+ * Finds the block with the lowest cost below `limit`, or -1. `costOf` takes a block's earliest and latest
+ * timestamp, and must not return more for an enclosing span. Blocks in `excluded` are skipped.
  */
 export function bestBlock(
   timeIndex: TimeIndex,
-  offer: (min: number, max: number) => number,
+  costOf: (min: number, max: number) => number,
   limit: number,
-  except: { has(block: number): boolean },
+  excluded: { has(block: number): boolean },
 ): number {
   const levels = levelsOf(timeIndex);
   let best = -1;
-  let bestOffer = limit;
-  const look = (level: number, from: number): void => {
+  let bestCost = limit;
+  const search = (level: number, from: number): void => {
     const { min, max } = levels[level] as StampSpans;
-    const end = Math.min(min.length, from + FAN);
+    const end = Math.min(min.length, from + GROUP_SIZE);
     // Try the most promising group first, because its result rules out nearly all others.
     let first = -1;
-    let firstOffer = bestOffer;
+    let firstCost = bestCost;
     for (let at = from; at < end; at++) {
-      const offered = offer(min[at] ?? Infinity, max[at] ?? -Infinity);
-      if (offered >= firstOffer || (level === 0 && except.has(at))) continue;
+      const cost = costOf(min[at] ?? Infinity, max[at] ?? -Infinity);
+      if (cost >= firstCost || (level === 0 && excluded.has(at))) continue;
       first = at;
-      firstOffer = offered;
+      firstCost = cost;
     }
     if (first < 0) return;
     if (level === 0) {
       best = first;
-      bestOffer = firstOffer;
+      bestCost = firstCost;
       return;
     }
-    look(level - 1, first * FAN);
+    search(level - 1, first * GROUP_SIZE);
     for (let at = from; at < end; at++) {
-      if (at !== first && offer(min[at] ?? Infinity, max[at] ?? -Infinity) < bestOffer)
-        look(level - 1, at * FAN);
+      if (at !== first && costOf(min[at] ?? Infinity, max[at] ?? -Infinity) < bestCost)
+        search(level - 1, at * GROUP_SIZE);
     }
   };
-  look(levels.length - 1, 0);
+  search(levels.length - 1, 0);
   return best;
 }
 
 /** Groups spans level by level, until one level is small enough to scan. */
 const levelsOf = cached((timeIndex: TimeIndex): readonly StampSpans[] => {
   const levels: StampSpans[] = [timeIndex];
-  for (let spans: StampSpans = timeIndex; spans.min.length > FAN;) levels.push((spans = grouped(spans)));
+  for (let spans: StampSpans = timeIndex; spans.min.length > GROUP_SIZE;)
+    levels.push((spans = grouped(spans)));
   return levels;
 });
 
 function grouped({ min, max }: StampSpans): StampSpans {
-  const count = Math.ceil(min.length / FAN);
-  const sums = {
+  const count = Math.ceil(min.length / GROUP_SIZE);
+  const groups = {
     min: new Float64Array(count).fill(Infinity),
     max: new Float64Array(count).fill(-Infinity),
   };
   for (let at = 0; at < min.length; at++) {
-    const group = Math.floor(at / FAN);
-    sums.min[group] = Math.min(sums.min[group] ?? Infinity, min[at] ?? Infinity);
-    sums.max[group] = Math.max(sums.max[group] ?? -Infinity, max[at] ?? -Infinity);
+    const group = Math.floor(at / GROUP_SIZE);
+    groups.min[group] = Math.min(groups.min[group] ?? Infinity, min[at] ?? Infinity);
+    groups.max[group] = Math.max(groups.max[group] ?? -Infinity, max[at] ?? -Infinity);
   }
-  return sums;
+  return groups;
 }
 
 /** The blocks to read for a window. */
@@ -100,9 +103,10 @@ export interface WindowBlocks {
   /** In file order. */
   readonly near: readonly number[];
   /**
-   * The number of heads in blocks that are too far from the pivot to be read. They may also be in the window.
+   * The number of headers in blocks that are too far from the pivot to be read. They may also be in the
+   * window.
    */
-  readonly headsBeyond: number;
+  readonly recordsBeyond: number;
 }
 
 /**
@@ -116,18 +120,18 @@ export function blocksAround(
 ): WindowBlocks {
   const all = blocksWhere(timeIndex, (first, last) => first <= to && last >= from);
   return bytesOf(timeIndex, all) <= maxBytes
-    ? { near: all, headsBeyond: 0 }
-    : upTo(timeIndex, byDistance(timeIndex, all, stamp), maxBytes);
+    ? { near: all, recordsBeyond: 0 }
+    : takeUpTo(timeIndex, sortByDistance(timeIndex, all, stamp), maxBytes);
 }
 
-function byDistance({ min, max }: TimeIndex, blocks: readonly number[], stamp: number): number[] {
+function sortByDistance({ min, max }: TimeIndex, blocks: readonly number[], stamp: number): number[] {
   const distance = (index: number): number =>
     Math.max(0, (min[index] ?? 0) - stamp, stamp - (max[index] ?? 0));
   return [...blocks].sort((a, b) => distance(a) - distance(b));
 }
 
 /** Takes blocks up to `maxBytes`, but at least one. */
-function upTo(timeIndex: TimeIndex, blocks: readonly number[], maxBytes: number): WindowBlocks {
+function takeUpTo(timeIndex: TimeIndex, blocks: readonly number[], maxBytes: number): WindowBlocks {
   let count = 0;
   let bytes = 0;
   while (count < blocks.length) {
@@ -136,12 +140,12 @@ function upTo(timeIndex: TimeIndex, blocks: readonly number[], maxBytes: number)
     count++;
   }
   const near = blocks.slice(0, count).sort((a, b) => a - b);
-  return { near, headsBeyond: countHeads(timeIndex, blocks.slice(count)) };
+  return { near, recordsBeyond: countRecords(timeIndex, blocks.slice(count)) };
 }
 
 const bytesOf = (timeIndex: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + bytesOfBlocks(timeIndex, index), 0);
 
-/** Counts the heads in some blocks. */
-export const countHeads = ({ recordCounts }: TimeIndex, blocks: readonly number[]): number =>
+/** Counts the headers in some blocks. */
+export const countRecords = ({ recordCounts }: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + (recordCounts[index] ?? 0), 0);

@@ -63,13 +63,14 @@ export function joinFilters(earlier: IdFilters, cells: number, rest: IdFilters):
 }
 
 /** Finds the cells in which an id may occur, in order. Valid only if {@link isIndexedId} accepts the id. */
-export function cellsWith({ starts, bits }: IdFilters, id: bigint): number[] {
-  const places = placesOf(id);
+export function findCellsWith({ starts, bits }: IdFilters, id: bigint): number[] {
+  const positions = bitPositionsOf(id);
   const cells: number[] = [];
   for (let cell = 0; cell + 1 < starts.length; cell++) {
     const start = starts[cell] ?? 0;
     const size = (starts[cell + 1] ?? 0) - start;
-    if (size === 0 || places.every((place) => isSet(bits, start, place & (8 * size - 1)))) cells.push(cell);
+    if (size === 0 || positions.every((position) => isSet(bits, start, position & (8 * size - 1))))
+      cells.push(cell);
   }
   return cells;
 }
@@ -78,7 +79,7 @@ const isSet = (bits: Uint8Array, start: number, position: number): boolean =>
   ((bits[start + (position >> 3)] ?? 0) & (1 << (position & 7))) !== 0;
 
 /** Computes the four bits of an id in a filter of 8192 bits; in a smaller one they are taken modulo its size. */
-function placesOf(id: bigint): number[] {
+function bitPositionsOf(id: bigint): number[] {
   let mixed = BigInt.asUintN(64, id * 0x9e3779b97f4a7c15n);
   mixed ^= mixed >> 32n;
   mixed = BigInt.asUintN(64, mixed * 0xd6e8feb86659fd93n);

@@ -1,19 +1,19 @@
 import type { Dialect, HeaderFinder, HeaderShape } from '../../log/format.ts';
-import { AHEAD_BYTES, BEHIND_BYTES, CHUNK_BYTES, Kernel, ROW_NUMBERS } from '../kernel/kernel.ts';
+import { AHEAD_BYTES, LOOKBEHIND_BYTES, CHUNK_BYTES, Kernel, ROW_NUMBERS } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import type { TaskControl } from '../yielder.ts';
 import { BLOCK_BYTES, type TimeIndex, timeIndexOf } from './timeIndex.ts';
 
 /** A range of a file that is scanned independently. */
 export interface ScanUnit {
-  /** A multiple of {@link UNIT_STEP}, or the start of a block's first line if `opens` is set. */
+  /** A multiple of {@link UNIT_STEP}, or the start of a block's first line if `startsBlock` is set. */
   readonly from: number;
   /** A multiple of {@link UNIT_STEP}, or the end of the file. */
   readonly to: number;
   /** 0-based line that the first byte is part of. */
   readonly line: number;
-  /** Whether a block starts with the unit, rather than with its first head. */
-  readonly opens: boolean;
+  /** Whether a block starts with the unit, rather than with its first header. */
+  readonly startsBlock: boolean;
   /** Whether the time index is built. */
   readonly lines: boolean;
   /** Whether id filters are built. If so, `from` is a multiple of {@link UNIT_STEP}. */
@@ -30,15 +30,18 @@ export interface ScannedUnit {
   readonly line: number;
   /** Whether its last byte ends a line. */
   readonly endsLine: boolean;
-  /** For `joinFilters`; empty where none were wanted. */
+  /** For `joinFilters`; empty if no id filters were requested. */
   readonly filters: Uint8Array;
 }
 
-/** A fixed head shape, or a finder that is called for the first of a series of heads that start alike. */
-export type ScannedHeads = HeaderShape | HeaderFinder;
+/**
+ * How a scan recognises headers: by a fixed shape, or with a finder that is called whenever their prefix
+ * changes.
+ */
+export type HeaderMatcher = HeaderShape | HeaderFinder;
 
-/** Returns how a scan finds a dialect's heads. Undefined if they must be found line by line. */
-export const scannedHeads = (dialect: Dialect): ScannedHeads | undefined =>
+/** Returns how a scan finds a dialect's headers. Undefined if they must be found line by line. */
+export const headerMatcherOf = (dialect: Dialect): HeaderMatcher | undefined =>
   dialect.headerShape ?? (dialect.hasUniformHeaders ? dialect.headerFinder() : undefined);
 
 /**
@@ -48,39 +51,39 @@ export const scannedHeads = (dialect: Dialect): ScannedHeads | undefined =>
 export const UNIT_STEP = 262_144;
 
 /**
- * Scans a unit: the lines that start in it for heads, if `heads` is given, and its text for ids. Rejects with
- * the signal's reason or an I/O error.
+ * Scans a unit: the lines that start in it for headers, if `headers` is given, and its text for ids. Rejects
+ * with the signal's reason or an I/O error.
  */
 export async function scanUnit(
   source: ByteSource,
-  heads: ScannedHeads | undefined,
+  headers: HeaderMatcher | undefined,
   unit: ScanUnit,
   control: TaskControl = {},
 ): Promise<ScannedUnit> {
-  const { from, to, opens } = unit;
-  const lines = unit.lines && heads !== undefined;
-  const scan = idle.pop() ?? new Scan();
+  const { from, to, startsBlock } = unit;
+  const lines = unit.lines && headers !== undefined;
+  const scan = idleScans.pop() ?? new ScanBuffers();
   const { kernel, rows, filters } = scan;
   const { chunk } = kernel;
   rows.begin();
   filters.begin();
-  const take = (): void => {
+  const collectOutput = (): void => {
     rows.add(kernel.takeRows());
     filters.add(kernel.takeFilters());
   };
   kernel.lookBehind.fill(0);
-  if (!opens && from > 0) await source.read(kernel.lookBehind, from - BEHIND_BYTES);
-  const beginsLine = opens || from === 0 || kernel.lookBehind[BEHIND_BYTES - 1] === LF;
-  kernel.begin(heads, BLOCK_BYTES, { ...unit, offset: from });
+  if (!startsBlock && from > 0) await source.read(kernel.lookBehind, from - LOOKBEHIND_BYTES);
+  const beginsLine = startsBlock || from === 0 || kernel.lookBehind[LOOKBEHIND_BYTES - 1] === LF;
+  kernel.begin(headers, BLOCK_BYTES, { ...unit, offset: from });
   let last = LF;
-  let kept = 0;
+  let carriedOver = 0;
   for (let position = from, hasStarted = false; ;) {
     control.signal?.throwIfAborted();
     // A growing file is scanned up to the size that it had when it was opened.
-    const room = Math.min(CHUNK_BYTES, kept + source.size - position);
-    const read = await source.read(chunk.subarray(kept, room), position);
-    const filled = kept + read;
-    const offset = position - kept;
+    const room = Math.min(CHUNK_BYTES, carriedOver + source.size - position);
+    const read = await source.read(chunk.subarray(carriedOver, room), position);
+    const filled = carriedOver + read;
+    const offset = position - carriedOver;
     position += read;
     const isLast = read === 0 || position >= source.size;
     // What follows the last byte must not look like text.
@@ -92,18 +95,18 @@ export async function scanUnit(
       if (lines && beginsLine) kernel.beginLine(offset, length);
     }
     kernel.scan(length, offset, !isEnd);
-    take();
+    collectOutput();
     if (length > 0) last = chunk[length - 1] ?? LF;
     control.progress?.(Math.min(position, to) - from);
     if (isEnd) {
       if (lines) await skipNuls(kernel, source, offset, filled);
       kernel.end();
-      take();
+      collectOutput();
       const scanned = { rows: rows.all(), line: kernel.linesEnded, filters: filters.all() };
-      if (idle.length < MAX_IDLE) idle.push(scan);
+      if (idleScans.length < MAX_IDLE) idleScans.push(scan);
       return { to: offset + length, ...scanned, endsLine: last === LF };
     }
-    kept = kernel.keep(length, filled);
+    carriedOver = kernel.keep(length, filled);
   }
 }
 
@@ -166,7 +169,7 @@ class GrowingColumn<Numbers extends Float64Array | Uint8Array> {
 }
 
 /** The memory of one scan. */
-class Scan {
+class ScanBuffers {
   readonly kernel = new Kernel();
   readonly rows = new GrowingColumn<Float64Array>(Float64Array);
   readonly filters = new GrowingColumn<Uint8Array>(Uint8Array);
@@ -176,7 +179,7 @@ class Scan {
  * A pool of scans, because creating a kernel takes longer than scanning a block. It keeps as many as the logs
  * that one answer probes at once. A scan that fails is not returned.
  */
-const idle: Scan[] = [];
+const idleScans: ScanBuffers[] = [];
 const MAX_IDLE = 6;
 
 const LF = 0x0a;
@@ -201,16 +204,16 @@ export function joinUnits(units: readonly ScannedUnit[]): TimeIndex {
 const LINE = 1;
 
 /**
- * Builds the same time index as `buildTimeIndex`, but with the fast kernel. `from` is the byte and line at which a
- * block starts: 0, or any head. Rejects with the signal's reason or an I/O error.
+ * Builds the same time index as `buildTimeIndex`, but with the fast kernel. `from` is the byte and line at
+ * which a block starts: 0, or any header. Rejects with the signal's reason or an I/O error.
  */
 export async function scanTimeIndex(
   source: ByteSource,
-  heads: ScannedHeads,
+  headers: HeaderMatcher,
   control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
 ): Promise<TimeIndex> {
   const { size } = source;
-  const unit = { from: from.byte, to: size, line: from.line, opens: true, lines: true, ids: false };
-  return joinUnits([await scanUnit(source, heads, unit, control)]);
+  const unit = { from: from.byte, to: size, line: from.line, startsBlock: true, lines: true, ids: false };
+  return joinUnits([await scanUnit(source, headers, unit, control)]);
 }

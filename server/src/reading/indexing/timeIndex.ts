@@ -14,7 +14,7 @@ export interface TimeIndex {
   /** The number of blocks. `offsets` and `lines` have one more entry, for the end of the file. */
   readonly count: number;
   /**
-   * The byte at which each block starts. The first starts at 0, and the others at a head line or within
+   * The byte at which each block starts. The first starts at 0, and the others at a header line or within
    * another log in the same file.
    */
   readonly offsets: Float64Array;
@@ -35,8 +35,8 @@ export interface TimeIndex {
 }
 
 /**
- * A block starts with the first head line at or after each multiple of this size. Parts of a file can thus be
- * indexed separately, and need no rereading when the file grows.
+ * A block starts with the first header line at or after each multiple of this size. Parts of a file can thus
+ * be indexed separately, and need no rereading when the file grows.
  */
 export const BLOCK_BYTES = 32 * 1024;
 /** The block size for text that is printed on demand, which is many times larger than its file. */
@@ -50,32 +50,32 @@ const MAX_GAP_BYTES = 4 * BLOCK_BYTES;
  */
 export async function buildTimeIndex(
   source: ByteSource,
-  heads: HeaderFinder,
+  finder: HeaderFinder,
   control: TaskControl = {},
   from: { readonly byte: number; readonly line: number } = { byte: 0, line: 0 },
 ): Promise<TimeIndex> {
-  const columns = new TimeIndexBuilder();
+  const builder = new TimeIndexBuilder();
   let { line } = from;
-  columns.begin(from.byte, line);
+  builder.begin(from.byte, line);
   await eachLine(
     source,
     (bytes, start, end, offset) => {
-      const stamp = heads.stampAt(bytes, start, end);
+      const stamp = finder.stampAt(bytes, start, end);
       if (!Number.isNaN(stamp)) {
-        if (offset >= columns.nextBlock) columns.begin(offset, line);
-        if (Number.isFinite(stamp)) columns.add(stamp);
-      } else if (offset >= columns.nextBlock + MAX_GAP_BYTES && heads.isFromOtherLog?.(bytes, start, end)) {
-        columns.begin(offset, line);
+        if (offset >= builder.nextBlock) builder.begin(offset, line);
+        if (Number.isFinite(stamp)) builder.add(stamp);
+      } else if (offset >= builder.nextBlock + MAX_GAP_BYTES && finder.isFromOtherLog?.(bytes, start, end)) {
+        builder.begin(offset, line);
       }
       line++;
     },
     { ...control, from: from.byte },
   );
-  return columns.finish(source.size, line);
+  return builder.finish(source.size, line);
 }
 
 class TimeIndexBuilder {
-  /** The first head at or after this byte starts the next block. */
+  /** The first header at or after this byte starts the next block. */
   nextBlock = 0;
   readonly #rows: number[] = [];
   #row = 0;
@@ -92,7 +92,7 @@ class TimeIndexBuilder {
     if (stamp < (rows[row + MIN] ?? Infinity)) rows[row + MIN] = stamp;
     if (stamp > (rows[row + MAX] ?? -Infinity)) rows[row + MAX] = stamp;
     rows[row + SETBACK] = Math.max(rows[row + SETBACK] ?? 0, (rows[row + MAX] ?? stamp) - stamp);
-    rows[row + HEADS] = (rows[row + HEADS] ?? 0) + 1;
+    rows[row + RECORD_COUNT] = (rows[row + RECORD_COUNT] ?? 0) + 1;
   }
 
   finish(size: number, lineCount: number): TimeIndex {
@@ -102,20 +102,20 @@ class TimeIndexBuilder {
 
 const MIN = 2;
 const MAX = 3;
-const HEADS = 4;
+const RECORD_COUNT = 4;
 const SETBACK = 5;
-const ROW = 6;
+const ROW_LENGTH = 6;
 
 /**
- * Creates a time index from rows of six numbers per block: first byte, first line, earliest and latest timestamp
- * (Infinity and -Infinity without any), dated heads, and setback. `size` and `lineCount` are those of the
- * file.
+ * Creates a time index from rows of six numbers per block: first byte, first line, earliest and latest
+ * timestamp (Infinity and -Infinity without any), record count, and setback. `size` and `lineCount` are those
+ * of the file.
  */
 export function timeIndexOf(rows: ArrayLike<number>, size: number, lineCount: number): TimeIndex {
-  const count = rows.length / ROW;
+  const count = rows.length / ROW_LENGTH;
   const column = (position: number, end?: number): Float64Array => {
     const values = new Float64Array(end === undefined ? count : count + 1);
-    for (let block = 0; block < count; block++) values[block] = rows[block * ROW + position] ?? 0;
+    for (let block = 0; block < count; block++) values[block] = rows[block * ROW_LENGTH + position] ?? 0;
     if (end !== undefined) values[count] = end;
     return values;
   };
@@ -125,7 +125,7 @@ export function timeIndexOf(rows: ArrayLike<number>, size: number, lineCount: nu
     lines: column(1, lineCount),
     min: column(MIN),
     max: column(MAX),
-    recordCounts: column(HEADS),
+    recordCounts: column(RECORD_COUNT),
     setbacks: column(SETBACK),
   });
 }

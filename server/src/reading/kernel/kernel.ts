@@ -1,35 +1,36 @@
 import type { HeaderFinder, HeaderShape } from '../../log/format.ts';
 import { HASHES, type ManyTexts, MAX_PIECES, MAX_TEXT_BYTES } from '../search/manyTexts.ts';
-import { beginningOf, MAX_BEGINNING_BYTES } from './headBeginning.ts';
+import { analyseHeaderPrefix, MAX_PREFIX_BYTES } from './headerPrefix.ts';
 import { type KernelExports, kernelCode, kernelMemory } from './kernelCode.ts';
 
 /** Bytes read at once. */
 export const CHUNK_BYTES = 1 << 19;
 /**
- * How far the kernel may read past the bytes that it scans: the longest head, or a learner ping's payload. A
- * multiple of 64, like every scanned length.
+ * How far the kernel may read past the bytes that it scans: the longest header, or a learner ping's payload.
+ * A multiple of 64, like every scanned length.
  */
 export const AHEAD_BYTES = 16_384 + 256;
 /** How many bytes before the chunk must hold the preceding bytes of the file. */
-export const BEHIND_BYTES = 64;
+export const LOOKBEHIND_BYTES = 64;
 /** How many needles are searched at once, and by how many byte pairs. */
 export const MAX_NEEDLES = 8;
 export const MAX_PAIRS = 4;
 /** The maximum length of a needle. */
 export const MAX_NEEDLE_BYTES = 448;
 
+// The layout of the kernel's memory, as byte offsets. It starts with the two texts of a HeaderShape.
 const BRACKET = 0;
-const THEN = 64;
-const TABLE = 128;
+const SEPARATOR = 64;
+const NEEDLE_TABLE = 128;
 /** Numbers in one row of needles. */
 const NEEDLE_NUMBERS = 3;
-const PAIRS = TABLE + MAX_NEEDLES * NEEDLE_NUMBERS * 4;
+const PAIRS = NEEDLE_TABLE + MAX_NEEDLES * NEEDLE_NUMBERS * 4;
 const NEEDLES = 256;
 /**
- * The start of the last head that a dialect's own finder parsed. It shares memory with the needles, because
+ * The start of the last header that a dialect's own finder parsed. It shares memory with the needles, because
  * no pass needs both.
  */
-const BEGINNING = NEEDLES;
+const HEADER_PREFIX = NEEDLES;
 const FILTER = NEEDLES + MAX_NEEDLES * MAX_NEEDLE_BYTES;
 /** The results of one chunk: rows of the time index, id filters, or match positions. */
 const OUT = 8192;
@@ -38,7 +39,7 @@ const ROWS_BYTES = 1 << 13;
 const OUT_BYTES = 1 << 16;
 /** How many matches one call can return, and therefore how many bytes it may search. */
 export const MAX_FOUND = OUT_BYTES / 4;
-/** Scratch space: the marks in a stretch of 8 KiB, or the candidate positions of many texts. */
+/** Scratch space: the marked positions in 8 KiB of text, or the candidate positions of many texts. */
 const MARKS = OUT + OUT_BYTES;
 const MARKS_BYTES = 2 * 8192 + 64;
 /** Tables to search for many texts: hashes, a row of numbers for each piece, and the texts. */
@@ -46,12 +47,12 @@ const HASH_TABLE = MARKS + MARKS_BYTES;
 const PIECES = HASH_TABLE + 2 * HASHES;
 const PIECE_NUMBERS = 4;
 const TEXTS = PIECES + MAX_PIECES * PIECE_NUMBERS * 4;
-const CHUNK = TEXTS + MAX_TEXT_BYTES + BEHIND_BYTES;
+const CHUNK = TEXTS + MAX_TEXT_BYTES + LOOKBEHIND_BYTES;
 const PAGE = 65_536;
 
 /**
- * The numbers in one row of the time index: first byte and line, earliest and latest timestamp, dated heads, and
- * setback.
+ * The numbers in one row of the time index: first byte and line, earliest and latest timestamp, record count,
+ * and setback.
  */
 export const ROW_NUMBERS = 6;
 
@@ -59,7 +60,7 @@ export const ROW_NUMBERS = 6;
 interface ScanStart {
   readonly offset: number;
   readonly line: number;
-  readonly opens: boolean;
+  readonly startsBlock: boolean;
   readonly lines: boolean;
   readonly ids: boolean;
 }
@@ -73,7 +74,7 @@ export class Kernel {
   readonly #exports: KernelExports;
   readonly #memory: Uint8Array;
   readonly #numbers: Float64Array;
-  readonly #places: Uint32Array;
+  readonly #positions: Uint32Array;
   #lines = true;
   #ids = false;
   #needles = 0;
@@ -92,34 +93,34 @@ export class Kernel {
     this.#exports = new WebAssembly.Instance(kernelCode(), {
       env: { memory, stampAt: (address: number) => this.#stampAt(address) },
     }).exports as unknown as KernelExports;
-    this.#exports.keepMarks(MARKS);
+    this.#exports.setMarksBuffer(MARKS);
     this.#memory = new Uint8Array(memory.buffer);
     this.#numbers = new Float64Array(memory.buffer, OUT, OUT_BYTES / 8);
-    this.#places = new Uint32Array(memory.buffer, OUT, OUT_BYTES / 4);
+    this.#positions = new Uint32Array(memory.buffer, OUT, OUT_BYTES / 4);
     this.chunk = this.#memory.subarray(CHUNK);
-    this.lookBehind = this.#memory.subarray(CHUNK - BEHIND_BYTES, CHUNK);
+    this.lookBehind = this.#memory.subarray(CHUNK - LOOKBEHIND_BYTES, CHUNK);
   }
 
   /**
    * Starts a pass at byte `offset` and 0-based line `line` of a file.
-   * - `lines`: find these heads. With `opens`, a block starts here, and otherwise at the first head.
+   * - `lines`: find these headers. With `startsBlock`, a block starts here, and otherwise at the first header.
    * - `ids`: build id filters. A cell must start here, and {@link lookBehind} must be filled.
    */
   begin(
-    heads: HeaderShape | HeaderFinder | undefined,
+    headers: HeaderShape | HeaderFinder | undefined,
     bytesPerBlock: number,
-    { offset, line, opens, lines, ids }: ScanStart,
+    { offset, line, startsBlock, lines, ids }: ScanStart,
   ): void {
-    if (heads && 'stampAt' in heads) {
-      this.#finder = heads;
-      this.#exports.askOutside(BEGINNING);
-    } else if (heads) {
-      const bracket = this.#put(BRACKET, heads.bracket);
-      const then = this.#put(THEN, heads.then);
-      this.#exports.shape(BRACKET, bracket, heads.bracketLimit, THEN, then, heads.capitals);
+    if (headers && 'stampAt' in headers) {
+      this.#finder = headers;
+      this.#exports.useHeaderFinder(HEADER_PREFIX);
+    } else if (headers) {
+      const bracket = this.#writeText(BRACKET, headers.bracket);
+      const then = this.#writeText(SEPARATOR, headers.then);
+      this.#exports.shape(BRACKET, bracket, headers.bracketLimit, SEPARATOR, then, headers.capitals);
     }
-    this.#exports.begin(OUT, bytesPerBlock, offset, line, opens);
-    this.#lines = lines && heads !== undefined;
+    this.#exports.begin(OUT, bytesPerBlock, offset, line, startsBlock);
+    this.#lines = lines && headers !== undefined;
     this.#ids = ids;
     if (ids) this.#exports.beginIds(CHUNK, offset, FILTER, OUT + ROWS_BYTES);
   }
@@ -135,10 +136,10 @@ export class Kernel {
   /**
    * Scans the chunk's first `length` bytes, which are at `offset` of the file. `length` must be a multiple of
    * 64 with {@link AHEAD_BYTES} more in the chunk, or be followed by NULs at the end of the file. With
-   * `wants`, the line that starts right after them is included.
+   * `includesNextLine`, the line that starts right after them is included.
    */
-  scan(length: number, offset: number, wants: boolean): void {
-    this.#exports.scan(CHUNK, length, offset, wants, this.#lines, this.#ids);
+  scan(length: number, offset: number, includesNextLine: boolean): void {
+    this.#exports.scan(CHUNK, length, offset, includesNextLine, this.#lines, this.#ids);
   }
 
   /**
@@ -146,7 +147,7 @@ export class Kernel {
    * `offset` of the file, and {@link AHEAD_BYTES} more must be in the chunk.
    */
   skipNuls(length: number, offset: number): boolean {
-    return this.#exports.passNuls(CHUNK, length, offset);
+    return this.#exports.skipNuls(CHUNK, length, offset);
   }
 
   /** Writes the current block as the last row, and the last filter. */
@@ -175,7 +176,7 @@ export class Kernel {
    * their count.
    */
   keep(from: number, to: number): number {
-    this.#memory.copyWithin(CHUNK - BEHIND_BYTES, CHUNK + from - BEHIND_BYTES, CHUNK + to);
+    this.#memory.copyWithin(CHUNK - LOOKBEHIND_BYTES, CHUNK + from - LOOKBEHIND_BYTES, CHUNK + to);
     return to - from;
   }
 
@@ -196,12 +197,12 @@ export class Kernel {
    */
   seek(needles: readonly Uint8Array[], offsets: readonly number[], distance: number): void {
     const pairs = new Set<number>();
-    const table = new Uint32Array(this.#memory.buffer, TABLE, NEEDLE_NUMBERS * MAX_NEEDLES);
+    const table = new Uint32Array(this.#memory.buffer, NEEDLE_TABLE, NEEDLE_NUMBERS * MAX_NEEDLES);
     needles.forEach((needle, index) => {
-      const place = NEEDLES + index * MAX_NEEDLE_BYTES;
+      const address = NEEDLES + index * MAX_NEEDLE_BYTES;
       const offset = offsets[index] ?? 0;
-      this.#memory.set(needle, place);
-      table.set([place, needle.length, offset], NEEDLE_NUMBERS * index);
+      this.#memory.set(needle, address);
+      table.set([address, needle.length, offset], NEEDLE_NUMBERS * index);
       pairs.add((needle[offset] ?? 0) | ((needle[offset + distance] ?? 0) << 8));
     });
     [...pairs].forEach((pair, index) => {
@@ -221,19 +222,19 @@ export class Kernel {
    * the end of the file.
    */
   find(from: number, to: number): Uint32Array {
-    const place = CHUNK + from;
+    const address = CHUNK + from;
     const count = this.#exports.find(
-      place,
+      address,
       to - from,
       PAIRS,
       this.#pairs,
       this.#distance,
-      TABLE,
+      NEEDLE_TABLE,
       this.#needles,
       OUT,
       MAX_FOUND,
     );
-    return this.#places.subarray(0, count);
+    return this.#positions.subarray(0, count);
   }
 
   /**
@@ -241,25 +242,26 @@ export class Kernel {
    * per text. The bytes after `to` must be in the chunk, or NUL at the end of the file.
    */
   findMany(many: ManyTexts, from: number, to: number): number[] {
-    if (this.#many !== many) this.#putMany(many);
-    const { step, farthest } = many;
+    if (this.#many !== many) this.#writeManyTexts(many);
+    const { step, maxPieceOffset } = many;
     const count = this.#exports.findMany(
       CHUNK + from,
       to - from,
       HASH_TABLE,
       PIECES,
       step,
-      farthest,
+      maxPieceOffset,
       MARKS,
       OUT,
       MAX_FOUND,
     );
-    if (count <= MAX_FOUND) return [...this.#places.subarray(0, count).sort()].map((place) => from + place);
+    if (count <= MAX_FOUND)
+      return [...this.#positions.subarray(0, count).sort()].map((offset) => from + offset);
     const middle = (from + to) >> 1;
     return [...this.findMany(many, from, middle), ...this.findMany(many, middle, to)];
   }
 
-  #putMany(many: ManyTexts): void {
+  #writeManyTexts(many: ManyTexts): void {
     this.#many = many;
     new Uint16Array(this.#memory.buffer, HASH_TABLE, HASHES).set(many.table);
     const rows = new Uint32Array(this.#memory.buffer, PIECES, many.pieces.length * PIECE_NUMBERS);
@@ -289,18 +291,28 @@ export class Kernel {
     const lineEnd = lineFeed < 0 ? this.#memory.length : lineFeed;
     const end = lineEnd > address && this.#memory[lineEnd - 1] === CR ? lineEnd - 1 : lineEnd;
     const stamp = finder.stampAt(this.#memory, address, end);
-    const begins = Number.isNaN(stamp) ? undefined : beginningOf(this.#memory, address, end, stamp, finder);
-    if (begins) {
-      this.#memory.set(this.#memory.subarray(address, address + MAX_BEGINNING_BYTES), BEGINNING);
-      this.#memory.set(begins.same, BEGINNING + MAX_BEGINNING_BYTES);
-      this.#memory.set(begins.digits, BEGINNING + 2 * MAX_BEGINNING_BYTES);
-      const { length, prefix, minute, second, fraction, fractionDigits, from } = begins;
-      this.#exports.keepBeginning(length, prefix, minute, second, fraction, fractionDigits, from);
+    const prefix = Number.isNaN(stamp)
+      ? undefined
+      : analyseHeaderPrefix(this.#memory, address, end, stamp, finder);
+    if (prefix) {
+      this.#memory.set(this.#memory.subarray(address, address + MAX_PREFIX_BYTES), HEADER_PREFIX);
+      this.#memory.set(prefix.equalMask, HEADER_PREFIX + MAX_PREFIX_BYTES);
+      this.#memory.set(prefix.digitMask, HEADER_PREFIX + 2 * MAX_PREFIX_BYTES);
+      const { length, wrapperLength, minuteAt, secondAt, fractionAt, fractionDigits, hourStamp } = prefix;
+      this.#exports.setHeaderPrefix(
+        length,
+        wrapperLength,
+        minuteAt,
+        secondAt,
+        fractionAt,
+        fractionDigits,
+        hourStamp,
+      );
     }
     return stamp;
   }
 
-  #put(address: number, text: string): number {
+  #writeText(address: number, text: string): number {
     const bytes = Buffer.from(text, 'latin1');
     this.#memory.set(bytes, address);
     return bytes.length;
@@ -310,13 +322,13 @@ export class Kernel {
 const LF = 0x0a;
 const CR = 0x0d;
 
-/** Kernels that wait for the next search: to make one takes longer than to search a small log. */
-const idle: Kernel[] = [];
+/** A pool of kernels, because creating one takes longer than searching a small log. */
+const idleKernels: Kernel[] = [];
 const MAX_IDLE = 2;
 
 /** Takes a kernel for one search. A search that fails drops it. */
-export const takeKernel = (): Kernel => idle.pop() ?? new Kernel();
+export const takeKernel = (): Kernel => idleKernels.pop() ?? new Kernel();
 
 export function returnKernel(kernel: Kernel): void {
-  if (idle.length < MAX_IDLE) idle.push(kernel);
+  if (idleKernels.length < MAX_IDLE) idleKernels.push(kernel);
 }

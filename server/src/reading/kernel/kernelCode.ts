@@ -2,7 +2,7 @@ import { KERNEL_BYTES } from './kernelBytes.ts';
 
 /** The exports of server/kernel/. Positions are byte offsets in the kernel's memory. */
 export interface KernelExports {
-  keepMarks(at: number): void;
+  setMarksBuffer(at: number): void;
   shape(
     bracket: number,
     bracketBytes: number,
@@ -11,8 +11,8 @@ export interface KernelExports {
     thenBytes: number,
     capitals: number,
   ): void;
-  askOutside(beginning: number): void;
-  keepBeginning(
+  useHeaderFinder(prefixBuffer: number): void;
+  setHeaderPrefix(
     length: number,
     prefix: number,
     minute: number,
@@ -21,20 +21,27 @@ export interface KernelExports {
     digits: number,
     from: number,
   ): void;
-  begin(rowsAt: number, bytesPerBlock: number, offset: number, firstLine: number, opens: boolean): void;
+  begin(rowsAt: number, bytesPerBlock: number, offset: number, firstLine: number, startsBlock: boolean): void;
   beginIds(address: number, offset: number, filter: number, out: number): void;
   firstLine(address: number, offset: number, length: number): void;
-  scan(address: number, length: number, offset: number, wants: boolean, lines: boolean, ids: boolean): void;
-  headsIn(
+  scan(
     address: number,
     length: number,
-    begins: boolean,
     offset: number,
-    wants: boolean,
+    includesNextLine: boolean,
+    lines: boolean,
+    ids: boolean,
+  ): void;
+  headersIn(
+    address: number,
+    length: number,
+    startsList: boolean,
+    offset: number,
+    includesNextLine: boolean,
     columns: number,
     columnBytes: number,
   ): number;
-  passNuls(address: number, length: number, offset: number): boolean;
+  skipNuls(address: number, length: number, offset: number): boolean;
   end(lines: boolean, ids: boolean): void;
   takeRows(): number;
   takeIdBytes(): number;
@@ -50,7 +57,7 @@ export interface KernelExports {
     table: number,
     count: number,
     out: number,
-    most: number,
+    maxMatches: number,
   ): number;
   findMany(
     address: number,
@@ -58,10 +65,10 @@ export interface KernelExports {
     table: number,
     rows: number,
     step: number,
-    farthest: number,
-    near: number,
+    maxPieceOffset: number,
+    scratch: number,
     out: number,
-    most: number,
+    maxMatches: number,
   ): number;
 }
 
@@ -77,19 +84,19 @@ export function shareKernel(code: WebAssembly.Module): void {
 }
 
 /** How long to wait before retrying a failed allocation. V8 takes a tenth of a second to fail. */
-const REFUSED_FOR_MS = 10_000;
-let refused: { readonly error: unknown; readonly at: number } | undefined;
+const RETRY_AFTER_MS = 10_000;
+let lastFailure: { readonly error: unknown; readonly at: number } | undefined;
 
 /**
  * Allocates a kernel's memory. Throws a RangeError if the address space is exhausted, as under a small
  * `ulimit -v`.
  */
 export function kernelMemory(pages: number): WebAssembly.Memory {
-  if (refused && performance.now() - refused.at < REFUSED_FOR_MS) throw refused.error;
+  if (lastFailure && performance.now() - lastFailure.at < RETRY_AFTER_MS) throw lastFailure.error;
   try {
     return new WebAssembly.Memory({ initial: pages });
   } catch (error) {
-    refused = { error, at: performance.now() };
+    lastFailure = { error, at: performance.now() };
     throw error;
   }
 }

@@ -4,15 +4,15 @@ import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { lineDecoder } from '../text/codePage.ts';
 import { byteOrderMark, MAX_LINE_BYTES } from '../text/lines.ts';
-import { type Heads, findHeads, type BlockMemory } from './slots.ts';
+import { type BlockHeaders, findHeaders, type BlockMemory } from './slots.ts';
 
-/** One block of a file in memory, with the head lines in it. */
-export interface Block extends Heads {
+/** One block of a file in memory, with the header lines in it. */
+export interface Block extends BlockHeaders {
   /** Byte and 0-based line in the file at which the block begins. */
   readonly offset: number;
   readonly firstLine: number;
   readonly bytes: Uint8Array;
-  /** The file offset of each head line, in a block that keeps only some lines. */
+  /** The file offset of each header line, in a block that keeps only some lines. */
   readonly offsets?: Float64Array;
 }
 
@@ -21,17 +21,17 @@ export const bytesOfBlocks = ({ offsets }: TimeIndex, index: number, end = index
   (offsets[end] ?? 0) - (offsets[index] ?? 0);
 
 /** The memory needed for some blocks. For an extremely long line, it covers only the start. */
-export const roomForBlocks = (timeIndex: TimeIndex, index: number, end = index + 1): number =>
+export const bufferSizeOfBlocks = (timeIndex: TimeIndex, index: number, end = index + 1): number =>
   Math.min(bytesOfBlocks(timeIndex, index, end), 2 * MAX_LINE_BYTES);
 
-/** Reads block `index` of a file and finds its head lines. Rejects with an I/O error. */
+/** Reads block `index` of a file and finds its header lines. Rejects with an I/O error. */
 export async function readBlock(
   source: ByteSource,
   dialect: Dialect,
   timeIndex: TimeIndex,
   index: number,
 ): Promise<Block> {
-  const bytes = new Uint8Array(roomForBlocks(timeIndex, index));
+  const bytes = new Uint8Array(bufferSizeOfBlocks(timeIndex, index));
   const offset = timeIndex.offsets[index] ?? 0;
   const read = await source.read(bytes, offset);
   return blockOf(bytes.subarray(0, read), dialect, offset, timeIndex.lines[index] ?? 0);
@@ -64,28 +64,28 @@ export async function readRun(
     const end = Math.min((offsets[index + 1] ?? 0) - first, read);
     const part = bytes.subarray(start, end);
     const shape = slot && dialect.headerShape;
-    const heads = shape ? slot.headsIn(start, end, shape) : headsIn(part, dialect, firstLine);
-    const { stamps, starts, headLines, capitals } = heads;
-    blocks.push({ offset, firstLine, bytes: part, stamps, starts, headLines, capitals });
+    const headers = shape ? slot.headersIn(start, end, shape) : headersIn(part, dialect, firstLine);
+    const { stamps, starts, headerLines, capitals } = headers;
+    blocks.push({ offset, firstLine, bytes: part, stamps, starts, headerLines, capitals });
   }
   return blocks;
 }
 
 /** Makes a block of whole records that begin at `offset` and `firstLine` of their file. */
 export function blockOf(bytes: Uint8Array, dialect: Dialect, offset = 0, firstLine = 0): Block {
-  return { offset, firstLine, bytes, ...headsIn(bytes, dialect, firstLine) };
+  return { offset, firstLine, bytes, ...headersIn(bytes, dialect, firstLine) };
 }
 
-const headsIn = (bytes: Uint8Array, dialect: Dialect, firstLine: number): Heads =>
+const headersIn = (bytes: Uint8Array, dialect: Dialect, firstLine: number): BlockHeaders =>
   dialect.headerShape
-    ? findHeads(bytes, dialect.headerShape)
-    : findHeadsByLine(bytes, dialect.headerFinder(firstLine));
+    ? findHeaders(bytes, dialect.headerShape)
+    : findHeadersByLine(bytes, dialect.headerFinder(firstLine));
 
-/** Finds head lines one by one, for dialects whose heads have no fixed shape. */
-function findHeadsByLine(bytes: Uint8Array, finder: HeaderFinder): Heads {
+/** Finds header lines one by one, for dialects whose headers have no fixed shape. */
+function findHeadersByLine(bytes: Uint8Array, finder: HeaderFinder): BlockHeaders {
   const stamps: number[] = [];
   const starts: number[] = [];
-  const headLines: number[] = [];
+  const headerLines: number[] = [];
   let line = 0;
   for (let start = 0; start < bytes.length; line++) {
     const lineFeed = bytes.indexOf(LF, start);
@@ -95,51 +95,52 @@ function findHeadsByLine(bytes: Uint8Array, finder: HeaderFinder): Heads {
     if (!Number.isNaN(stamp)) {
       stamps.push(stamp);
       starts.push(start);
-      headLines.push(line);
+      headerLines.push(line);
     }
     start = end + 1;
   }
   return {
     stamps: new Float64Array(stamps),
     starts: new Float64Array(starts),
-    headLines: new Float64Array(headLines),
+    headerLines: new Float64Array(headerLines),
   };
 }
 
 /**
- * Keeps only the head lines that may show a change ({@link Dialect.mayMatter}), without their continuation
+ * Keeps only the header lines that may show a change ({@link Dialect.mayMatter}), without their continuation
  * lines.
  */
 export function changeLinesOf(block: Block, dialect: Dialect): Block {
   const { bytes, offset, firstLine } = block;
   const kept: number[] = [];
   let size = 0;
-  block.starts.forEach((start, head) => {
+  block.starts.forEach((start, header) => {
     const end = lineEnd(bytes, start);
     if (!dialect.mayMatter?.(bytes, start + byteOrderMark(bytes, start, end), end)) return;
-    kept.push(head);
+    kept.push(header);
     size += end + 1 - start;
   });
   const lines = new Uint8Array(size);
   const starts: number[] = [];
   let at = 0;
-  for (const head of kept) {
-    const start = block.starts[head] ?? 0;
+  for (const header of kept) {
+    const start = block.starts[header] ?? 0;
     const end = lineEnd(bytes, start);
     lines.set(bytes.subarray(start, end), at);
     starts.push(at);
     at += end - start;
     lines[at++] = LF;
   }
-  const of = (column: Float64Array): Float64Array => Float64Array.from(kept, (head) => column[head] ?? 0);
+  const select = (column: Float64Array): Float64Array =>
+    Float64Array.from(kept, (header) => column[header] ?? 0);
   return {
     offset,
     firstLine,
     bytes: lines,
     starts: Float64Array.from(starts),
-    stamps: of(block.stamps),
-    headLines: of(block.headLines),
-    offsets: of(block.starts).map((start) => offset + start),
+    stamps: select(block.stamps),
+    headerLines: select(block.headerLines),
+    offsets: select(block.starts).map((start) => offset + start),
   };
 }
 
@@ -150,7 +151,7 @@ export function lineEnd(bytes: Uint8Array, start: number): number {
   return end > start && bytes[end - 1] === CR ? end - 1 : end;
 }
 
-/** Decodes the heads `[from, to)` of a block and their continuation lines into records. */
+/** Decodes the headers `[from, to)` of a block and their continuation lines into records. */
 export function recordsOf(
   block: Block,
   dialect: Dialect,
@@ -161,7 +162,7 @@ export function recordsOf(
   if (from >= to) return [];
   const start = block.starts[from] ?? 0;
   const end = block.starts[to] ?? block.bytes.length;
-  const firstLine = block.firstLine + (block.headLines[from] ?? 0);
+  const firstLine = block.firstLine + (block.headerLines[from] ?? 0);
   return dialect.read(
     sectionOf(block.bytes.subarray(start, end), block.offset + start, firstLine),
     undefined,
@@ -170,13 +171,13 @@ export function recordsOf(
 }
 
 /** Decodes a block of a GC log, possibly without its details. */
-export const collectionsOf = (block: Block, dialect: Dialect): LogRecord[] =>
+export const gcRecordsOf = (block: Block, dialect: Dialect): LogRecord[] =>
   recordsOf(block, dialect, 0, block.starts.length, 'collections');
 
 /** Decodes bytes that begin at `offset` and `firstLine` of their file into lines. */
 export function sectionOf(bytes: Uint8Array, offset: number, firstLine: number): Section {
   const text = decoder.decode(bytes);
-  const isValidUtf8 = !text.includes(REPLACED);
+  const isValidUtf8 = !text.includes(REPLACEMENT_CHARACTER);
   if (isValidUtf8 && text.length === bytes.length) return sectionOfAscii(text, offset, firstLine);
   const decode = isValidUtf8 ? (line: Uint8Array) => decoder.decode(line) : lineDecoder(bytes);
   const lines: string[] = [];
@@ -209,5 +210,5 @@ function sectionOfAscii(text: string, offset: number, firstLine: number): Sectio
 const LF = 0x0a;
 const CR = 0x0d;
 /** The replacement character for bytes that are not UTF-8. */
-export const REPLACED = '\ufffd';
+export const REPLACEMENT_CHARACTER = '\ufffd';
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });

@@ -2,18 +2,18 @@ import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark, MAX_LINE_BYTES } from '../text/lines.ts';
-import { REPLACED, sectionOf } from './block.ts';
+import { REPLACEMENT_CHARACTER, sectionOf } from './block.ts';
 
-/** A batch of records ends at the first head line after this many bytes. */
-const BATCH = 256 * 1024;
+/** A batch of records ends at the first header line after this many bytes. */
+const BATCH_BYTES = 256 * 1024;
 /** The maximum size of records with one timestamp that are kept in the same batch. */
-const MAX_TOGETHER = 4 << 20;
+const MAX_SAME_STAMP_BYTES = 4 << 20;
 const LF = 0x0a;
 const CR = 0x0d;
 
 /**
  * Reads all records of a byte stream in file order, in batches, with constant memory. The stream starts at
- * the 0-based line `firstLine` of its file. A batch ends at the first head line after `batchBytes`. Rejects
+ * the 0-based line `firstLine` of its file. A batch ends at the first header line after `batchBytes`. Rejects
  * with the signal's reason or the stream's error.
  */
 export async function* eachRecord(
@@ -21,7 +21,7 @@ export async function* eachRecord(
   dialect: Dialect,
   signal?: AbortSignal,
   firstLine = 0,
-  batchBytes = BATCH,
+  batchBytes = BATCH_BYTES,
 ): AsyncGenerator<LogRecord[]> {
   const batch = new Batch(dialect, firstLine, batchBytes);
   for await (const chunk of chunks) {
@@ -33,10 +33,10 @@ export async function* eachRecord(
 }
 
 /** Small enough that the garbage collector frees chunks soon. */
-const CHUNK = 256 * 1024;
+const CHUNK_BYTES = 256 * 1024;
 
 /** Reads a source in chunks of 256 KiB, or another size. */
-export async function* chunksOf(source: ByteSource, chunkBytes = CHUNK): AsyncGenerator<Uint8Array> {
+export async function* chunksOf(source: ByteSource, chunkBytes = CHUNK_BYTES): AsyncGenerator<Uint8Array> {
   for (let position = 0; position < source.size;) {
     const chunk = new Uint8Array(Math.min(chunkBytes, source.size - position));
     const read = await source.read(chunk, position);
@@ -53,31 +53,31 @@ class Batch {
   readonly #memory: object | undefined;
   readonly #batchBytes: number;
   /** How many context lines before and after the batch are decoded with it. */
-  readonly #around: number;
-  /** The first `#filled` of these bytes are the batch. `#read` is the file offset of their end. */
+  readonly #contextLines: number;
+  /** The first `#filled` of these bytes are the batch. `#endOffset` is the file offset of their end. */
   #bytes: Uint8Array;
   #filled = 0;
-  #read = 0;
+  #endOffset = 0;
   #line: number;
   /** For each line that the finder has seen: its start in the batch, its file offset, and its timestamp. */
   #starts: number[] = [];
   #offsets: number[] = [];
   #stamps: number[] = [];
-  /** The length of those lines. There is no line feed between `#seen` and `#searched`. */
-  #seen = 0;
+  /** The length of those lines. There is no line feed between `#scanned` and `#searched`. */
+  #scanned = 0;
   #searched = 0;
   /** Where the next line begins in the file. */
-  #offset = 0;
+  #nextLineOffset = 0;
   /** The first line whose records were not returned yet, and the first line of the next batch, if known. */
-  #own = 0;
-  #next: number | undefined;
+  #batchStart = 0;
+  #nextBatchStart: number | undefined;
   /** The timestamp of the last record seen. */
-  #last = NaN;
+  #lastStamp = NaN;
 
   constructor(dialect: Dialect, firstLine: number, batchBytes: number) {
     this.#dialect = dialect;
     this.#batchBytes = batchBytes;
-    this.#around = dialect.linesAround ?? 0;
+    this.#contextLines = dialect.linesAround ?? 0;
     this.#bytes = new Uint8Array(4 * batchBytes);
     this.#line = firstLine;
     this.#finder = dialect.headerFinder(firstLine);
@@ -86,8 +86,8 @@ class Batch {
 
   /** Adds the next bytes. Call it when {@link takeFull} has found no more line ends. */
   add(bytes: Uint8Array): void {
-    this.#read += bytes.length;
-    const isTooLong = this.#filled - this.#seen >= MAX_LINE_BYTES;
+    this.#endOffset += bytes.length;
+    const isTooLong = this.#filled - this.#scanned >= MAX_LINE_BYTES;
     const lineFeed = isTooLong ? bytes.indexOf(LF) : 0;
     const chunk = lineFeed < 0 ? bytes.subarray(bytes.length) : bytes.subarray(lineFeed);
     const filled = this.#filled + chunk.length;
@@ -109,15 +109,20 @@ class Batch {
         this.#searched = this.#filled;
         return undefined;
       }
-      const start = this.#seen;
-      const stamp = this.#see(start, lineFeed, lineFeed + 1);
-      const size = start - (this.#starts[this.#own] ?? 0);
-      const isFull = size >= this.#batchBytes && !(size < MAX_TOGETHER && this.#isTogether(stamp));
-      if (isFull && !Number.isNaN(stamp)) this.#next ??= this.#starts.length - 1;
-      if (!Number.isNaN(stamp)) this.#last = stamp;
-      if (this.#next === undefined || this.#starts.length - this.#next <= this.#around) continue;
-      const records = this.#recordsUpTo(this.#next, this.#next + this.#around);
-      this.#forgetBefore(this.#next);
+      const start = this.#scanned;
+      const stamp = this.#addLine(start, lineFeed, lineFeed + 1);
+      const size = start - (this.#starts[this.#batchStart] ?? 0);
+      const isFull =
+        size >= this.#batchBytes && !(size < MAX_SAME_STAMP_BYTES && this.#belongsWithPrevious(stamp));
+      if (isFull && !Number.isNaN(stamp)) this.#nextBatchStart ??= this.#starts.length - 1;
+      if (!Number.isNaN(stamp)) this.#lastStamp = stamp;
+      if (
+        this.#nextBatchStart === undefined ||
+        this.#starts.length - this.#nextBatchStart <= this.#contextLines
+      )
+        continue;
+      const records = this.#recordsUpTo(this.#nextBatchStart, this.#nextBatchStart + this.#contextLines);
+      this.#forgetBefore(this.#nextBatchStart);
       return records;
     }
   }
@@ -126,56 +131,59 @@ class Batch {
    * Whether a record must stay with the previous one, because each second's samples are compared with the
    * previous second's.
    */
-  #isTogether(stamp: number): boolean {
-    return this.#memory !== undefined && stamp === this.#last;
+  #belongsWithPrevious(stamp: number): boolean {
+    return this.#memory !== undefined && stamp === this.#lastStamp;
   }
 
   takeRest(): LogRecord[] {
-    if (this.#seen < this.#filled) this.#see(this.#seen, this.#filled, this.#filled);
+    if (this.#scanned < this.#filled) this.#addLine(this.#scanned, this.#filled, this.#filled);
     return this.#recordsUpTo(this.#starts.length, this.#starts.length);
   }
 
-  /** Finds the timestamp of the line `[start, feed)`. The next line starts at `next`. */
-  #see(start: number, lineFeed: number, next: number): number {
+  /** Finds the timestamp of the line `[start, lineFeed)`. The next line starts at `next`. */
+  #addLine(start: number, lineFeed: number, next: number): number {
     const text = start + byteOrderMark(this.#bytes, start, lineFeed);
     const end = lineFeed > text && this.#bytes[lineFeed - 1] === CR ? lineFeed - 1 : lineFeed;
     const stamp = this.#finder.stampAt(this.#bytes, text, end);
     this.#starts.push(start);
-    this.#offsets.push(this.#offset);
+    this.#offsets.push(this.#nextLineOffset);
     this.#stamps.push(stamp);
-    this.#offset = this.#read - (this.#filled - next);
-    this.#seen = next;
+    this.#nextLineOffset = this.#endOffset - (this.#filled - next);
+    this.#scanned = next;
     this.#searched = next;
     return stamp;
   }
 
-  /** Returns the records that start on the lines `[#own, next)`, decoded with all lines seen up to `end`. */
+  /**
+   * Returns the records that start on the lines `[#batchStart, next)`, decoded with all lines seen up to
+   * `end`.
+   */
   #recordsUpTo(next: number, end: number): LogRecord[] {
     const starts = this.#starts.slice(0, end);
-    const lines = linesOf(this.#bytes.subarray(0, this.#starts[end] ?? this.#seen), starts);
+    const lines = linesOf(this.#bytes.subarray(0, this.#starts[end] ?? this.#scanned), starts);
     const [offsets, stamps] = [this.#offsets.slice(0, end), this.#stamps.slice(0, end)];
     const section = { firstLine: this.#line, lines, offsets, stamps };
     const records = this.#dialect.read(section, this.#memory);
-    if (this.#around === 0) return records;
-    const [from, to] = [this.#line + this.#own, this.#line + next];
+    if (this.#contextLines === 0) return records;
+    const [from, to] = [this.#line + this.#batchStart, this.#line + next];
     return records.filter(({ line }) => line >= from && line < to);
   }
 
   /** Continues at line `next`, keeping its context lines. */
   #forgetBefore(next: number): void {
-    let kept = Math.max(0, next - this.#around);
+    let kept = Math.max(0, next - this.#contextLines);
     while (Number.isNaN(this.#stamps[kept])) kept++;
     const bytes = this.#starts[kept] ?? 0;
     this.#bytes.copyWithin(0, bytes, this.#filled);
     this.#filled -= bytes;
-    this.#seen -= bytes;
-    this.#searched = this.#seen;
+    this.#scanned -= bytes;
+    this.#searched = this.#scanned;
     this.#line += kept;
     this.#starts = this.#starts.slice(kept).map((start) => start - bytes);
     this.#offsets = this.#offsets.slice(kept);
     this.#stamps = this.#stamps.slice(kept);
-    this.#own = next - kept;
-    this.#next = undefined;
+    this.#batchStart = next - kept;
+    this.#nextBatchStart = undefined;
   }
 }
 
@@ -185,7 +193,7 @@ const MAX_TEXT_BYTES = 1 << 28;
 /** Decodes the lines that begin at `starts`, without line ends and byte order marks. */
 function linesOf(bytes: Uint8Array, starts: readonly number[]): readonly string[] {
   const text = bytes.length > MAX_TEXT_BYTES ? undefined : decoder.decode(bytes);
-  if (text === undefined || text.includes(REPLACED)) return sectionOf(bytes, 0, 0).lines;
+  if (text === undefined || text.includes(REPLACEMENT_CHARACTER)) return sectionOf(bytes, 0, 0).lines;
   const lines: string[] = [];
   if (text.length === bytes.length) {
     // One column per byte, so the byte offsets also give the line starts.

@@ -5,7 +5,7 @@ import type { ByteSource } from '../source/byteSource.ts';
 import { readBlock, recordsOf } from './block.ts';
 
 /**
- * Reads the record that a 0-based line belongs to. A line before the first head gives the first record.
+ * Reads the record that a 0-based line belongs to. A line before the first header gives the first record.
  * Undefined if the file has no such line, or no record.
  */
 export async function recordAt(
@@ -20,10 +20,11 @@ export async function recordAt(
   if (block.starts.length === 0 && index + 1 < timeIndex.count) {
     block = await readBlock(source, dialect, timeIndex, index + 1);
   }
-  const within = line - block.firstLine;
-  let head = 0;
-  while (head + 1 < block.headLines.length && (block.headLines[head + 1] ?? 0) <= within) head++;
-  const records = recordsOf(block, dialect, head, head + 1);
+  const lineInBlock = line - block.firstLine;
+  let header = 0;
+  while (header + 1 < block.headerLines.length && (block.headerLines[header + 1] ?? 0) <= lineInBlock)
+    header++;
+  const records = recordsOf(block, dialect, header, header + 1);
   return records.find((record) => record.endLine >= line) ?? records.at(-1);
 }
 

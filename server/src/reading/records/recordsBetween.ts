@@ -6,7 +6,7 @@ import type { TimeIndex } from '../indexing/timeIndex.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { type Block, readBlock, sectionOf } from './block.ts';
 
-/** A record and its lines, of which it has one or more. */
+/** A record and the text of its lines. */
 export interface RecordLines {
   readonly record: LogRecord;
   readonly lines: readonly string[];
@@ -68,7 +68,7 @@ function recordsIn(
   const last = block.stamps.findLastIndex(isIn);
   const start = block.starts[first] ?? 0;
   const end = block.starts[last + 1] ?? block.bytes.length;
-  const firstLine = block.firstLine + (block.headLines[first] ?? 0);
+  const firstLine = block.firstLine + (block.headerLines[first] ?? 0);
   const section = sectionOf(block.bytes.subarray(start, end), block.offset + start, firstLine);
   const decoded = dialect.read(section, memory);
   return (gather?.(decoded) ?? decoded)

@@ -4,35 +4,35 @@ import { type KernelExports, kernelCode, kernelMemory } from '../kernel/kernelCo
 /** Enough for nearly every block with its last record, or for a few consecutive blocks. */
 export const SLOT_BYTES = 128 << 10;
 /**
- * How many slots can be in use at once, enough for the logs of one query. A spare one is for bytes stored
- * elsewhere.
+ * How many slots can be in use at once, enough for the logs of one query. One more, the spare slot, takes
+ * copies of bytes that are in ordinary memory.
  */
 const SLOTS = 24;
 /** How far the kernel may read past the bytes that it scans. */
 export const AHEAD_BYTES = 512;
-/** The shortest possible head: a timestamp and a line end. */
-const MIN_HEAD_BYTES = 24;
-const COLUMN_BYTES = 8 * Math.ceil(SLOT_BYTES / MIN_HEAD_BYTES);
+/** The shortest possible header: a timestamp and a line end. */
+const MIN_HEADER_BYTES = 24;
+const COLUMN_BYTES = 8 * Math.ceil(SLOT_BYTES / MIN_HEADER_BYTES);
 const COLUMNS = 4;
 
 const BRACKET = 0;
-const THEN = 64;
-/** The positions of line ends in a stretch of 8 KiB. */
+const SEPARATOR = 64;
+/** The positions of line ends in 8 KiB of text. */
 const MARKS = 128;
 const FIRST_SLOT = 20_480;
 const PAGE = 65_536;
 /** Slots are page-aligned, which makes the system's copy into them ten times as fast as into a Buffer. */
 const SLOT_STRIDE = Math.ceil((SLOT_BYTES + AHEAD_BYTES + COLUMNS * COLUMN_BYTES) / 4096) * 4096;
 
-/** The head lines of a block, in its order. */
-export interface Heads {
+/** The header lines of a block, in its order. */
+export interface BlockHeaders {
   /**
-   * For each head line: its timestamp, its offset in the block, and its line relative to the block's first.
+   * For each header line: its timestamp, its offset in the block, and its line relative to the block's first.
    */
   readonly stamps: Float64Array;
   readonly starts: Float64Array;
-  readonly headLines: Float64Array;
-  /** For each head line of a {@link HeaderShape}, the offset of its capitals in the block. */
+  readonly headerLines: Float64Array;
+  /** For each header line of a {@link HeaderShape}, the offset of its capitals in the block. */
   readonly capitals?: Float64Array | undefined;
 }
 
@@ -42,12 +42,12 @@ export interface Heads {
  */
 interface BlockPiece {
   readonly at: number;
-  readonly wants: boolean;
+  readonly includesNextLine: boolean;
 }
 
-const WHOLE: BlockPiece = { at: 0, wants: false };
+const WHOLE: BlockPiece = { at: 0, includesNextLine: false };
 
-/** A scan kernel whose memory holds the blocks that are read, and the heads that it finds in them. */
+/** A scan kernel whose memory holds the blocks that are read, and the headers that it finds in them. */
 class Slots {
   readonly exports: KernelExports;
   readonly memory = kernelMemory(Math.ceil((FIRST_SLOT + (SLOTS + 1) * SLOT_STRIDE) / PAGE));
@@ -59,7 +59,7 @@ class Slots {
     const { memory } = this;
     this.exports = new WebAssembly.Instance(kernelCode(), { env: { memory, stampAt: () => NaN } })
       .exports as unknown as KernelExports;
-    this.exports.keepMarks(MARKS);
+    this.exports.setMarksBuffer(MARKS);
     this.spare = new Slot(this, FIRST_SLOT);
     this.free = Array.from({ length: SLOTS }, (_, at) => new Slot(this, FIRST_SLOT + (at + 1) * SLOT_STRIDE));
   }
@@ -70,9 +70,9 @@ class Slots {
     const [bracket, then] = [Buffer.from(shape.bracket, 'latin1'), Buffer.from(shape.then, 'latin1')];
     const bytes = new Uint8Array(this.memory.buffer);
     bytes.set(bracket, BRACKET);
-    bytes.set(then, THEN);
+    bytes.set(then, SEPARATOR);
     const { bracketLimit, capitals } = shape;
-    this.exports.shape(BRACKET, bracket.length, bracketLimit, THEN, then.length, capitals);
+    this.exports.shape(BRACKET, bracket.length, bracketLimit, SEPARATOR, then.length, capitals);
   }
 }
 
@@ -85,57 +85,65 @@ export function takeSlot(): Slot | undefined {
 }
 
 /** Returns the spare slot, for synchronous work only. It must not be kept. */
-export function sharedSlot(): Slot {
+export function spareSlot(): Slot {
   slots ??= new Slots();
   return slots.spare;
 }
 
-/** Memory for bytes of a file, and for the heads that the kernel finds in them. */
+/** Memory for bytes of a file, and for the headers that the kernel finds in them. */
 export class Slot {
-  /** {@link SLOT_BYTES} of them. */
+  /** The slot's {@link SLOT_BYTES} bytes. */
   readonly bytes: Uint8Array;
   readonly #slots: Slots;
-  readonly #place: number;
-  /** Heads found in these bytes so far. */
-  #heads = 0;
+  readonly #address: number;
+  /** Headers found in these bytes so far. */
+  #headerCount = 0;
 
-  constructor(of: Slots, position: number) {
-    this.#slots = of;
-    this.#place = position;
-    this.bytes = new Uint8Array(of.memory.buffer, position, SLOT_BYTES);
+  constructor(owner: Slots, address: number) {
+    this.#slots = owner;
+    this.#address = address;
+    this.bytes = new Uint8Array(owner.memory.buffer, address, SLOT_BYTES);
   }
 
-  /** Declares that the slot now holds `count` new bytes, and forgets the previous heads. */
+  /** Declares that the slot now holds `count` new bytes, and forgets the previous headers. */
   fill(count: number): void {
-    this.#heads = 0;
+    this.#headerCount = 0;
     // What follows the last byte must not look like text.
-    new Uint8Array(this.#slots.memory.buffer, this.#place + count, AHEAD_BYTES).fill(0);
+    new Uint8Array(this.#slots.memory.buffer, this.#address + count, AHEAD_BYTES).fill(0);
   }
 
   /** Copies a part of a larger block here, including the kernel's lookahead bytes. */
   copy(piece: Uint8Array): void {
     this.fill(Math.min(piece.length, SLOT_BYTES));
-    new Uint8Array(this.#slots.memory.buffer, this.#place, piece.length).set(piece);
+    new Uint8Array(this.#slots.memory.buffer, this.#address, piece.length).set(piece);
   }
 
   /**
-   * Finds the heads of the lines that begin in the bytes `[from, to)`, and keeps them in this slot. `piece`
+   * Finds the headers of the lines that begin in the bytes `[from, to)`, and keeps them in this slot. `piece`
    * says which part of a block these bytes are. No byte may be scanned twice between two calls of
    * {@link fill}.
    */
-  headsIn(from: number, to: number, shape: HeaderShape, piece: BlockPiece = WHOLE): Heads {
+  headersIn(from: number, to: number, shape: HeaderShape, piece: BlockPiece = WHOLE): BlockHeaders {
     const { exports, memory } = this.#slots;
     this.#slots.use(shape);
-    const columns = this.#place + SLOT_BYTES + AHEAD_BYTES + 8 * this.#heads;
-    const { at, wants } = piece;
+    const columns = this.#address + SLOT_BYTES + AHEAD_BYTES + 8 * this.#headerCount;
+    const { at, includesNextLine } = piece;
     const count =
       to > from
-        ? exports.headsIn(this.#place + from, to - from, at === 0, at, wants, columns, COLUMN_BYTES)
+        ? exports.headersIn(
+            this.#address + from,
+            to - from,
+            at === 0,
+            at,
+            includesNextLine,
+            columns,
+            COLUMN_BYTES,
+          )
         : 0;
-    this.#heads += count;
+    this.#headerCount += count;
     const column = (index: number): Float64Array =>
       new Float64Array(memory.buffer, columns + index * COLUMN_BYTES, count);
-    return { stamps: column(0), starts: column(1), headLines: column(2), capitals: column(3) };
+    return { stamps: column(0), starts: column(1), headerLines: column(2), capitals: column(3) };
   }
 
   free(): void {
@@ -144,35 +152,37 @@ export class Slot {
 }
 
 /**
- * Finds the lines that start records, if all heads have a fixed shape. The result equals that of the
+ * Finds the lines that start records, if all headers have a fixed shape. The result equals that of the
  * dialect's own finder.
  */
-export function findHeads(bytes: Uint8Array, shape: HeaderShape): Heads {
-  const slot = sharedSlot();
-  const parts: Heads[] = [];
+export function findHeaders(bytes: Uint8Array, shape: HeaderShape): BlockHeaders {
+  const slot = spareSlot();
+  const parts: BlockHeaders[] = [];
   for (let at = 0; at < bytes.length; at += SLOT_BYTES) {
     const piece = bytes.subarray(at, at + SLOT_BYTES + AHEAD_BYTES);
     slot.copy(piece);
-    const wants = at + SLOT_BYTES < bytes.length;
-    parts.push(copyOf(slot.headsIn(0, Math.min(SLOT_BYTES, piece.length), shape, { at, wants })));
+    const includesNextLine = at + SLOT_BYTES < bytes.length;
+    parts.push(
+      copyOf(slot.headersIn(0, Math.min(SLOT_BYTES, piece.length), shape, { at, includesNextLine })),
+    );
   }
-  const [first = copyOf(slot.headsIn(0, 0, shape)), ...more] = parts;
+  const [first = copyOf(slot.headersIn(0, 0, shape)), ...more] = parts;
   return more.length > 0 ? joined(parts) : first;
 }
 
-const copyOf = ({ stamps, starts, headLines, capitals }: Heads): Heads => ({
+const copyOf = ({ stamps, starts, headerLines, capitals }: BlockHeaders): BlockHeaders => ({
   stamps: stamps.slice(),
   starts: starts.slice(),
-  headLines: headLines.slice(),
+  headerLines: headerLines.slice(),
   ...(capitals && { capitals: capitals.slice() }),
 });
 
-function joined(parts: readonly Heads[]): Heads {
-  const column = (of: (part: Heads) => Float64Array | undefined): Float64Array => {
+function joined(parts: readonly BlockHeaders[]): BlockHeaders {
+  const column = (select: (part: BlockHeaders) => Float64Array | undefined): Float64Array => {
     const all = new Float64Array(parts.reduce((sum, { stamps }) => sum + stamps.length, 0));
     let at = 0;
     for (const part of parts) {
-      all.set(of(part) ?? [], at);
+      all.set(select(part) ?? [], at);
       at += part.stamps.length;
     }
     return all;
@@ -180,7 +190,7 @@ function joined(parts: readonly Heads[]): Heads {
   return {
     stamps: column(({ stamps }) => stamps),
     starts: column(({ starts }) => starts),
-    headLines: column(({ headLines }) => headLines),
+    headerLines: column(({ headerLines }) => headerLines),
     capitals: column(({ capitals }) => capitals),
   };
 }
@@ -201,5 +211,5 @@ export function takeMemory(size: number): BlockMemory {
   return { bytes: slot ? slot.bytes.subarray(0, size) : new Uint8Array(size), slot };
 }
 
-/** Frees memory with the heads that were found in it. */
+/** Frees memory with the headers that were found in it. */
 export const returnMemory = ({ slot }: BlockMemory): void => slot?.free();

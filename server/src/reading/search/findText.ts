@@ -15,7 +15,7 @@ import { type NeedleGroup, groupsOf } from './needleGroups.ts';
 
 export { MAX_NEEDLE_BYTES };
 
-/** A line that contains needles. */
+/** A line that contains one or more of the search texts (needles). */
 export interface FoundLine {
   /** 0-based; counted from the first byte that was searched. */
   readonly line: number;
@@ -24,7 +24,7 @@ export interface FoundLine {
    * {@link MAX_FOUND_LINE_BYTES} bytes.
    */
   readonly offset: number;
-  /** Bytes in the source at which a needle begins, in order. */
+  /** The byte offset in the source of each match, in order. */
   readonly places: readonly number[];
   /** The index of the needle at each position. If several start there, the first. */
   readonly needles: readonly number[];
@@ -40,7 +40,7 @@ export interface SearchRange {
   /** Whether a line starts at `from`. Otherwise the line's start is searched for. */
   readonly beginsLine?: true;
   /** Whether lines are returned without their bytes. Copying very many takes as long as finding them. */
-  readonly isBare?: true;
+  readonly omitsBytes?: true;
 }
 
 /** How far before a match the start of its line is searched for. */
@@ -75,38 +75,46 @@ export async function findText(
   needles: readonly Uint8Array[],
   onLines: (lines: readonly FoundLine[], around: BufferedBytes) => unknown,
   control: TaskControl = {},
-  { from, to, beginsLine, isBare }: SearchRange = { from: 0, to: source.size },
+  { from, to, beginsLine, omitsBytes }: SearchRange = { from: 0, to: source.size },
 ): Promise<SearchEnd> {
   const kernel = takeKernel();
   const { chunk } = kernel;
   let search: ManyTexts | readonly NeedleGroup[] | undefined;
-  const scan = new LineCounter(needles, isBare === true, beginsLine ? from : await lineBefore(source, from));
-  let kept = 0;
+  const counter = new LineCounter(
+    needles,
+    omitsBytes === true,
+    beginsLine ? from : await lineBefore(source, from),
+  );
+  let carriedOver = 0;
   let searched = from;
   for (let position = from; searched < Math.min(to, source.size);) {
     control.signal?.throwIfAborted();
-    const room = Math.min(CHUNK_BYTES, kept + source.size - position, kept + to + AHEAD_BYTES - position);
-    const read = await source.read(chunk.subarray(kept, room), position);
+    const room = Math.min(
+      CHUNK_BYTES,
+      carriedOver + source.size - position,
+      carriedOver + to + AHEAD_BYTES - position,
+    );
+    const read = await source.read(chunk.subarray(carriedOver, room), position);
     if (read === 0) break;
-    const filled = kept + read;
-    const offset = position - kept;
+    const filled = carriedOver + read;
+    const offset = position - carriedOver;
     position += read;
     const isLast = position >= source.size;
     if (isLast) chunk.fill(0, filled, filled + AHEAD_BYTES);
     const isEnd = isLast || offset + filled - AHEAD_BYTES >= to;
     const length = isEnd ? Math.min(filled, to - offset) : wholeLines(chunk, filled - AHEAD_BYTES);
     search ??= searchFor(needles, chunk.subarray(0, filled));
-    const places = placesIn(kernel, search, length);
-    const lines = scan.take(kernel, places, { offset, length, filled });
+    const positions = findMatches(kernel, search, length);
+    const lines = counter.take(kernel, positions, { offset, length, filled });
     searched = offset + length;
     const around = { bytes: chunk.subarray(0, filled), offset };
     const isEnough = lines.length > 0 && (await onLines(lines, around)) === false;
     control.progress?.(Math.min(position, to) - from);
     if (isEnd || isEnough) break;
-    kept = kernel.keep(length, filled);
+    carriedOver = kernel.keep(length, filled);
   }
   returnKernel(kernel);
-  return { to: searched, lineEnds: scan.line };
+  return { to: searched, lineEnds: counter.line };
 }
 
 /**
@@ -121,19 +129,23 @@ function wholeLines(chunk: Uint8Array, length: number): number {
 /** For less input than this, tuning the search to it takes longer than it saves. */
 const SMALL_BYTES = CHUNK_BYTES;
 /** The most recent searches, newest first. The same few are run on many small logs in a row. */
-let last: readonly {
+let recentSearches: readonly {
   readonly needles: readonly Uint8Array[];
   readonly search: ManyTexts | readonly NeedleGroup[];
 }[] = [];
-const MAX_KEPT = 8;
+const MAX_RECENT_SEARCHES = 8;
 
 /** Chooses a search method: hashes for many needles, and byte pairs for a few. */
 function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyTexts | readonly NeedleGroup[] {
-  const known = last.find((entry) => areEqual(needles, entry.needles));
-  if (known && (sample.length < SMALL_BYTES || 'table' in known.search)) return known.search;
+  const cachedSearch = recentSearches.find((entry) => areEqual(needles, entry.needles));
+  if (cachedSearch && (sample.length < SMALL_BYTES || 'table' in cachedSearch.search))
+    return cachedSearch.search;
   const many = needles.length > MAX_NEEDLES ? manyTexts(needles, sample) : undefined;
   const search = many ?? groupsOf(needles, sample);
-  last = [{ needles, search }, ...last.filter((entry) => entry !== known)].slice(0, MAX_KEPT);
+  recentSearches = [{ needles, search }, ...recentSearches.filter((entry) => entry !== cachedSearch)].slice(
+    0,
+    MAX_RECENT_SEARCHES,
+  );
   return search;
 }
 
@@ -142,22 +154,26 @@ const areEqual = (needles: readonly Uint8Array[], others: readonly Uint8Array[])
   needles.every((needle, index) => Buffer.compare(needle, others[index] ?? needle) === 0);
 
 /** Finds the needles that begin among the chunk's first `length` bytes, in order. */
-function placesIn(kernel: Kernel, search: ManyTexts | readonly NeedleGroup[], length: number): number[] {
-  const places =
+function findMatches(kernel: Kernel, search: ManyTexts | readonly NeedleGroup[], length: number): number[] {
+  const positions =
     'table' in search
       ? kernel.findMany(search, 0, length)
-      : search.flatMap((group) => placesOf(group, kernel, length)).sort((a, b) => a - b);
-  return places.filter((place, index) => index === 0 || place !== places[index - 1]);
+      : search.flatMap((group) => findGroupMatches(group, kernel, length)).sort((a, b) => a - b);
+  return positions.filter((position, index) => index === 0 || position !== positions[index - 1]);
 }
 
-function placesOf({ needles, offsets, distance }: NeedleGroup, kernel: Kernel, length: number): number[] {
-  const places: number[] = [];
+function findGroupMatches(
+  { needles, offsets, distance }: NeedleGroup,
+  kernel: Kernel,
+  length: number,
+): number[] {
+  const positions: number[] = [];
   kernel.seek(needles, offsets, distance);
   for (let from = 0; from < length; from += MAX_FOUND) {
     const inPart = kernel.find(from, Math.min(length, from + MAX_FOUND));
-    for (const place of inPart) places.push(from + place);
+    for (const position of inPart) positions.push(from + position);
   }
-  return places;
+  return positions;
 }
 
 /** Finds the beginning of the line that holds the byte at `from`, at most {@link MAX_FOUND_LINE_BYTES} before it. */
@@ -170,55 +186,55 @@ async function lineBefore(source: ByteSource, from: number): Promise<number> {
   return start + lineFeed + 1;
 }
 
-/** Counts lines from chunk to chunk, and groups the places of needles by line. */
+/** Counts lines from chunk to chunk, and groups the matches by line. */
 class LineCounter {
   line = 0;
   /** The start of the line in which the next chunk begins. */
   #offset: number;
-  readonly #isBare: boolean;
+  readonly #omitsBytes: boolean;
   readonly #needles: readonly Uint8Array[];
   /** The needles that begin with each byte, as indices in order. */
-  readonly #beginning: readonly (readonly number[])[];
+  readonly #needlesByFirstByte: readonly (readonly number[])[];
 
-  constructor(needles: readonly Uint8Array[], isBare: boolean, offset: number) {
+  constructor(needles: readonly Uint8Array[], omitsBytes: boolean, offset: number) {
     this.#needles = needles;
-    this.#isBare = isBare;
+    this.#omitsBytes = omitsBytes;
     this.#offset = offset;
-    const beginning: number[][] = new Array<number[]>(256);
-    for (const [index, needle] of needles.entries()) (beginning[needle[0] ?? 0] ??= []).push(index);
-    this.#beginning = beginning;
+    const needlesByFirstByte: number[][] = new Array<number[]>(256);
+    for (const [index, needle] of needles.entries()) (needlesByFirstByte[needle[0] ?? 0] ??= []).push(index);
+    this.#needlesByFirstByte = needlesByFirstByte;
   }
 
   take(
     kernel: Kernel,
-    places: readonly number[],
+    positions: readonly number[],
     { offset, length, filled }: { offset: number; length: number; filled: number },
   ): FoundLine[] {
     const { chunk } = kernel;
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, filled);
     const lines: FoundLine[] = [];
     let at = 0;
-    for (let index = 0; index < places.length;) {
-      const place = places[index] ?? 0;
-      const start = place === 0 ? -1 : bytes.lastIndexOf(LF, place - 1);
+    for (let index = 0; index < positions.length;) {
+      const position = positions[index] ?? 0;
+      const start = position === 0 ? -1 : bytes.lastIndexOf(LF, position - 1);
       if (start >= at) {
         this.line += kernel.countLines(start + 1, at);
         at = start + 1;
         this.#offset = offset + at;
       }
-      const rest = bytes.indexOf(LF, place);
+      const rest = bytes.indexOf(LF, position);
       const end = rest < 0 ? filled : rest;
-      const onLine: number[] = [];
+      const matchOffsets: number[] = [];
       const needles: number[] = [];
-      for (; index < places.length && (places[index] ?? 0) < end; index++) {
-        const at = places[index] ?? 0;
-        onLine.push(offset + at);
+      for (; index < positions.length && (positions[index] ?? 0) < end; index++) {
+        const at = positions[index] ?? 0;
+        matchOffsets.push(offset + at);
         needles.push(this.#needleAt(chunk, at));
       }
       const begin = this.#offset - offset;
-      const isWhole = !this.#isBare && rest >= 0 && begin >= 0 && end - begin <= MAX_FOUND_LINE_BYTES;
+      const isWhole = !this.#omitsBytes && rest >= 0 && begin >= 0 && end - begin <= MAX_FOUND_LINE_BYTES;
       const lineBytes = isWhole ? chunk.slice(begin, end) : undefined;
-      lines.push({ line: this.line, offset: this.#offset, places: onLine, needles, bytes: lineBytes });
+      lines.push({ line: this.line, offset: this.#offset, places: matchOffsets, needles, bytes: lineBytes });
     }
     this.line += kernel.countLines(length, at);
     const lastLineFeed = chunk.subarray(0, length).lastIndexOf(LF);
@@ -228,7 +244,7 @@ class LineCounter {
 
   /** Returns the first needle that occurs at a position. */
   #needleAt(chunk: Uint8Array, at: number): number {
-    for (const index of this.#beginning[chunk[at] ?? 0] ?? []) {
+    for (const index of this.#needlesByFirstByte[chunk[at] ?? 0] ?? []) {
       const needle = this.#needles[index];
       // Compare from the end, because many needles start alike.
       let last = (needle?.length ?? 0) - 1;

@@ -40,33 +40,33 @@ const CR = 0x0d;
  */
 export async function visitLinesWith(
   source: ByteSource,
-  sought: readonly WantedText[],
+  texts: readonly WantedText[],
   visit: (line: LineInChunk) => void | Promise<void>,
   control: TaskControl = {},
 ): Promise<void> {
   const kernel = takeKernel();
   const { chunk } = kernel;
-  let kept = 0;
+  let carriedOver = 0;
   let line = 0;
   let yieldAt = performance.now() + WORK_MS;
   for (let position = 0; position < source.size;) {
     control.signal?.throwIfAborted();
-    const read = await source.read(chunk.subarray(kept, CHUNK_BYTES), position);
+    const read = await source.read(chunk.subarray(carriedOver, CHUNK_BYTES), position);
     if (read === 0) break;
-    const filled = kept + read;
+    const filled = carriedOver + read;
     const isEnd = position + read >= source.size;
     chunk.fill(0, filled, filled + AHEAD_BYTES);
     const lastLineFeed = isEnd ? filled - 1 : chunk.subarray(0, filled).lastIndexOf(LF);
     const length = lastLineFeed < 0 ? filled : lastLineFeed + 1;
-    const offset = position - kept;
-    const places = placesIn(kernel, sought, length);
+    const offset = position - carriedOver;
+    const positions = findMatches(kernel, texts, length);
     let counted = 0;
     let end = 0;
     let visited = 0;
-    for (const place of places) {
-      if (place < end) continue;
-      const start = place === 0 ? 0 : chunk.lastIndexOf(LF, place - 1) + 1;
-      const lineFeed = chunk.subarray(0, length).indexOf(LF, place);
+    for (const match of positions) {
+      if (match < end) continue;
+      const start = match === 0 ? 0 : chunk.lastIndexOf(LF, match - 1) + 1;
+      const lineFeed = chunk.subarray(0, length).indexOf(LF, match);
       end = lineFeed < 0 ? length : lineFeed + 1;
       line += kernel.countLines(start, counted);
       counted = start;
@@ -83,7 +83,7 @@ export async function visitLinesWith(
     }
     line += kernel.countLines(length, counted);
     chunk.copyWithin(0, length, filled);
-    kept = filled - length;
+    carriedOver = filled - length;
     position += read;
     control.progress?.(position);
     await yieldToOthers();
@@ -93,19 +93,19 @@ export async function visitLinesWith(
 }
 
 /** Finds the wanted texts in the chunk's first `length` bytes, in order. */
-function placesIn(kernel: Kernel, sought: readonly WantedText[], length: number): number[] {
+function findMatches(kernel: Kernel, texts: readonly WantedText[], length: number): number[] {
   const { chunk } = kernel;
-  const places: number[] = [];
-  for (const { needle, isWanted } of sought) {
+  const positions: number[] = [];
+  for (const { needle, isWanted } of texts) {
     const first = Math.max(0, needle.length - 3);
     kernel.seek([needle], [first], needle.length - 1 - first);
     for (let from = 0; from < length; from += MAX_FOUND) {
       const to = Math.min(length, from + MAX_FOUND);
       for (const at of kernel.find(from, to)) {
-        const place = from + at;
-        if (!isWanted || isWanted(chunk, place)) places.push(place);
+        const position = from + at;
+        if (!isWanted || isWanted(chunk, position)) positions.push(position);
       }
     }
   }
-  return places.sort((a, b) => a - b);
+  return positions.sort((a, b) => a - b);
 }

@@ -8,7 +8,7 @@ export interface ManyTexts {
   readonly step: number;
   readonly pieces: readonly TextPiece[];
   /** The greatest offset of a piece. */
-  readonly farthest: number;
+  readonly maxPieceOffset: number;
   /** For each hash, the 1-based number of a piece that has it, or 0. */
   readonly table: Uint16Array;
 }
@@ -45,8 +45,8 @@ export function manyTexts(texts: readonly Uint8Array[], sample: Uint8Array): Man
   for (const hash of hashesOf(sample.subarray(0, SAMPLE_BYTES))) frequency[hash] = (frequency[hash] ?? 0) + 1;
   const table = new Uint16Array(HASHES);
   const pieces: TextPiece[] = [];
-  for (const [text, letters] of texts.entries()) {
-    const hashes = hashesOf(letters);
+  for (const [text, textBytes] of texts.entries()) {
+    const hashes = hashesOf(textBytes);
     const first = rarestRun(
       hashes.map((hash) => frequency[hash] ?? 0),
       step,
@@ -55,7 +55,7 @@ export function manyTexts(texts: readonly Uint8Array[], sample: Uint8Array): Man
       table[hash] = pieces.push({ text, offset: first + at, next: table[hash] ?? 0 });
     });
   }
-  return { texts, step, pieces, farthest: Math.max(...pieces.map(({ offset }) => offset)), table };
+  return { texts, step, pieces, maxPieceOffset: Math.max(...pieces.map(({ offset }) => offset)), table };
 }
 
 /** The hash of the piece at every byte, as the kernel computes it. */

@@ -1,6 +1,9 @@
 import { MAX_NEEDLES, MAX_PAIRS } from '../kernel/kernel.ts';
 
-/** Needles that are searched together, by two bytes of each which are `distance` apart, the first at `offsets`. */
+/**
+ * Needles that are searched together. The search looks for two bytes of each: one at its entry in `offsets`,
+ * and one `distance` after it.
+ */
 export interface NeedleGroup {
   readonly needles: readonly Uint8Array[];
   readonly offsets: readonly number[];
@@ -9,8 +12,11 @@ export interface NeedleGroup {
 
 /** Divides needles into as few groups as possible. `text` is a sample of what is searched. */
 export function groupsOf(needles: readonly Uint8Array[], text: Uint8Array): readonly NeedleGroup[] {
-  const before = lastChoice?.needles;
-  if (before?.length === needles.length && before.every((needle, at) => isSame(needle, needles[at])))
+  const lastNeedles = lastChoice?.needles;
+  if (
+    lastNeedles?.length === needles.length &&
+    lastNeedles.every((needle, at) => isSame(needle, needles[at]))
+  )
     return lastChoice?.groups ?? [];
   const sample = text.subarray(0, SAMPLE_BYTES);
   const groups: NeedleGroup[] = [];
@@ -44,7 +50,7 @@ function groupOf(needles: readonly Uint8Array[], sample: Uint8Array): NeedleGrou
   const frequency = new Uint32Array(256).fill(1);
   for (const byte of sample) frequency[byte] = (frequency[byte] ?? 0) + 1;
   const shortest = Math.min(...needles.map(({ length }) => length));
-  const choices: (NeedleGroup & { pairs: Set<number>; guess: number })[] = [];
+  const choices: (NeedleGroup & { pairs: Set<number>; estimatedCost: number })[] = [];
   for (
     let distance = shortest > 1 ? 1 : 0;
     distance < Math.min(Math.max(1, shortest), MAX_DISTANCE);
@@ -53,7 +59,7 @@ function groupOf(needles: readonly Uint8Array[], sample: Uint8Array): NeedleGrou
     const choice = choosePairs(distance, needles, frequency);
     if (choice.pairs.size <= MAX_PAIRS) choices.push({ needles, distance, ...choice });
   }
-  choices.sort((a, b) => a.guess - b.guess);
+  choices.sort((a, b) => a.estimatedCost - b.estimatedCost);
   let best: { group: NeedleGroup; cost: number } | undefined;
   for (const group of choices.slice(0, MAX_TRIED)) {
     const cost = candidatesIn(sample, group) * CANDIDATE_COST + (group.pairs.size * sample.length) / 64;
@@ -70,39 +76,39 @@ function choosePairs(
   distance: number,
   needles: readonly Uint8Array[],
   frequency: Uint32Array,
-): { offsets: number[]; pairs: Set<number>; guess: number } {
+): { offsets: number[]; pairs: Set<number>; estimatedCost: number } {
   const offsets: number[] = [];
   const pairs = new Set<number>();
-  let guess = 0;
+  let estimatedCost = 0;
   /** The first position of each pair in the needles that have it, by needle index. */
-  const places = new Map<number, Map<number, number>>();
+  const positionsByPair = new Map<number, Map<number, number>>();
   needles.forEach((needle, index) => {
     for (let at = 0; at + distance < needle.length; at++) {
       const pair = (needle[at] ?? 0) | ((needle[at + distance] ?? 0) << 8);
-      const byNeedle = places.get(pair) ?? new Map<number, number>();
-      if (!byNeedle.has(index)) places.set(pair, byNeedle.set(index, at));
+      const byNeedle = positionsByPair.get(pair) ?? new Map<number, number>();
+      if (!byNeedle.has(index)) positionsByPair.set(pair, byNeedle.set(index, at));
     }
   });
   const costs = new Map(
-    [...places.keys()].map((pair) => {
+    [...positionsByPair.keys()].map((pair) => {
       const [a, b] = [frequency[pair & 255] ?? 0, frequency[pair >> 8] ?? 0];
       const candidates = distance === 0 ? a : (a * b) / SAMPLE_BYTES;
       return [pair, candidates * CANDIDATE_COST + SAMPLE_BYTES / 64] as const;
     }),
   );
   while (pairs.size <= MAX_PAIRS && needles.some((_, index) => offsets[index] === undefined)) {
-    let best: { pair: number; has: Map<number, number>; cost: number } | undefined;
-    for (const [pair, has] of places) {
-      const more = [...has.keys()].filter((index) => offsets[index] === undefined).length;
-      const cost = (costs.get(pair) ?? Infinity) / more;
-      if (more > 0 && cost < (best?.cost ?? Infinity)) best = { pair, has, cost };
+    let best: { pair: number; offsetByNeedle: Map<number, number>; cost: number } | undefined;
+    for (const [pair, offsetByNeedle] of positionsByPair) {
+      const newlyCovered = [...offsetByNeedle.keys()].filter((index) => offsets[index] === undefined).length;
+      const cost = (costs.get(pair) ?? Infinity) / newlyCovered;
+      if (newlyCovered > 0 && cost < (best?.cost ?? Infinity)) best = { pair, offsetByNeedle, cost };
     }
     if (!best) break;
     pairs.add(best.pair);
-    guess += costs.get(best.pair) ?? 0;
-    for (const [index, at] of best.has) offsets[index] ??= at;
+    estimatedCost += costs.get(best.pair) ?? 0;
+    for (const [index, at] of best.offsetByNeedle) offsets[index] ??= at;
   }
-  return { offsets, pairs, guess };
+  return { offsets, pairs, estimatedCost };
 }
 
 function candidatesIn(

@@ -1,7 +1,7 @@
 import { type ByteSource, subSource, withFile } from './byteSource.ts';
 
 /** Shorter holes are read as the start of the first line. Format detection examines this many bytes. */
-const MIN_HOLE = 64 << 10;
+const MIN_HOLE_BYTES = 64 << 10;
 const PROBE_BYTES = 4 << 10;
 
 /**
@@ -10,28 +10,28 @@ const PROBE_BYTES = 4 << 10;
  * an I/O error.
  */
 export async function withoutHole(source: ByteSource): Promise<ByteSource> {
-  if (source.size < MIN_HOLE || !(await isEmptyAt(source, 0, 1))) return source;
-  let hole = 0;
-  let text = MIN_HOLE;
-  while (text < source.size && (await isEmptyAt(source, text))) {
-    hole = text;
-    text *= 2;
+  if (source.size < MIN_HOLE_BYTES || !(await isEmptyAt(source, 0, 1))) return source;
+  let inHole = 0;
+  let inText = MIN_HOLE_BYTES;
+  while (inText < source.size && (await isEmptyAt(source, inText))) {
+    inHole = inText;
+    inText *= 2;
   }
-  text = Math.min(text, source.size);
-  while (text - hole > 1) {
-    const middle = Math.floor((hole + text) / 2);
-    if (await isEmptyAt(source, middle)) hole = middle;
-    else text = middle;
+  inText = Math.min(inText, source.size);
+  while (inText - inHole > 1) {
+    const middle = Math.floor((inHole + inText) / 2);
+    if (await isEmptyAt(source, middle)) inHole = middle;
+    else inText = middle;
   }
   // The probe that found text may begin before it.
-  const probe = await bytesAt(source, text, PROBE_BYTES);
+  const probe = await bytesAt(source, inText, PROBE_BYTES);
   const start =
-    text +
+    inText +
     Math.max(
       0,
       probe.findIndex((byte) => byte !== 0),
     );
-  return start < MIN_HOLE ? source : subSource(source, start, source.size - start);
+  return start < MIN_HOLE_BYTES ? source : subSource(source, start, source.size - start);
 }
 
 /** Opens a log as `withFile` does, without its hole. */

@@ -38,13 +38,13 @@ async function withCachedFile<Result>(
   path: string,
   use: (source: ByteSource) => Promise<Result>,
 ): Promise<Result> {
-  const kept = files.get(key);
-  if (!kept) return withSource(key, openNew(key, path), use);
-  kept.readers++;
-  const size = await sizeOf(kept);
-  if (size !== undefined) return withSource(key, kept, use, size);
-  forget(key, kept);
-  release(key, kept);
+  const existing = files.get(key);
+  if (!existing) return withSource(key, openNew(key, path), use);
+  existing.readers++;
+  const size = await sizeOf(existing);
+  if (size !== undefined) return withSource(key, existing, use, size);
+  forget(key, existing);
+  release(key, existing);
   // Reopen it, so that a file that was deleted meanwhile fails as it should.
   return withSource(key, openNew(key, path), use);
 }
@@ -53,11 +53,11 @@ async function withSource<Result>(
   key: string,
   file: OpenFile,
   use: (source: ByteSource) => Promise<Result>,
-  known?: number,
+  knownSize?: number,
 ): Promise<Result> {
   try {
     const opened = await file.opened;
-    const size = known ?? (await opened.stat()).size;
+    const size = knownSize ?? (await opened.stat()).size;
     return await use(sourceOfFile(opened, size));
   } catch (error) {
     forget(key, file);
@@ -103,14 +103,14 @@ function closeTooMany(): void {
   }
 }
 
-let sweeping: NodeJS.Timeout | undefined;
+let sweepTimer: NodeJS.Timeout | undefined;
 
 /** Closes unused files. One timer serves all, because each file is read many times per second. */
 function sweepLater(): void {
-  sweeping ??= setTimeout(() => {
-    sweeping = undefined;
-    const longAgo = performance.now() - IDLE_MS;
-    for (const [key, file] of files) if (file.readers === 0 && file.lastRead <= longAgo) drop(key, file);
+  sweepTimer ??= setTimeout(() => {
+    sweepTimer = undefined;
+    const idleBefore = performance.now() - IDLE_MS;
+    for (const [key, file] of files) if (file.readers === 0 && file.lastRead <= idleBefore) drop(key, file);
     if (files.size > 0) sweepLater();
   }, IDLE_MS).unref();
 }

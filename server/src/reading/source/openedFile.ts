@@ -11,8 +11,8 @@ import {
   type Stats,
 } from 'node:fs';
 import { countBytes } from '../../log/timings.ts';
+import { QuickFileCalls } from './quickFileCalls.ts';
 import { isRemote } from './remoteMounts.ts';
-import { QuickFileCalls } from './smallCalls.ts';
 
 /** Open without blocking, because a path may be a pipe with no writer. Windows has no such flag. */
 const OPEN_FLAGS = constants.O_RDONLY | ((constants.O_NONBLOCK as number | undefined) ?? 0);

@@ -5,7 +5,7 @@ const REMOTE = /^(?:nfs4?|cifs|smb\w*|9p|ceph|afs|lustre|davfs|fuse(?:\..*)?)$/;
 /** Shares as Windows and macOS name them. */
 const SHARES = ['\\\\', '/Volumes/'];
 /** How long the list of mounts is kept, in ms. */
-const FRESH_MS = 10_000;
+const CACHE_MS = 10_000;
 
 /** The folders of remote file systems in Linux's table of mounts, each with a slash at its end. */
 const remoteMountsIn = (table: string): string[] =>
@@ -14,17 +14,17 @@ const remoteMountsIn = (table: string): string[] =>
     return REMOTE.test(type) ? folder.replaceAll('\\040', ' ').replace(/\/?$/, '/') : [];
   });
 
-let known = { folders: SHARES, until: -Infinity };
+let cache = { folders: SHARES, until: -Infinity };
 
 /** Whether a path is on a remote file system. It never accesses the path, so it follows no links. */
 export function isRemote(path: string): boolean {
   const now = performance.now();
-  if (now > known.until)
-    known = { folders: [...SHARES, ...remoteMountsIn(tableOfMounts())], until: now + FRESH_MS };
-  return known.folders.some((folder) => `${path}/`.startsWith(folder));
+  if (now > cache.until)
+    cache = { folders: [...SHARES, ...remoteMountsIn(readMountTable())], until: now + CACHE_MS };
+  return cache.folders.some((folder) => `${path}/`.startsWith(folder));
 }
 
-function tableOfMounts(): string {
+function readMountTable(): string {
   try {
     return readFileSync('/proc/self/mounts', 'utf8');
   } catch {

@@ -66,12 +66,12 @@ function decoderOf(page: string): Decoder {
 
 /** Identifies the code page of the lines that are not UTF-8. */
 function codePageOf(text: Uint8Array): string | undefined {
-  const words = nonUtf8Text(text);
-  if (words.length === 0) return undefined;
-  const [best, next] = analyse(words);
+  const sample = nonUtf8Text(text);
+  if (sample.length === 0) return undefined;
+  const [best, next] = analyse(sample);
   if (best && best.confidence >= MIN_CONFIDENCE && best.confidence - (next?.confidence ?? 0) >= MIN_LEAD)
     return CODE_PAGES[best.name];
-  return isSimplifiedChinese(words) ? 'gb18030' : undefined;
+  return isSimplifiedChinese(sample) ? 'gb18030' : undefined;
 }
 
 const LF = 0x0a;
@@ -79,7 +79,7 @@ const SPACE = 0x20;
 
 /** Collects each line that is not UTF-8, from its first non-ASCII word on. */
 function nonUtf8Text(text: Uint8Array): Uint8Array {
-  const words: Uint8Array[] = [];
+  const sample: Uint8Array[] = [];
   let size = 0;
   for (let start = 0; start < text.length && size < MAX_BYTES;) {
     const lineFeed = text.indexOf(LF, start);
@@ -88,10 +88,10 @@ function nonUtf8Text(text: Uint8Array): Uint8Array {
     if (isUtf8(line)) continue;
     const first = line.findIndex(isNonAscii);
     const part = line.subarray(line.lastIndexOf(SPACE, first) + 1);
-    words.push(part);
+    sample.push(part);
     size += part.length;
   }
-  return Buffer.concat(words).subarray(0, MAX_BYTES);
+  return Buffer.concat(sample).subarray(0, MAX_BYTES);
 }
 
 const isNonAscii = (byte: number): boolean => byte >= 0x80;

@@ -9,7 +9,7 @@ const CR = 0x0d;
  */
 export type LineVisitor = (bytes: Uint8Array, start: number, end: number, offset: number) => void;
 
-const CHUNK = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 /** How many bytes of one line are read. The rest is skipped. */
 export const MAX_LINE_BYTES = 32 << 20;
 
@@ -23,32 +23,35 @@ export async function eachLine(
   visit: LineVisitor,
   { from = 0, to = source.size, signal, progress }: { from?: number; to?: number } & TaskControl = {},
 ): Promise<void> {
-  let buffer: Uint8Array = new Uint8Array(Math.max(0, Math.min(CHUNK, to - from)));
-  let kept = 0;
+  let buffer: Uint8Array = new Uint8Array(Math.max(0, Math.min(CHUNK_BYTES, to - from)));
+  let carriedOver = 0;
   let position = from;
   while (position < to) {
     signal?.throwIfAborted();
-    if (kept >= MAX_LINE_BYTES) {
-      visitLine(buffer, 0, kept, position - kept, visit);
+    if (carriedOver >= MAX_LINE_BYTES) {
+      visitLine(buffer, 0, carriedOver, position - carriedOver, visit);
       position = await nextLineStart(source, position, to, {
         signal,
         progress: (at) => progress?.(at - from),
       });
-      kept = 0;
+      carriedOver = 0;
       continue;
     }
-    if (kept === buffer.length) buffer = grown(buffer);
-    const room = buffer.subarray(kept, kept + Math.min(buffer.length - kept, to - position));
+    if (carriedOver === buffer.length) buffer = grown(buffer);
+    const room = buffer.subarray(
+      carriedOver,
+      carriedOver + Math.min(buffer.length - carriedOver, to - position),
+    );
     const read = await source.read(room, position);
     if (read === 0) break;
     position += read;
-    const filled = kept + read;
-    const used = visitWhole(buffer, kept, filled, position - filled, visit);
+    const filled = carriedOver + read;
+    const used = visitCompleteLines(buffer, carriedOver, filled, position - filled, visit);
     buffer.copyWithin(0, used, filled);
-    kept = filled - used;
+    carriedOver = filled - used;
     progress?.(position - from);
   }
-  if (kept > 0) visitLine(buffer, 0, kept, position - kept, visit);
+  if (carriedOver > 0) visitLine(buffer, 0, carriedOver, position - carriedOver, visit);
 }
 
 /** Finds where the next line starts, or returns `to` if none does. */
@@ -58,7 +61,7 @@ async function nextLineStart(
   to: number,
   { signal, progress }: TaskControl,
 ): Promise<number> {
-  const buffer = new Uint8Array(CHUNK);
+  const buffer = new Uint8Array(CHUNK_BYTES);
   for (let position = from; position < to;) {
     signal?.throwIfAborted();
     const read = await source.read(buffer.subarray(0, to - position), position);
@@ -72,7 +75,7 @@ async function nextLineStart(
 }
 
 /** Visits the lines that end within `filled` bytes, and returns the start of the first unfinished one. */
-function visitWhole(
+function visitCompleteLines(
   bytes: Uint8Array,
   searched: number,
   filled: number,

@@ -4,7 +4,7 @@ export type Utf16 = 'utf-16le' | 'utf-16be';
 /** Bytes that {@link utf16In} looks at. */
 export const UTF16_HEAD_BYTES = 1024;
 /** Share of characters whose upper byte is 0: the rest may be Chinese. */
-const MIN_ASCII = 0.5;
+const MIN_ASCII_SHARE = 0.5;
 
 /**
  * Detects UTF-16 by its byte order mark, or because nearly every other byte is 0. Undefined for any other
@@ -15,12 +15,13 @@ export function utf16In(head: Uint8Array): Utf16 | undefined {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
   const pairs = Math.min(head.length, UTF16_HEAD_BYTES) >> 1;
-  const empty = [0, 0];
-  for (let at = 0; at < 2 * pairs; at++) if (head[at] === 0) empty[at & 1] = (empty[at & 1] ?? 0) + 1;
-  const [upper = 0, lower = 0] = empty;
+  const zeroCounts = [0, 0];
+  for (let at = 0; at < 2 * pairs; at++)
+    if (head[at] === 0) zeroCounts[at & 1] = (zeroCounts[at & 1] ?? 0) + 1;
+  const [evenZeros = 0, oddZeros = 0] = zeroCounts;
   if (pairs < 8) return undefined;
-  if (lower >= MIN_ASCII * pairs && upper === 0) return 'utf-16le';
-  return upper >= MIN_ASCII * pairs && lower === 0 ? 'utf-16be' : undefined;
+  if (oddZeros >= MIN_ASCII_SHARE * pairs && evenZeros === 0) return 'utf-16le';
+  return evenZeros >= MIN_ASCII_SHARE * pairs && oddZeros === 0 ? 'utf-16be' : undefined;
 }
 
 /** Converts UTF-16 text to UTF-8, without its byte order mark. Rejects as the chunks do. */

@@ -43,10 +43,10 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
     if (isInOrder && search.skips(min[index] ?? Infinity, max[index] ?? -Infinity)) continue;
     await yielder.yieldIfDue();
     control.signal?.throwIfAborted();
-    const { stamps, starts, headLines, offset, firstLine } = (await blockAt(log, index)).block;
+    const { stamps, starts, headerLines, offset, firstLine } = (await blockAt(log, index)).block;
     for (const [head, at] of stamps.entries())
       if (Number.isFinite(at))
-        search.see(at, firstLine + (headLines[head] ?? 0), offset + (starts[head] ?? 0));
+        search.see(at, firstLine + (headerLines[head] ?? 0), offset + (starts[head] ?? 0));
   }
   return { steps: search.finish(), searchedFrom: first > 0 ? stamp(min[first] ?? NaN) : undefined };
 }

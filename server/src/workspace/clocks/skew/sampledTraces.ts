@@ -4,7 +4,7 @@ import type { MessageTrace } from '../../../log/message.ts';
 import { truncationOf, rowsOf, type TableRow } from '../../../passes/messageTable.ts';
 import { searchMessages } from '../../../passes/searchMessages.ts';
 import { isReadInFull } from '../../../passes/serverFacts.ts';
-import { lineAfter } from '../../../reading/records/headsNear.ts';
+import { lineAfter } from '../../../reading/records/nearbyHeaders.ts';
 import type { TaskControl } from '../../../reading/yielder.ts';
 import type { LogFacts } from '../../nodes/logFacts.ts';
 

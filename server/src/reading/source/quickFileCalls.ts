@@ -6,11 +6,11 @@ import { isRemote } from './remoteMounts.ts';
 const TURN_MS = 12;
 /** A call that takes longer had to wait for the disk. */
 const SLOW_MS = 5;
-/** How long other threads make the calls after a slow one. */
-const SLOW_FOR_MS = 250;
+/** For this long after a slow call, all calls run on other threads. */
+const BACKOFF_MS = 250;
 
 /** When the current turn of the event loop made its first call, if it has made one. */
-let turnBegan: number | undefined;
+let turnStartedAt: number | undefined;
 
 /**
  * Runs small file system calls for one file or folder on this thread, as long as they are quick. Cached data
@@ -31,11 +31,11 @@ export class QuickFileCalls {
   }
 
   #isQuick(now: number): boolean {
-    if (turnBegan === undefined) {
-      turnBegan = now;
-      setImmediate(() => (turnBegan = undefined));
+    if (turnStartedAt === undefined) {
+      turnStartedAt = now;
+      setImmediate(() => (turnStartedAt = undefined));
     }
-    return now >= this.#slowUntil && now - turnBegan <= TURN_MS;
+    return now >= this.#slowUntil && now - turnStartedAt <= TURN_MS;
   }
 
   #timed<Result>(call: () => Result, startedAt: number): Result {
@@ -43,7 +43,7 @@ export class QuickFileCalls {
       return call();
     } finally {
       const ended = performance.now();
-      if (ended - startedAt > SLOW_MS) this.#slowUntil = ended + SLOW_FOR_MS;
+      if (ended - startedAt > SLOW_MS) this.#slowUntil = ended + BACKOFF_MS;
     }
   }
 }

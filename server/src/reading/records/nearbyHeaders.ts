@@ -4,27 +4,27 @@ import type { LogRecord } from '../../log/record.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
 
-/** How many bytes of a head line are examined, and how far another one is searched for. */
-export const MAX_HEAD_BYTES = 16 << 10;
+/** How many bytes of a header line are examined, and how far another one is searched for. */
+export const MAX_HEADER_BYTES = 16 << 10;
 
 /**
- * Reads the record whose head line starts at a byte, on the 0-based line `line`, without its continuation
+ * Reads the record whose header line starts at a byte, on the 0-based line `line`, without its continuation
  * lines. Undefined if no record starts there. Rejects with an I/O error.
  */
-export async function headAt(
+export async function readHeaderAt(
   source: ByteSource,
   dialect: Dialect,
   offset: number,
   line: number,
 ): Promise<LogRecord | undefined> {
-  const bytes = new Uint8Array(Math.min(MAX_HEAD_BYTES, source.size - offset));
+  const bytes = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - offset));
   const all = bytes.subarray(0, await source.read(bytes, offset));
   const lineFeed = all.indexOf(LF);
-  return headIn(lineFeed < 0 ? all : all.subarray(0, lineFeed), dialect, offset, line);
+  return parseHeaderLine(lineFeed < 0 ? all : all.subarray(0, lineFeed), dialect, offset, line);
 }
 
 /** Reads the record on a line from its bytes, which come without the line feed. */
-export function headIn(
+export function parseHeaderLine(
   bytes: Uint8Array,
   dialect: Dialect,
   offset: number,
@@ -35,11 +35,11 @@ export function headIn(
 }
 
 /**
- * Finds the last head line at or before a byte. Returns the byte itself if none is within 16 KiB. Rejects
+ * Finds the last header line at or before a byte. Returns the byte itself if none is within 16 KiB. Rejects
  * with an I/O error.
  */
-export async function headBefore(source: ByteSource, dialect: Dialect, near: number): Promise<number> {
-  const from = Math.max(0, near - MAX_HEAD_BYTES);
+export async function findHeaderBefore(source: ByteSource, dialect: Dialect, near: number): Promise<number> {
+  const from = Math.max(0, near - MAX_HEADER_BYTES);
   const bytes = new Uint8Array(near - from);
   const all = bytes.subarray(0, await source.read(bytes, from));
   const finder = dialect.headerFinder();
@@ -60,7 +60,7 @@ export async function headBefore(source: ByteSource, dialect: Dialect, near: num
  * I/O error.
  */
 export async function lineAfter(source: ByteSource, near: number): Promise<number> {
-  const bytes = new Uint8Array(MAX_HEAD_BYTES);
+  const bytes = new Uint8Array(MAX_HEADER_BYTES);
   const lineFeed = bytes.subarray(0, await source.read(bytes, near)).indexOf(LF);
   return lineFeed < 0 ? near : near + lineFeed + 1;
 }

@@ -1,31 +1,32 @@
 import type { HeaderFinder } from '../../log/format.ts';
 
 /**
- * The start of a head line, up to the end of its date. Another line that starts alike has the same timestamp,
- * except for minutes and seconds.
+ * The start of a header line, up to the end of its date. Another line with the same prefix has the same
+ * timestamp, except for minutes and seconds.
  */
-export interface HeadBeginning {
+export interface HeaderPrefix {
   /** Its length in bytes. */
   readonly length: number;
   /** A mask that is 255 for each byte that must be equal, and otherwise 0. */
-  readonly same: Uint8Array;
+  readonly equalMask: Uint8Array;
   /** A mask that is 255 for each byte that may be any digit, and otherwise 0. */
-  readonly digits: Uint8Array;
+  readonly digitMask: Uint8Array;
   /**
-   * The length of the prefix up to the last time before the date, such as a collector's. 0 if there is none.
+   * The length of a collector's own text before the date, up to the last time in it. 0 if there is none.
    */
-  readonly prefix: number;
-  readonly minute: number;
-  readonly second: number;
-  readonly fraction: number;
+  readonly wrapperLength: number;
+  /** The byte offsets of the minutes, the seconds and the fraction. */
+  readonly minuteAt: number;
+  readonly secondAt: number;
+  readonly fractionAt: number;
   /** How many digits of the fraction are used: at most three. */
   readonly fractionDigits: number;
   /** The timestamp without minutes and seconds. */
-  readonly from: number;
+  readonly hourStamp: number;
 }
 
-/** The maximum length of a beginning. */
-export const MAX_BEGINNING_BYTES = 128;
+/** The maximum length of a {@link HeaderPrefix}. */
+export const MAX_PREFIX_BYTES = 128;
 
 /** Minutes and seconds of a time, with their fraction. */
 const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
@@ -34,53 +35,53 @@ const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
 const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?))?/;
 
 /**
- * Analyses the start of the head line `bytes[start, end)`. Undefined if its date is too far in, or its
+ * Analyses the start of the header line `bytes[start, end)`. Undefined if its date is too far in, or its
  * timestamp does not follow from it.
  */
-export function beginningOf(
+export function analyseHeaderPrefix(
   bytes: Uint8Array,
   start: number,
   end: number,
   stamp: number,
   finder: HeaderFinder,
-): HeadBeginning | undefined {
+): HeaderPrefix | undefined {
   const line = Buffer.from(bytes.subarray(start, end));
-  const beginning = line.toString('latin1', 0, MAX_BEGINNING_BYTES);
-  const times = [...beginning.matchAll(TIMES)];
+  const prefixText = line.toString('latin1', 0, MAX_PREFIX_BYTES);
+  const times = [...prefixText.matchAll(TIMES)];
   const seconds = times.map(({ index }) => secondsPerUnit(line, index + SECONDS_OFFSET, stamp, finder));
-  const date = seconds.indexOf(1);
-  const time = times[date];
+  const dateIndex = seconds.indexOf(1);
+  const time = times[dateIndex];
   if (!time || secondsPerUnit(line, time.index, stamp, finder) !== 60) return undefined;
   const [text, minutes = '', wholeSeconds = '', fraction = ''] = time;
   const after = time.index + text.length;
   // Include one more byte, to ensure that the fraction has the same number of digits.
-  const length = after + (OFFSET.exec(beginning.slice(after))?.[0].length ?? 0) + 1;
-  if (length > MAX_BEGINNING_BYTES) return undefined;
-  const same = new Uint8Array(MAX_BEGINNING_BYTES).fill(255, 0, length);
-  const digits = new Uint8Array(MAX_BEGINNING_BYTES);
-  times.slice(0, date + 1).forEach(({ index, 0: all, 3: part = '' }, at) => {
-    if (at < date && (seconds[at] !== 0 || secondsPerUnit(line, index, stamp, finder) !== 0)) return;
+  const length = after + (OFFSET.exec(prefixText.slice(after))?.[0].length ?? 0) + 1;
+  if (length > MAX_PREFIX_BYTES) return undefined;
+  const equalMask = new Uint8Array(MAX_PREFIX_BYTES).fill(255, 0, length);
+  const digitMask = new Uint8Array(MAX_PREFIX_BYTES);
+  times.slice(0, dateIndex + 1).forEach(({ index, 0: all, 3: part = '' }, at) => {
+    if (at < dateIndex && (seconds[at] !== 0 || secondsPerUnit(line, index, stamp, finder) !== 0)) return;
     const end = index + all.length;
     for (const [from, to] of [
       [index, index + 2],
       [index + SECONDS_OFFSET, index + SECONDS_OFFSET + 2],
       [end - part.length, end],
     ] as const) {
-      same.fill(0, from, to);
-      digits.fill(255, from, to);
+      equalMask.fill(0, from, to);
+      digitMask.fill(255, from, to);
     }
   });
-  const before = times[date - 1];
+  const before = times[dateIndex - 1];
   return {
     length,
-    same,
-    digits,
-    prefix: before ? before.index + SECONDS_OFFSET + 2 : 0,
-    minute: time.index,
-    second: time.index + SECONDS_OFFSET,
-    fraction: after - fraction.length,
+    equalMask,
+    digitMask,
+    wrapperLength: before ? before.index + SECONDS_OFFSET + 2 : 0,
+    minuteAt: time.index,
+    secondAt: time.index + SECONDS_OFFSET,
+    fractionAt: after - fraction.length,
     fractionDigits: Math.min(3, fraction.length),
-    from:
+    hourStamp:
       stamp -
       Number(minutes) * 60_000 -
       Number(wholeSeconds) * 1000 -
@@ -96,11 +97,11 @@ const SECONDS_OFFSET = 3;
  * 0 for an unrelated number.
  */
 function secondsPerUnit(line: Buffer, at: number, stamp: number, finder: HeaderFinder): number {
-  const moved = Buffer.from(line);
+  const modified = Buffer.from(line);
   const digit = (line[at + 1] ?? 0) - ZERO;
   const other = digit === 0 ? 1 : digit - 1;
-  moved[at + 1] = ZERO + other;
-  return (finder.stampAt(moved, 0, moved.length) - stamp) / ((other - digit) * 1000);
+  modified[at + 1] = ZERO + other;
+  return (finder.stampAt(modified, 0, modified.length) - stamp) / ((other - digit) * 1000);
 }
 
 const ZERO = 0x30;

@@ -1,0 +1,58 @@
+/** How many headers are kept per file: one per half megabyte of a gigabyte. */
+const MAX_HEADERS = 2_048;
+
+/** A header that a probe found. */
+export interface ProbedHeader {
+  /** Byte in the file at which its line begins. */
+  readonly offset: number;
+  readonly stamp: number;
+}
+
+/**
+ * Remembers the headers that probes found in an unindexed file, so that the next probe starts near its
+ * target.
+ */
+export class ProbedHeaders {
+  readonly #offsets = new Float64Array(MAX_HEADERS);
+  readonly #stamps = new Float64Array(MAX_HEADERS);
+  #count = 0;
+
+  /** Adds a header, as long as there is room. */
+  add({ offset, stamp }: ProbedHeader): void {
+    const at = this.#firstWhere((index) => (this.#offsets[index] ?? 0) >= offset);
+    if (this.#count === MAX_HEADERS || (at < this.#count && this.#offsets[at] === offset)) return;
+    for (const column of [this.#offsets, this.#stamps]) column.copyWithin(at + 1, at, this.#count);
+    this.#offsets[at] = offset;
+    this.#stamps[at] = stamp;
+    this.#count++;
+  }
+
+  /**
+   * Finds two neighbouring headers, the first before `target` and the second not. Undefined means the file's
+   * start or end. A file that is out of order may have several such pairs.
+   */
+  around(target: number): {
+    readonly low: ProbedHeader | undefined;
+    readonly high: ProbedHeader | undefined;
+  } {
+    const at = this.#firstWhere((index) => (this.#stamps[index] ?? 0) >= target);
+    return { low: this.#header(at - 1), high: this.#header(at) };
+  }
+
+  /** Bisects for a header for which `matches` is true, directly after one for which it is not. */
+  #firstWhere(matches: (index: number) => boolean): number {
+    let low = -1;
+    let high = this.#count;
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if (matches(middle)) high = middle;
+      else low = middle;
+    }
+    return high;
+  }
+
+  #header(index: number): ProbedHeader | undefined {
+    if (index < 0 || index >= this.#count) return undefined;
+    return { offset: this.#offsets[index] ?? 0, stamp: this.#stamps[index] ?? 0 };
+  }
+}
