@@ -12,10 +12,10 @@ const files = readdirSync(join(ROOT, 'client/src'), { recursive: true, withFileT
   .sort();
 
 /** Node modules that give no access to files or other processes. */
-const HARMLESS = new Set(['node:path']);
+const HARMLESS_MODULES = new Set(['node:path']);
 
 /** The VS Code APIs that read files. */
-const READS = new Map([
+const FILE_READING_APIS = new Map([
   ['workspace.fs', 'reads the bytes of any file'],
   ['workspace.openTextDocument', 'reads a file to give its text to the extension'],
   ['workspace.findTextInFiles', 'reads all files of the workspace'],
@@ -23,33 +23,33 @@ const READS = new Map([
 ]);
 
 /** Files that open our own virtual documents, whose text comes from the server. */
-const OPEN_OUR_OWN = new Map([
+const VIRTUAL_DOCUMENT_OPENERS = new Map([
   ['client/src/slices.ts', 'SLICE_SCHEME'],
   ['client/src/views/merged.ts', 'log-lens-merged'],
 ]);
 
-interface Found {
+interface SourceUses {
   readonly imports: readonly string[];
   /** `workspace.fs` for `vscode.workspace.fs`, also if it is destructured from `vscode.workspace`. */
   readonly accesses: readonly string[];
 }
 
 /** Finds the imports and property accesses in a client source file, ignoring comments and strings. */
-function usesIn(name: string, text: string): Found {
+function usesIn(name: string, text: string): SourceUses {
   const imports: string[] = [];
   const accesses: string[] = [];
   const unquoted = ({ start, end }: Span): string => text.slice(start, end).replace(/^['"`]|['"`]$/g, '');
   const lastName = (node: Span): string => /(?:^|\.)(\w+)$/.exec(unquoted(node))?.[1] ?? '';
-  const imported = ({ source }: { readonly source: Span | null }): void => {
+  const recordImport = ({ source }: { readonly source: Span | null }): void => {
     if (source) imports.push(unquoted(source));
   };
   new Visitor({
-    ImportDeclaration: imported,
-    ImportExpression: imported,
-    ExportAllDeclaration: imported,
-    ExportNamedDeclaration: imported,
+    ImportDeclaration: recordImport,
+    ImportExpression: recordImport,
+    ExportAllDeclaration: recordImport,
+    ExportNamedDeclaration: recordImport,
     CallExpression({ callee, arguments: [source = null] }) {
-      if (unquoted(callee) === 'require') imported({ source });
+      if (unquoted(callee) === 'require') recordImport({ source });
     },
     MemberExpression({ object, property }) {
       accesses.push(`${lastName(object)}.${unquoted(property)}`);
@@ -72,28 +72,33 @@ function fileAccessesIn(name: string, text: string): string[] {
     ...imports
       .filter(
         (module) =>
-          /^node:|^(?:fs|child_process|net|http|https)(?:\/|$)/.test(module) && !HARMLESS.has(module),
+          /^node:|^(?:fs|child_process|net|http|https)(?:\/|$)/.test(module) && !HARMLESS_MODULES.has(module),
       )
       .map((module) => `${name} imports ${module}`),
     ...accesses
-      .filter((access) => READS.has(access))
+      .filter((access) => FILE_READING_APIS.has(access))
       .filter(
         (access) =>
-          !(access === 'workspace.openTextDocument' && text.includes(OPEN_OUR_OWN.get(name) ?? '\0')),
+          !(
+            access === 'workspace.openTextDocument' &&
+            text.includes(VIRTUAL_DOCUMENT_OPENERS.get(name) ?? '\0')
+          ),
       )
-      .map((access) => `${name} uses ${access}, which ${READS.get(access) ?? ''}`),
+      .map((access) => `${name} uses ${access}, which ${FILE_READING_APIS.get(access) ?? ''}`),
   ];
 }
 
 describe('the client', () => {
   it('reads no files, but asks the server, which runs where the logs are', () => {
     assert.ok(files.length > 20);
-    const readings = files.flatMap((file) => fileAccessesIn(file, readFileSync(join(ROOT, file), 'utf8')));
-    assert.deepEqual(readings, [], 'Let the server read, and ask it.');
+    const fileAccesses = files.flatMap((file) =>
+      fileAccessesIn(file, readFileSync(join(ROOT, file), 'utf8')),
+    );
+    assert.deepEqual(fileAccesses, [], 'Let the server read, and ask it.');
   });
 
   it('opens only its own documents, whose text comes from the server', () => {
-    for (const [file, scheme] of OPEN_OUR_OWN) {
+    for (const [file, scheme] of VIRTUAL_DOCUMENT_OPENERS) {
       const text = readFileSync(join(ROOT, file), 'utf8');
       assert.ok(
         usesIn(file, text).accesses.includes('workspace.openTextDocument'),
@@ -103,7 +108,7 @@ describe('the client', () => {
     }
   });
 
-  const offences: [string, RegExp][] = [
+  const violations: [string, RegExp][] = [
     ["import fs from 'node:fs';", /imports node:fs/],
     ["import { readFile } from 'node:fs/promises';", /imports node:fs\/promises/],
     ["import fs from 'fs';", /imports fs/],
@@ -115,12 +120,12 @@ describe('the client', () => {
     ['const { openTextDocument: open } = vscode.workspace;', /openTextDocument/],
     ['const document = await workspace.openTextDocument(log);', /openTextDocument/],
   ];
-  for (const [text, message] of offences) {
+  for (const [text, message] of violations) {
     it(`would fail this check with: ${text}`, () =>
       assert.match(fileAccessesIn('x.ts', text).join('\n'), message));
   }
 
-  it('does not fail it for mentions in comments and strings, or for harmless APIs', () => {
+  it('would pass this check with mentions in comments and strings, and with harmless APIs', () => {
     const text = `
       import path from 'node:path';
       // vscode.workspace.fs and workspace.openTextDocument read files.

@@ -15,6 +15,7 @@ import { scopeOf } from '../support/workspace.ts';
 import { type DuckDb, openDuckDb } from './openDuckDb.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
+/** How many pivots are compared. A pivot is the line or time from which a correlation starts. */
 const PIVOTS = 200;
 /** An offset of a fraction of a millisecond, so that instants have fractions. */
 const OFFSET = { pattern: 'zk-8-node-141', value: 0.25 };
@@ -23,15 +24,15 @@ const SETTINGS = { ...DEFAULT_SETTINGS, offsets: [OFFSET] };
 /** Returns the SQL statements of the documented recipe, in order. */
 function recipe(): string[] {
   const [, section = ''] = readFileSync(join(ROOT, 'docs/fleet.md'), 'utf8').split(/^## DuckDB$/m);
-  const [own = ''] = section.split(/^## /m);
-  return [...own.matchAll(/^```sql\n([^]*?)^```$/gm)].map((match) => match[1] ?? '');
+  const [sectionText = ''] = section.split(/^## /m);
+  return [...sectionText.matchAll(/^```sql\n([^]*?)^```$/gm)].map((match) => match[1] ?? '');
 }
 
 /** Returns the only statement of the recipe that creates this table. */
-function creating(table: string): string {
-  const found = recipe().filter((statement) => statement.includes(`CREATE TABLE ${table} AS`));
-  assert.equal(found.length, 1, `the recipe creates ${table} once`);
-  return found[0] ?? '';
+function createStatementFor(table: string): string {
+  const statements = recipe().filter((statement) => statement.includes(`CREATE TABLE ${table} AS`));
+  assert.equal(statements.length, 1, `the recipe creates ${table} once`);
+  return statements[0] ?? '';
 }
 
 interface Pivot {
@@ -44,11 +45,11 @@ interface Pivot {
 /** Picks lines and times throughout the incident, and some before and after it. */
 function pivotsAmong(records: readonly ProtocolRecord[]): Pivot[] {
   const random = seeded(49);
-  const dated = records.filter(({ instant }) => instant !== null);
-  const names = [...new Set(dated.map(({ file }) => file))];
-  const files = names.map((name) => dated.filter(({ file }) => file === name));
-  const first = dated.reduce((min, { instant }) => Math.min(min, instant!), Infinity);
-  const last = dated.reduce((max, { instant }) => Math.max(max, instant!), -Infinity);
+  const timedRecords = records.filter(({ instant }) => instant !== null);
+  const names = [...new Set(timedRecords.map(({ file }) => file))];
+  const files = names.map((name) => timedRecords.filter(({ file }) => file === name));
+  const first = timedRecords.reduce((min, { instant }) => Math.min(min, instant!), Infinity);
+  const last = timedRecords.reduce((max, { instant }) => Math.max(max, instant!), -Infinity);
   return Array.from({ length: PIVOTS }, (_, id) => {
     if (id % 5 === 0)
       return { id, record: undefined, instant: randomInt(random, first - 3_600_000, last + 3_600_000) };
@@ -79,7 +80,7 @@ describe('the recipe for DuckDB', () => {
       .split('\n')
       .map((line) => JSON.parse(line) as ProtocolRecord);
     database = await openDuckDb();
-    await database.run(creating('records').replace('records.jsonl', folder.at('records.jsonl')));
+    await database.run(createStatementFor('records').replace('records.jsonl', folder.at('records.jsonl')));
   });
   after(() => (database as DuckDb | undefined)?.close());
 
@@ -90,13 +91,13 @@ describe('the recipe for DuckDB', () => {
     loaded.forEach((row, index) => {
       const plain = Object.entries(row).filter(([, value]) => value !== null);
       const { fields, line, endLine, ...rest } = Object.fromEntries(plain);
-      const back = {
+      const restored = {
         ...rest,
         line: Number(line),
         endLine: Number(endLine),
         fields: JSON.parse(String(fields)) as unknown,
       };
-      assert.deepEqual(back, records[index]);
+      assert.deepEqual(restored, records[index]);
     });
   });
 
@@ -115,7 +116,7 @@ describe('the recipe for DuckDB', () => {
     });
     const { out } = await lens(['records', log.path]);
     log.write('records.jsonl', out);
-    const load = creating('records')
+    const load = createStatementFor('records')
       .replace('TABLE records', 'TABLE wide')
       .replace('records.jsonl', log.at('records.jsonl'));
     await database.run(load);
@@ -145,25 +146,25 @@ describe('the recipe for DuckDB', () => {
     };
 
     const pivots = pivotsAmong(records);
-    await database.run(creating('pivots'));
+    await database.run(createStatementFor('pivots'));
     await database.run('DELETE FROM pivots');
     for (const { id, record, instant } of pivots) {
-      const place = record ? `'${record.file}', ${record.line}` : 'NULL, NULL';
-      await database.run(`INSERT INTO pivots VALUES (${id}, ${place}, ${instant})`);
+      const fileAndLine = record ? `'${record.file}', ${record.line}` : 'NULL, NULL';
+      await database.run(`INSERT INTO pivots VALUES (${id}, ${fileAndLine}, ${instant})`);
     }
-    await database.run(creating('nearest'));
-    const found = await database.rows('SELECT id, file, line, instant, deltaMs FROM nearest');
+    await database.run(createStatementFor('nearest'));
+    const nearestRows = await database.rows('SELECT id, file, line, instant, deltaMs FROM nearest');
     const joined = new Map<number, string[]>();
-    for (const { id, file, line, instant, deltaMs } of found) {
+    for (const { id, file, line, instant, deltaMs } of nearestRows) {
       const row = `${uriOf(String(file))}:${String(line)} ${String(instant)} ${String(deltaMs)}`;
       joined.set(Number(id), [...(joined.get(Number(id)) ?? []), row]);
     }
     let answers = 0;
     for (const pivot of pivots) {
-      const ours = (await nearestOf(pivot)).sort();
+      const correlated = (await nearestOf(pivot)).sort();
       const where = pivot.record ? `${pivot.record.file}:${pivot.record.line}` : String(pivot.instant);
-      assert.deepEqual(joined.get(pivot.id)?.sort(), ours, where);
-      answers += ours.length;
+      assert.deepEqual(joined.get(pivot.id)?.sort(), correlated, where);
+      answers += correlated.length;
     }
     assert.ok(answers >= PIVOTS * (logs.length - 1), `${answers} answers`);
   });
@@ -177,8 +178,8 @@ describe('the recipe for DuckDB', () => {
 
   it('finds the cause of the incident', async () => {
     await database.run('DROP TABLE IF EXISTS pivots; DROP TABLE IF EXISTS nearest');
-    await database.run(creating('pivots'));
-    await database.run(creating('nearest'));
+    await database.run(createStatementFor('pivots'));
+    await database.run(createStatementFor('nearest'));
     const [pause] = await database.rows(
       "SELECT nearest.message FROM nearest JOIN pivots USING (id) WHERE pivots.file LIKE '%zk-8%' AND nearest.file LIKE '%zk-8%gc%' ORDER BY pivots.instant",
     );

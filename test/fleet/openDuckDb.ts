@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { npm } from '../support/npm.ts';
 
 /** A separate package, so that the rest of the project does not have to install 70 MB. */
-const HOME = join(import.meta.dirname, 'duckdb');
+const PACKAGE_FOLDER = join(import.meta.dirname, 'duckdb');
 
-/** What we use of `@duckdb/node-api`. */
+/** The parts that the tests use of `@duckdb/node-api`. */
 interface Connection {
   run(sql: string): Promise<unknown>;
   runAndReadAll(sql: string): Promise<{ getRowObjectsJson(): Record<string, unknown>[] }>;
@@ -29,8 +29,10 @@ export interface DuckDb {
 /** Opens a database, after installing DuckDB if it is missing. */
 export async function openDuckDb(): Promise<DuckDb> {
   // This is quick if the version in its package.json is already installed.
-  npm(HOME, 'install', '--no-save', '--ignore-scripts');
-  const { DuckDBInstance } = createRequire(join(HOME, 'package.json'))('@duckdb/node-api') as Package;
+  npm(PACKAGE_FOLDER, 'install', '--no-save', '--ignore-scripts');
+  const { DuckDBInstance } = createRequire(join(PACKAGE_FOLDER, 'package.json'))(
+    '@duckdb/node-api',
+  ) as Package;
   const instance = await DuckDBInstance.create(':memory:');
   const connection = await instance.connect();
   return {

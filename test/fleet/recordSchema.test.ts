@@ -20,19 +20,19 @@ const logsUnder = (folder: string): string[] =>
     .filter(isLog)
     .sort();
 
-interface Printed {
+interface PrintedRecord {
   readonly [name: string]: unknown;
   readonly format: string;
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-async function recordsOf(paths: readonly string[]): Promise<Printed[]> {
+async function recordsOf(paths: readonly string[]): Promise<PrintedRecord[]> {
   const { code, out } = await lens(['records', ...paths, '--zone', 'Asia/Shanghai']);
   assert.equal(code, 0);
   return out
     .trimEnd()
     .split('\n')
-    .map((line) => JSON.parse(line) as Printed);
+    .map((line) => JSON.parse(line) as PrintedRecord);
 }
 
 describe('log-lens records --schema', () => {
@@ -50,10 +50,10 @@ describe('log-lens records --schema', () => {
     it(`accepts every record in ${folder}`, async () => {
       const records = await recordsOf(paths);
       assert.ok(records.length > 0);
-      const wrong = records.flatMap((record) =>
-        violations(record, schema).map((message) => `${shownRecord(record)}: ${message}`),
+      const invalid = records.flatMap((record) =>
+        violations(record, schema).map((message) => `${locationText(record)}: ${message}`),
       );
-      assert.deepEqual(wrong.slice(0, 10), []);
+      assert.deepEqual(invalid.slice(0, 10), []);
     });
   }
 
@@ -70,7 +70,7 @@ describe('log-lens records --schema', () => {
       'gc.log': gcLog('2023-10-24T10:32:31.666+0800'),
     });
     const [entry, pause] = await recordsOf([folder.at('zookeeper.log'), folder.at('gc.log')]);
-    const wrong: [Printed | undefined, Record<string, unknown>][] = [
+    const invalid: [PrintedRecord | undefined, Record<string, unknown>][] = [
       [entry, { version: '1.0' }],
       [entry, { line: 0 }],
       [entry, { line: '1' }],
@@ -87,7 +87,7 @@ describe('log-lens records --schema', () => {
       [pause, { fields: { durationMs: '12.345' } }],
       [pause, { format: 'tcpmon' }],
     ];
-    for (const [record, change] of wrong) {
+    for (const [record, change] of invalid) {
       const changed = JSON.parse(JSON.stringify({ ...record, ...change })) as unknown;
       assert.equal(violations(changed, schema).length > 0, true, JSON.stringify(change));
     }
@@ -97,19 +97,21 @@ describe('log-lens records --schema', () => {
     const { version, $id } = schema as { version: string; $id: string };
     assert.match(version, /^\d+\.\d+$/);
     assert.equal($id, `urn:zookeeper-log-lens:record:${version}`);
-    assert.match(documented(), new RegExp(`^Version ${version.replace('.', '\\.')}\\b`, 'm'));
+    assert.match(readDocumentation(), new RegExp(`^Version ${version.replace('.', '\\.')}\\b`, 'm'));
   });
 
   it('has no field or format that the documentation leaves out', () => {
-    const text = documented();
+    const text = readDocumentation();
     const names = (part: Schema): string[] =>
       Object.entries((part['properties'] ?? {}) as Record<string, Schema>).flatMap(([name, property]) => [
         name,
         ...names(property),
       ]);
-    const inside = (schema['allOf'] as { then: Schema }[]).flatMap(({ then }) => names(then));
-    const left = [...names(schema), ...inside].filter((name) => !text.includes(`\`${name}\``));
-    assert.deepEqual(left, [], 'Describe it in docs/records.md.');
+    const conditionalNames = (schema['allOf'] as { then: Schema }[]).flatMap(({ then }) => names(then));
+    const undocumented = [...names(schema), ...conditionalNames].filter(
+      (name) => !text.includes(`\`${name}\``),
+    );
+    assert.deepEqual(undocumented, [], 'Describe it in docs/records.md.');
     for (const { id } of formats) assert.ok(text.includes(`\`${id}\``), id);
   });
 
@@ -125,6 +127,6 @@ describe('log-lens records --schema', () => {
   });
 });
 
-const documented = (): string => readFileSync(join(ROOT, 'docs/records.md'), 'utf8');
+const readDocumentation = (): string => readFileSync(join(ROOT, 'docs/records.md'), 'utf8');
 
-const shownRecord = ({ file, line }: Printed): string => `${String(file)}:${String(line)}`;
+const locationText = ({ file, line }: PrintedRecord): string => `${String(file)}:${String(line)}`;

@@ -8,21 +8,21 @@ const ANNOTATIONS = new Set(['$schema', '$id', 'version', 'title', 'description'
  * Lists the ways in which a value violates a schema. Throws on any keyword that is not implemented below, so
  * that no constraint goes unchecked.
  */
-export function violations(value: unknown, schema: Schema, place = 'record'): string[] {
+export function violations(value: unknown, schema: Schema, path = 'record'): string[] {
   return Object.entries(schema).flatMap(([keyword, rule]) => {
     if (ANNOTATIONS.has(keyword)) return [];
     const check = CHECKS[keyword];
-    if (!check) throw new Error(`${place}: the schema says ${keyword}, which nothing here checks`);
-    return check(value, rule, schema, place);
+    if (!check) throw new Error(`${path}: the schema says ${keyword}, which nothing here checks`);
+    return check(value, rule, schema, path);
   });
 }
 
-type Check = (value: unknown, rule: unknown, schema: Schema, place: string) => string[];
+type Check = (value: unknown, rule: unknown, schema: Schema, path: string) => string[];
 
-const shown = (value: unknown): string => JSON.stringify(value);
+const toJson = (value: unknown): string => JSON.stringify(value);
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const complaint = (isWrong: boolean, text: string): string[] => (isWrong ? [text] : []);
+const violationIf = (isWrong: boolean, text: string): string[] => (isWrong ? [text] : []);
 
 function typeOf(value: unknown): readonly string[] {
   if (value === null) return ['null'];
@@ -31,47 +31,47 @@ function typeOf(value: unknown): readonly string[] {
 }
 
 const CHECKS: Readonly<Record<string, Check>> = {
-  type: (value, rule, _, place) =>
-    complaint(
+  type: (value, rule, _, path) =>
+    violationIf(
       ![rule].flat().some((type) => typeOf(value).includes(type as string)),
-      `${place} is ${shown(value)}, not ${shown(rule)}`,
+      `${path} is ${toJson(value)}, not ${toJson(rule)}`,
     ),
-  const: (value, rule, _, place) =>
-    complaint(value !== rule, `${place} is ${shown(value)}, not ${shown(rule)}`),
-  enum: (value, rule, _, place) =>
-    complaint(!(rule as unknown[]).includes(value), `${place} is ${shown(value)}, none of ${shown(rule)}`),
-  minimum: (value, rule, _, place) =>
-    complaint(typeof value === 'number' && value < (rule as number), `${place} is ${shown(value)}`),
-  minLength: (value, rule, _, place) =>
-    complaint(typeof value === 'string' && value.length < (rule as number), `${place} is ${shown(value)}`),
-  pattern: (value, rule, _, place) =>
-    complaint(
+  const: (value, rule, _, path) =>
+    violationIf(value !== rule, `${path} is ${toJson(value)}, not ${toJson(rule)}`),
+  enum: (value, rule, _, path) =>
+    violationIf(!(rule as unknown[]).includes(value), `${path} is ${toJson(value)}, none of ${toJson(rule)}`),
+  minimum: (value, rule, _, path) =>
+    violationIf(typeof value === 'number' && value < (rule as number), `${path} is ${toJson(value)}`),
+  minLength: (value, rule, _, path) =>
+    violationIf(typeof value === 'string' && value.length < (rule as number), `${path} is ${toJson(value)}`),
+  pattern: (value, rule, _, path) =>
+    violationIf(
       typeof value === 'string' && !new RegExp(rule as string, 'u').test(value),
-      `${place} is ${shown(value)}, not as ${rule as string}`,
+      `${path} is ${toJson(value)}, not as ${rule as string}`,
     ),
-  required: (value, rule, _, place) =>
+  required: (value, rule, _, path) =>
     isObject(value)
-      ? (rule as string[]).filter((name) => !(name in value)).map((name) => `${place} has no ${name}`)
+      ? (rule as string[]).filter((name) => !(name in value)).map((name) => `${path} has no ${name}`)
       : [],
-  properties: (value, rule, _, place) =>
+  properties: (value, rule, _, path) =>
     isObject(value)
       ? Object.entries(rule as Record<string, Schema>).flatMap(([name, schema]) =>
-          name in value ? violations(value[name], schema, `${place}.${name}`) : [],
+          name in value ? violations(value[name], schema, `${path}.${name}`) : [],
         )
       : [],
-  additionalProperties: (value, rule, { properties = {} }, place) =>
+  additionalProperties: (value, rule, { properties = {} }, path) =>
     isObject(value)
       ? Object.entries(value)
           .filter(([name]) => !(name in (properties as object)))
           .flatMap(([name, property]) =>
             rule === false
-              ? [`${place} has ${name}`]
-              : violations(property, rule as Schema, `${place}.${name}`),
+              ? [`${path} has ${name}`]
+              : violations(property, rule as Schema, `${path}.${name}`),
           )
       : [],
-  allOf: (value, rule, _, place) => (rule as Schema[]).flatMap((schema) => violations(value, schema, place)),
-  if: (value, rule, { then = {} }, place) =>
-    violations(value, rule as Schema, place).length > 0 ? [] : violations(value, then as Schema, place),
+  allOf: (value, rule, _, path) => (rule as Schema[]).flatMap((schema) => violations(value, schema, path)),
+  if: (value, rule, { then = {} }, path) =>
+    violations(value, rule as Schema, path).length > 0 ? [] : violations(value, then as Schema, path),
   // Read by `if`.
   then: () => [],
 };

@@ -14,7 +14,7 @@ async function addressesIn(files: Readonly<Record<string, string>>): Promise<Add
 }
 
 /** The log of a leader whose learners all connected from one address. `learners` maps ports to ids. */
-function leaderOf(learners: Readonly<Record<number, number>>): string {
+function leaderLog(learners: Readonly<Record<number, number>>): string {
   const log = new ServerLog(9, '127.0.0.1:2183').peer('10:30:05,000', 'QuorumPeer', 'LEADING');
   for (const [port, id] of Object.entries(learners))
     log.line(
@@ -40,7 +40,7 @@ describe('the address book', () => {
   });
 
   it('uses only the connection if all servers share one address', async () => {
-    const book = await addressesIn({ 'node9/zookeeper.log': leaderOf({ 41000: 7, 41001: 8 }) });
+    const book = await addressesIn({ 'node9/zookeeper.log': leaderLog({ 41000: 7, 41001: 8 }) });
     assert.equal(
       book.named('/127.0.0.1:41000 /127.0.0.1:41001 /127.0.0.1:41002 /127.0.0.1:2888'),
       '/127.0.0.1:41000 (server 7) /127.0.0.1:41001 (server 8) /127.0.0.1:41002 /127.0.0.1:2888 (server 8)',
@@ -49,7 +49,7 @@ describe('the address book', () => {
 
   it('names no server for a port that two servers used in turn', async () => {
     const book = await addressesIn({
-      'node9/zookeeper.log': leaderOf({ 41000: 7 }) + leaderOf({ 41000: 8 }),
+      'node9/zookeeper.log': leaderLog({ 41000: 7 }) + leaderLog({ 41000: 8 }),
     });
     assert.equal(book.serverAt('/127.0.0.1:41000'), undefined);
   });

@@ -33,7 +33,7 @@ function writeRotationSet(folder: ArchiveFolder, count: number, order = (index: 
   }
 }
 
-async function unpackedNames(workspace: Workspace): Promise<string[]> {
+async function decompressedNames(workspace: Workspace): Promise<string[]> {
   const { logs } = await workspace.snapshot();
   return logs.flatMap(({ compressed, path }) =>
     compressed?.isUnpacked() ? [path?.slice(path.lastIndexOf('/') + 1) ?? ''] : [],
@@ -49,7 +49,7 @@ describe('a correlation with compressed logs', () => {
     const logs = byName(answer);
     const covering = logs['zookeeper.log.4'];
     assert.deepEqual([covering?.landing, covering?.node, covering?.hits.length], ['exact', 'node8', 11]);
-    assert.deepEqual(await unpackedNames(workspace), ['zookeeper.log.4']);
+    assert.deepEqual(await decompressedNames(workspace), ['zookeeper.log.4']);
     assert.deepEqual(
       ['zookeeper.log.6', 'zookeeper.log.5', 'zookeeper.log.3', 'zookeeper.log.1'].map((name) => [
         logs[name]?.landing,
@@ -76,7 +76,7 @@ describe('a correlation with compressed logs', () => {
     writeRotationSet(folder, 4);
     const workspace = workspaceOf(folder);
     const logs = byName(await correlateIn(workspace, { time: '2023-10-24T01:00:01Z', scope: 'workspace' }));
-    assert.deepEqual((await unpackedNames(workspace)).sort(), ['zookeeper.log.3', 'zookeeper.log.4']);
+    assert.deepEqual((await decompressedNames(workspace)).sort(), ['zookeeper.log.3', 'zookeeper.log.4']);
     assert.deepEqual([logs['zookeeper.log.4']?.hits.length, logs['zookeeper.log.3']?.hits.length], [4, 6]);
   });
 
@@ -88,35 +88,37 @@ describe('a correlation with compressed logs', () => {
       await correlateIn(workspace, { time: '2023-10-24T00:30:00.001Z', scope: 'workspace' }),
     );
     assert.equal(logs['zookeeper.log.2']?.landing, 'exact');
-    assert.equal((await unpackedNames(workspace)).length, 3);
+    assert.equal((await decompressedNames(workspace)).length, 3);
   });
 
   it('gives the same result as with uncompressed logs', async () => {
-    const [packed, plain] = [new ArchiveFolder(), new ArchiveFolder()];
-    writeRotationSet(packed, 5);
-    plain.write('node8/log/zookeeper.log', zookeeperLines(5 * HOUR, HOUR));
+    const [compressedFolder, plainFolder] = [new ArchiveFolder(), new ArchiveFolder()];
+    writeRotationSet(compressedFolder, 5);
+    plainFolder.write('node8/log/zookeeper.log', zookeeperLines(5 * HOUR, HOUR));
     for (let number = 1; number <= 5; number++)
-      plain.write(`node8/log/zookeeper.log.${number}`, zookeeperLines((5 - number) * HOUR, HOUR));
+      plainFolder.write(`node8/log/zookeeper.log.${number}`, zookeeperLines((5 - number) * HOUR, HOUR));
     for (const time of [
       '2023-10-23T00:00:00Z',
       '2023-10-24T00:00:00Z',
       '2023-10-24T03:59:58Z',
       '2023-10-25T00:00:00Z',
     ]) {
-      const [fromPacked, fromPlain] = await Promise.all(
-        [packed, plain].map((folder) => correlateIn(workspaceOf(folder), { time, scope: 'workspace' })),
+      const [fromCompressed, fromPlain] = await Promise.all(
+        [compressedFolder, plainFolder].map((folder) =>
+          correlateIn(workspaceOf(folder), { time, scope: 'workspace' }),
+        ),
       );
       const hits = (answer: Correlation | undefined) =>
         Object.entries(byName(answer!))
           .filter(([, log]) => log.hits.length > 0)
           .map(([name, log]) => [name, log.landing, log.hits])
           .sort();
-      assert.deepEqual(hits(fromPacked), hits(fromPlain), time);
-      assert.deepEqual(fromPacked?.logs[0]?.nearest, fromPlain?.logs[0]?.nearest, time);
+      assert.deepEqual(hits(fromCompressed), hits(fromPlain), time);
+      assert.deepEqual(fromCompressed?.logs[0]?.nearest, fromPlain?.logs[0]?.nearest, time);
     }
   });
 
-  it('goes from a line in an archive to logs in other archives and on disk', async () => {
+  it('correlates a line in an archive with logs in other archives and on disk', async () => {
     const folder = new ArchiveFolder();
     folder.write(
       'zookeeper-log-zk-1.tar.gz',
@@ -205,7 +207,7 @@ describe('a correlation with compressed logs', () => {
       logs['gc.log'].explanation,
       /the server's compressed logs \(300 MiB\) are too large to search/,
     );
-    assert.deepEqual(await unpackedNames(workspace), []);
+    assert.deepEqual(await decompressedNames(workspace), []);
   });
 
   it('skips large archives that the user did not open, and says how many', async () => {

@@ -14,26 +14,26 @@ import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.t
 import { type Client, connectClient } from '../support/lspClient.ts';
 
 const LOG = zookeeperLines(0, 100);
-const INSIDE = 'var/log/zookeeper/zookeeper.log';
+const LOG_PATH = 'var/log/zookeeper/zookeeper.log';
 
-interface Opened {
+interface TestContext {
   readonly client: Client;
   readonly folder: ArchiveFolder;
-  readonly ask: <Answer>(method: string, uri: string, more?: object) => Promise<Answer>;
+  readonly ask: <Answer>(method: string, uri: string, params?: object) => Promise<Answer>;
 }
 
-async function withBundle(test: (opened: Opened) => Promise<void>): Promise<void> {
+async function withBundle(test: (context: TestContext) => Promise<void>): Promise<void> {
   const folder = new ArchiveFolder();
   folder.write(
     'zk-1.tar.gz',
-    await tarGz({ [INSIDE]: LOG, 'var/a.txt': 'ä', 'old.log.gz': gzipSync(LOG), 'etc/zoo.cfg': '' }),
+    await tarGz({ [LOG_PATH]: LOG, 'var/a.txt': 'ä', 'old.log.gz': gzipSync(LOG), 'etc/zoo.cfg': '' }),
   );
   const client = await connectClient({ clientCommands: true });
   try {
     await test({
       client,
       folder,
-      ask: (method, uri, more = {}) => client.connection.sendRequest(method, { uri, ...more }),
+      ask: (method, uri, params = {}) => client.connection.sendRequest(method, { uri, ...params }),
     });
   } finally {
     client.dispose();
@@ -55,7 +55,7 @@ describe('an archive opened in an editor', () => {
         ask(bundleRequests.stat, folder.entryUri('zk-1.tar.gz', ...inside));
       assert.deepEqual((await stat('')).kind, 'folder');
       assert.deepEqual((await stat('var/log')).kind, 'folder');
-      const { kind, bytes, changedMs } = await stat(INSIDE);
+      const { kind, bytes, changedMs } = await stat(LOG_PATH);
       assert.deepEqual([kind, bytes, changedMs > 0], ['file', LOG.length, true]);
       await assert.rejects(stat('var/lo'), /zk-1\.tar\.gz!\/var\/lo: no such file\./);
       await assert.rejects(stat('var/lo'), { data: { code: 'ENOENT' } });
@@ -68,15 +68,15 @@ describe('an archive opened in an editor', () => {
         const { base64 } = await ask<BundleBytes>(bundleRequests.read, uri, { from, bytes });
         return Buffer.from(base64, 'base64').toString();
       };
-      assert.equal(await read(0, 1 << 20, INSIDE), LOG);
+      assert.equal(await read(0, 1 << 20, LOG_PATH), LOG);
       assert.equal(await read(5, 10, 'old.log.gz', 'old.log'), LOG.slice(5, 15));
-      assert.equal(await read(LOG.length, 10, INSIDE), '');
+      assert.equal(await read(LOG.length, 10, LOG_PATH), '');
       await assert.rejects(read(0, 10, 'none'), /no such file/);
     }));
 
   it('supports hovers and correlations under its own URI, until it is closed', () =>
     withBundle(async ({ client, folder, ask }) => {
-      const uri = folder.entryUri('zk-1.tar.gz', INSIDE);
+      const uri = folder.entryUri('zk-1.tar.gz', LOG_PATH);
       await ask(bundleRequests.open, folder.uri('zk-1.tar.gz'));
       await client.open(uri, LOG);
       assert.match((await client.hover(uri, 3, 5)) ?? '', /2023-10-24/);
@@ -93,11 +93,11 @@ describe('an archive opened in an editor', () => {
       );
       await client.close(uri);
       const time = '2023-10-24T00:00:30.001Z';
-      const counted = async (): Promise<number> =>
+      const countLogs = async (): Promise<number> =>
         ((await client.execute(commands.correlate, { time, scope: 'workspace' })) as Correlation).logs.length;
-      assert.equal(await counted(), 2);
+      assert.equal(await countLogs(), 2);
       await ask(bundleRequests.close, folder.uri('zk-1.tar.gz'));
-      assert.equal(await counted(), 0);
+      assert.equal(await countLogs(), 0);
     }));
 
   it('explains in one sentence why it cannot be opened', () =>

@@ -21,7 +21,7 @@ const LOG = zookeeperLines(0, 200);
 const bytes = (text: string): Buffer => Buffer.from(text);
 
 /** Lists the paths of the logs in an archive, and the notes about it. */
-async function listed(
+async function listArchive(
   folder: ArchiveFolder,
   name: string,
   bundles = new Bundles(),
@@ -29,32 +29,32 @@ async function listed(
   const inside = await logsInside(bundles, { named: [folder.uri(name)] });
   return {
     uris: inside.uris.map((uri) => parseBundleUri(uri)?.inside.join('!/') ?? uri),
-    notes: [...inside.notes.map(({ words }) => words), ...inside.unusable.map(({ reason }) => reason)],
+    notes: [...inside.notes.map(({ words: note }) => note), ...inside.unusable.map(({ reason }) => reason)],
   };
 }
 
 async function textOf(uri: string, bundles = new Bundles()): Promise<string> {
-  const place = parseBundleUri(uri);
-  assert.ok(place);
-  const volume = await bundles.contentOf(place);
+  const location = parseBundleUri(uri);
+  assert.ok(location);
+  const volume = await bundles.contentOf(location);
   return volume.withSource(async ({ source }) => (await readAll(source)).toString());
 }
 
-const limited = (limits: Partial<Limits>): Bundles =>
+const bundlesWithLimits = (limits: Partial<Limits>): Bundles =>
   new Bundles(new UnpackedStore(), { ...BUNDLE_LIMITS, ...limits });
 
 describe('URIs of archive entries', () => {
-  const places = [
+  const locations = [
     { file: 'file:///c/node8.tar.gz', inside: ['var/log/zookeeper.log'] },
     { file: 'file:///c/a%20b/%C3%A4%23%3F%25.zip', inside: ['x!/y', 'z!!', ''] },
     { file: 'file:///c/%21/b%21.zip', inside: ['a.tar!', 'b!!/c'] },
     { file: 'file://server/share/a.zip', inside: ['a'] },
     { file: 'file:///c%3A/logs/a.zip', inside: ["it's (1)*+,;=@$&:[]"] },
   ];
-  for (const place of places) {
-    it(`round-trip ${place.file} and ${JSON.stringify(place.inside)}, also in another encoding`, () => {
-      const uri = bundleUri(place);
-      assert.deepEqual(parseBundleUri(uri), place);
+  for (const location of locations) {
+    it(`round-trip ${location.file} and ${JSON.stringify(location.inside)}, also in another encoding`, () => {
+      const uri = bundleUri(location);
+      assert.deepEqual(parseBundleUri(uri), location);
       assert.equal(bundleUri(parseBundleUri(uri.replaceAll('%21', '!').replaceAll('%28', '('))!), uri);
     });
   }
@@ -83,14 +83,17 @@ describe('an archive', () => {
     folder.write('a.tar.zst', zstdFrame(tar));
     folder.write('a.zip', zipFile(members));
     for (const name of ['a.tar', 'a.tar.gz', 'a.tgz', 'a.tar.zst', 'a.zip']) {
-      assert.deepEqual(await listed(folder, name), { uris: ['var/log/zookeeper.log'], notes: [] }, name);
+      assert.deepEqual(await listArchive(folder, name), { uris: ['var/log/zookeeper.log'], notes: [] }, name);
       assert.equal(await textOf(folder.entryUri(name, 'var/log/zookeeper.log')), LOG, name);
     }
     folder.write(
       'deep.zip',
       zipFile([{ name: 'b.tar.gz', bytes: await tarGz({ 'c.tar.gz': await tarGz({ 'z.log': LOG }) }) }]),
     );
-    assert.deepEqual(await listed(folder, 'deep.zip'), { uris: ['b.tar.gz!/c.tar.gz!/z.log'], notes: [] });
+    assert.deepEqual(await listArchive(folder, 'deep.zip'), {
+      uris: ['b.tar.gz!/c.tar.gz!/z.log'],
+      notes: [],
+    });
     assert.equal(await textOf(folder.entryUri('deep.zip', 'b.tar.gz', 'c.tar.gz', 'z.log')), LOG);
   });
 
@@ -98,23 +101,29 @@ describe('an archive', () => {
     const folder = new ArchiveFolder();
     const inner = await tarGz({ 'd.tar.gz': await tarGz({ 'z.log': LOG }), 'y.log': LOG });
     folder.write('deep.zip', zipFile([{ name: 'b.tar.gz', bytes: await tarGz({ 'c.tar.gz': inner }) }]));
-    const words = 'nested archives are read only 3 levels deep. Extract the outer ones manually';
-    assert.deepEqual(await listed(folder, 'deep.zip'), {
+    const note = 'nested archives are read only 3 levels deep. Extract the outer ones manually';
+    assert.deepEqual(await listArchive(folder, 'deep.zip'), {
       uris: ['b.tar.gz!/c.tar.gz!/y.log'],
-      notes: [words],
+      notes: [note],
     });
     await assert.rejects(textOf(folder.entryUri('deep.zip', 'b.tar.gz', 'c.tar.gz', 'd.tar.gz', 'z.log')), {
-      message: words,
+      message: note,
     });
   });
 
-  it('with a single compressed log gives that log, without the extension', async () => {
+  it('that is a single compressed log contains that log, named without the extension', async () => {
     const folder = new ArchiveFolder();
     folder.write('zookeeper.log.2.gz', gzipSync(LOG));
     folder.write('zookeeper.log.3.zst', zstdFrame(bytes(LOG)));
     folder.write('plain.gz', bytes(LOG));
-    assert.deepEqual(await listed(folder, 'zookeeper.log.2.gz'), { uris: ['zookeeper.log.2'], notes: [] });
-    assert.deepEqual(await listed(folder, 'zookeeper.log.3.zst'), { uris: ['zookeeper.log.3'], notes: [] });
+    assert.deepEqual(await listArchive(folder, 'zookeeper.log.2.gz'), {
+      uris: ['zookeeper.log.2'],
+      notes: [],
+    });
+    assert.deepEqual(await listArchive(folder, 'zookeeper.log.3.zst'), {
+      uris: ['zookeeper.log.3'],
+      notes: [],
+    });
     assert.deepEqual((await logsInside(new Bundles(), { named: [folder.uri('plain.gz')] })).uris, [
       folder.uri('plain.gz'),
     ]);
@@ -125,27 +134,27 @@ describe('an archive', () => {
     const folder = new ArchiveFolder();
     const bundles = new Bundles();
     folder.write('a.tar.gz', await tarGz({ 'old.log': LOG }));
-    assert.deepEqual((await listed(folder, 'a.tar.gz', bundles)).uris, ['old.log']);
+    assert.deepEqual((await listArchive(folder, 'a.tar.gz', bundles)).uris, ['old.log']);
     folder.write('a.tar.gz', await tarGz({ 'new.log': LOG, 'other.log': LOG }));
-    assert.deepEqual((await listed(folder, 'a.tar.gz', bundles)).uris, ['new.log', 'other.log']);
-    assert.deepEqual(await listed(folder, 'none.zip', bundles), { uris: [], notes: ['no such file'] });
+    assert.deepEqual((await listArchive(folder, 'a.tar.gz', bundles)).uris, ['new.log', 'other.log']);
+    assert.deepEqual(await listArchive(folder, 'none.zip', bundles), { uris: [], notes: ['no such file'] });
   });
 
   it('reports damage and returns the intact part', async () => {
     const folder = new ArchiveFolder();
-    const whole = await tarGz({ 'a.log': LOG, 'b.log': zookeeperLines(0, 20_000) });
-    folder.write('cut.tar.gz', whole.subarray(0, whole.length - 1_000));
-    assert.deepEqual(await listed(folder, 'cut.tar.gz'), {
+    const archive = await tarGz({ 'a.log': LOG, 'b.log': zookeeperLines(0, 20_000) });
+    folder.write('cut.tar.gz', archive.subarray(0, archive.length - 1_000));
+    assert.deepEqual(await listArchive(folder, 'cut.tar.gz'), {
       uris: ['a.log', 'b.log'],
       notes: ['the gzip data is truncated'],
     });
     folder.write('a.zip', bytes('PK\x03\x04 and no more'));
-    assert.deepEqual(await listed(folder, 'a.zip'), {
+    assert.deepEqual(await listArchive(folder, 'a.zip'), {
       uris: [],
       notes: ['the zip directory is corrupt or truncated, so files may be missing'],
     });
     folder.write('a.xz', Buffer.from([0xfd, 0x37, 0x7a, 0x58, 0x5a, 0]));
-    assert.deepEqual((await listed(folder, 'a.xz')).notes, ['the xz data is truncated']);
+    assert.deepEqual((await listArchive(folder, 'a.xz')).notes, ['the xz data is truncated']);
     folder.write('log.gz', gzipSync(zookeeperLines(0, 20_000)).subarray(0, 20_000));
     const log = await new LogCatalogue().find(folder.entryUri('log.gz', 'log'));
     assert.ok(isLog(log));
@@ -154,26 +163,26 @@ describe('an archive', () => {
   });
 });
 
-describe('malicious archives', () => {
+describe('the protection against malicious archives', () => {
   const EXTRACT_HINT = '. Extract the file manually to read all of it';
 
   it('stops a gzip bomb at the compression ratio limit', async () => {
     const folder = new ArchiveFolder();
-    const same = Buffer.alloc(200 << 20, 'x');
-    const packed = gzipSync(same);
-    folder.write('same.gz', packed);
-    folder.write('same.tar.gz', gzipSync(await tarball({ 'a.log': bytes(LOG), 'b.log': same })));
+    const repetitive = Buffer.alloc(200 << 20, 'x');
+    const compressed = gzipSync(repetitive);
+    folder.write('same.gz', compressed);
+    folder.write('same.tar.gz', gzipSync(await tarball({ 'a.log': bytes(LOG), 'b.log': repetitive })));
     const bundles = new Bundles();
-    const words = `the uncompressed size exceeds 500 times the compressed size${EXTRACT_HINT}`;
+    const note = `the uncompressed size exceeds 500 times the compressed size${EXTRACT_HINT}`;
     const volume = await bundles.contentOf(parseBundleUri(folder.entryUri('same.gz', 'same'))!);
-    const [size, problem] = await volume.withSource((held) =>
-      Promise.resolve([held.source.size, held.problem] as const),
+    const [size, problem] = await volume.withSource((content) =>
+      Promise.resolve([content.source.size, content.problem] as const),
     );
-    assert.equal(problem, words);
-    assert.ok(size <= 500 * packed.length, `${size} bytes came out`);
-    assert.deepEqual(await listed(folder, 'same.tar.gz', bundles), {
+    assert.equal(problem, note);
+    assert.ok(size <= 500 * compressed.length, `${size} bytes came out`);
+    assert.deepEqual(await listArchive(folder, 'same.tar.gz', bundles), {
       uris: ['a.log', 'b.log'],
-      notes: [words],
+      notes: [note],
     });
     assert.equal(await textOf(folder.entryUri('same.tar.gz', 'a.log'), bundles), LOG);
   });
@@ -184,9 +193,9 @@ describe('malicious archives', () => {
     folder.write('a.tar.gz', await tarGz(files));
     const uris = Object.keys(files);
     const bundles = new Bundles();
-    assert.deepEqual(await listed(folder, 'a.tar.gz', bundles), { uris, notes: [] });
+    assert.deepEqual(await listArchive(folder, 'a.tar.gz', bundles), { uris, notes: [] });
     assert.equal(await textOf(folder.entryUri('a.tar.gz', 'zookeeper.log'), bundles), LOG);
-    assert.deepEqual(await listed(folder, 'a.tar.gz', limited({ zeros: 100 << 20 })), {
+    assert.deepEqual(await listArchive(folder, 'a.tar.gz', bundlesWithLimits({ zeros: 100 << 20 })), {
       uris: ['version-2/log.1'],
       notes: [`the uncompressed data contains more than 100 MiB of zero bytes${EXTRACT_HINT}`],
     });
@@ -202,12 +211,12 @@ describe('malicious archives', () => {
     );
     for (const name of ['a.tar.gz', 'a.zip']) {
       assert.deepEqual(
-        await listed(folder, name, limited({ entries: 2 })),
+        await listArchive(folder, name, bundlesWithLimits({ entries: 2 })),
         { uris: ['a.log', 'b.log'], notes: [`the archive contains more than 2 files${EXTRACT_HINT}`] },
         name,
       );
     }
-    const small = limited({ bytes: 1 << 20 });
+    const small = bundlesWithLimits({ bytes: 1 << 20 });
     folder.write('large.gz', gzipSync(zookeeperLines(0, 20_000)));
     const log = await small.openLog(
       folder.entryUri('large.gz', 'large'),
@@ -223,8 +232,8 @@ describe('malicious archives', () => {
     const folder = new ArchiveFolder();
     folder.write('a.zip', zipFile([{ name: 'a.log', bytes: Buffer.alloc(50 << 20), declaredSize: 10 }]));
     const volume = await new Bundles().contentOf(parseBundleUri(folder.entryUri('a.zip', 'a.log'))!);
-    const [size, problem] = await volume.withSource((held) =>
-      Promise.resolve([held.source.size, held.problem] as const),
+    const [size, problem] = await volume.withSource((content) =>
+      Promise.resolve([content.source.size, content.problem] as const),
     );
     assert.deepEqual(
       [size, problem],
@@ -244,7 +253,7 @@ describe('malicious archives', () => {
     const parts: Buffer[] = [];
     for await (const part of tar as AsyncIterable<Buffer>) parts.push(part);
     folder.write('evil.tar', Buffer.concat(parts));
-    assert.deepEqual(await listed(folder, 'evil.tar'), {
+    assert.deepEqual(await listArchive(folder, 'evil.tar'), {
       uris: ['var/log/zookeeper.log'],
       notes: [
         'skipped 1 file (../../etc/passwd) whose path is invalid or points outside the archive',
@@ -262,7 +271,7 @@ describe('malicious archives', () => {
         { name: 'C:\\logs\\a.log', bytes: bytes(LOG) },
       ]),
     );
-    assert.deepEqual((await listed(folder, 'evil.zip')).uris, ['logs/a.log']);
+    assert.deepEqual((await listArchive(folder, 'evil.zip')).uris, ['logs/a.log']);
   });
 
   it('uses the last of several files with the same name, and says so', async () => {
@@ -274,7 +283,7 @@ describe('malicious archives', () => {
         { name: './a.log', bytes: bytes(LOG) },
       ]),
     );
-    assert.deepEqual(await listed(folder, 'a.zip'), {
+    assert.deepEqual(await listArchive(folder, 'a.zip'), {
       uris: ['a.log'],
       notes: ['1 file name (a.log) occurs more than once in the archive, so the last copy is used'],
     });
@@ -283,7 +292,7 @@ describe('malicious archives', () => {
 });
 
 describe('decompressed data', () => {
-  it('is stored only in the storage folder, in unlinked files', async () => {
+  it('is stored only in the storage folder, in files that are already unlinked', async () => {
     const storage = new ArchiveFolder();
     const folder = new ArchiveFolder();
     const large = zookeeperLines(0, 100_000);
@@ -299,33 +308,34 @@ describe('decompressed data', () => {
   });
 
   it('is decompressed once for concurrent callers, and again after eviction', async () => {
-    let times = 0;
+    let decompressions = 0;
     const store = new UnpackedStore({ ...STORE_LIMITS, memory: 1000, small: 100_000 });
     const ask = (key: string): Promise<string> =>
       store.withSource(
         key,
         async (add) => {
-          times++;
+          decompressions++;
           await add(bytes(key.repeat(900)));
         },
         async ({ source }) => (await readAll(source)).toString(),
       );
     assert.deepEqual(new Set(await Promise.all([ask('a'), ask('a'), ask('a')])), new Set(['a'.repeat(900)]));
-    assert.equal(times, 1);
+    assert.equal(decompressions, 1);
     await ask('b');
-    assert.equal(times, 2);
+    assert.equal(decompressions, 2);
     assert.equal(store.usage.memory, 900);
     await ask('a');
-    assert.equal(times, 3);
+    assert.equal(decompressions, 3);
   });
 
   it('stays readable if it is evicted during a read', async () => {
     const storage = new ArchiveFolder();
     const store = new UnpackedStore({ memory: 0, disk: 10, small: 0 });
     store.keepIn(storage.path);
-    const put = (key: string) => (add: (chunk: Uint8Array) => Promise<void>) => add(bytes(key.repeat(20)));
-    const text = await store.withSource('a', put('a'), async ({ source }) => {
-      await store.withSource('b', put('b'), () => Promise.resolve());
+    const producerOf = (key: string) => (add: (chunk: Uint8Array) => Promise<void>) =>
+      add(bytes(key.repeat(20)));
+    const text = await store.withSource('a', producerOf('a'), async ({ source }) => {
+      await store.withSource('b', producerOf('b'), () => Promise.resolve());
       return (await readAll(source)).toString();
     });
     assert.equal(text, 'a'.repeat(20));
@@ -337,10 +347,10 @@ describe('decompressed data', () => {
     folder.write('a.gz', gzipSync(zookeeperLines(0, 200_000)));
     const log = await new LogCatalogue().find(folder.entryUri('a.gz', 'a'));
     assert.ok(isLog(log));
-    const gone = new AbortController();
-    const first = log.timeIndex({ signal: gone.signal });
+    const controller = new AbortController();
+    const first = log.timeIndex({ signal: controller.signal });
     const second = log.timeIndex();
-    gone.abort(new Error('enough'));
+    controller.abort(new Error('enough'));
     await assert.rejects(first, /enough/);
     assert.ok((await second).count > 0);
   });
@@ -359,14 +369,14 @@ describe('server names from archives', () => {
     it(`${name} belongs to ${node}`, async () => {
       const folder = new ArchiveFolder();
       const tar = await tarball({ 'var/log/zookeeper/zookeeper.log': bytes(LOG) });
-      const packed = name.endsWith('zip')
+      const compressed = name.endsWith('zip')
         ? zipFile([{ name: 'var/log/zookeeper/zookeeper.log', bytes: bytes(LOG) }])
         : name.endsWith('.tar')
           ? tar
           : name.endsWith('zst')
             ? zstdFrame(tar)
             : gzipSync(tar);
-      folder.write(`case/${name}`, packed);
+      folder.write(`case/${name}`, compressed);
       const log = await new LogCatalogue().find(
         folder.entryUri(`case/${name}`, 'var/log/zookeeper/zookeeper.log'),
       );
@@ -388,9 +398,9 @@ describe('server names from archives', () => {
       folder.entryUri('incident.zip', 'node3/log/zookeeper.log'),
       folder.entryUri('node9/log/zookeeper.log.2.gz', 'zookeeper.log.2'),
     ]);
-    const found = nodeNames(logs);
+    const serverNames = nodeNames(logs);
     assert.deepEqual(
-      logs.map(({ path }) => found.get(path ?? '')),
+      logs.map(({ path }) => serverNames.get(path ?? '')),
       ['node2', 'node3', 'node9'],
     );
   });

@@ -6,16 +6,16 @@ import { isLog, type LogFile, type Unusable } from '../../server/src/files/logFi
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
-const log = (found: LogFile | Unusable): LogFile => {
-  assert.ok(isLog(found), 'reason' in found ? found.reason : '');
-  return found;
+const asLog = (result: LogFile | Unusable): LogFile => {
+  assert.ok(isLog(result), 'reason' in result ? result.reason : '');
+  return result;
 };
 
-const problem = (found: LogFile | Unusable): string =>
-  isLog(found) ? 'a log' : `${found.problem}: ${found.reason}`;
+const problemOf = (result: LogFile | Unusable): string =>
+  isLog(result) ? 'a log' : `${result.problem}: ${result.reason}`;
 
-const lineCount = async (found: LogFile | Unusable): Promise<number> => {
-  const { lines, count } = await log(found).timeIndex();
+const lineCount = async (result: LogFile | Unusable): Promise<number> => {
+  const { lines, count } = await asLog(result).timeIndex();
   return lines[count]!;
 };
 
@@ -23,7 +23,7 @@ describe('the catalogue', () => {
   it('caches a log while its file is unchanged', async () => {
     const catalogue = new LogCatalogue();
     const uri = new LogFolder().write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
-    const first = log(await catalogue.find(uri));
+    const first = asLog(await catalogue.find(uri));
     assert.equal(await catalogue.find(uri), first);
     assert.equal(await first.timeIndex(), await first.timeIndex(), 'one pass serves all requests');
   });
@@ -41,47 +41,47 @@ describe('the catalogue', () => {
     const catalogue = new LogCatalogue();
     const folder = new LogFolder();
     const uri = folder.write('a.log', zookeeperLine('10:00:00,000', 'LOOKING'));
-    assert.equal(log(await catalogue.find(uri)).recognition.format.id, 'zookeeper');
+    assert.equal(asLog(await catalogue.find(uri)).recognition.format.id, 'zookeeper');
     folder.write('b.log', gcLog('2023-10-24T10:00:00.000+0800'));
     renameSync(folder.at('b.log'), folder.at('a.log'));
-    assert.equal(log(await catalogue.find(uri)).recognition.format.id, 'gc');
+    assert.equal(asLog(await catalogue.find(uri)).recognition.format.id, 'gc');
   });
 
   it('forgets deleted files, however many there were', async () => {
     const catalogue = new LogCatalogue();
     const folder = new LogFolder();
-    const staying = folder.write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
-    await catalogue.find(staying);
-    for (let passing = 0; passing < 500; passing++) {
-      const name = `zookeeper.log.${passing}`;
+    const keptUri = folder.write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
+    await catalogue.find(keptUri);
+    for (let index = 0; index < 500; index++) {
+      const name = `zookeeper.log.${index}`;
       await catalogue.find(folder.write(name, zookeeperLine('10:00:00,000', 'LOOKING')));
       rmSync(folder.at(name));
     }
-    const known = catalogue.known().map(({ uri }) => uri);
-    assert.ok(known.length < 250, `${known.length} are known`);
-    assert.ok(known.includes(staying));
+    const knownUris = catalogue.known().map(({ uri }) => uri);
+    assert.ok(knownUris.length < 250, `${knownUris.length} are known`);
+    assert.ok(knownUris.includes(keptUri));
   });
 
   it('reports a deleted file, and notices when it returns', async () => {
     const catalogue = new LogCatalogue();
     const folder = new LogFolder();
     const uri = folder.write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
-    log(await catalogue.find(uri));
+    asLog(await catalogue.find(uri));
     rmSync(folder.at('zookeeper.log'));
-    assert.equal(problem(await catalogue.find(uri)), 'unreadable: no such file');
+    assert.equal(problemOf(await catalogue.find(uri)), 'unreadable: no such file');
     folder.write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
-    log(await catalogue.find(uri));
+    asLog(await catalogue.find(uri));
   });
 
   it('says why a file cannot be read', async () => {
     const folder = new LogFolder();
     mkdirSync(folder.at('folder.log'));
     assert.equal(
-      problem(await new LogCatalogue().find(folder.uri('folder.log'))),
+      problemOf(await new LogCatalogue().find(folder.uri('folder.log'))),
       'unreadable: is a directory',
     );
     assert.equal(
-      problem(await new LogCatalogue().find('vscode-vfs://github/a/zookeeper.log')),
+      problemOf(await new LogCatalogue().find('vscode-vfs://github/a/zookeeper.log')),
       'unreadable: the file is not on disk and not open in an editor',
     );
   });
@@ -89,10 +89,10 @@ describe('the catalogue', () => {
   it('names the formats that an unrecognised file does not match', async () => {
     const catalogue = new LogCatalogue();
     const folder = new LogFolder();
-    const found = await catalogue.find(folder.write('notes.txt', 'Dear diary\n'));
-    assert.match(problem(found), /^foreign: the file is not a .*JVM GC log.*ZooKeeper server log/);
-    assert.equal(await catalogue.find(folder.uri('notes.txt')), found, 'it is not examined again');
-    assert.match(problem(await catalogue.find(folder.write('empty.log', ''))), /^foreign: /);
+    const result = await catalogue.find(folder.write('notes.txt', 'Dear diary\n'));
+    assert.match(problemOf(result), /^foreign: the file is not a .*JVM GC log.*ZooKeeper server log/);
+    assert.equal(await catalogue.find(folder.uri('notes.txt')), result, 'it is not examined again');
+    assert.match(problemOf(await catalogue.find(folder.write('empty.log', ''))), /^foreign: /);
   });
 
   it('reads the latest version of a text that is not on disk', async () => {
@@ -101,13 +101,13 @@ describe('the catalogue', () => {
       unsaved: (uri) => (uri === 'untitled:Untitled-1' ? text : undefined),
     });
     const first = await catalogue.find('untitled:Untitled-1');
-    assert.equal(log(first).path, undefined);
+    assert.equal(asLog(first).path, undefined);
     assert.equal(await lineCount(first), 1);
     assert.equal(await catalogue.find('untitled:Untitled-1'), first);
     text = { version: 2, text: text.text + zookeeperLine('10:00:01,000', 'FOLLOWING') };
     assert.equal(await lineCount(await catalogue.find('untitled:Untitled-1')), 2);
     text = { version: 3, text: 'Dear diary' };
-    assert.match(problem(await catalogue.find('untitled:Untitled-1')), /^foreign: /);
+    assert.match(problemOf(await catalogue.find('untitled:Untitled-1')), /^foreign: /);
   });
 
   it('opens many files in order, and separates those that are not logs', async () => {
@@ -115,13 +115,17 @@ describe('the catalogue', () => {
     const uris = Array.from({ length: 40 }, (_, i) =>
       folder.write(`${i}.log`, zookeeperLine('10:00:00,000', String(i))),
     );
-    const found = await new LogCatalogue().findAll([...uris, folder.uri('notes.txt'), folder.uri('missing')]);
+    const result = await new LogCatalogue().findAll([
+      ...uris,
+      folder.uri('notes.txt'),
+      folder.uri('missing'),
+    ]);
     assert.deepEqual(
-      found.logs.map(({ uri }) => uri),
+      result.logs.map(({ uri }) => uri),
       uris,
     );
     assert.deepEqual(
-      found.unusable.map((file) => file.problem),
+      result.unusable.map((file) => file.problem),
       ['foreign', 'unreadable'],
     );
   });
@@ -130,11 +134,14 @@ describe('the catalogue', () => {
 describe('the shared pass over a file', () => {
   it('continues for waiting callers if the first one cancels', async () => {
     const text = zookeeperLine('10:00:00,000', 'x'.repeat(200)).repeat(20_000);
-    const found = log(await new LogCatalogue().find(new LogFolder().write('zookeeper.log', text)));
+    const result = asLog(await new LogCatalogue().find(new LogFolder().write('zookeeper.log', text)));
     const first = new AbortController();
-    const given = found.timeIndex({ signal: first.signal, progress: () => first.abort(new Error('enough')) });
-    const waiting = found.timeIndex();
-    await assert.rejects(given, /enough/);
+    const cancelled = result.timeIndex({
+      signal: first.signal,
+      progress: () => first.abort(new Error('enough')),
+    });
+    const waiting = result.timeIndex();
+    await assert.rejects(cancelled, /enough/);
     const { lines, count } = await waiting;
     assert.equal(lines[count], 20_000);
   });

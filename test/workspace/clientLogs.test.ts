@@ -39,7 +39,7 @@ async function clientIn(files: Files, settings?: Settings): Promise<ClientLog> {
   return clients[0]!;
 }
 
-const brief = ({ kind, ms, bytes, state }: ClientEvent): string =>
+const describeEvent = ({ kind, ms, bytes, state }: ClientEvent): string =>
   [kind, ms ?? bytes ?? state ?? []].flat().join(' ');
 
 /** Returns each session of a log as its id and events, without connection attempts. */
@@ -47,25 +47,25 @@ async function sessionsIn(log: string): Promise<string[]> {
   const { sessions } = await clientIn({ 'app/app.log': log });
   return sessions.map(({ id, events }) => {
     const outcomes = events.filter(({ kind }) => kind !== 'connecting' && kind !== 'socket-established');
-    return `${id === undefined ? 'none' : `0x${id.toString(16)}`}: ${outcomes.map(brief).join(', ')}`;
+    return `${id === undefined ? 'none' : `0x${id.toString(16)}`}: ${outcomes.map(describeEvent).join(', ')}`;
   });
 }
 
 const utc = (time: string): number => Date.parse(`2026-03-02T${time}Z`);
 const LOST = 'Closing socket connection. Attempting reconnect except it is a SessionExpiredException.';
 const RECONNECTING = 'closing socket connection and attempting reconnect';
-const silent = (ms: number): string =>
+const timeoutMessage = (ms: number): string =>
   `Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST_SESSION}`;
 
 describe('client log lines', () => {
   it("are read from Java 3.6 and later, in Kafka's layout", async () => {
     const log = kafkaLog(
       javaConnects('10:01:00'),
-      `10:01:20 ${silent(4001)}`,
+      `10:01:20 ${timeoutMessage(4001)}`,
       `10:01:20.001 Session ${FIRST_SESSION} for sever zk1/10.0.0.1:2181, ${LOST}`,
-      `org.apache.zookeeper.ClientCnxn$SessionTimeoutException: ${silent(4001)}`,
+      `org.apache.zookeeper.ClientCnxn$SessionTimeoutException: ${timeoutMessage(4001)}`,
       '10:01:21 Opening socket connection to server zk2/10.0.0.2:2181.',
-      `10:01:24 ${silent(3000)}`,
+      `10:01:24 ${timeoutMessage(3000)}`,
       '10:01:25 Opening socket connection to server zk1/10.0.0.1:2181.',
       `10:01:25.002 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, ${LOST}\njava.net.ConnectException: Connection refused`,
       `10:01:30 Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`,
@@ -83,7 +83,10 @@ describe('client log lines', () => {
     assert.deepEqual([sessions[0]?.requestedMs, sessions[0]?.negotiatedMs], [60_000, 6000]);
     assert.equal(events[0]?.connectString, 'zk1:2181,zk2:2181/app');
     const { line, server, client, text } = events[4]!;
-    assert.deepEqual([line, server, client, text], [4, '10.0.0.1:2181', '10.0.5.5:40100', silent(4001)]);
+    assert.deepEqual(
+      [line, server, client, text],
+      [4, '10.0.0.1:2181', '10.0.5.5:40100', timeoutMessage(4001)],
+    );
   });
 
   it('are read from Java 3.4, with the pauses that HBase reports', async () => {
@@ -108,7 +111,7 @@ describe('client log lines', () => {
     );
     const log = flinkLog(
       javaConnects('10:01:00'),
-      `10:01:20 ${silent(4001)}`,
+      `10:01:20 ${timeoutMessage(4001)}`,
       '10:01:20.100 State change: SUSPENDED',
       '10:01:20.200 JobManager for job 7 was revoked leadership.',
       '10:01:26 Session timeout has elapsed while SUSPENDED. Injecting a session expiration. Elapsed ms: 6001.',
@@ -126,7 +129,11 @@ describe('client log lines', () => {
     const jsonLog = logWriter((time, fraction, message) =>
       JSON.stringify({ ts: `2026-03-02T${time}.${fraction}Z`, level: 'WARN', message }),
     );
-    const log = jsonLog(`10:01:20 ${silent(4001)}`, `10:01:24 ${silent(3000)}`, `10:04:00 ${silent(4002)}`);
+    const log = jsonLog(
+      `10:01:20 ${timeoutMessage(4001)}`,
+      `10:01:24 ${timeoutMessage(3000)}`,
+      `10:04:00 ${timeoutMessage(4002)}`,
+    );
     assert.deepEqual(await sessionsIn(log), [
       `${FIRST_SESSION}: read-timeout 4001, connect-timeout 3000, read-timeout 4002`,
     ]);
@@ -213,7 +220,7 @@ describe('client log lines', () => {
   it('continue across a rotation', async () => {
     const { events } = await clientIn({
       'broker/server.log.2026-03-02-09': kafkaLog(javaConnects('09:59:00')),
-      'broker/server.log': kafkaLog('10:00:01 Rolled a segment', `10:01:20 ${silent(4001)}`),
+      'broker/server.log': kafkaLog('10:00:01 Rolled a segment', `10:01:20 ${timeoutMessage(4001)}`),
     });
     assert.deepEqual([events.at(-1)?.kind, events.at(-1)?.server], ['read-timeout', '10.0.0.1:2181']);
   });
@@ -230,24 +237,30 @@ describe('client log lines', () => {
 });
 
 describe("a client's clock", () => {
-  const ahead = { ...serversWithSessions(), 'app/app.log': kafkaLog(javaConnects('15:31:07')) };
+  const filesWithClientAhead = {
+    ...serversWithSessions(),
+    'app/app.log': kafkaLog(javaConnects('15:31:07')),
+  };
 
   it('gets its time zone and offset from a shared session, and so does its GC log', async () => {
-    const { snapshot, clients } = await open({ ...ahead, 'app/gc.log': gcLogUntil('15:32:07', '+0530') });
+    const { snapshot, clients } = await open({
+      ...filesWithClientAhead,
+      'app/gc.log': gcLogUntil('15:32:07', '+0530'),
+    });
     const [{ clock, events, isAligned, gcLogs }] = clients as [ClientLog];
     assert.deepEqual([clock.zone.name, isAligned], ['+05:30', true]);
     assert.ok(Math.abs(events.at(-1)!.at - utc('10:01:00.040')) < 100);
-    const everywhere = [...gcLogs, ...(await snapshot.dated()), ...(await snapshot.dateOtherLogs())];
-    const appLogs = everywhere.filter(({ log }) => log.uri.includes('/app/'));
+    const allLogs = [...gcLogs, ...(await snapshot.dated()), ...(await snapshot.dateOtherLogs())];
+    const appLogs = allLogs.filter(({ log }) => log.uri.includes('/app/'));
     assert.deepEqual(
-      appLogs.map((dated) => Math.round(dated.clock.offsetMs / 100)),
+      appLogs.map((datedLog) => Math.round(datedLog.clock.offsetMs / 100)),
       [70, 70, 70],
     );
     assert.match(clock.error?.notes[0] ?? '', /^The clock of app is 7.* ahead of the servers \(corrected\)/);
   });
 
   it('keeps its offset if corrections are turned off', async () => {
-    const { clock, isAligned } = await clientIn(ahead, { ...SETTINGS, correctsClocks: false });
+    const { clock, isAligned } = await clientIn(filesWithClientAhead, { ...SETTINGS, correctsClocks: false });
     assert.deepEqual([clock.zone.name, clock.offsetMs, isAligned], ['+05:30', 0, false]);
     assert.match(clock.zone.reason, new RegExp(`creation of session ${FIRST_SESSION}`));
   });
@@ -263,11 +276,11 @@ describe("a client's clock", () => {
       assert.equal((await clientIn({ ...serversWithSessions(), 'app/app.log': log })).clock.offsetMs, 0);
   });
 
-  it('with whole seconds selects the incident that began within that second', async () => {
-    const lost = (time: string): string =>
+  it('that has only whole seconds still selects the incident that began within the second of a line', async () => {
+    const losesLeader = (time: string): string =>
       `${time} WARN Follower: Exception when following the leader\njava.io.EOFException\n${time} INFO QuorumPeer: LOOKING`;
     const folder = new LogFolder({
-      ...serversWithSessions({ 1: [lost('10:02:00.800'), follows('10:02:04')] }),
+      ...serversWithSessions({ 1: [losesLeader('10:02:00.800'), follows('10:02:04')] }),
       'app/app.log': goLog('10:01:00 started', '10:02:00 Recv loop terminated: err=EOF'),
     });
     const { out } = await lens(['correlate', '--at', 'app/app.log:2', '.', '--json', '--zone', 'UTC'], {
@@ -337,7 +350,7 @@ describe('a client application', () => {
   it('that reports its own pause is a problem only without server logs', async () => {
     const files = {
       'hbase/hbase.log': hbaseLog(
-        `10:01:20 ${silent(12_000)}`,
+        `10:01:20 ${timeoutMessage(12_000)}`,
         '10:01:20.100 We slept 15000ms instead of 3000ms',
       ),
     };

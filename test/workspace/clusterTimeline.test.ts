@@ -17,19 +17,24 @@ async function timelineOf(lines: string, voters = 3): Promise<string[]> {
     logs.set(id, log.peer(`${time},000`, name, message));
   }
   const files = [...logs].map(([id, log]) => [`node${id}/zookeeper.log`, log.text] as const);
-  const servers = Array.from({ length: voters }, (_, at) => `server.${at + 1}=10.0.0.${at + 1}:2888:3888\n`);
+  const servers = Array.from(
+    { length: voters },
+    (_, index) => `server.${index + 1}=10.0.0.${index + 1}:2888:3888\n`,
+  );
   const folder = new LogFolder(new Map([...files, ['zoo.cfg', servers.join('')]]));
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
   workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
   const snapshot = await workspace.snapshot();
   const { stretches } = clusterHistory(await snapshot.ensemble());
-  const clock = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
-  return stretches.map(({ from, to, title, details }) => `${clock(from)}–${clock(to)} ${title}: ${details}`);
+  const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
+  return stretches.map(
+    ({ from, to, title, details }) => `${timeOfDay(from)}–${timeOfDay(to)} ${title}: ${details}`,
+  );
 }
 
 /** Server 3 leads epoch 1 from 10:00:02 on, and 1 and 2 follow it. */
-const LED = `
+const FIRST_ELECTION = `
 10:00:00 1 QuorumPeer: LOOKING
 10:00:00 2 QuorumPeer: LOOKING
 10:00:00 3 QuorumPeer: LOOKING
@@ -44,7 +49,7 @@ const LED = `
 describe('the cluster timeline', () => {
   it('shows a leader while a majority follows it', async () => {
     assert.deepEqual(
-      await timelineOf(`${LED}
+      await timelineOf(`${FIRST_ELECTION}
 10:05:00 1 Follower: Exception when following the leader
 10:05:00 1 QuorumPeer: LOOKING
 10:05:03 1 QuorumPeer: FOLLOWING
@@ -59,7 +64,7 @@ describe('the cluster timeline', () => {
 
   it('ends a leadership when the followers leave, whatever the frozen leader logs', async () => {
     assert.deepEqual(
-      await timelineOf(`${LED}
+      await timelineOf(`${FIRST_ELECTION}
 10:05:00 1 Follower: Exception when following the leader
 10:05:01 2 Follower: Exception when following the leader
 10:05:02 1 QuorumPeer: FOLLOWING
@@ -83,7 +88,7 @@ describe('the cluster timeline', () => {
 
   it('shows no leader while too few are up, although frozen followers still follow in their own logs', async () => {
     assert.deepEqual(
-      await timelineOf(`${LED}
+      await timelineOf(`${FIRST_ELECTION}
 10:05:00 3 Leader: Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]
 10:05:00 3 QuorumPeer: LOOKING
 10:05:30 1 Follower: Exception when following the leader
@@ -126,7 +131,7 @@ describe('the cluster timeline', () => {
 
   it('ignores the election that servers begin while they are stopped', async () => {
     assert.deepEqual(
-      await timelineOf(`${LED}
+      await timelineOf(`${FIRST_ELECTION}
 10:05:00 3 Leader: Shutdown called. For the reason shutdown Leader!
 10:05:00 3 QuorumPeer: LOOKING
 10:05:00 1 Follower: Exception when following the leader

@@ -17,17 +17,17 @@ async function logOf(csv: string): Promise<string> {
   }
 }
 
-const at = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
+const isoTime = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
 const record = (second: number, message: string): string =>
   `2023-10-24 10:32:3${second},000 [myid:] - WARN  [main:Learner@1] - ${message}`;
 const TRACE = ['java.io.EOFException', '\tat org.apache.Learner.read(Learner.java:1)'];
 
 /** Time, host and message, newest first. */
 const ROWS = [
-  [at(3), 'zk-1', record(3, 'a "quoted" word; and, more')],
-  [at(2), 'zk-2', [record(2, 'lost'), ...TRACE].join('\n')],
-  [at(1), 'zk-1', record(1, 'first')],
-  [at(0), 'zk-2', record(0, 'start')],
+  [isoTime(3), 'zk-1', record(3, 'a "quoted" word; and, more')],
+  [isoTime(2), 'zk-2', [record(2, 'lost'), ...TRACE].join('\n')],
+  [isoTime(1), 'zk-1', record(1, 'first')],
+  [isoTime(0), 'zk-2', record(0, 'start')],
 ] as const;
 const LOG = ROWS.toReversed()
   .flatMap(([time, host, text]) => text.split('\n').map((line) => `${host} | ${time} ${line}\n`))
@@ -84,7 +84,7 @@ describe('a CSV export becomes a log with the oldest line first', () => {
   });
 
   it('with stack traces that span parsing chunks', async () => {
-    const long = [at(1), 'zk-1', [record(1, 'lost'), ...Array<string>(900).fill(TRACE[1]!)].join('\n')];
+    const long = [isoTime(1), 'zk-1', [record(1, 'lost'), ...Array<string>(900).fill(TRACE[1]!)].join('\n')];
     const lines = (await logOf(csv([HEADER, ...Array<Row>(9).fill(long)]))).split('\n');
     assert.deepEqual([lines.length, lines.at(-1)], [9 * 901 + 1, '']);
   });
@@ -92,7 +92,10 @@ describe('a CSV export becomes a log with the oldest line first', () => {
 
 describe('a CSV file', () => {
   it('reports a truncated cell, and rows that do not match the header', async () => {
-    assert.equal(await logOf(`${PLAIN}${at(0)},zk-1,"2023`), `${LOG}(the CSV ends inside a quoted cell)`);
+    assert.equal(
+      await logOf(`${PLAIN}${isoTime(0)},zk-1,"2023`),
+      `${LOG}(the CSV ends inside a quoted cell)`,
+    );
     assert.equal(
       await logOf(`${PLAIN}Total,4\n`),
       `${LOG}(skipped 1 row that does not match the header (line 8))`,
@@ -102,7 +105,7 @@ describe('a CSV file', () => {
   it('is not an export without a header or without log records', () => {
     const texts = [
       csv(ROWS.toReversed()),
-      `time,message\n${at(1)},restarted zk-1\n${at(2)},raised the heap\n`,
+      `time,message\n${isoTime(1)},restarted zk-1\n${isoTime(2)},raised the heap\n`,
       `Lines of zk-1, zk-2\n${record(1, 'a')}\n${record(2, 'b')}\n`,
     ];
     for (const text of texts) assert.equal(exportKindOf(Buffer.from(text)), undefined, text);

@@ -64,19 +64,23 @@ describe('file discovery', () => {
   it('sees new and deleted files although listings are cached', async () => {
     const folder = new LogFolder({ 'node2/zookeeper.log': '', 'node3/zookeeper.log': '' });
     const longAgo = new Date(Date.now() - 60_000);
-    for (const place of ['node2', 'node3', '.']) utimesSync(folder.at(place), longAgo, longAgo);
+    for (const name of ['node2', 'node3', '.']) utimesSync(folder.at(name), longAgo, longAgo);
     const listings = new Listings();
-    const found = async (): Promise<string[]> =>
+    const discoveredNames = async (): Promise<string[]> =>
       (await discover(folder.path, undefined, listings)).uris.map((uri) =>
         relative(folder.path, fileURLToPath(uri)),
       );
-    assert.deepEqual(await found(), ['node2/zookeeper.log', 'node3/zookeeper.log']);
+    assert.deepEqual(await discoveredNames(), ['node2/zookeeper.log', 'node3/zookeeper.log']);
     writeFileSync(folder.at('node3/gc.log'), '');
-    assert.deepEqual(await found(), ['node2/zookeeper.log', 'node3/gc.log', 'node3/zookeeper.log']);
+    assert.deepEqual(await discoveredNames(), ['node2/zookeeper.log', 'node3/gc.log', 'node3/zookeeper.log']);
     // A change within the same clock tick, which the folder's modification time does not show.
     writeFileSync(folder.at('node3/zookeeper.log.1'), '');
     rmSync(folder.at('node2'), { recursive: true });
-    assert.deepEqual(await found(), ['node3/gc.log', 'node3/zookeeper.log', 'node3/zookeeper.log.1']);
+    assert.deepEqual(await discoveredNames(), [
+      'node3/gc.log',
+      'node3/zookeeper.log',
+      'node3/zookeeper.log.1',
+    ]);
   });
 
   it("sees new files even if this machine's clock is wrong", async () => {

@@ -13,22 +13,22 @@ const snapshotOf = (folder: Pick<LogFolder, 'uri'>): Promise<Snapshot> =>
 
 /** Returns `orders: 1 2 3` for each ensemble, or only the ids if there is just one. */
 async function ensemblesIn(files: Files): Promise<string[]> {
-  const found: string[] = [];
+  const descriptions: string[] = [];
   for (const part of await (await snapshotOf(new LogFolder(files))).ensembles()) {
     const ids = (await part.ensemble()).members
       .filter(({ node }) => node.logs.length > 0)
       .map(({ node }) => node.myid ?? '-');
-    found.push([part.ensembleName, ids.join(' ')].filter(Boolean).join(': '));
+    descriptions.push([part.ensembleName, ids.join(' ')].filter(Boolean).join(': '));
   }
-  return found;
+  return descriptions;
 }
 
-interface Run {
+interface EnsembleOptions {
   /** `#` is replaced by the myid. */
   readonly path: string;
   readonly ids?: readonly number[];
   readonly hour?: number;
-  /** When it starts. */
+  /** The second in which it starts. */
   readonly second?: number;
   readonly leader?: number;
   readonly epoch?: number;
@@ -40,7 +40,7 @@ interface Run {
 }
 
 /** The files of an ensemble that starts, and runs for five minutes. */
-function run({
+function ensembleFiles({
   path,
   ids = [1, 2, 3],
   hour = 10,
@@ -48,8 +48,8 @@ function run({
   leader = ids.at(-1),
   epoch = 1,
   ...rest
-}: Run): Files {
-  const at = (after: number): string => `${hour}:00:${String(second + after).padStart(2, '0')}`;
+}: EnsembleOptions): Files {
+  const timeAfter = (after: number): string => `${hour}:00:${String(second + after).padStart(2, '0')}`;
   const { net, host, hasConfig, lines } = rest;
   const config = ids.map((id) => `server.${id}=${net}.${id}:2888:3888\n`).join('');
   return Object.fromEntries(
@@ -57,10 +57,10 @@ function run({
       const file = path.replace('#', String(id));
       const log = serverLog(
         id,
-        starts(at(0)),
-        ...(host ? [`${at(1)} INFO Environment: Server environment:host.name=${host}-${id}`] : []),
-        ...(net ? [`${at(1)} INFO QuorumCnxManager: My election bind port: /${net}.${id}:3888`] : []),
-        id === leader ? leads(at(2), epoch) : follows(at(2)),
+        starts(timeAfter(0)),
+        ...(host ? [`${timeAfter(1)} INFO Environment: Server environment:host.name=${host}-${id}`] : []),
+        ...(net ? [`${timeAfter(1)} INFO QuorumCnxManager: My election bind port: /${net}.${id}:3888`] : []),
+        id === leader ? leads(timeAfter(2), epoch) : follows(timeAfter(2)),
         ...(lines?.[id] === undefined ? [] : [lines[id]]),
         runs(`${hour}:05:00`),
       );
@@ -85,55 +85,58 @@ describe('ensembles in one folder', () => {
   const cases: readonly (readonly [title: string, files: Files, expected: readonly string[]])[] = [
     [
       'are two if the same myids ran at the same time',
-      { ...run({ path: ORDERS }), ...run({ path: BILLING, second: 7 }) },
+      { ...ensembleFiles({ path: ORDERS }), ...ensembleFiles({ path: BILLING, second: 7 }) },
       BOTH,
     ],
     [
       'are two if their server lists differ',
       {
-        ...run({ path: ORDERS, net: '10.0.1', hasConfig: true }),
-        ...run({ path: BILLING, net: '10.0.2', hasConfig: true, hour: 12, epoch: 5 }),
+        ...ensembleFiles({ path: ORDERS, net: '10.0.1', hasConfig: true }),
+        ...ensembleFiles({ path: BILLING, net: '10.0.2', hasConfig: true, hour: 12, epoch: 5 }),
       },
       BOTH,
     ],
     [
       'are two if the epoch went back',
       {
-        ...run({ path: ORDERS, net: '127.0.0', epoch: 4 }),
-        ...run({ path: BILLING, net: '127.0.0', hour: 12, second: 7 }),
+        ...ensembleFiles({ path: ORDERS, net: '127.0.0', epoch: 4 }),
+        ...ensembleFiles({ path: BILLING, net: '127.0.0', hour: 12, second: 7 }),
       },
       BOTH,
     ],
     [
       'are two if they have different myids and server lists',
       {
-        ...run({ path: 'h#/zookeeper.log', net: '10.0.1', hasConfig: true }),
-        ...run({ path: 'h#/zookeeper.log', net: '10.0.2', hasConfig: true, ids: [4, 5, 6] }),
+        ...ensembleFiles({ path: 'h#/zookeeper.log', net: '10.0.1', hasConfig: true }),
+        ...ensembleFiles({ path: 'h#/zookeeper.log', net: '10.0.2', hasConfig: true, ids: [4, 5, 6] }),
       },
       ['h1, h2, h3: 1 2 3', 'h4, h5, h6: 4 5 6'],
     ],
     [
       'are two even if all their files are in one folder',
-      { ...run({ path: 'orders-zk-#.log' }), ...run({ path: 'billing-zk-#.log', second: 7 }) },
+      {
+        ...ensembleFiles({ path: 'orders-zk-#.log' }),
+        ...ensembleFiles({ path: 'billing-zk-#.log', second: 7 }),
+      },
       BOTH,
     ],
     [
       'are two even if their folders are grouped by host',
       {
-        ...run({ path: 'host#/orders/zookeeper.log' }),
-        ...run({ path: 'host#/billing/zookeeper.log', second: 7 }),
+        ...ensembleFiles({ path: 'host#/orders/zookeeper.log' }),
+        ...ensembleFiles({ path: 'host#/billing/zookeeper.log', second: 7 }),
       },
       BOTH,
     ],
     [
       'are two if one is an unrelated standalone server',
-      { ...run({ path: ORDERS }), 'dev/zookeeper.log': standalone(1, '10:01:00') },
+      { ...ensembleFiles({ path: ORDERS }), 'dev/zookeeper.log': standalone(1, '10:01:00') },
       ['dev: 1', 'orders: 1 2 3'],
     ],
     [
       'are one if a member runs standalone',
       {
-        ...run({ path: ORDERS, net: '10.0.1', hasConfig: true }),
+        ...ensembleFiles({ path: ORDERS, net: '10.0.1', hasConfig: true }),
         'orders/zk-1/zookeeper.log': standalone(1, '10:01:00'),
       },
       ['1 2 3'],
@@ -143,27 +146,31 @@ describe('ensembles in one folder', () => {
       { 'n1/zookeeper.log': standalone(1, '10:00:01'), 'n2/zookeeper.log': standalone(2, '10:00:02') },
       ['1 2'],
     ],
-    ['are one if they are copies', { ...run({ path: ORDERS }), ...run({ path: BILLING }) }, ['1 2 3']],
+    [
+      'are one if they are copies',
+      { ...ensembleFiles({ path: ORDERS }), ...ensembleFiles({ path: BILLING }) },
+      ['1 2 3'],
+    ],
     [
       'are one if they were collected on two occasions',
       {
-        ...run({ path: ORDERS, net: '10.0.1' }),
-        ...run({ path: BILLING, net: '10.0.1', hour: 12, epoch: 2 }),
+        ...ensembleFiles({ path: ORDERS, net: '10.0.1' }),
+        ...ensembleFiles({ path: BILLING, net: '10.0.1', hour: 12, epoch: 2 }),
       },
       ['1 2 3'],
     ],
     [
       'are one if pods changed their addresses',
       {
-        ...run({ path: ORDERS, net: '10.0.1', host: 'zk' }),
-        ...run({ path: BILLING, net: '10.0.2', host: 'zk', hour: 12, epoch: 2 }),
+        ...ensembleFiles({ path: ORDERS, net: '10.0.1', host: 'zk' }),
+        ...ensembleFiles({ path: BILLING, net: '10.0.2', host: 'zk', hour: 12, epoch: 2 }),
       },
       ['1 2 3'],
     ],
     [
       'are one if a server lists more servers',
       {
-        ...run({ path: ORDERS, net: '10.0.1', hasConfig: true }),
+        ...ensembleFiles({ path: ORDERS, net: '10.0.1', hasConfig: true }),
         'orders/zk-1/zoo.cfg': [1, 2, 3, 4, 5].map((id) => `server.${id}=10.0.1.${id}:2888:3888\n`).join(''),
       },
       ['1 2 3'],
@@ -171,8 +178,8 @@ describe('ensembles in one folder', () => {
     [
       'are one if two servers share a myid, and both servers are kept',
       {
-        ...run({ path: ORDERS, ids: [2, 3], net: '10.0.1', host: 'zk' }),
-        ...run({
+        ...ensembleFiles({ path: ORDERS, ids: [2, 3], net: '10.0.1', host: 'zk' }),
+        ...ensembleFiles({
           path: 'orders/zk-1/zookeeper.log',
           ids: [2],
           net: '10.0.1',
@@ -197,8 +204,8 @@ describe('an id in one of two ensembles', () => {
 10:01:01 WARN Follower: Got zxid 0x100000007 expected 0x1`,
   };
   const files = {
-    ...run({ path: BILLING, net: '10.0.2', second: 7, leader: 1 }),
-    ...run({ path: ORDERS, net: '10.0.1', lines }),
+    ...ensembleFiles({ path: BILLING, net: '10.0.2', second: 7, leader: 1 }),
+    ...ensembleFiles({ path: ORDERS, net: '10.0.1', lines }),
   };
 
   it('names the server of its own ensemble', async () => {

@@ -32,22 +32,26 @@ async function logOf(json: string): Promise<string> {
 }
 
 const pretty = (value: unknown): string => JSON.stringify(value, undefined, 2);
-const at = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
+const isoTime = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
 
 describe('a JSON export', () => {
   it('becomes a log with the oldest line first, each prefixed with its pod and time', async () => {
     const entries = [
-      { textPayload: '\tat Leader.lead', timestamp: at(2), resource: { labels: { pod_name: 'zk-1' } } },
-      { textPayload: 'two "lines"\nof one', timestamp: at(2), resource: { labels: { pod_name: 'zk-1' } } },
-      { textPayload: 'first } ]', timestamp: at(1), resource: { labels: { pod_name: 'zk-0' } } },
+      { textPayload: '\tat Leader.lead', timestamp: isoTime(2), resource: { labels: { pod_name: 'zk-1' } } },
+      {
+        textPayload: 'two "lines"\nof one',
+        timestamp: isoTime(2),
+        resource: { labels: { pod_name: 'zk-1' } },
+      },
+      { textPayload: 'first } ]', timestamp: isoTime(1), resource: { labels: { pod_name: 'zk-0' } } },
     ];
     assert.equal(
       await logOf(pretty(entries)),
       [
-        `zk-0 | ${at(1)} first } ]`,
-        `zk-1 | ${at(2)} two "lines"`,
-        `zk-1 | ${at(2)} of one`,
-        `zk-1 | ${at(2)} \tat Leader.lead`,
+        `zk-0 | ${isoTime(1)} first } ]`,
+        `zk-1 | ${isoTime(2)} two "lines"`,
+        `zk-1 | ${isoTime(2)} of one`,
+        `zk-1 | ${isoTime(2)} \tat Leader.lead`,
         '',
       ].join('\n'),
     );
@@ -63,13 +67,13 @@ describe('a JSON export', () => {
   });
 
   it('joins the separate fields of a record into one line', async () => {
-    const entry = { timestamp: at(1), level: 'WARN', thread: 'main', logger: 'Leader', message: 'late' };
-    assert.equal(await logOf(pretty([entry])), `${at(1)} WARN [main] Leader - late\n`);
+    const entry = { timestamp: isoTime(1), level: 'WARN', thread: 'main', logger: 'Leader', message: 'late' };
+    assert.equal(await logOf(pretty([entry])), `${isoTime(1)} WARN [main] Leader - late\n`);
   });
 
   const rows = [3, 2, 1].map((second) => ({
     pod: `zk-${second % 2}`,
-    time: at(second),
+    time: isoTime(second),
     text: `line ${second}`,
   }));
   const shapes = {
@@ -109,7 +113,7 @@ describe('a JSON export', () => {
         assert.ok(exportKindOf(Buffer.from(json)));
         assert.equal(
           await logOf(json),
-          `zk-1 | ${at(1)} line 1\nzk-0 | ${at(2)} line 2\nzk-1 | ${at(3)} line 3\n`,
+          `zk-1 | ${isoTime(1)} line 1\nzk-0 | ${isoTime(2)} line 2\nzk-1 | ${isoTime(3)} line 3\n`,
         );
       }
     });
@@ -123,7 +127,7 @@ describe('a JSON export', () => {
   });
 
   it('is not confused with a JSON Lines log or a configuration', () => {
-    const line = `${JSON.stringify({ time: at(1), log: 'LOOKING' })}\n`;
+    const line = `${JSON.stringify({ time: isoTime(1), log: 'LOOKING' })}\n`;
     const texts = [line.repeat(4), `{"time":"20\n${line.repeat(4)}`, pretty({ name: 'x', version: '1.0.0' })];
     assert.deepEqual(
       texts.map((text) => exportKindOf(Buffer.from(text))),
@@ -190,11 +194,11 @@ describe('a log with its newest line first', () => {
     for await (const piece of rearrangedLog(Buffer.from(lines.join('\n')), {})) pieces.push(piece);
     return Buffer.concat(pieces).toString().split('\n').slice(0, -1);
   };
-  const [early, late] = [`${at(1)} INFO early`, `${at(3)} INFO late`];
+  const [early, late] = [`${isoTime(1)} INFO early`, `${isoTime(3)} INFO late`];
 
   for (const [name, record] of Object.entries({
-    'a stack trace': [`${at(2)} INFO lost`, 'java.io.EOFException', '\tat Leader.lead(Leader.java:1)'],
-    'an exception without frames': [`${at(2)} WARN lost`, 'java.io.EOFException'],
+    'a stack trace': [`${isoTime(2)} INFO lost`, 'java.io.EOFException', '\tat Leader.lead(Leader.java:1)'],
+    'an exception without frames': [`${isoTime(2)} WARN lost`, 'java.io.EOFException'],
   }))
     it(`is reversed with ${name}, whether it was exported by record or by line`, async () => {
       const inOrder = [early, ...record, late];
@@ -223,19 +227,19 @@ describe('a log with its newest line first', () => {
     const lines = inOrder.toReversed();
     const isGoodbye = (text: string): boolean => text.includes('GOODBYE');
     const { client, folder, hover } = await openEditor({ ...incident, [name]: `${lines.join('\n')}\n` });
-    const place = { uri: folder.uri(name), line: lines.findIndex(isGoodbye) };
+    const position = { uri: folder.uri(name), line: lines.findIndex(isGoodbye) };
     const { pivot, logs } = (await client.execute('logLens.correlate', {
-      ...place,
+      ...position,
       provisional: false,
       scope: 'open',
     })) as Correlation;
     assert.match(pivot.uri ?? '', /zookeeper\.log%21\/zookeeper\.log$/);
     assert.deepEqual([pivot.line, pivot.member?.role], [inOrder.findIndex(isGoodbye), 'leading']);
     assert.ok(logs.length > 0 && logs.every(({ node }) => node !== 'node9'), 'its own server is not listed');
-    assert.match(await hover(name, place.line, '10.255.0.141'), /^Belongs to \| server 8$/m);
-    const cursor: CursorAnswer = await client.connection.sendRequest('logLens/cursor', place);
+    assert.match(await hover(name, position.line, '10.255.0.141'), /^Belongs to \| server 8$/m);
+    const cursor: CursorAnswer = await client.connection.sendRequest('logLens/cursor', position);
     assert.equal(cursor.member?.role, 'leading');
-    const params = { uri: place.uri, fromLine: place.line, limit: 1 };
+    const params = { uri: position.uri, fromLine: position.line, limit: 1 };
     const { records } = (await client.execute('logLens.records', params)) as RecordsAnswer;
     assert.match(records[0]?.message ?? '', /GOODBYE/);
     client.dispose();

@@ -4,8 +4,8 @@ import { it } from 'node:test';
 import { isSamePath } from '../../server/src/workspace/fileNames.ts';
 
 it('compares paths case-insensitively on Windows only', () => {
-  for (const written of ['C:\\logs\\zk-1\\zookeeper.log', 'c:/Logs/zk-1/zookeeper.log'])
-    assert.ok(isSamePath('c:\\logs', 'zk-1\\zookeeper.log', written, win32));
+  for (const enteredPath of ['C:\\logs\\zk-1\\zookeeper.log', 'c:/Logs/zk-1/zookeeper.log'])
+    assert.ok(isSamePath('c:\\logs', 'zk-1\\zookeeper.log', enteredPath, win32));
   assert.ok(!isSamePath('c:\\logs', 'zk-1\\zookeeper.log', 'D:\\logs\\zk-1\\zookeeper.log', win32));
   assert.ok(!isSamePath('/logs', 'zk-1/zookeeper.log', '/Logs/zk-1/zookeeper.log', posix));
 });

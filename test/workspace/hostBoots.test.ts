@@ -4,12 +4,14 @@ import { type Instant, instant } from '../../server/src/log/instant.ts';
 import { hostBoots, type RoleEntry, type TenureSeen } from '../../server/src/workspace/sessions/hostBoots.ts';
 import { seeded, randomInt } from '../log/random.ts';
 
+/** The start of a role, between two records. The last argument identifies it in the results. */
 const entry = (after: number, before: number | undefined, place: number): RoleEntry<number> => ({
   after: instant(after),
   before: before === undefined ? undefined : instant(before),
   place,
 });
 
+/** The sessions of one role: their timestamp bits, and when the log first mentions one. */
 const tenure = (stampMs: number, seen?: number, isCreation = false): TenureSeen => ({
   stampMs,
   seen: seen as Instant | undefined,
@@ -61,29 +63,29 @@ describe('the boot time of a host', () => {
   });
 
   it('changes after a reboot or a clock step', () => {
-    const again = BOOT + 3 * DAY;
+    const secondBoot = BOOT + 3 * DAY;
     const boots = hostBoots(
       [
         entry(BOOT + DAY, BOOT + DAY + 20, 1),
         entry(BOOT + 2 * DAY, BOOT + 2 * DAY + 20, 2),
-        entry(again + 30_000, again + 30_020, 3),
-        entry(again + 90_000, again + 90_020, 4),
-        entry(again + 200_000 - 4_000, again + 200_020 - 4_000, 5),
+        entry(secondBoot + 30_000, secondBoot + 30_020, 3),
+        entry(secondBoot + 90_000, secondBoot + 90_020, 4),
+        entry(secondBoot + 200_000 - 4_000, secondBoot + 200_020 - 4_000, 5),
       ],
       [
         tenure(DAY + 10, BOOT + DAY + 100, true),
         tenure(2 * DAY + 10, BOOT + 2 * DAY + 100, true),
-        tenure(30_010, again + 31_000, true),
-        tenure(90_010, again + 91_000, true),
-        tenure(200_010, again + 197_000, true),
+        tenure(30_010, secondBoot + 31_000, true),
+        tenure(90_010, secondBoot + 91_000, true),
+        tenure(200_010, secondBoot + 197_000, true),
       ],
     );
     assert.deepEqual(
       summarise(boots).map(([from, to, roles]) => [from, to, roles.map(([, place]) => place)]),
       [
         [BOOT - 11, BOOT + 11, [1, 2]],
-        [again - 11, again + 11, [3, 4]],
-        [again - 4_011, again - 3_989, [5]],
+        [secondBoot - 11, secondBoot + 11, [3, 4]],
+        [secondBoot - 4_011, secondBoot - 3_989, [5]],
       ],
     );
   });
@@ -108,7 +110,7 @@ describe('the boot time of a host', () => {
   });
 
   it('is never wrong, whichever part of the logs is present and however often the host reboots', () => {
-    let [found, present] = [0, 0];
+    let [matched, present] = [0, 0];
     for (let seed = 1; seed <= 300; seed++) {
       const random = seeded(seed);
       const roles: RoleEntry<number>[] = [];
@@ -137,13 +139,13 @@ describe('the boot time of a host', () => {
       }
       for (const { booted, roles: fits } of hostBoots(roles, tenures)) {
         for (const [stamp, { place }] of fits) {
-          const right = truth.get(stamp);
-          assert.equal(place, right?.place, `seed ${seed}`);
-          assert.ok(right && booted.from <= right.boot && right.boot <= booted.to, `seed ${seed}`);
+          const expected = truth.get(stamp);
+          assert.equal(place, expected?.place, `seed ${seed}`);
+          assert.ok(expected && booted.from <= expected.boot && expected.boot <= booted.to, `seed ${seed}`);
         }
-        found += fits.size;
+        matched += fits.size;
       }
     }
-    assert.ok(found > 0.85 * present, `${found} of ${present} roles`);
+    assert.ok(matched > 0.85 * present, `${matched} of ${present} roles`);
   });
 });

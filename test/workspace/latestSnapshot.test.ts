@@ -10,13 +10,13 @@ import { LogFolder } from '../support/logFolder.ts';
 import { createWorkspace } from '../support/workspace.ts';
 
 const LINE = zookeeperLine('10:32:31,100', 'LOOKING');
-const OWN = 'zk-9/zookeeper.log';
+const TARGET_LOG = 'zk-9/zookeeper.log';
 
 function manyLogs(): LogFolder {
-  const names = Array.from({ length: MANY_FILES }, (_, at) => `zk-${at % 9}/zookeeper.log.${at}`);
+  const names = Array.from({ length: MANY_FILES }, (_, index) => `zk-${index % 9}/zookeeper.log.${index}`);
   return new LogFolder({
     ...Object.fromEntries(names.map((name) => [name, LINE])),
-    [OWN]: LINE,
+    [TARGET_LOG]: LINE,
     'zk-9/gc.log': gcLog('10:32:31.000'),
   });
 }
@@ -31,7 +31,7 @@ describe('an urgent answer among a thousand logs', () => {
   it('does not wait for a scan, and sees a new log once its server is known', async () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
-    const log = await logAt(workspace, folder.uri(OWN));
+    const log = await logAt(workspace, folder.uri(TARGET_LOG));
     const first = await workspace.snapshot(log);
     await first.ensemble();
     const added = folder.write('zk-10/zookeeper.log', LINE);
@@ -45,7 +45,7 @@ describe('an urgent answer among a thousand logs', () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     await (await workspace.snapshot()).ensemble();
-    const grown = await logAt(workspace, folder.write(OWN, LINE + LINE));
+    const grown = await logAt(workspace, folder.write(TARGET_LOG, LINE + LINE));
     assert.equal((await workspace.quickSnapshot(grown)).find(grown.uri), grown);
     workspace.settings = { ...workspace.settings };
     assert.equal((await workspace.quickSnapshot(grown)).settings, workspace.settings);
@@ -54,15 +54,15 @@ describe('an urgent answer among a thousand logs', () => {
   it('does not share a scan that began with earlier settings or an earlier state of its log', async () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
-    const own = await logAt(workspace, folder.uri(OWN));
+    const targetLog = await logAt(workspace, folder.uri(TARGET_LOG));
     const scan = workspace.snapshot.bind(workspace);
-    const earlier = await scan(own);
+    const earlier = await scan(targetLog);
     /** Makes two requests with a change between them, while the scan for the first is running. */
     const askDuringScan = async (change: () => Promise<LogFile>): Promise<[Snapshot, LogFile]> => {
       let end = (): void => undefined;
       workspace.settings = { ...workspace.settings };
       workspace.snapshot = () => new Promise((resolve) => (end = () => resolve(earlier)));
-      const first = workspace.quickSnapshot(own);
+      const first = workspace.quickSnapshot(targetLog);
       await setTimeout(0);
       workspace.snapshot = scan;
       const log = await change();
@@ -74,10 +74,10 @@ describe('an urgent answer among a thousand logs', () => {
     };
     const [reconfigured] = await askDuringScan(() => {
       workspace.settings = { ...workspace.settings };
-      return Promise.resolve(own);
+      return Promise.resolve(targetLog);
     });
     assert.equal(reconfigured.settings, workspace.settings);
-    const [later, grown] = await askDuringScan(() => logAt(workspace, folder.write(OWN, LINE + LINE)));
+    const [later, grown] = await askDuringScan(() => logAt(workspace, folder.write(TARGET_LOG, LINE + LINE)));
     assert.equal(later.find(grown.uri), grown);
   });
 
@@ -85,7 +85,7 @@ describe('an urgent answer among a thousand logs', () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     const { catalogue } = workspace;
-    const log = await logAt(workspace, folder.uri(OWN));
+    const log = await logAt(workspace, folder.uri(TARGET_LOG));
     const find = catalogue.find.bind(catalogue);
     let recover = (): void => undefined;
     const recovered = new Promise<void>((resolve) => (recover = resolve));
@@ -98,21 +98,21 @@ describe('an urgent answer among a thousand logs', () => {
     });
     await Promise.all([workspace.quickSnapshot(log), stalled]);
 
-    const part = await workspace.quickSnapshot(log);
+    const partial = await workspace.quickSnapshot(log);
     assert.deepEqual(
-      part.logs.map(({ uri }) => part.nameOf(uri).replace('\\', '/')),
-      [OWN, 'zk-9/gc.log'],
+      partial.logs.map(({ uri }) => partial.nameOf(uri).replace('\\', '/')),
+      [TARGET_LOG, 'zk-9/gc.log'],
     );
-    assert.equal((await part.datedLog(log.uri))?.clock.zone.assumed, false);
-    assert.equal(await part.sessionsSoon(), undefined);
-    const servers = part.ensemble();
+    assert.equal((await partial.datedLog(log.uri))?.clock.zone.assumed, false);
+    assert.equal(await partial.sessionsSoon(), undefined);
+    const servers = partial.ensemble();
     recover();
     assert.equal((await servers).clocks.size, MANY_FILES + 2);
   });
 });
 
 it('an urgent answer on a slow disk uses the servers from the previous scan', async (context) => {
-  const workspace = createWorkspace(new LogFolder({ [OWN]: LINE }));
+  const workspace = createWorkspace(new LogFolder({ [TARGET_LOG]: LINE }));
   const servers = await (await workspace.snapshot()).ensemble();
   context.mock.method(workspace.catalogue, 'find', () => new Promise(() => undefined));
   assert.equal((await workspace.quickSnapshot()).ensembleKnown, servers);

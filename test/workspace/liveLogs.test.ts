@@ -24,23 +24,23 @@ import { LogFolder } from '../support/logFolder.ts';
 
 /** About 11 MB, which is too large to be read on the calling thread. */
 const LARGE = Buffer.from(generateLog({ seed: 91, records: 60_000, disorder: 900 }).bytes);
-/** How much may be read when a log has grown: its head, for recognition, and its last blocks. */
+/** How much may be read when a log has grown: its beginning, for recognition, and its last blocks. */
 const MAX_REREAD_BYTES = 600_000;
 
 const newCatalogue = (script?: string): LogCatalogue => new LogCatalogue(undefined, new LogReader(script));
 
-async function logAt(from: LogCatalogue, uri: string): Promise<LogFile> {
-  const found = await from.find(uri);
-  assert.ok(isLog(found), 'reason' in found ? found.reason : '');
-  return found;
+async function logAt(catalogue: LogCatalogue, uri: string): Promise<LogFile> {
+  const file = await catalogue.find(uri);
+  assert.ok(isLog(file), 'reason' in file ? file.reason : '');
+  return file;
 }
 
-const timeIndexAt = async (from: LogCatalogue, uri: string): Promise<TimeIndex> =>
-  (await logAt(from, uri)).timeIndex();
+const timeIndexAt = async (catalogue: LogCatalogue, uri: string): Promise<TimeIndex> =>
+  (await logAt(catalogue, uri)).timeIndex();
 
 /** Asserts that the cached index of a file equals one that is built from scratch. */
-async function assertIndexIsFresh(from: LogCatalogue, uri: string): Promise<void> {
-  assert.deepEqual(await timeIndexAt(from, uri), await timeIndexAt(newCatalogue(), uri));
+async function assertIndexIsFresh(catalogue: LogCatalogue, uri: string): Promise<void> {
+  assert.deepEqual(await timeIndexAt(catalogue, uri), await timeIndexAt(newCatalogue(), uri));
 }
 
 const samples = (path: string): string =>
@@ -66,22 +66,25 @@ describe('a log that is being written', () => {
       const [path, uri] = [folder.at(name), folder.uri(name)];
       const random = seeded(94);
       const catalogue = newCatalogue();
-      let written = randomInt(random, 66_000, 140_000);
-      writeFileSync(path, bytes.subarray(0, written));
+      let writtenBytes = randomInt(random, 66_000, 140_000);
+      writeFileSync(path, bytes.subarray(0, writtenBytes));
       await assertIndexIsFresh(catalogue, uri);
       for (let round = 0; round < 12; round++) {
         // Pause within a line, within a record, and across the end of a block.
-        const next = Math.min(bytes.length, written + randomInt(random, 1, round % 3 === 2 ? 30_000 : 400));
-        appendFileSync(path, bytes.subarray(written, next));
-        written = next;
+        const next = Math.min(
+          bytes.length,
+          writtenBytes + randomInt(random, 1, round % 3 === 2 ? 30_000 : 400),
+        );
+        appendFileSync(path, bytes.subarray(writtenBytes, next));
+        writtenBytes = next;
         await assertIndexIsFresh(catalogue, uri);
       }
-      appendFileSync(path, bytes.subarray(written));
+      appendFileSync(path, bytes.subarray(writtenBytes));
       await assertIndexIsFresh(catalogue, uri);
     });
   }
 
-  it('reinterprets a partly written head line once it is complete', async () => {
+  it('reinterprets a partly written header line once it is complete', async () => {
     const folder = new LogFolder();
     const path = folder.at('zookeeper.log');
     const filler = zookeeperLine('10:00:00,000', 'x'.repeat(100)).repeat(2_000);
@@ -135,64 +138,64 @@ describe('a log that is being written', () => {
 });
 
 describe('a log that was truncated or replaced', () => {
-  const folderWith = async (): Promise<{
+  const indexedLargeLog = async (): Promise<{
     folder: LogFolder;
     path: string;
     uri: string;
-    known: LogCatalogue;
+    catalogue: LogCatalogue;
   }> => {
     const folder = new LogFolder();
     const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
     writeFileSync(path, LARGE);
     const catalogue = newCatalogue();
     await timeIndexAt(catalogue, uri);
-    return { folder, path, uri, known: catalogue };
+    return { folder, path, uri, catalogue };
   };
 
   it('is reread after it was emptied and written again', async () => {
-    const { path, uri, known } = await folderWith();
+    const { path, uri, catalogue } = await indexedLargeLog();
     truncateSync(path);
-    assert.equal(isLog(await known.find(uri)), false);
+    assert.equal(isLog(await catalogue.find(uri)), false);
     appendFileSync(path, zookeeperLine('10:00:00,000', 'a new one'));
-    await assertIndexIsFresh(known, uri);
+    await assertIndexIsFresh(catalogue, uri);
     appendFileSync(path, LARGE);
-    await assertIndexIsFresh(known, uri);
+    await assertIndexIsFresh(catalogue, uri);
   });
 
   it('is reread after it was truncated in the middle', async () => {
-    const { path, uri, known } = await folderWith();
+    const { path, uri, catalogue } = await indexedLargeLog();
     truncateSync(path, 5_500_000);
-    await assertIndexIsFresh(known, uri);
+    await assertIndexIsFresh(catalogue, uri);
   });
 
   it('is reread after another file of the same size replaced it', async () => {
-    const { folder, path, uri, known } = await folderWith();
+    const { folder, path, uri, catalogue } = await indexedLargeLog();
     const other = Buffer.from(LARGE.toString('latin1').replaceAll('2023-', '2022-'), 'latin1');
     assert.equal(other.length, LARGE.length);
     writeFileSync(folder.at('new'), other);
     renameSync(folder.at('new'), path);
-    assert.equal(new Date((await timeIndexAt(known, uri)).range?.min ?? 0).getUTCFullYear(), 2022);
-    await assertIndexIsFresh(known, uri);
+    assert.equal(new Date((await timeIndexAt(catalogue, uri)).range?.min ?? 0).getUTCFullYear(), 2022);
+    await assertIndexIsFresh(catalogue, uri);
   });
 
   it('is reread after it was rewritten in place with the same size and modification time', async () => {
-    const { path, uri, known } = await folderWith();
+    const { path, uri, catalogue } = await indexedLargeLog();
     const { atime, mtime } = statSync(path);
     const other = Buffer.from(LARGE.toString('latin1').replaceAll('2023-', '2022-'), 'latin1');
     await new Promise((resolve) => setTimeout(resolve, 20));
     writeFileSync(path, other);
     utimesSync(path, atime, mtime);
-    await assertIndexIsFresh(known, uri);
+    await assertIndexIsFresh(catalogue, uri);
   });
 
   it('is not mistaken for a grown log when it begins and ends the same', async () => {
-    const { path, uri, known } = await folderWith();
+    const { path, uri, catalogue } = await indexedLargeLog();
     const cut = LARGE.indexOf('\n', 3_000_000) + 1;
     writeFileSync(
       path,
       Buffer.concat([LARGE.subarray(0, cut), LARGE.subarray(2 * cut), LARGE.subarray(-cut)]),
     );
-    await assertIndexIsFresh(known, uri);
+    await assertIndexIsFresh(catalogue, uri);
   });
 });
 
@@ -263,7 +266,7 @@ describe('a log that changes while it is read', () => {
   /** Changes the file after the first MiB of it has been read, and waits for the pass to end. */
   async function changeDuringRead(
     change: (folder: LogFolder) => void,
-  ): Promise<{ folder: LogFolder; known: LogCatalogue }> {
+  ): Promise<{ folder: LogFolder; catalogue: LogCatalogue }> {
     const folder = new LogFolder();
     writeFileSync(folder.at('zookeeper.log'), LARGE);
     const catalogue = newCatalogue();
@@ -276,24 +279,24 @@ describe('a log that changes while it is read', () => {
       },
     });
     assert.ok(done);
-    return { folder, known: catalogue };
+    return { folder, catalogue };
   }
 
   it('is read incrementally if it grew', { skip: cannotCountBytes }, async () => {
-    const { folder, known } = await changeDuringRead((changed) =>
+    const { folder, catalogue } = await changeDuringRead((changed) =>
       appendFileSync(changed.at('zookeeper.log'), zookeeperLine('11:00:00,000', 'newest')),
     );
-    const read = await bytesRead(() => timeIndexAt(known, folder.uri('zookeeper.log')));
+    const read = await bytesRead(() => timeIndexAt(catalogue, folder.uri('zookeeper.log')));
     assert.ok(read < MAX_REREAD_BYTES, `${read} bytes`);
-    await assertIndexIsFresh(known, folder.uri('zookeeper.log'));
+    await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log'));
   });
 
   it('is reread if it was rewritten', async () => {
     for (const text of [zookeeperLine('11:00:00,000', 'a new one'), LARGE.subarray(5_000_000)]) {
-      const { folder, known } = await changeDuringRead((changed) =>
+      const { folder, catalogue } = await changeDuringRead((changed) =>
         writeFileSync(changed.at('zookeeper.log'), text),
       );
-      await assertIndexIsFresh(known, folder.uri('zookeeper.log'));
+      await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log'));
     }
   });
 

@@ -30,23 +30,23 @@ const ROLE_CHANGES = [
 function linesOf(seed: number, count: number, oneIn: number, lineEnd = '\n'): string {
   const random = seeded(seed);
   const start = Date.UTC(2023, 9, 24, 10, 32, seed);
-  return Array.from({ length: count }, (_, at) => {
-    const [place, message] =
+  return Array.from({ length: count }, (_, index) => {
+    const [source, message] =
       random() * oneIn < 1
         ? oneOf(random, ROLE_CHANGES)
         : [
             'SyncThread:8:FileTxnLog',
-            `fsync-ing took ${at} ms ${'x'.repeat(at % 90)}${at % 50 === 0 ? ' - broadcast' : ''}`,
+            `fsync-ing took ${index} ms ${'x'.repeat(index % 90)}${index % 50 === 0 ? ' - broadcast' : ''}`,
           ];
-    const time = new Date(start + at * 333).toISOString().replace('T', ' ').replace('.', ',').slice(0, 23);
-    return `${time} [myid:8] - WARN  [${place}@1] - ${message}${lineEnd}`;
+    const time = new Date(start + index * 333).toISOString().replace('T', ' ').replace('.', ',').slice(0, 23);
+    return `${time} [myid:8] - WARN  [${source}@1] - ${message}${lineEnd}`;
   }).join('');
 }
 
 const logAt = async (uri: string, reader: LogReader): Promise<LogFile> => {
-  const found = await new LogCatalogue(undefined, reader).find(uri);
-  assert.ok(isLog(found));
-  return found;
+  const file = await new LogCatalogue(undefined, reader).find(uri);
+  assert.ok(isLog(file));
+  return file;
 };
 
 /** Reads the facts without threads, from the first byte to the last. */
@@ -68,18 +68,18 @@ describe('the server facts of a large log', () => {
       const text = linesOf(1, 20_000, 20, lineEnd).slice(0, -5);
       const folder = new LogFolder({ 'zookeeper.log': text });
       const { dialect } = await logAt(folder.uri('zookeeper.log'), new LogReader());
-      const whole = await scanLog.read(textSource(text), dialect);
-      const { changes, lost } = whole.roles;
+      const fullScan = await scanLog.read(textSource(text), dialect);
+      const { changes, lost } = fullScan.roles;
       assert.ok(changes.length > 100 && lost.of.length > 30);
       assert.ok(changes.some(({ after }) => after !== undefined));
-      let before: ScannedLog | undefined;
+      let previousScan: ScannedLog | undefined;
       for (const end of [70_001, 900_000]) {
-        before = await scanLog.read(textSource(text.slice(0, end)), dialect, {}, before);
-        assert.deepEqual(await scanLog.read(textSource(text), dialect, {}, before), whole, `${end}`);
+        previousScan = await scanLog.read(textSource(text.slice(0, end)), dialect, {}, previousScan);
+        assert.deepEqual(await scanLog.read(textSource(text), dialect, {}, previousScan), fullScan, `${end}`);
       }
       const other = textSource(`${text.slice(0, 5_000)}${linesOf(2, 8_000, 100, lineEnd)}`);
       assert.deepEqual(
-        await scanLog.read(other, dialect, {}, before),
+        await scanLog.read(other, dialect, {}, previousScan),
         await scanLog.read(other, dialect),
         'another log with the same beginning is read from the start',
       );
@@ -113,15 +113,17 @@ describe('the server facts of a large log', () => {
       // The truncated last line is completed here, and becomes a role change.
       appendFileSync(path, `${linesOf(4, 1, 1)}${linesOf(5, 300, 3)}`);
       let facts: LogFacts | undefined;
-      const grown = await bytesRead(async () => (facts = await factsInWholeLog(await logAt(uri, reader))));
+      const bytesAfterGrowth = await bytesRead(
+        async () => (facts = await factsInWholeLog(await logAt(uri, reader))),
+      );
       assert.deepEqual(facts, await factsWithoutThreads(uri));
-      assert.ok(grown < 4e6, `${grown} bytes`);
+      assert.ok(bytesAfterGrowth < 4e6, `${bytesAfterGrowth} bytes`);
       renameSync(path, folder.at('zookeeper.log.1'));
       const rotated = folder.uri('zookeeper.log.1');
       // A new thread also reads its own code. Always start one, and subtract the size of the code.
       reader.dispose();
-      const moved = await bytesRead(async () => factsInWholeLog(await logAt(rotated, reader)));
-      const logBytes = moved - codeBytes(bundle('indexer.js'));
+      const bytesAfterRename = await bytesRead(async () => factsInWholeLog(await logAt(rotated, reader)));
+      const logBytes = bytesAfterRename - codeBytes(bundle('indexer.js'));
       assert.ok(logBytes < 2_855_000, `${logBytes} bytes`);
       assert.deepEqual(
         await factsInWholeLog(await logAt(rotated, reader)),

@@ -33,7 +33,7 @@ const records = logs
   .sort((a, b) => Date.parse(a.time.replace(',', '.')) - Date.parse(b.time.replace(',', '.')));
 const mixed = records.map(({ text }) => `${text}\n`).join('');
 
-const exported = (fieldsOf: (pod: number) => object): string =>
+const jsonExport = (fieldsOf: (pod: number) => object): string =>
   JSON.stringify(
     records.map(({ text, pod, time }) => ({
       timestamp: `${time.replace(' ', 'T').replace(',', '.')}Z`,
@@ -54,18 +54,18 @@ describe('several servers in one file', () => {
       'all.log': `${mixed}2026-12-25 05:32:39,800 [myid:] - INFO  [main:QuorumPeerConfig@177] - Reading configuration from: 4.cfg\n`,
     },
     'with the newest line first': { 'all.txt': `${mixed.trimEnd().split('\n').reverse().join('\n')}\n` },
-    'in an export without sources': { 'all.json': exported(() => ({})) },
+    'in an export without sources': { 'all.json': jsonExport(() => ({})) },
     'in an export that names only their shared hosts': {
-      'all.json': exported((pod) => ({ host: `worker${pod % 2}` })),
+      'all.json': jsonExport((pod) => ({ host: `worker${pod % 2}` })),
     },
     'in an export that names a host before the pod': {
-      'all.json': exported((pod) => ({
+      'all.json': jsonExport((pod) => ({
         host: { name: `shipper-${pod % 2}` },
         kubernetes: { pod: { name: `zk-${pod}` } },
       })),
     },
     'in an export that names virtual machines': {
-      'all.json': exported((pod) => ({ resource: { labels: { instance_id: `vm${pod}` } } })),
+      'all.json': jsonExport((pod) => ({ resource: { labels: { instance_id: `vm${pod}` } } })),
     },
   };
   for (const [title, files] of Object.entries(forms))
@@ -103,7 +103,7 @@ describe('several servers in one file', () => {
         myid,
         starts(`10:0${minute}:00`),
         follows(`10:0${minute}:02`),
-        ...Array.from({ length: 40 }, (_, at) => runs(`10:0${minute}:${10 + at}`)),
+        ...Array.from({ length: 40 }, (_, index) => runs(`10:0${minute}:${10 + index}`)),
       );
     const answer = await incidentsOf({
       'zookeeper.log': processRun(1, 0) + processRun(2, 1) + processRun(1, 2),

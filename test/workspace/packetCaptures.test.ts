@@ -39,9 +39,9 @@ describe('packet captures among logs', () => {
     const folder = new ArchiveFolder();
     folder.write('zk-3/capture/trace-261218-085009.pcap0.gz', gzipSync(FIRST));
     folder.write('zk-3/capture/trace-261218-085109.pcap1', SECOND);
-    const printed = await records(folder.path);
+    const printedRecords = await records(folder.path);
     assert.deepEqual(
-      printed
+      printedRecords
         .map(({ node, time, line, fields }) => [node, time, line, fields['packet'], fields['zxid']])
         .sort(),
       [
@@ -57,8 +57,8 @@ describe('packet captures among logs', () => {
       'zk-4.tar.gz',
       await tarGz({ 'tcpdump/trace.pcap0.gz': gzipSync(FIRST), 'tcpdump/trace.pcap1': SECOND }),
     );
-    const printed = await records(folder.at('zk-4.tar.gz'));
-    assert.deepEqual(printed.map(({ node, fields }) => `${node} ${String(fields['zxid'])}`).sort(), [
+    const printedRecords = await records(folder.at('zk-4.tar.gz'));
+    assert.deepEqual(printedRecords.map(({ node, fields }) => `${node} ${String(fields['zxid'])}`).sort(), [
       'zk-4 0x1',
       'zk-4 0x2',
     ]);
@@ -83,8 +83,8 @@ describe('packet captures among logs', () => {
     ];
     const packet = `00:50:09.109123 ${from} > ${to} [P.] seq 1 PROPOSAL 0x1000000a5 session 0x5000012a3700000`;
     folder.write('trace.pcap', captureOf(packet));
-    const [printed] = await records(folder.at('trace.pcap'));
-    assert.deepEqual(printed?.fields, {
+    const [record] = await records(folder.at('trace.pcap'));
+    assert.deepEqual(record?.fields, {
       ...{ from, to, flags: 'ACK,PSH', bytes: 60, window: 501 },
       ...{ packet: 'PROPOSAL', zxid: '0x1000000a5', sessionId: '0x5000012a3700000' },
     });
@@ -92,17 +92,17 @@ describe('packet captures among logs', () => {
 
   it('are searched for an id only in the blocks that contain its bytes', async () => {
     const folder = new ArchiveFolder();
-    const packets = Array.from({ length: 2_000 }, (_, at) => {
-      const time = `00:50:09.${String(at).padStart(6, '0')}`;
-      return `${time} 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq ${at * 20} PING 0x${(at % 700).toString(16)}`;
+    const packets = Array.from({ length: 2_000 }, (_, index) => {
+      const time = `00:50:09.${String(index).padStart(6, '0')}`;
+      return `${time} 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq ${index * 20} PING 0x${(index % 700).toString(16)}`;
     });
     const log = await openLogFile(folder.write('trace.pcap', captureOf(packets.join('\n'))));
     assert.ok(isLog(log));
     const linesWith = async (id?: bigint): Promise<number[]> => {
       const lines: number[] = [];
-      const take = (found: readonly { readonly line: number }[]): void =>
+      const collect = (found: readonly { readonly line: number }[]): void =>
         void lines.push(...found.map(({ line }) => line));
-      await searchLog(log, [Buffer.from('zxid 0x2ba ')], take, {}, id);
+      await searchLog(log, [Buffer.from('zxid 0x2ba ')], collect, {}, id);
       return lines;
     };
     assert.deepEqual(await linesWith(), [698, 1398]);
@@ -112,12 +112,12 @@ describe('packet captures among logs', () => {
 
   it('are searched for an endpoint only in the blocks that have its packets', async () => {
     const folder = new ArchiveFolder();
-    const packets = Array.from({ length: 2_000 }, (_, at) => {
-      const time = `00:50:09.${String(at).padStart(6, '0')}`;
-      const port = at === 700 ? 43_003 : 43_002;
-      return at % 2 === 0
-        ? `${time} 10.0.0.5:2888 > 10.0.0.3:${port} [P.] seq ${at * 20} PING 0x1`
-        : `${time} 10.0.0.3:${port} > 10.0.0.5:2888 [P.] seq ${at * 20} PING 0x1`;
+    const packets = Array.from({ length: 2_000 }, (_, index) => {
+      const time = `00:50:09.${String(index).padStart(6, '0')}`;
+      const port = index === 700 ? 43_003 : 43_002;
+      return index % 2 === 0
+        ? `${time} 10.0.0.5:2888 > 10.0.0.3:${port} [P.] seq ${index * 20} PING 0x1`
+        : `${time} 10.0.0.3:${port} > 10.0.0.5:2888 [P.] seq ${index * 20} PING 0x1`;
     });
     const log = await openLogFile(folder.write('trace.pcap', captureOf(packets.join('\n'))));
     assert.ok(isLog(log));
@@ -127,11 +127,11 @@ describe('packet captures among logs', () => {
     assert.deepEqual(await blocksWith('10.0.0.5', 43_002), []);
   });
 
-  it('are reported if they have no TCP packet, and read if the first one comes late', async () => {
-    const others = '00:50:09.000000 arp\n'.repeat(2_000);
+  it('are reported if they have no TCP packet, and read if the first one is far into the file', async () => {
+    const arpPackets = '00:50:09.000000 arp\n'.repeat(2_000);
     const folder = new LogFolder();
-    folder.write('none.pcap', captureOf(others));
-    folder.write('late.pcap', captureOf(others + ping('00:59:00.000000', '0x1')));
+    folder.write('none.pcap', captureOf(arpPackets));
+    folder.write('late.pcap', captureOf(arpPackets + ping('00:59:00.000000', '0x1')));
     const { out } = await lens(['records', '.'], { cwd: folder.path });
     const { err } = await lens(['incidents', '.'], { cwd: folder.path });
     assert.match(err, /none\.pcap: not read: no TCP packets found in the capture/);

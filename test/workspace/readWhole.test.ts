@@ -9,24 +9,24 @@ import { generateLog } from '../reading/generatedLog.ts';
 import { bundle } from '../support/bundles.ts';
 import { LogFolder } from '../support/logFolder.ts';
 
-const all: LogReader[] = [];
-after(() => all.forEach((reader) => reader.dispose()));
+const readers: LogReader[] = [];
+after(() => readers.forEach((reader) => reader.dispose()));
 
 const folder = new LogFolder({ 'zookeeper.log': '' });
 writeFileSync(folder.at('zookeeper.log'), generateLog({ seed: 91, records: 60_000 }).bytes);
 
 /** Opens the log as a freshly started language server would. */
-async function unread(): Promise<LogFile & { readonly search: NonNullable<LogFile['search']> }> {
-  const passes = new LogReader(bundle('indexer.js'));
-  all.push(passes);
-  const log = await openLogFile(folder.uri('zookeeper.log'), passes);
+async function openUnreadLog(): Promise<LogFile & { readonly search: NonNullable<LogFile['search']> }> {
+  const reader = new LogReader(bundle('indexer.js'));
+  readers.push(reader);
+  const log = await openLogFile(folder.uri('zookeeper.log'), reader);
   if (!isLog(log) || !log.search) return assert.fail('a large log');
   return { ...log, search: log.search };
 }
 
 describe('reading a large log in full', () => {
   it('indexes ids in the same pass that builds the time index', async () => {
-    const log = await unread();
+    const log = await openUnreadLog();
     const reported: number[] = [];
     await readWhole(log, { progress: (bytes) => reported.push(bytes) }, { ids: true });
     assert.ok(log.timeIndexIfBuilt?.());
@@ -40,7 +40,7 @@ describe('reading a large log in full', () => {
   });
 
   it('builds only the time index if ids are not requested', async () => {
-    const [log, other] = [await unread(), await unread()];
+    const [log, other] = [await openUnreadLog(), await openUnreadLog()];
     await readWhole(log, {}, { ids: false });
     assert.equal(await log.search.knownIds(), undefined);
     await readWhole(other, {}, { ids: true });
@@ -48,7 +48,7 @@ describe('reading a large log in full', () => {
   });
 
   it('leaves ids to a later search if the log is already indexed', async () => {
-    const log = await unread();
+    const log = await openUnreadLog();
     await log.timeIndex();
     await readWhole(log, {}, { ids: true });
     assert.equal(await log.search.knownIds(), undefined);

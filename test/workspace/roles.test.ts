@@ -10,14 +10,14 @@ import { type LogRoleHistory, roleAt, rolePeriods } from '../../server/src/works
 const PEER = 'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)';
 
 /**
- * Formats head lines as ZooKeeper 3.5 and later print them, from the second of one minute, the thread and
+ * Formats log lines as ZooKeeper 3.5 and later print them, from the second of one minute, the thread and
  * class, and the message.
  */
-const log = (...lines: [second: number, place: string, message: string, level?: string][]): string =>
+const log = (...lines: [second: number, source: string, message: string, level?: string][]): string =>
   lines
     .map(
-      ([second, place, message, level = 'INFO']) =>
-        `2023-10-24 10:32:${String(second).padStart(2, '0')},000 [myid:8] - ${level.padEnd(5)} [${place}@1] - ${message}\n`,
+      ([second, source, message, level = 'INFO']) =>
+        `2023-10-24 10:32:${String(second).padStart(2, '0')},000 [myid:8] - ${level.padEnd(5)} [${source}@1] - ${message}\n`,
     )
     .join('');
 
@@ -127,14 +127,14 @@ describe('the roles of a server', () => {
   });
 
   it('count one start for a server that reads its configuration twice', async () => {
-    const alone = 'Either no config or no quorum defined in config, running in standalone mode';
+    const standaloneWarning = 'Either no config or no quorum defined in config, running in standalone mode';
     const text = log(
       [...START],
-      [1, 'main:QuorumPeerMain', alone, 'WARN'],
+      [1, 'main:QuorumPeerMain', standaloneWarning, 'WARN'],
       [2, START[1], START[2]],
       [2, 'main:ZooKeeperServerMain', 'Starting server'],
       [30, START[1], START[2]],
-      [30, 'main:QuorumPeerMain', alone, 'WARN'],
+      [30, 'main:QuorumPeerMain', standaloneWarning, 'WARN'],
       [45, START[1], START[2]],
     );
     assert.deepEqual(await rolesIn(text), [
@@ -148,13 +148,13 @@ describe('the roles of a server', () => {
   });
 
   it('are inferred from the election duration line if only that was kept', async () => {
-    const took = 'FOLLOWING - LEADER ELECTION TOOK - 318 MS';
+    const electionLine = 'FOLLOWING - LEADER ELECTION TOOK - 318 MS';
     const text = log(
       [1, `${PEER}:QuorumPeer`, 'LOOKING'],
       [2, `${PEER}:QuorumPeer`, 'FOLLOWING'],
-      [3, `${PEER}:Follower`, took],
+      [3, `${PEER}:Follower`, electionLine],
       [10, `${PEER}:QuorumPeer`, 'LOOKING'],
-      [12, `${PEER}:Follower`, took],
+      [12, `${PEER}:Follower`, electionLine],
       [20, `${PEER}:QuorumPeer`, 'LOOKING'],
       [21, `${PEER}:Leader`, 'LEADING - LEADER ELECTION TOOK - 27'],
       [22, `${PEER}:Observer`, 'OBSERVING - LEADER ELECTION TOOK - 27 MS'],
@@ -183,11 +183,11 @@ describe('the roles of a server', () => {
   });
 
   it('are unknown in a part that was not read', async () => {
-    const whole = await roleHistory(
+    const history = await roleHistory(
       log([0, `${PEER}:QuorumPeer`, 'FOLLOWING'], [50, `${PEER}:QuorumPeer`, 'LOOKING']),
     );
     const unread = { from: instant(MINUTE + 10_000), to: instant(MINUTE + 40_000), note: 'not read' };
-    const periods = rolePeriods([{ ...whole, unread }]);
+    const periods = rolePeriods([{ ...history, unread }]);
     assert.deepEqual(
       periods.map(({ role, from, note }) => [role, (from - MINUTE) / 1000, note]),
       [
@@ -249,12 +249,12 @@ describe('the search texts for role changes', () => {
       ],
     ];
     const { dialect } = detect(headOf('zookeeper.log', Buffer.from(log(...lines)), true))!;
-    const { servers: members } = dialect;
-    assert.ok(members);
+    const { servers } = dialect;
+    assert.ok(servers);
     for (const line of lines) {
       const text = log(line).trimEnd();
       const [record] = dialect.read({ firstLine: 0, lines: [text], offsets: [0] });
-      assert.ok(members.roleChange(record!), `${text}: ${record?.kind ?? 'no kind'}`);
+      assert.ok(servers.roleChange(record!), `${text}: ${record?.kind ?? 'no kind'}`);
       assert.ok(
         dialect.catalogue?.scanTexts().some((searchText) => text.includes(searchText.text)),
         text,

@@ -21,7 +21,7 @@ interface Layout {
 }
 
 /** Generates the same number of logs for each of twenty servers. */
-function readings(count: number, { inFolders, traits }: Layout): LogWithFacts[] {
+function generateLogs(count: number, { inFolders, traits }: Layout): LogWithFacts[] {
   return Array.from({ length: count }, (_, index) => {
     const server = index % SERVERS;
     const path = inFolders ? `/logs/zk-${server}/zookeeper.log.${index}` : `/logs/${index}.log`;
@@ -64,14 +64,14 @@ describe('grouping many logs by server', () => {
   };
   for (const [name, layout] of Object.entries(layouts))
     it(`costs twice as much for twice the logs: ${name}`, () => {
-      const nodes = nodesOf(readings(200, layout));
+      const nodes = nodesOf(generateLogs(200, layout));
       assert.deepEqual([nodes.length, nodes[3]?.logs.length], [SERVERS, 10]);
-      const growing = findSuperlinear((count) => nodesOf(readings(count, layout)));
-      assert.deepEqual(growing, []);
+      const superlinear = findSuperlinear((count) => nodesOf(generateLogs(count, layout)));
+      assert.deepEqual(superlinear, []);
     });
 
   it('gives the same result in a thread', async () => {
-    const many = ungrouped(readings(4_000, { traits: ['myid', 'host', 'client'] }));
+    const many = ungrouped(generateLogs(4_000, { traits: ['myid', 'host', 'client'] }));
     const reader = new LogReader(bundle('indexer.js'));
     let hasYielded = false;
     setImmediate(() => (hasYielded = true));
@@ -83,7 +83,7 @@ describe('grouping many logs by server', () => {
   });
 
   it('handles more facts than a call can take as arguments', () => {
-    const groups = groupLogs(readings(2, { traits: ['host'] }));
+    const groups = groupLogs(generateLogs(2, { traits: ['host'] }));
     const [first, second] = groups;
     const fact = first?.own[0];
     assert.ok(second && fact);

@@ -22,7 +22,7 @@ const ROTATED_LOG = `
 const byName = (logs: readonly LogHits[]): Record<string, LogHits> =>
   Object.fromEntries(logs.map((log) => [log.uri.split('/').slice(-2).join('/'), log]));
 
-/** Returns the landing and explanation of each log, by its folder and name. */
+/** Returns where the time falls in each log (`landing`) and the explanation, by folder and name. */
 async function explanations(text: string, time: string): Promise<Record<string, string>> {
   const { answer } = await correlateAround(text, { time, ...CHINA });
   const logs = byName(answer.logs);
@@ -114,7 +114,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
     );
   });
 
-  it('counts the part that contains the pivot', async () => {
+  it('counts the part from which the correlation starts', async () => {
     const { answer } = await correlateAround(
       ROTATED_LOG.replace('following the leader', 'following<|> the leader'),
       CHINA,
@@ -137,7 +137,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
   });
 });
 
-describe('a record that a rotation split', () => {
+describe('the rest of a record that a rotation split', () => {
   const SPLIT_RECORD = `
 // zookeeper: node9/zookeeper.log.1
 2023-10-24 10:32:21,662 - INFO  [NIOWorkerThread-22:NIOServerCnxn@518] - Processing mntr command from /127.0.0.1:33342
@@ -150,12 +150,12 @@ java.net.SocketTimeoutException: Read timed out
 // zookeeper: node8/zookeeper.log
 2023-10-24 10:32:31,687 - WARN  [LearnerHandler-/10.255.0.143:41168:LearnerHandler@644] - ******* GOODBYE ********
 `;
-  const lineOfTrace = (text: string): string =>
+  const withCursorInTrace = (text: string): string =>
     text.replace('SocketInputStream.java:171)', 'SocketInputStream.java:171)<|>');
 
   it('belongs to the last record of the previous part', () =>
     checkAround(
-      lineOfTrace(SPLIT_RECORD),
+      withCursorInTrace(SPLIT_RECORD),
       `
 at node9/zookeeper.log.1:2 10:32:31.666 +08:00: Exception when following the leader · java.net.SocketTimeoutException: Read timed out (the first lines of zookeeper.log belong to this entry, because zookeeper.log.1 was rotated in the middle of it)
 node9/zookeeper.log after: 5 ms after, the first entry in this file; this time is in zookeeper.log.1
@@ -173,7 +173,7 @@ node8/zookeeper.log after: 21 ms after, the first entry in this log
 
   it('is not guessed if the previous part is missing', async () => {
     const [name, reason] = await reasonIn(
-      lineOfTrace(SPLIT_RECORD.replace('zookeeper.log.1', 'zookeeper.log.3')),
+      withCursorInTrace(SPLIT_RECORD.replace('zookeeper.log.1', 'zookeeper.log.3')),
     );
     assert.equal(name, 'zookeeper.log');
     assert.match(reason ?? '', /^line 2 is above the first entry with a date/);
@@ -181,7 +181,7 @@ node8/zookeeper.log after: 21 ms after, the first entry in this log
 
   it('is not guessed if the previous part ended long before', async () => {
     const [name] = await reasonIn(
-      lineOfTrace(
+      withCursorInTrace(
         SPLIT_RECORD.replaceAll('10:32:21,662', '10:01:21,662').replace('10:32:31,666', '10:02:31,666'),
       ),
     );

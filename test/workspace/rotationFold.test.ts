@@ -4,7 +4,7 @@ import { foldCopies, foldRotatedFiles } from '../../server/src/protocol/foldLogs
 import { correlateAround } from '../support/checkAround.ts';
 
 /** Generates a rotated log on each of these servers, with one hour per part and the newest last. */
-function rotated(nodes: readonly string[], count: number): string {
+function rotatedLogs(nodes: readonly string[], count: number): string {
   const parts = nodes.flatMap((node) =>
     Array.from({ length: count }, (_, index) => {
       const name = index + 1 === count ? 'zookeeper.log' : `zookeeper.log.${count - 1 - index}`;
@@ -21,7 +21,7 @@ function rotated(nodes: readonly string[], count: number): string {
 async function rows(text: string, time: string | undefined): Promise<string[]> {
   const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
   const { answer } = await correlateAround(text, { settings, ...(time === undefined ? {} : { time }) });
-  const names = (uri: string): string => uri.split('/').slice(-2).join('/');
+  const shortName = (uri: string): string => uri.split('/').slice(-2).join('/');
   const folded = foldRotatedFiles(answer.logs);
   const shown = folded.flatMap((row) => ('parts' in row ? row.parts : [row]));
   assert.deepEqual(
@@ -29,19 +29,19 @@ async function rows(text: string, time: string | undefined): Promise<string[]> {
     answer.logs.map(({ uri }) => uri).sort(),
     'none is lost',
   );
-  return folded.map((row) => ('parts' in row ? row.words : names(row.uri)));
+  return folded.map((row) => ('parts' in row ? row.words : shortName(row.uri)));
 }
 
 describe('the parts of a rotated log', () => {
   it('collapse into one row with their count if they do not cover the time', async () => {
-    assert.deepEqual(await rows(rotated(['node8'], 5), '2023-10-24T12:30:00Z'), [
+    assert.deepEqual(await rows(rotatedLogs(['node8'], 5), '2023-10-24T12:30:00Z'), [
       'node8/zookeeper.log.2',
       '4 more rotated files of zookeeper.log, none covering this time',
     ]);
   });
 
   it('collapse separately on each server', async () => {
-    const shown = await rows(rotated(['node8', 'node9'], 4), '2023-10-24T12:30:00Z');
+    const shown = await rows(rotatedLogs(['node8', 'node9'], 4), '2023-10-24T12:30:00Z');
     assert.deepEqual(shown.sort(), [
       '3 more rotated files of zookeeper.log, none covering this time',
       '3 more rotated files of zookeeper.log, none covering this time',
@@ -51,7 +51,7 @@ describe('the parts of a rotated log', () => {
   });
 
   it('keep their own rows on both sides of a time between them', async () => {
-    assert.deepEqual(await rows(rotated(['node8'], 5), '2023-10-24T12:00:00Z'), [
+    assert.deepEqual(await rows(rotatedLogs(['node8'], 5), '2023-10-24T12:00:00Z'), [
       'node8/zookeeper.log.2',
       'node8/zookeeper.log.3',
       '3 more rotated files of zookeeper.log, none covering this time',
@@ -59,21 +59,21 @@ describe('the parts of a rotated log', () => {
   });
 
   it('keep the nearest if none covers the time', async () => {
-    assert.deepEqual(await rows(rotated(['node8'], 4), '2023-10-24T20:00:00Z'), [
+    assert.deepEqual(await rows(rotatedLogs(['node8'], 4), '2023-10-24T20:00:00Z'), [
       'node8/zookeeper.log',
       '3 more rotated files of zookeeper.log, none covering this time',
     ]);
   });
 
-  it('all collapse if the pivot is in another part', async () => {
-    const text = rotated(['node8'], 4).replace('12:30:00,000 -', '12:30:00,000<|> -');
+  it('all collapse if the correlation starts from another part', async () => {
+    const text = rotatedLogs(['node8'], 4).replace('12:30:00,000 -', '12:30:00,000<|> -');
     assert.deepEqual(await rows(text, undefined), [
       '3 more rotated files of zookeeper.log, none covering this time',
     ]);
   });
 
   it('do not collapse if there is only one', async () => {
-    assert.deepEqual(await rows(rotated(['node8'], 2), '2023-10-24T11:30:00Z'), [
+    assert.deepEqual(await rows(rotatedLogs(['node8'], 2), '2023-10-24T11:30:00Z'), [
       'node8/zookeeper.log',
       'node8/zookeeper.log.1',
     ]);
@@ -82,8 +82,8 @@ describe('the parts of a rotated log', () => {
 
 it('logs with the same line at the same instant collapse into one row after the first', async () => {
   const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
-  const other = rotated(['node4'], 1).replaceAll('mntr', 'ruok');
-  const text = rotated(['node1', 'node2', 'node3'], 1) + other;
+  const other = rotatedLogs(['node4'], 1).replaceAll('mntr', 'ruok');
+  const text = rotatedLogs(['node1', 'node2', 'node3'], 1) + other;
   const { answer } = await correlateAround(text, { settings, time: '2023-10-24T10:30:00Z' });
   assert.deepEqual(
     foldCopies(answer.logs).map((row) => ('parts' in row ? row.words : row.node)),

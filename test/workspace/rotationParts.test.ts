@@ -9,18 +9,21 @@ import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { complete, type FoundSet, rotationsIn } from './rotationPartsHelpers.ts';
 
-/** Writes logs that each span two times of day, and checks which rotated logs are found. */
+/**
+ * Writes logs that each span two times of day, and checks which rotated logs are found. `readModes` says
+ * whether the logs are read in full first. By default, both ways are checked.
+ */
 async function check(
   times: Readonly<Record<string, readonly [string, string]>>,
   expected: readonly FoundSet[],
-  ...ways: readonly boolean[]
+  ...readModes: readonly boolean[]
 ): Promise<void> {
   const texts = Object.entries(times).map(([name, [from, to]]): [string, string] => [
     name,
     zookeeperLine(`${from}:00,000`, 'LOOKING') + zookeeperLine(`${to}:00,000`, 'FOLLOWING'),
   ]);
   const uris = (folder: LogFolder): string[] => texts.map(([name]) => folder.uri(name));
-  for (const isRead of ways.length > 0 ? ways : [true, false])
+  for (const isRead of readModes.length > 0 ? readModes : [true, false])
     assert.deepEqual(
       await rotationsIn(uris(new LogFolder(new Map(texts))), isRead),
       expected,
@@ -29,7 +32,7 @@ async function check(
 }
 
 describe('a rotated log', () => {
-  it('of RollingFile has its oldest part under the highest number', () =>
+  it('from RollingFile has its oldest part under the highest number', () =>
     check(
       {
         'zookeeper.log': ['12:00', '13:00'],
@@ -46,7 +49,7 @@ describe('a rotated log', () => {
       ],
     ));
 
-  it('of log4j 2 may have its newest part under the highest number, which shows only once all are read', async () => {
+  it('from log4j 2 may have its newest part under the highest number, which shows only once all are read', async () => {
     const times = {
       'zookeeper.log': ['12:00', '13:00'],
       'zookeeper.log.1': ['10:00', '11:00'],
@@ -121,9 +124,9 @@ describe('the parts of a rotated log', () => {
     const folder = new ArchiveFolder();
     folder.write('node8/zookeeper.log', zookeeperLine('12:00:00,000', 'LOOKING'));
     folder.write('node8/zookeeper.log.1.gz', gzipSync(zookeeperLine('11:00:00,000', 'LOOKING')));
-    const { filesUnder: expand } = await import('../../server/src/terminal/expandPaths.ts');
+    const { filesUnder } = await import('../../server/src/terminal/expandPaths.ts');
     const catalogue = new LogCatalogue();
-    const { uris } = await expand(join(folder.path, 'node8'), catalogue.bundles);
+    const { uris } = await filesUnder(join(folder.path, 'node8'), catalogue.bundles);
     const found = await rotationsIn(uris, false, catalogue);
     assert.deepEqual(found, [complete('zookeeper.log', 'zookeeper.log.1', 'zookeeper.log')]);
     const { logs } = await catalogue.findAll(uris);

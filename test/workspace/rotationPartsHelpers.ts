@@ -13,7 +13,7 @@ export interface FoundSet {
   readonly missing: string[];
 }
 
-/** Finds the rotated logs among files, after reading them in full or only their heads. */
+/** Finds the rotated logs among files, after reading them in full or only their beginnings. */
 export async function rotationsIn(
   uris: readonly string[],
   isRead: boolean,
@@ -31,4 +31,5 @@ export async function rotationsIn(
   }));
 }
 
+/** The expected result for a rotated log that lacks no part. */
 export const complete = (name: string, ...parts: string[]): FoundSet => ({ name, parts, missing: [] });

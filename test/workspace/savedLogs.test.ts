@@ -14,9 +14,9 @@ import { bundle } from '../support/bundles.ts';
 const TEXT = `${zookeeperLines(0, 30)}java.io.IOException: 远程主机强迫关闭了一个现有的连接。\n${zookeeperLines(30, 3_000)}`;
 
 async function logAt(catalogue: LogCatalogue, uri: string): Promise<LogFile> {
-  const found = await catalogue.find(uri);
-  assert.ok(isLog(found), 'reason' in found ? found.reason : '');
-  return found;
+  const file = await catalogue.find(uri);
+  assert.ok(isLog(file), 'reason' in file ? file.reason : '');
+  return file;
 }
 
 async function recordsOf(log: LogFile): Promise<LogRecord[]> {
@@ -91,13 +91,13 @@ describe('a log that was truncated while its process kept writing', () => {
     const { bytes } = generateLog({ seed: 17, records: 40_000 });
     const plain = new LogCatalogue(undefined, new LogReader(bundle('indexer.js')));
     const catalogue = new LogCatalogue(undefined, new LogReader(bundle('indexer.js')));
-    const whole = folder.write('plain.log', bytes);
+    const plainUri = folder.write('plain.log', bytes);
     const uri = afterHole(folder, 'zookeeper.out', 200_000_001, bytes);
     for (const more of ['', zookeeperLines(0, 50)]) {
       for (const name of ['plain.log', 'zookeeper.out']) appendFileSync(folder.at(name), more);
       const log = await logAt(catalogue, uri);
       assert.ok(log.search);
-      assert.deepEqual(await log.timeIndex(), await (await logAt(plain, whole)).timeIndex());
+      assert.deepEqual(await log.timeIndex(), await (await logAt(plain, plainUri)).timeIndex());
     }
   });
 });

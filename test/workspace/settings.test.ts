@@ -7,7 +7,7 @@ import {
   settingFor,
 } from '../../server/src/workspace/settings.ts';
 
-describe("a client's settings", () => {
+describe("the editor's settings", () => {
   it('are the defaults if nothing is set', () => {
     for (const section of [undefined, null, {}, 'nonsense', 7, [], { correlate: null, zones: 'Mars' }]) {
       assert.deepEqual(parseSettings(section), DEFAULT_SETTINGS, JSON.stringify(section));
@@ -82,7 +82,7 @@ describe('clock offsets that a user enters', () => {
 describe('the pattern of a setting', () => {
   const path = '/cases/7/zk-8.example/var/log/zookeeper/zookeeper.log.3';
   const node = 'zk-8.example';
-  const fits = (pattern: string): boolean => settingFor([{ pattern, value: 1 }], path, node) !== undefined;
+  const matches = (pattern: string): boolean => settingFor([{ pattern, value: 1 }], path, node) !== undefined;
 
   for (const pattern of [
     '*',
@@ -97,7 +97,7 @@ describe('the pattern of a setting', () => {
     'zk-8*/**/zookeeper.log*',
     '**/zookeeper.log.3',
   ]) {
-    it(`"${pattern}" matches`, () => assert.ok(fits(pattern)));
+    it(`"${pattern}" matches`, () => assert.ok(matches(pattern)));
   }
   for (const pattern of [
     'zk-8',
@@ -109,7 +109,7 @@ describe('the pattern of a setting', () => {
     'zk-8*/zookeeper.log.3',
     'zk.8.example',
   ]) {
-    it(`"${pattern}" does not match`, () => assert.equal(fits(pattern), false));
+    it(`"${pattern}" does not match`, () => assert.equal(matches(pattern), false));
   }
 
   it('is the most specific one that matches', () => {

@@ -8,8 +8,8 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { lens } from '../support/terminal.ts';
 
-const line = (time: string, myid: number, level: string, place: string, message: string): string =>
-  `2023-10-24 ${time} [myid:${myid}] - ${level} [${place}] - ${message}`;
+const line = (time: string, myid: number, level: string, source: string, message: string): string =>
+  `2023-10-24 ${time} [myid:${myid}] - ${level} [${source}] - ${message}`;
 
 /** The output of `docker compose logs` for two servers, in which the follower loses its leader. */
 const COMPOSE = [
@@ -66,7 +66,7 @@ describe('the output of several servers in one file', () => {
       'Exception when following the leader · java.net.SocketTimeoutException: Read timed out',
     );
     assert.deepEqual(
-      logs.map(({ uri: found, nearest }) => [found, nearest?.line, nearest?.deltaMs]),
+      logs.map(({ uri: logUri, nearest }) => [logUri, nearest?.line, nearest?.deltaMs]),
       [[`${uri}#zoo1`, 4, 4]],
     );
   });
@@ -108,9 +108,9 @@ describe('a JVM that writes its uptimes between the lines of its server', () => 
       ...DEFAULT_SETTINGS,
       zones: [{ pattern: '*', value: 'UTC' }],
     });
-    const dated = (await opened.snapshot.dated()).filter(({ log }) => log.dialect.hasPauses);
-    assert.equal(dated.length, 1);
-    return dated.map(({ log }) => log.dialect.restamp?.(0 as never, 0));
+    const gcLogs = (await opened.snapshot.dated()).filter(({ log }) => log.dialect.hasPauses);
+    assert.equal(gcLogs.length, 1);
+    return gcLogs.map(({ log }) => log.dialect.restamp?.(0 as never, 0));
   };
 
   it("is dated by the server's lines", async () => {
@@ -119,9 +119,10 @@ describe('a JVM that writes its uptimes between the lines of its server', () => 
   });
 
   it('is dated by the timestamps that a collector put in front of both', async () => {
-    const taken = ['00.020', '01.001', '01.100', '01.301', '35.000', '35.101'];
+    const collectedAt = ['00.020', '01.001', '01.100', '01.301', '35.000', '35.101'];
     const collected = MIXED.map(
-      (text, index) => `2023-10-24T07:0${index > 3 ? 1 : 0}:${taken[index] ?? ''}000000Z stdout F ${text}`,
+      (text, index) =>
+        `2023-10-24T07:0${index > 3 ? 1 : 0}:${collectedAt[index] ?? ''}000000Z stdout F ${text}`,
     );
     const [start] = await startsOf(collected.join('\n'));
     assert.equal(start, Date.UTC(2023, 9, 24, 7, 0, 0));

@@ -11,25 +11,25 @@ import { datedDialect } from '../../server/src/workspace/dating/datedDialect.ts'
 import { dialect, generateLog, sourceOf as bytesOf } from '../reading/generatedLog.ts';
 import { dialectOf } from '../support/section.ts';
 
-const HEAD = '2023-10-24 10:32:31,666 [myid:8] - INFO  [SyncThread:8:FileTxnLog@1] - ';
+const HEADER = '2023-10-24 10:32:31,666 [myid:8] - INFO  [SyncThread:8:FileTxnLog@1] - ';
 
-/** Finds the offset of each line and whether it is a head, without using the code under test. */
-function linesOf(bytes: Uint8Array): { offsets: number[]; isHead: boolean[] } {
+/** Finds the offset of each line and whether it begins a record, without using the code under test. */
+function linesOf(bytes: Uint8Array): { offsets: number[]; isHeader: boolean[] } {
   const text = Buffer.from(bytes).toString('latin1');
   const offsets: number[] = [];
-  const isHead: boolean[] = [];
+  const isHeader: boolean[] = [];
   for (
     let at = 0;
     at < text.length;
     at = text.indexOf('\n', at) < 0 ? text.length : text.indexOf('\n', at) + 1
   ) {
     offsets.push(at);
-    isHead.push(/^\d{4}-\d\d-\d\d \d\d:/.test(text.slice(at, at + 17)));
+    isHeader.push(/^\d{4}-\d\d-\d\d \d\d:/.test(text.slice(at, at + 17)));
   }
-  return { offsets, isHead };
+  return { offsets, isHeader };
 }
 
-async function cut(bytes: Uint8Array, line: number, size: number, lead = 0.5): Promise<SliceRange> {
+async function sliceAround(bytes: Uint8Array, line: number, size: number, lead = 0.5): Promise<SliceRange> {
   const source = bytesOf(bytes);
   const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
   return cutAround(source, timeIndex, { line, bytes: size, lead });
@@ -47,7 +47,7 @@ describe('a slice of a log', () => {
   ]) {
     it(`has whole records and exactly the file's lines (${JSON.stringify(traits)})`, async () => {
       const { bytes, lineCount } = generateLog(traits);
-      const { offsets, isHead } = linesOf(bytes);
+      const { offsets, isHeader } = linesOf(bytes);
       assert.equal(offsets.length, lineCount);
       for (const line of [0, 1, 17, lineCount >> 2, lineCount >> 1, lineCount - 2, lineCount - 1]) {
         for (const [size, lead] of [
@@ -56,24 +56,24 @@ describe('a slice of a log', () => {
           [300 * KIB, 1 / 8],
           [300 * KIB, 7 / 8],
         ] as const) {
-          const found = await cut(bytes, line, size, lead);
+          const range = await sliceAround(bytes, line, size, lead);
           assert.ok(
-            found.fromLine <= line && line < found.toLine,
-            `line ${line} of ${JSON.stringify(found)}`,
+            range.fromLine <= line && line < range.toLine,
+            `line ${line} of ${JSON.stringify(range)}`,
           );
-          assert.equal(found.fromByte, offsets[found.fromLine]);
-          assert.equal(found.toByte, offsets[found.toLine] ?? bytes.length);
-          assert.ok(found.fromLine === 0 || isHead[found.fromLine], 'begins with a head line');
-          assert.ok(found.toLine === lineCount || isHead[found.toLine], 'ends before a head line');
+          assert.equal(range.fromByte, offsets[range.fromLine]);
+          assert.equal(range.toByte, offsets[range.toLine] ?? bytes.length);
+          assert.ok(range.fromLine === 0 || isHeader[range.fromLine], 'begins with a header line');
+          assert.ok(range.toLine === lineCount || isHeader[range.toLine], 'ends before a header line');
           assert.ok(
-            found.toByte - found.fromByte <= Math.max(size, 2 * 64 * KIB + 4 * KIB),
+            range.toByte - range.fromByte <= Math.max(size, 2 * 64 * KIB + 4 * KIB),
             'no longer than asked',
           );
-          const shown = await text(bytes, found);
-          assert.equal(shown, Buffer.from(bytes.subarray(found.fromByte, found.toByte)).toString());
+          const shown = await text(bytes, range);
+          assert.equal(shown, Buffer.from(bytes.subarray(range.fromByte, range.toByte)).toString());
           const shownLines = shown.split(/\r\n|\n|\r/);
           if (shownLines.at(-1) === '') shownLines.pop();
-          assert.equal(shownLines.length, found.toLine - found.fromLine);
+          assert.equal(shownLines.length, range.toLine - range.fromLine);
         }
       }
     });
@@ -82,7 +82,7 @@ describe('a slice of a log', () => {
   it('has its full length at the start and the end of the log too', async () => {
     const { bytes, lineCount } = generateLog({ seed: 4, records: 12_000 });
     for (const line of [0, lineCount - 1, lineCount >> 1]) {
-      const { fromByte, toByte } = await cut(bytes, line, 512 * KIB);
+      const { fromByte, toByte } = await sliceAround(bytes, line, 512 * KIB);
       assert.ok(
         toByte - fromByte > 512 * KIB - 2 * 66 * KIB,
         `${toByte - fromByte} bytes around line ${line}`,
@@ -92,20 +92,20 @@ describe('a slice of a log', () => {
 
   it('is the whole log if that is shorter', async () => {
     const { bytes, lineCount } = generateLog({ seed: 5, records: 3 });
-    assert.deepEqual(await cut(bytes, 1, 64 * KIB), {
+    assert.deepEqual(await sliceAround(bytes, 1, 64 * KIB), {
       fromByte: 0,
       toByte: bytes.length,
       fromLine: 0,
       toLine: lineCount,
     });
-    const singleLine = Buffer.from(`${HEAD}only`);
-    assert.deepEqual(await cut(singleLine, 0, 64 * KIB), {
+    const singleLine = Buffer.from(`${HEADER}only`);
+    assert.deepEqual(await sliceAround(singleLine, 0, 64 * KIB), {
       fromByte: 0,
       toByte: singleLine.length,
       fromLine: 0,
       toLine: 1,
     });
-    assert.deepEqual(await cut(Buffer.alloc(0), 0, 64 * KIB), {
+    assert.deepEqual(await sliceAround(Buffer.alloc(0), 0, 64 * KIB), {
       fromByte: 0,
       toByte: 0,
       fromLine: 0,
@@ -116,47 +116,47 @@ describe('a slice of a log', () => {
   it('cuts an oversized record between lines, and pages through it without gaps', async () => {
     const frame = '\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1539)\n';
     const frames = 12_000;
-    const huge = Buffer.from(`${HEAD}before\n${HEAD}huge\n${frame.repeat(frames)}${HEAD}after\n`);
+    const huge = Buffer.from(`${HEADER}before\n${HEADER}huge\n${frame.repeat(frames)}${HEADER}after\n`);
     const { offsets } = linesOf(huge);
     let next = 0;
     let last: SliceRange | undefined;
     for (let steps = 0; next < offsets.length; steps++) {
       assert.ok(steps < 30, 'every step shows new lines');
-      const found = await cut(huge, next, 128 * KIB, 1 / 8);
-      assert.ok(found.fromLine <= next && next < found.toLine);
-      assert.ok(found.toByte - found.fromByte <= 128 * KIB + frame.length);
-      assert.equal(found.fromByte, offsets[found.fromLine]);
-      assert.equal(found.toByte, offsets[found.toLine] ?? huge.length);
-      if (last) assert.ok(found.toLine > last.toLine && found.fromLine <= last.toLine);
-      last = found;
-      next = found.toLine;
+      const range = await sliceAround(huge, next, 128 * KIB, 1 / 8);
+      assert.ok(range.fromLine <= next && next < range.toLine);
+      assert.ok(range.toByte - range.fromByte <= 128 * KIB + frame.length);
+      assert.equal(range.fromByte, offsets[range.fromLine]);
+      assert.equal(range.toByte, offsets[range.toLine] ?? huge.length);
+      if (last) assert.ok(range.toLine > last.toLine && range.fromLine <= last.toLine);
+      last = range;
+      next = range.toLine;
     }
     assert.equal(last?.toByte, huge.length);
   });
 
   it('cuts an oversized line without splitting a character', async () => {
-    const huge = Buffer.from(`${HEAD}before\n${HEAD}${'é€😀'.repeat(40_000)}\n${HEAD}after\n`);
+    const huge = Buffer.from(`${HEADER}before\n${HEADER}${'é€😀'.repeat(40_000)}\n${HEADER}after\n`);
     for (const size of [64 * KIB, 64 * KIB + 1, 64 * KIB + 2, 64 * KIB + 3]) {
-      const found = await cut(huge, 1, size);
-      assert.deepEqual([found.fromLine, found.toLine], [1, 2]);
-      const shown = await text(huge, found);
+      const range = await sliceAround(huge, 1, size);
+      assert.deepEqual([range.fromLine, range.toLine], [1, 2]);
+      const shown = await text(huge, range);
       assert.ok(!shown.includes('\ufffd'), 'no torn character');
       assert.ok(shown.length > 20_000 && huge.toString().includes(shown));
     }
   });
 
   it('replaces a lone carriage return, which an editor would take for a line break', async () => {
-    const bytes = Buffer.from(`${HEAD}10 %\r20 %\r\n${HEAD}done\r`);
+    const bytes = Buffer.from(`${HEADER}10 %\r20 %\r\n${HEADER}done\r`);
     const { text: shown, returns } = await readSliceText(bytesOf(bytes), {
       fromByte: 0,
       toByte: bytes.length,
     });
-    assert.equal(shown, `${HEAD}10 %␍20 %\r\n${HEAD}done␍`);
+    assert.equal(shown, `${HEADER}10 %␍20 %\r\n${HEADER}done␍`);
     assert.equal(returns, 2);
   });
 
   it('keeps CRLF together across the chunks of a long text', async () => {
-    const line = `${HEAD}${'x'.repeat(40)}\r\n`;
+    const line = `${HEADER}${'x'.repeat(40)}\r\n`;
     const bytes = Buffer.from(line.repeat(30_000));
     for (const shift of [0, 1, 2, 3]) {
       const range = { fromByte: shift * line.length + shift, toByte: bytes.length };
@@ -180,14 +180,14 @@ describe('a log seen through a slice', () => {
       { fromLine: 500, startedAt: 9_000_000 },
     ];
     const log = { dialect: datedDialect(gc, starts) } as LogFile;
-    const { dialect: seen } = viewThrough(log, { fromLine: 600 });
+    const { dialect: sliceDialect } = viewThrough(log, { fromLine: 600 });
     const line = '[5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms';
-    const [record] = seen.read({ firstLine: 7, lines: [line], offsets: [0] });
+    const [record] = sliceDialect.read({ firstLine: 7, lines: [line], offsets: [0] });
     assert.deepEqual([record?.line, record?.endLine, record?.stamp], [7, 7, 9_005_000]);
     const bytes = Buffer.from(line);
-    assert.equal(seen.headerFinder(7).stampAt(bytes, 0, bytes.length), 9_005_000);
-    assert.deepEqual(seen.tokens([line], 0, 7), log.dialect.tokens([line], 0, 607));
-    assert.notDeepEqual(seen.tokens([line], 0, 7), log.dialect.tokens([line], 0, 7));
+    assert.equal(sliceDialect.headerFinder(7).stampAt(bytes, 0, bytes.length), 9_005_000);
+    assert.deepEqual(sliceDialect.tokens([line], 0, 7), log.dialect.tokens([line], 0, 607));
+    assert.notDeepEqual(sliceDialect.tokens([line], 0, 7), log.dialect.tokens([line], 0, 7));
   });
 });
 

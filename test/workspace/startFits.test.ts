@@ -32,15 +32,15 @@ describe('fitting the start of a process to its pauses and lines', () => {
 
   it('never rules out the true start', () => {
     const random = seeded(7);
-    const below = (max: number): number => randomInt(random, 0, max);
+    const randomUpTo = (max: number): number => randomInt(random, 0, max);
     for (let round = 0; round < 200; round++) {
-      const start = 100 + below(3_800);
+      const start = 100 + randomUpTo(3_800);
       const pauses: [number, number][] = [];
-      for (let at = 500; at < 60_000; at += 200 + below(2_000)) {
-        pauses.push([at, at + 1 + below(150)]);
+      for (let at = 500; at < 60_000; at += 200 + randomUpTo(2_000)) {
+        pauses.push([at, at + 1 + randomUpTo(150)]);
       }
       const lines: number[] = [];
-      for (let at = start; at < 60_000; at += 1 + below(300)) {
+      for (let at = start; at < 60_000; at += 1 + randomUpTo(300)) {
         if (!pauses.some(([from, to]) => at >= start + from && at <= start + to)) lines.push(Math.floor(at));
       }
       const { earliest, latest, hits } = startFits(pauses, lines, WITHIN);

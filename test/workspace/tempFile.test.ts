@@ -9,14 +9,14 @@ import { ArchiveFolder } from '../support/archiveFolder.ts';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-const OPEN = '/proc/self/fd';
-const skip = existsSync(OPEN) ? false : 'this system does not show which files a process has open';
+const DESCRIPTORS = '/proc/self/fd';
+const skip = existsSync(DESCRIPTORS) ? false : 'this system does not show which files a process has open';
 
 /** Lists the open files under a folder, including deleted ones. */
 const openUnder = (folder: string): string[] =>
-  readdirSync(OPEN).flatMap((descriptor) => {
+  readdirSync(DESCRIPTORS).flatMap((descriptor) => {
     try {
-      const path = readlinkSync(`${OPEN}/${descriptor}`);
+      const path = readlinkSync(`${DESCRIPTORS}/${descriptor}`);
       return path.startsWith(folder) ? [path] : [];
     } catch {
       // The folder of descriptors itself was open while it was listed.

@@ -11,7 +11,7 @@ import { lens } from '../support/terminal.ts';
 const NEW_YORK = 'America/New_York';
 const MINUTE = 60_000;
 /** When daylight saving time ended there in 2023, so that 01:00 to 02:00 occurred twice. */
-const END = Date.parse('2023-11-05T06:00:00Z');
+const DST_END = Date.parse('2023-11-05T06:00:00Z');
 
 /** Formats a record in the local time of a time zone, with its true time as the message. */
 function line(at: number, zone = NEW_YORK, level = 'INFO'): string {
@@ -27,7 +27,7 @@ function line(at: number, zone = NEW_YORK, level = 'INFO'): string {
 /** Generates records from two hours before the end of daylight saving time to two hours after it. */
 const night = (everyMs: number): string =>
   Array.from({ length: (4 * 60 * MINUTE) / everyMs }, (_, index) =>
-    line(END - 2 * 60 * MINUTE + index * everyMs),
+    line(DST_END - 2 * 60 * MINUTE + index * everyMs),
   ).join('');
 
 const settings = { zones: [{ pattern: '*', value: NEW_YORK }] };
@@ -35,15 +35,16 @@ const settings = { zones: [{ pattern: '*', value: NEW_YORK }] };
 describe('hours that occur twice in a time zone', () => {
   it('are found in all time zones, to the minute', () => {
     const year = [stamp(Date.UTC(2023, 0)), stamp(Date.UTC(2024, 0))] as const;
-    const shown = (zone: string): string[] =>
+    const describeRepeatedHours = (zone: string): string[] =>
       foldsBetween(zone, ...year).map(
         ({ from, to, before, after }) =>
           `${new Date(from).toISOString().slice(0, 16)} ${(to - from) / MINUTE} ${before / MINUTE} ${after / MINUTE}`,
       );
-    assert.deepEqual(shown(NEW_YORK), ['2023-11-05T01:00 60 -240 -300']);
-    assert.deepEqual(shown('Australia/Lord_Howe'), ['2023-04-02T01:30 30 660 630']);
-    assert.deepEqual(shown('Europe/Berlin'), ['2023-10-29T02:00 60 120 60']);
-    for (const none of ['Asia/Shanghai', 'UTC', '+08:00']) assert.deepEqual(shown(none), []);
+    assert.deepEqual(describeRepeatedHours(NEW_YORK), ['2023-11-05T01:00 60 -240 -300']);
+    assert.deepEqual(describeRepeatedHours('Australia/Lord_Howe'), ['2023-04-02T01:30 30 660 630']);
+    assert.deepEqual(describeRepeatedHours('Europe/Berlin'), ['2023-10-29T02:00 60 120 60']);
+    for (const zoneWithoutDst of ['Asia/Shanghai', 'UTC', '+08:00'])
+      assert.deepEqual(describeRepeatedHours(zoneWithoutDst), []);
     assert.equal(
       foldsBetween('Europe/Berlin', stamp(Date.UTC(2000, 0)), stamp(Date.UTC(2010, 0))).length,
       10,
@@ -56,7 +57,7 @@ describe('hours that occur twice in a time zone', () => {
   ] as const)
     it(`are resolved by the order of records: ${what}`, async () => {
       for (const minutes of [-90, -31, 2, 58, 61]) {
-        const at = END + minutes * MINUTE;
+        const at = DST_END + minutes * MINUTE;
         const time = formatIso(instant(at), 'UTC');
         const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${night(everyMs)}`, {
           time,
@@ -74,10 +75,10 @@ describe('hours that occur twice in a time zone', () => {
 
   it('do not hide the most severe records of a window', async () => {
     const records = Array.from({ length: 240 }, (_, index) =>
-      line(END + (index - 120) * MINUTE, NEW_YORK, index % 20 === 0 ? 'ERROR' : 'INFO'),
+      line(DST_END + (index - 120) * MINUTE, NEW_YORK, index % 20 === 0 ? 'ERROR' : 'INFO'),
     ).join('');
     const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${records}`, {
-      time: formatIso(instant(END), 'UTC'),
+      time: formatIso(instant(DST_END), 'UTC'),
       options: { windowMs: 100 * MINUTE, maxPerLog: 12 },
       settings,
     });
@@ -86,10 +87,10 @@ describe('hours that occur twice in a time zone', () => {
   });
 
   it('are reported as ambiguous if the order does not resolve them, and the first is assumed', async () => {
-    const before = Array.from({ length: 30 }, (_, index) => line(END - (120 - index) * MINUTE)).join('');
-    const within = Array.from({ length: 30 }, (_, index) => line(END + index * MINUTE)).join('');
+    const before = Array.from({ length: 30 }, (_, index) => line(DST_END - (120 - index) * MINUTE)).join('');
+    const within = Array.from({ length: 30 }, (_, index) => line(DST_END + index * MINUTE)).join('');
     const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${before}${within}`, {
-      time: formatIso(instant(END + 10 * MINUTE), 'UTC'),
+      time: formatIso(instant(DST_END + 10 * MINUTE), 'UTC'),
       settings,
     });
     const [log] = answer.logs;
@@ -104,10 +105,10 @@ describe('hours that occur twice in a time zone', () => {
   });
 
   it('are not mentioned for a log without records in them, or with a fixed offset', async () => {
-    const before = Array.from({ length: 30 }, (_, index) => line(END - (120 - index) * MINUTE)).join('');
-    const after = Array.from({ length: 30 }, (_, index) => line(END + (90 + index) * MINUTE)).join('');
+    const before = Array.from({ length: 30 }, (_, index) => line(DST_END - (120 - index) * MINUTE)).join('');
+    const after = Array.from({ length: 30 }, (_, index) => line(DST_END + (90 + index) * MINUTE)).join('');
     const text = `// zookeeper: node1/zookeeper.log\n${before}${after}`;
-    const time = formatIso(instant(END), 'UTC');
+    const time = formatIso(instant(DST_END), 'UTC');
     const silent = await correlateAround(text, { time, settings });
     assert.equal(silent.answer.logs[0]?.zone.reason, 'set by you for "*"');
     const fixed = await correlateAround(`// zookeeper: node1/zookeeper.log\n${night(60_000)}`, {

@@ -12,16 +12,16 @@ import { LogFolder } from '../support/logFolder.ts';
 
 const SHANGHAI = { zones: [{ pattern: '*', value: '+08:00' }] };
 
-const zk = (time: string, message: string, name = 'main:QuorumPeer'): string =>
+const serverLine = (time: string, message: string, name = 'main:QuorumPeer'): string =>
   `2023-10-24 ${time} [myid:] - INFO  [${name}@1000] - ${message}`;
 
 /** The first line of a server's run, at a time of day. */
 const start = (time: string): string =>
-  zk(time, 'Reading configuration from: /etc/zoo.cfg', 'main:QuorumPeerConfig');
+  serverLine(time, 'Reading configuration from: /etc/zoo.cfg', 'main:QuorumPeerConfig');
 
 const pause = (uptime: string, ms: string, id = 1): string =>
   `[${uptime}s][info][gc] GC(${id}) Pause Young (Allocation Failure) 100M->20M(300M) ${ms}ms`;
-const EXIT = (uptime: string): string =>
+const exitLine = (uptime: string): string =>
   `[${uptime}s][info][gc,heap,exit]  Metaspace       used 9793K, committed 9984K, reserved 1114112K`;
 const text = (...lines: string[]): string => `${lines.join('\n')}\n`;
 
@@ -36,9 +36,9 @@ async function checkDating(
 ): Promise<void> {
   const folder = new LogFolder(files);
   const all = { ...DEFAULT_SETTINGS, ...settings };
-  const found = await new LogCatalogue().findAll(Object.keys(files).map((name) => folder.uri(name)));
-  assert.deepEqual(found.unusable, []);
-  const logs = await dateLogs(found.logs, all);
+  const opened = await new LogCatalogue().findAll(Object.keys(files).map((name) => folder.uri(name)));
+  assert.deepEqual(opened.unusable, []);
+  const logs = await dateLogs(opened.logs, all);
   const clocks = await clocksOf(logs, all);
   const actual: Record<string, string> = {};
   for (const name of Object.keys(expected)) {
@@ -52,7 +52,7 @@ async function checkDating(
   assert.deepEqual(actual, expected);
 }
 
-const ROTATED =
+const DATED_FROM_SERVER =
   'dated from the server start in the nearby ZooKeeper server log (zookeeper.log), ± 1.204 s (assumed)';
 
 describe('the start of a JVM whose GC log has only uptimes', () => {
@@ -63,7 +63,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
           pause('5.000', '1000.000'),
           pause('8.000', '1000.000', 2),
           pause('9.500', '400.000', 3),
-          EXIT('10.050'),
+          exitLine('10.050'),
         ),
         // Started 10:00:00: pauses from 4 to 5 s, from 7 to 8 s, from 9.1 to 9.5 s.
         'node8/log/zookeeper.log': text(
@@ -75,8 +75,8 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
             '10:00:08,010',
             '10:00:09,090',
             '10:00:09,510',
-          ].map((time) => zk(time, 'LOOKING')),
-          zk('10:00:10,045', 'FOLLOWING'),
+          ].map((time) => serverLine(time, 'LOOKING')),
+          serverLine('10:00:10,045', 'FOLLOWING'),
         ),
       },
       {
@@ -88,8 +88,8 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
   it('follows the time zone of that log, and the offset set for the server', () =>
     checkDating(
       {
-        'node8/gc.log': text(pause('5.000', '1000.000'), EXIT('10.000')),
-        'node8/log/zookeeper.log': text(start('10:00:01,000'), zk('10:00:09,900', 'bye')),
+        'node8/gc.log': text(pause('5.000', '1000.000'), exitLine('10.000')),
+        'node8/log/zookeeper.log': text(start('10:00:01,000'), serverLine('10:00:09,900', 'bye')),
       },
       {
         'node8/gc.log':
@@ -101,8 +101,8 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
   it('is marked as assumed if the time zone of that log is assumed', () =>
     checkDating(
       {
-        'node8/gc.log': text(pause('5.000', '1000.000'), EXIT('10.000')),
-        'node8/log/zookeeper.log': text(start('10:00:01,000'), zk('10:00:09,900', 'bye')),
+        'node8/gc.log': text(pause('5.000', '1000.000'), exitLine('10.000')),
+        'node8/log/zookeeper.log': text(start('10:00:01,000'), serverLine('10:00:09,900', 'bye')),
         'node9/log/zookeeper.log': text(start('10:00:01,000')),
         'node9/gc.log': text(`[2023-10-24T10:00:00.000+0800]${pause('5.000', '1000.000')}`),
       },
@@ -116,13 +116,13 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
   it('is that of the server run with a matching length', () =>
     checkDating(
       {
-        'node8/gc.log.1': text(pause('5.000', '9.000'), EXIT('300.000')),
-        'node8/gc.log': text(pause('5.000', '9.000'), EXIT('20.000')),
+        'node8/gc.log.1': text(pause('5.000', '9.000'), exitLine('300.000')),
+        'node8/gc.log': text(pause('5.000', '9.000'), exitLine('20.000')),
         'node8/log/zookeeper.log': text(
           start('10:00:01,000'),
-          zk('10:04:59,500', 'bye'),
+          serverLine('10:04:59,500', 'bye'),
           start('10:05:05,000'),
-          zk('10:05:24,000', 'bye'),
+          serverLine('10:05:24,000', 'bye'),
         ),
       },
       {
@@ -136,9 +136,9 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
   it('counts once if both the console output and the log file record it', () =>
     checkDating(
       {
-        'node8/gc.log': text(pause('5.000', '9.000'), EXIT('10.000')),
-        'node8/zookeeper.out': text(start('10:00:01,000'), zk('10:00:09,900', 'bye')),
-        'node8/zookeeper.log': text(start('10:00:01,000'), zk('10:00:09,900', 'bye')),
+        'node8/gc.log': text(pause('5.000', '9.000'), exitLine('10.000')),
+        'node8/zookeeper.out': text(start('10:00:01,000'), serverLine('10:00:09,900', 'bye')),
+        'node8/zookeeper.log': text(start('10:00:01,000'), serverLine('10:00:09,900', 'bye')),
       },
       {
         'node8/gc.log':
@@ -151,13 +151,13 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       {
         'node8/gc.log.0': text(pause('5.000', '9.000'), pause('300.000', '9.000', 2)),
         'node8/gc.log.1': text(pause('305.000', '9.000', 3), pause('600.000', '9.000', 4)),
-        'node8/gc.log': text(pause('603.000', '9.000', 5), EXIT('900.000')),
-        'node8/log/zookeeper.log': text(start('10:00:01,000'), zk('10:14:59,500', 'bye')),
+        'node8/gc.log': text(pause('603.000', '9.000', 5), exitLine('900.000')),
+        'node8/log/zookeeper.log': text(start('10:00:01,000'), serverLine('10:14:59,500', 'bye')),
       },
       {
-        'node8/gc.log.0': `2023-10-24T10:00:04.700+08:00 ${ROTATED}`,
-        'node8/gc.log.1': `2023-10-24T10:05:04.700+08:00 ${ROTATED}`,
-        'node8/gc.log': `2023-10-24T10:10:02.700+08:00 ${ROTATED}`,
+        'node8/gc.log.0': `2023-10-24T10:00:04.700+08:00 ${DATED_FROM_SERVER}`,
+        'node8/gc.log.1': `2023-10-24T10:05:04.700+08:00 ${DATED_FROM_SERVER}`,
+        'node8/gc.log': `2023-10-24T10:10:02.700+08:00 ${DATED_FROM_SERVER}`,
       },
     ));
 
@@ -168,7 +168,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
         'node8/zookeeper.log': text(
           start('10:00:01,000'),
           start('10:05:05,000'),
-          zk('10:10:00,000', 'LOOKING'),
+          serverLine('10:10:00,000', 'LOOKING'),
         ),
       },
       {
@@ -180,8 +180,8 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
   it('is unknown if the run ended before the server did', () =>
     checkDating(
       {
-        'node8/gc.log': text(pause('5.000', '9.000'), EXIT('20.000')),
-        'node8/zookeeper.log': text(start('10:00:01,000'), zk('10:04:59,500', 'bye')),
+        'node8/gc.log': text(pause('5.000', '9.000'), exitLine('20.000')),
+        'node8/zookeeper.log': text(start('10:00:01,000'), serverLine('10:04:59,500', 'bye')),
       },
       {
         'node8/gc.log':
@@ -196,7 +196,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
         'node8/zookeeper.log': text(
           start('10:00:01,000'),
           ...Array.from({ length: 30 }, (_, second) =>
-            zk(`10:00:${String(second + 2).padStart(2, '0')},000`, 'LOOKING'),
+            serverLine(`10:00:${String(second + 2).padStart(2, '0')},000`, 'LOOKING'),
           ),
         ),
       },
@@ -211,9 +211,9 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       {
         'node8/gc.log': text(pause('5.000', '9.000')),
         'node8/zookeeper.log': text(
-          zk('09:00:00,000', 'LOOKING'),
+          serverLine('09:00:00,000', 'LOOKING'),
           start('10:00:01,000'),
-          zk('10:10:00,000', 'bye'),
+          serverLine('10:10:00,000', 'bye'),
         ),
       },
       {
@@ -227,7 +227,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       {
         'node7/gc.log': text(pause('5.000', '9.000')),
         'node8/gc.log': text(pause('5.000', '9.000')),
-        'node8/zookeeper.log': text(zk('10:00:00,000', 'LOOKING')),
+        'node8/zookeeper.log': text(serverLine('10:00:00,000', 'LOOKING')),
       },
       {
         'node7/gc.log': 'no nearby server log shows when this JVM started',
@@ -246,14 +246,14 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
     ));
 });
 
-const LEGACY = (uptime: string): string =>
+const legacyPause = (uptime: string): string =>
   `${uptime}: [GC (Allocation Failure) ${uptime}: [DefNew: 144922K->4957K(157376K), 0.0059715 secs] 243454K->103767K(506944K), 0.0060672 secs] [Times: user=0.01 sys=0.00, real=0.00 secs]`;
 
 describe('the start of a JVM according to its own logs', () => {
   it('is the date minus the uptime of a line that has both, even far into the file', () => {
-    const before = Array.from({ length: 4_000 }, (_, index) => LEGACY(`${100 + index}.000`));
+    const before = Array.from({ length: 4_000 }, (_, index) => legacyPause(`${100 + index}.000`));
     return checkDating(
-      { 'node8/gc.log': text(...before, `2023-10-24T11:30:00.000+0800: ${LEGACY('4200.000')}`) },
+      { 'node8/gc.log': text(...before, `2023-10-24T11:30:00.000+0800: ${legacyPause('4200.000')}`) },
       {
         'node8/gc.log':
           '2023-10-24T10:21:40.000+08:00 dated from lines that have both a date and an uptime, ± 1 ms',
@@ -266,8 +266,8 @@ describe('the start of a JVM according to its own logs', () => {
       {
         'node8/gc.log.1': text(
           '2023-10-24 10:00:00 GC log file created /var/log/gc.log.1',
-          LEGACY('3600.500'),
-          LEGACY('7100.000'),
+          legacyPause('3600.500'),
+          legacyPause('7100.000'),
           '2023-10-24 10:58:22 GC log file has reached the maximum size. Saved as /var/log/gc.log.1',
         ),
       },
@@ -281,13 +281,13 @@ describe('the start of a JVM according to its own logs', () => {
     checkDating(
       {
         'node8/gc.log.0': text(
-          LEGACY('100.000'),
-          LEGACY('3599.000'),
+          legacyPause('100.000'),
+          legacyPause('3599.000'),
           '2023-10-24 10:00:00 GC log file has reached the maximum size. Saved as /var/log/gc.log.0',
         ),
         'node8/gc.log.1.current': text(
           '2023-10-24 10:00:00 GC log file created /var/log/gc.log.1',
-          LEGACY('3600.500'),
+          legacyPause('3600.500'),
         ),
       },
       {
@@ -299,7 +299,12 @@ describe('the start of a JVM according to its own logs', () => {
 
   it('is not taken from a heading that is minutes older than the first line', () =>
     checkDating(
-      { 'node8/gc.log': text('2023-10-24 10:00:00 GC log file created /var/log/gc.log', LEGACY('253.161')) },
+      {
+        'node8/gc.log': text(
+          '2023-10-24 10:00:00 GC log file created /var/log/gc.log',
+          legacyPause('253.161'),
+        ),
+      },
       { 'node8/gc.log': 'no nearby server log shows when this JVM started' },
     ));
 });
@@ -308,15 +313,15 @@ const TWO_RUNS = `
 // gc: node8/gc.log
 ${pause('5.000', '900.000')}
 ${pause('299.000', '900.000', 2)}
-${EXIT('300.000')}
+${exitLine('300.000')}
 ${pause('5.000', '900.000')}
 ${pause('19.000', '900.000', 2)}
-${EXIT('20.000')}
+${exitLine('20.000')}
 // zookeeper: node8/zookeeper.log
 ${start('10:00:01,000')}
-${zk('10:04:59,500', 'bye')}
+${serverLine('10:04:59,500', 'bye')}
 ${start('10:05:05,000')}
-${zk('10:05:24,000', 'bye')}
+${serverLine('10:05:24,000', 'bye')}
 `;
 
 describe('a GC log that was dated', () => {
@@ -340,11 +345,11 @@ node8/zookeeper.log before: 4 s before
       'node8/gc.log': TWO_RUNS.split(/\/\/.*\n/)[1]!,
       'node8/zookeeper.log': TWO_RUNS.split(/\/\/.*\n/)[2]!,
     });
-    const found = await new LogCatalogue().findAll([
+    const opened = await new LogCatalogue().findAll([
       folder.uri('node8/gc.log'),
       folder.uri('node8/zookeeper.log'),
     ]);
-    const [log] = await dateLogs(found.logs, { ...DEFAULT_SETTINGS, ...SHANGHAI });
+    const [log] = await dateLogs(opened.logs, { ...DEFAULT_SETTINGS, ...SHANGHAI });
     const times: string[] = [];
     await log!.read(async (source) => {
       for await (const records of eachRecord(chunksOf(source), log!.dialect)) {
@@ -374,17 +379,17 @@ Time | +08:00 dated from the server start in the nearby ZooKeeper server log (zo
     ));
 
   it('explains in a correlation and a hover why dating failed', async () => {
-    const alone = `
+    const onlyGcLog = `
 // gc: node8/gc.log
 ${pause('5.0<|>00', '900.000')}
 `;
     await checkHover(
-      alone,
+      onlyGcLog,
       `JVM uptime 00:00:05.000
 Date and time | unknown: no nearby server log shows when this JVM started`,
     );
     await checkAround(
-      alone.replace('<|>', ''),
+      onlyGcLog.replace('<|>', ''),
       `
 at 10:05:09.000 +08:00: 2023-10-24T10:05:09+08:00
 node8/gc.log no-time: has only uptimes, no dates; no nearby server log shows when this JVM started

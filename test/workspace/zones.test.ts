@@ -11,7 +11,7 @@ const zookeeper = zookeeperLine('10:32:31,666', 'LOOKING');
 const shanghai = gcLog('2023-10-24T10:00:00.000+0800');
 const utc = gcLog('2023-10-24T02:00:00.000+0000');
 const newYork = gcLog('2023-10-23T22:00:00.000-0400');
-const MACHINE = `${systemZone()} assumed (this machine's time zone), because none was found for this log (assumed)`;
+const MACHINE_ZONE = `${systemZone()} assumed (this machine's time zone), because none was found for this log (assumed)`;
 
 /** Checks the time zone, its reason and whether it is assumed, for the logs that `expected` names. */
 async function checkZones(
@@ -132,7 +132,7 @@ describe('the time zone of a log', () => {
     ));
 
   it('is assumed to be this machine’s if there is no evidence', async () => {
-    await checkZones({ 'node2/zookeeper.log': zookeeper }, { 'node2/zookeeper.log': MACHINE });
+    await checkZones({ 'node2/zookeeper.log': zookeeper }, { 'node2/zookeeper.log': MACHINE_ZONE });
     await checkZones(
       {
         'node2/zookeeper.log': zookeeper,
@@ -141,14 +141,14 @@ describe('the time zone of a log', () => {
         'node7/zookeeper.log': zookeeper,
         'node7/gc.log': newYork,
       },
-      { 'node2/zookeeper.log': MACHINE },
+      { 'node2/zookeeper.log': MACHINE_ZONE },
     );
   });
 
   it('is not taken from nearby GC logs that disagree', () =>
     checkZones(
       { 'node2/zookeeper.log': zookeeper, 'node2/gc.log': shanghai, 'node2/gc.log.1': utc },
-      { 'node2/zookeeper.log': MACHINE },
+      { 'node2/zookeeper.log': MACHINE_ZONE },
     ));
 
   it('is not needed for a log in Unix time', () =>
@@ -157,7 +157,7 @@ describe('the time zone of a log', () => {
       { 'node2/metrics.txt': 'UTC because the timestamps are Unix time' },
     ));
 
-  it('comes with the clock offset of its server', () =>
+  it('is combined with the clock offset that is set for its server', () =>
     checkZones(
       { 'node2/zookeeper.log': zookeeper, 'node2/gc.log': shanghai },
       {

@@ -9,14 +9,14 @@ import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { correlateIn } from '../support/workspace.ts';
 
-const started = (id: number, host: string): string =>
+const startupLog = (id: number, host: string): string =>
   new ServerLog(id, `10.255.0.${id}:2181`).start('10:30:00,000', host).text;
 
 /** Server 8's log is in another folder than its GC log. Only its banner shows that it runs on zk-8. */
 const files = {
-  'from-colleague/zookeeper.log': started(8, 'zk-8'),
+  'from-colleague/zookeeper.log': startupLog(8, 'zk-8'),
   'zk-8/gc.log': gcLog('2023-10-24T10:00:00.000+0800'),
-  'zk-9/zookeeper.log': started(9, 'zk-9'),
+  'zk-9/zookeeper.log': startupLog(9, 'zk-9'),
   'zk-9/gc.log': gcLog('2023-10-24T02:00:00.000+0000'),
   'zk-9/tcpmon.log':
     '2023-10-24T10:40:01+08:00 INF cmd/export.go:69 > File exported with target time point file=a\n'.repeat(
@@ -24,7 +24,7 @@ const files = {
     ),
 };
 
-describe('the time zone of a log whose server the roster identifies', () => {
+describe('the time zone of a log whose server is identified from its content', () => {
   it("is that of its server's GC log in any folder, in preference to other programs on the host", async () => {
     const folder = new LogFolder(files);
     const catalogue = new LogCatalogue();
