@@ -43,7 +43,7 @@ async function captureTimeline(variant, { theme, language }) {
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.runCommand(language ? '显示时间线' : 'Show Timeline');
     const timeline = workbench.webview();
-    const statusText = () => timeline.locator('#said').innerText();
+    const statusText = () => timeline.locator('#announcement').innerText();
     await eventually(statusText, (text) => /\d/.test(text), 'the picture');
     await timeline.locator('#stage').focus();
     await workbench.page.waitForTimeout(3_000);

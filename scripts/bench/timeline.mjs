@@ -46,7 +46,7 @@ const IDS =
   'previous next in out all as-table zoom-range correlate merge report legend ensembles ensemble-count ensemble'.split(
     ' ',
   );
-const BODY = `<span id="span"></span><p id="said"></p><div id="range" hidden></div><p id="keys" hidden></p>
+const BODY = `<span id="span"></span><p id="announcement"></p><div id="range" hidden></div><p id="keys" hidden></p>
 ${IDS.map((id) => `<button id="${id}"></button>`).join('')}<canvas id="overview"></canvas>
 <div id="stage" tabindex="0"><canvas id="axis"></canvas><canvas id="picture"></canvas><canvas id="overlay"></canvas><div id="tip" hidden></div></div><table><tbody></tbody></table>`;
 

@@ -15,8 +15,8 @@ describe('the quick check before the server is started', () => {
       .map((entry) => join(entry.parentPath, entry.name))
       .map((path) => ({ path, bytes: readFileSync(path).subarray(0, HEAD_BYTES) }))
       .filter(({ bytes }) => {
-        const found = detect(headOf('', bytes, false));
-        return found && !found.format.isBinary;
+        const recognition = detect(headOf('', bytes, false));
+        return recognition && !recognition.format.isBinary;
       });
     assert.ok(logs.length > 100);
     assert.deepEqual(

@@ -27,16 +27,16 @@ describe('withDelayedProgress', () => {
 
   it('ends the progress when the work fails', async () => {
     let fail: ((error: Error) => void) | undefined;
-    let isDone: Promise<void> | undefined;
+    let progressEnd: Promise<void> | undefined;
     const answer = withDelayedProgress(
       () => new Promise<string>((_resolve, reject) => (fail = reject)),
       (done) => {
-        isDone = done;
+        progressEnd = done;
       },
     );
     mock.timers.tick(999);
     fail?.(new Error('no such file'));
     await assert.rejects(answer, /no such file/);
-    await isDone;
+    await progressEnd;
   });
 });

@@ -75,10 +75,10 @@ const answer: IncidentsAnswer = {
 };
 
 /** Returns all rows under a row, indented. */
-function rowsOf(all: IncidentsAnswer, branch?: IncidentBranch, indent = ''): string[] {
-  return children(branch, all).flatMap((row) => [
+function rowsOf(incidentsAnswer: IncidentsAnswer, branch?: IncidentBranch, indent = ''): string[] {
+  return children(branch, incidentsAnswer).flatMap((row) => [
     `${indent}${labelOf(row)}`,
-    ...rowsOf(all, row, `${indent}  `),
+    ...rowsOf(incidentsAnswer, row, `${indent}  `),
   ]);
 }
 
@@ -100,7 +100,7 @@ function labelOf(row: IncidentBranch): string {
 }
 
 describe('the rows of the Incidents view', () => {
-  it('list incidents with their evidence, then what is unknown', () => {
+  it('list incidents with their evidence, then notes and unread files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
       '#1 Full GC 12.9 s · server 8 | 14:17:38',
       '  Server 9 timed out | zk-9/zookeeper.log:228',
@@ -111,7 +111,7 @@ describe('the rows of the Incidents view', () => {
     ]);
   });
 
-  it('begin with the summary, fold repeats, and end with the verdicts on changes', () => {
+  it('begin with the summary, group recurring incidents, and end with the verdicts on changes', () => {
     const incidents = [0, 1, 2, 3].map((minutes) => ({
       ...pause,
       from: pause.from + minutes * 60_000,
@@ -217,37 +217,37 @@ describe('the heading and status text', () => {
     assert.equal(statusText(answer), '5 servers, 1 incident');
   });
 
-  it('do not rule out incidents while logs are being read, or if no server is known', () => {
-    const none = { ...answer, incidents: [] };
-    assert.equal(statusText(none), '5 servers, no incidents');
-    assert.equal(statusText({ ...none, pending: [log] }), '5 servers, no incidents so far');
-    assert.equal(headingText({ ...none, servers: 0 }), undefined);
+  it('give no all-clear while logs are being read, or if no server is known', () => {
+    const withoutIncidents = { ...answer, incidents: [] };
+    assert.equal(statusText(withoutIncidents), '5 servers, no incidents');
+    assert.equal(statusText({ ...withoutIncidents, pending: [log] }), '5 servers, no incidents so far');
+    assert.equal(headingText({ ...withoutIncidents, servers: 0 }), undefined);
   });
 
   it('are translated to Chinese', async () => {
-    const { answer: words, missing } = await inChinese(() => [headingText(answer), statusText(answer)]);
+    const { answer: texts, missing } = await inChinese(() => [headingText(answer), statusText(answer)]);
     assert.deepEqual(missing, []);
-    assert.deepEqual(words, [
+    assert.deepEqual(texts, [
       '1 个故障 · 5 台服务器 · 2023-10-25 14:00 到 15:00 +08:00',
       '5 台服务器，1 个故障',
     ]);
   });
 });
 
-describe('the page', () => {
+describe('the incident page', () => {
   const earlier = { ...pause, from: pause.from - 60_000 };
 
-  it('keeps its incident when the list changes, and has none if that is gone', () => {
+  it('follows its incident when the list changes, and has no subject if the incident is gone', () => {
     assert.deepEqual(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] }), {
       incident: pause,
     });
     assert.equal(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier] }), undefined);
   });
 
-  it('links to the summary and to its neighbours', () => {
+  it('links to the summary and to the adjacent incidents', () => {
     const bar = pageBar(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] });
     assert.deepEqual(
-      [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, words]) => words),
+      [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, texts]) => texts),
       ['Summary', '‹', 'Timeline', 'Correlate', 'Copy'],
     );
     assert.match(bar, /2 of 2/);

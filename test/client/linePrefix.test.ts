@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { messageSpan, prefixOf } from '../../client/src/linePrefix.ts';
 
-/** The line as the editor shows it after a jump. */
-const folded = (line: string): string =>
+/** Returns the line as the editor shows it after a jump. */
+const foldPrefix = (line: string): string =>
   (prefixOf(line)?.foldable ?? []).reduceRight(
     (text, [start, end]) => `${text.slice(0, start)}…${text.slice(end)}`,
     line,
   );
 
-describe('a folded line', () => {
+describe('a line with its prefix folded', () => {
   const cases: Record<string, readonly [line: string, shown: string]> = {
     'keeps the timestamp, level and message of ZooKeeper': [
       '2024-03-01T10:00:01,250 [myid:] - WARN  [QuorumPeer[myid=3](plain=[0:0:0:0:0:0:0:0]:2181)(secure=disabled):Follower@100] - Closing [a] - b',
@@ -37,7 +37,7 @@ describe('a folded line', () => {
     ],
   };
   for (const [name, [line, shown]] of Object.entries(cases))
-    it(name, () => assert.equal(folded(line), shown));
+    it(name, () => assert.equal(foldPrefix(line), shown));
 
   it('loses no part of a message', () => {
     for (const line of [
@@ -47,7 +47,7 @@ describe('a folded line', () => {
       'java.net.SocketTimeoutException: Read timed out',
       '\tat org.apache.zookeeper.server.quorum.Learner.readPacket(Learner.java:153)',
     ])
-      assert.equal(folded(line), line);
+      assert.equal(foldPrefix(line), line);
   });
 });
 

@@ -17,7 +17,7 @@ const answer = diagnose(
   ensemble({ 1: [...tooLarge('10:01'), ...tooLarge('10:03')], 2: [refused, refused, refused] }),
 );
 
-it('each cause is marked once, on the deciding line of its last occurrence', async () => {
+it('each cause is marked once, on the line that shows its last occurrence', async () => {
   assert.deepEqual(
     causeMarksOf(await answer).map(({ id, severity, occurrences, at, related }) => [
       id,
@@ -60,15 +60,15 @@ it('a mark underlines the level, else a separator, else the first word of the me
 });
 
 it('the view lists problems after the incidents, each with its evidence', async () => {
-  const found = await answer;
-  const root = children(undefined, found);
-  assert.match(headingText(found) ?? '', /^2 incidents · 1 problem · 3 servers/);
+  const result = await answer;
+  const root = children(undefined, result);
+  assert.match(headingText(result) ?? '', /^2 incidents · 1 problem · 3 servers/);
   assert.deepEqual(
     root.map(({ kind }) => kind),
     ['summary', 'incident', 'incident', 'problem', 'patterns'],
   );
   assert.deepEqual(
-    children(root[3], found).map(({ kind }) => kind),
+    children(root[3], result).map(({ kind }) => kind),
     ['line'],
   );
 });

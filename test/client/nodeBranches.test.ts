@@ -38,13 +38,13 @@ function labelOf(row: NodeBranch): string {
     case 'fact':
       return `${row.fact.what} ${row.fact.value}`;
     case 'location':
-      return `place ${row.at.uri.split('/').at(-1) ?? ''}:${(row.at.line ?? NaN) + 1}`;
+      return `location ${row.at.uri.split('/').at(-1) ?? ''}:${(row.at.line ?? NaN) + 1}`;
     default:
       return row.kind;
   }
 }
 
-describe('the rows of the Nodes view', () => {
+describe('the rows of the view of the servers', () => {
   it('list logs, roles and facts, each with its source lines', async () => {
     const folder = new LogFolder(incident);
     const rows = rowsOf(await answerOf(folder));
@@ -69,22 +69,22 @@ describe('the rows of the Nodes view', () => {
       '    role looking',
       '  facts',
       '    myid 8',
-      '      place zookeeper.log:2',
-      '      place myid:1',
+      '      location zookeeper.log:2',
+      '      location myid:1',
       '    host zk-8',
       '    client 10.255.0.141:2181',
       '    quorum 10.255.0.141:2888',
-      '      place zoo.cfg:7',
-      '      place zookeeper.log:9',
+      '      location zoo.cfg:7',
+      '      location zookeeper.log:9',
       '    election 10.255.0.141:3888',
-      '      place zoo.cfg:7',
-      '      place zookeeper.log:9',
+      '      location zoo.cfg:7',
+      '      location zookeeper.log:9',
       '    seen 10.255.0.141',
       '    ZooKeeper 3.8.0-5a02a05',
       '    JDK 17.0.15',
       '    tickTime 2000',
-      '      place zookeeper.log:3',
-      '      place zoo.cfg:1',
+      '      location zookeeper.log:3',
+      '      location zoo.cfg:1',
       '    initLimit 10',
       '    syncLimit 5',
     ]);
@@ -92,10 +92,10 @@ describe('the rows of the Nodes view', () => {
 
   it('are empty if there is nothing, and say what was not read', () => {
     const cluster = { voters: 0, zone: 'UTC', stretches: [] };
-    const nothing = { cluster, nodes: [], others: [], notes: [], pending: [], unread: [] };
-    assert.deepEqual(rowsOf(nothing), []);
+    const emptyAnswer = { cluster, nodes: [], others: [], notes: [], pending: [], unread: [] };
+    assert.deepEqual(rowsOf(emptyAnswer), []);
     const rows = rowsOf({
-      ...nothing,
+      ...emptyAnswer,
       others: ['file:///x.log'],
       pending: ['file:///y.log'],
       notes: ['a', 'b'],
@@ -118,7 +118,7 @@ describe('the description of a server', () => {
     ],
   };
 
-  it('has its role at the pivot and its next roles', () => {
+  it('has its role at the correlated time, and its next roles', () => {
     assert.equal(roleChangeText(member), 'looking +0.021 s, follower +3.000 s');
     assert.equal(
       memberText(member),

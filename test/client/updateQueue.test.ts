@@ -8,7 +8,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 class FakeCorrelations {
   current: CurrentCorrelation | undefined;
 
-  ask(text: string): void {
+  start(text: string): void {
     this.current = { params: { time: text }, answer: text as unknown as Correlation };
   }
 
@@ -21,64 +21,64 @@ class FakeCorrelations {
   }
 }
 
-const improved = (answer: Correlation, news: string): Correlation =>
-  `${answer as unknown as string}, ${news}` as unknown as Correlation;
+const withUpdate = (answer: Correlation, update: string): Correlation =>
+  `${answer as unknown as string}, ${update}` as unknown as Correlation;
 
-/** Returns a request that appends `news` to the current answer when the test calls `finish`. */
-function later(news: string): {
+/** Returns a request that appends `update` to the current answer when the test calls `finish`. */
+function deferredUpdate(update: string): {
   request: (current: CurrentCorrelation) => Promise<Correlation>;
   finish: () => void;
 } {
   let finish = (): void => undefined;
   const finished = new Promise<void>((resolve) => (finish = resolve));
   return {
-    request: ({ answer }) => finished.then(() => improved(answer, news)),
+    request: ({ answer }) => finished.then(() => withUpdate(answer, update)),
     finish,
   };
 }
 
-const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('the current correlation', () => {
   it('gets every update, in whatever order they finish', async () => {
-    const shown = new FakeCorrelations();
-    shown.ask('still being read');
-    const renewals = new UpdateQueue(shown);
-    const [servers, logs] = [later('servers known'), later('logs read')];
-    renewals.add(servers.request);
-    renewals.add(logs.request);
+    const correlations = new FakeCorrelations();
+    correlations.start('still being read');
+    const queue = new UpdateQueue(correlations);
+    const [servers, logs] = [deferredUpdate('servers known'), deferredUpdate('logs read')];
+    queue.add(servers.request);
+    queue.add(logs.request);
     logs.finish();
-    await settled();
+    await flushPromises();
     servers.finish();
-    await settled();
-    assert.equal(shown.text, 'still being read, servers known, logs read');
+    await flushPromises();
+    assert.equal(correlations.text, 'still being read, servers known, logs read');
   });
 
   it('ignores updates for an earlier correlation, and does not wait for them', async () => {
-    const shown = new FakeCorrelations();
-    shown.ask('first');
-    const renewals = new UpdateQueue(shown);
-    const [slow, quick] = [later('too late'), later('logs read')];
-    renewals.add(slow.request);
-    await settled();
-    shown.ask('second');
-    renewals.add(quick.request);
+    const correlations = new FakeCorrelations();
+    correlations.start('first');
+    const queue = new UpdateQueue(correlations);
+    const [slow, quick] = [deferredUpdate('too late'), deferredUpdate('logs read')];
+    queue.add(slow.request);
+    await flushPromises();
+    correlations.start('second');
+    queue.add(quick.request);
     quick.finish();
-    await settled();
-    assert.equal(shown.text, 'second, logs read');
+    await flushPromises();
+    assert.equal(correlations.text, 'second, logs read');
     slow.finish();
-    await settled();
-    assert.equal(shown.text, 'second, logs read');
+    await flushPromises();
+    assert.equal(correlations.text, 'second, logs read');
   });
 
   it('survives a failed update, and gets the next one', async () => {
-    const shown = new FakeCorrelations();
-    shown.ask('first');
-    const renewals = new UpdateQueue(shown);
-    renewals.add(() => Promise.reject(new Error('gone')));
-    renewals.add(() => undefined);
-    renewals.add(({ answer }) => Promise.resolve(improved(answer, 'read')));
-    await settled();
-    assert.equal(shown.text, 'first, read');
+    const correlations = new FakeCorrelations();
+    correlations.start('first');
+    const queue = new UpdateQueue(correlations);
+    queue.add(() => Promise.reject(new Error('gone')));
+    queue.add(() => undefined);
+    queue.add(({ answer }) => Promise.resolve(withUpdate(answer, 'read')));
+    await flushPromises();
+    assert.equal(correlations.text, 'first, read');
   });
 });

@@ -4,16 +4,16 @@ local function press(keys)
   vim.api.nvim_feedkeys(vim.keycode(keys), 'mtx', false)
 end
 
-local function await(what, is_there)
-  if not vim.wait(60000, is_there, 10) then error('There is no ' .. what) end
+local function await(what, is_ready)
+  if not vim.wait(60000, is_ready, 10) then error('There is no ' .. what) end
 end
 
-local function place(buffer, line)
+local function location(buffer, line)
   return vim.fn.fnamemodify(vim.fn.bufname(buffer), ':.') .. ':' .. line
 end
 
-local function places(list)
-  return vim.tbl_map(function(item) return place(item.bufnr, item.lnum) end, list)
+local function locations(list)
+  return vim.tbl_map(function(item) return location(item.bufnr, item.lnum) end, list)
 end
 
 local function popup()
@@ -22,7 +22,7 @@ local function popup()
   end
 end
 
-local seen = {}
+local results = {}
 vim.cmd.edit('zk-9-node-143/zookeeper.log')
 local log = vim.api.nvim_get_current_win()
 await('language server', function()
@@ -32,25 +32,25 @@ end)
 press('226G/0x<CR>')
 press('K')
 await('hover', popup)
-seen.hover = vim.api.nvim_buf_get_lines(popup(), 0, -1, false)
+results.hover = vim.api.nvim_buf_get_lines(popup(), 0, -1, false)
 
 press('grr')
 await('reference', function() return #vim.fn.getqflist() > 0 end)
-seen.references = places(vim.fn.getqflist())
+results.references = locations(vim.fn.getqflist())
 vim.fn.setqflist({})
 
 vim.api.nvim_set_current_win(log)
 press('228G')
 press('gri')
 await('line of another log', function() return #vim.fn.getqflist() > 0 end)
-seen.elsewhere = places(vim.fn.getqflist())
+results.otherLogs = locations(vim.fn.getqflist())
 vim.fn.search('Full GC')
 press('<CR>')
-seen.jump = place(vim.api.nvim_get_current_buf(), vim.fn.line('.'))
+results.jump = location(vim.api.nvim_get_current_buf(), vim.fn.line('.'))
 
 vim.cmd.edit('zk-9-node-143/zookeeper.log')
 press('gO')
 await('outline', function() return #vim.fn.getloclist(0) > 0 end)
-seen.outline = vim.tbl_map(function(item) return item.text end, vim.fn.getloclist(0))
+results.outline = vim.tbl_map(function(item) return item.text end, vim.fn.getloclist(0))
 
-io.stdout:write(vim.json.encode(seen))
+io.stdout:write(vim.json.encode(results))

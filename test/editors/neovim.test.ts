@@ -13,13 +13,13 @@ const ROOT = join(import.meta.dirname, '../..');
 interface Results {
   readonly hover: readonly string[];
   readonly references: readonly string[];
-  readonly elsewhere: readonly string[];
+  readonly otherLogs: readonly string[];
   readonly jump: string;
   readonly outline: readonly string[];
 }
 
 /** Returns the Neovim configuration from our docs. */
-function settings(): string {
+function documentedConfig(): string {
   const page = readFileSync(join(ROOT, 'docs/other-editors.md'), 'utf8');
   return /^```lua\n([^]*?)^```$/m.exec(page)?.[1] ?? '';
 }
@@ -32,7 +32,7 @@ describe('Neovim with the documented configuration, on the sample incident', { s
 
   before(() => {
     const home = new LogFolder({
-      'init.lua': settings(),
+      'init.lua': documentedConfig(),
       'bin/log-lens': `#!/bin/sh\nexec "${process.execPath}" "${bundle('cli.js')}" "$@"\n`,
     });
     chmodSync(home.at('bin/log-lens'), 0o755);
@@ -66,7 +66,7 @@ describe('Neovim with the documented configuration, on the sample incident', { s
   });
 
   it('jumps from a timeout to the GC pause on the other server that caused it', () => {
-    assert.ok(results.elsewhere.length > 1);
+    assert.ok(results.otherLogs.length > 1);
     assert.equal(results.jump, 'zk-8-node-141/gc.log.0.current:143');
   });
 

@@ -36,11 +36,11 @@ const logs = new LogFolder({
 
 /** Asserts that the command decodes a session id and analyses a folder of logs. */
 function assertRuns(command: string): void {
-  const ask = (...args: readonly string[]): string =>
+  const run = (...args: readonly string[]): string =>
     execFileSync(command, args, { cwd: logs.path, encoding: 'utf8' });
-  assert.match(ask('session', '0x2001776d0d90000'), /myid +0x02 +2\n/);
-  assert.match(ask('correlate', '.', '--at', 'node-8/zookeeper.log:1'), /Shutting down/);
-  assert.match(ask('incidents', '.', '--language', 'zh-cn'), /服务器/);
+  assert.match(run('session', '0x2001776d0d90000'), /myid +0x02 +2\n/);
+  assert.match(run('correlate', '.', '--at', 'node-8/zookeeper.log:1'), /Shutting down/);
+  assert.match(run('incidents', '.', '--language', 'zh-cn'), /服务器/);
 }
 
 describe('installing the package', () => {
@@ -83,10 +83,10 @@ describe('installing the package', () => {
     const { devDependencies, ...manifest } = JSON.parse(readFileSync(project.at('package.json'), 'utf8')) as {
       devDependencies: Record<string, string>;
     };
-    const quick = Object.entries(devDependencies).filter(([name]) => !SLOW_TOOLS.includes(name));
+    const neededTools = Object.entries(devDependencies).filter(([name]) => !SLOW_TOOLS.includes(name));
     project.write(
       'package.json',
-      JSON.stringify({ ...manifest, devDependencies: Object.fromEntries(quick) }),
+      JSON.stringify({ ...manifest, devDependencies: Object.fromEntries(neededTools) }),
     );
     const git = (...args: readonly string[]): unknown =>
       execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...args], {

@@ -19,7 +19,7 @@ export default async (open) => {
 
   await workbench.runCommand('显示时间线');
   const timeline = workbench.webview();
-  const statusText = () => timeline.locator('#said').innerText();
+  const statusText = () => timeline.locator('#announcement').innerText();
   await eventually(statusText, (text) => text.includes('2 次故障'), 'the timeline');
   await timeline.locator('#stage').focus();
   await workbench.page.keyboard.press('n');

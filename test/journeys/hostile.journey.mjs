@@ -58,7 +58,7 @@ export default async (open) => {
   await workbench.runCommand('Show Timeline');
   const timeline = workbench.webview();
   await eventually(
-    () => timeline.locator('#said').innerText(),
+    () => timeline.locator('#announcement').innerText(),
     (text) => /incident/.test(text),
     'the timeline',
   );

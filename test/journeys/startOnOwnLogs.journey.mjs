@@ -29,7 +29,7 @@ export default async () => {
       'the incidents',
       windowLimitMs,
     );
-    await webview().locator('#said', { hasText: '2 incidents' }).waitFor({ timeout: windowLimitMs });
+    await webview().locator('#announcement', { hasText: '2 incidents' }).waitFor({ timeout: windowLimitMs });
     assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), ['Timeline']);
     await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-own-logs.png') });
   } finally {

@@ -10,7 +10,7 @@ export default async (open) => {
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   await workbench.runCommand('Show Timeline');
   const timeline = workbench.webview();
-  const statusText = () => timeline.locator('#said').innerText();
+  const statusText = () => timeline.locator('#announcement').innerText();
   await eventually(statusText, (text) => text.startsWith('2 incidents among 5 servers'), 'the timeline');
   await workbench.screenshot('timeline');
 

@@ -19,17 +19,17 @@ describe('background work', () => {
     t.after(() => mock.timers.reset());
     const background = new Background();
     const done: string[] = [];
-    const wait = (key: string, word = key): void =>
-      background.whenIdle(key, () => Promise.resolve(void done.push(word)));
+    const enqueue = (key: string, label = key): void =>
+      background.whenIdle(key, () => Promise.resolve(void done.push(label)));
 
-    wait('first');
+    enqueue('first');
     await advance(100);
     assert.deepEqual(done, ['first'], 'no request has arrived');
 
     background.noteRequest();
-    wait('roles');
-    wait('clocks', 'outdated');
-    wait('clocks');
+    enqueue('roles');
+    enqueue('clocks', 'outdated');
+    enqueue('clocks');
     await advance(800);
     background.noteRequest();
     await advance(800);
@@ -38,7 +38,7 @@ describe('background work', () => {
     assert.deepEqual(done, ['first', 'roles', 'clocks'], 'only the latest work for each key runs');
 
     background.noteRequest();
-    wait('last');
+    enqueue('last');
     const keepAsking = async (times: number): Promise<void> => {
       for (let time = 0; time < times; time++) {
         background.noteRequest();

@@ -14,7 +14,7 @@ const LOG = 'zk-1/zookeeper.log';
 const TEXT = zookeeperLine('10:32:31,666', 'Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded');
 
 /** Connects an editor with these capabilities and one open log. */
-async function editorWith(capabilities: ClientCapabilities, settings?: unknown) {
+async function connectEditor(capabilities: ClientCapabilities, settings?: unknown) {
   const folder = new LogFolder({ [LOG]: TEXT, 'zk-1/gc.log': gcLog('2023-10-24T10:32:30.000+0800') });
   const pullsSettings = capabilities.workspace?.configuration === true;
   const client = await connectClient({ folders: [folder], capabilities, settings, pullsSettings });
@@ -31,13 +31,13 @@ async function editorWith(capabilities: ClientCapabilities, settings?: unknown) 
 
 describe('registration for settings changes', () => {
   for (const dynamicRegistration of [true, false, undefined]) {
-    const offer =
+    const registration =
       dynamicRegistration === undefined ? {} : { didChangeConfiguration: { dynamicRegistration } };
     it(`${dynamicRegistration ? 'happens' : 'does not happen'} if dynamicRegistration is ${dynamicRegistration}`, async () => {
-      const capabilities = { workspace: { configuration: true, ...offer } };
-      const { client, hover } = await editorWith(capabilities, { zones: { 'zk-1': 'UTC' } });
-      const moment = (await hover('10:32')) as { value: string };
-      assert.match(moment.value, /UTC set by you/, 'it requests the settings either way');
+      const capabilities = { workspace: { configuration: true, ...registration } };
+      const { client, hover } = await connectEditor(capabilities, { zones: { 'zk-1': 'UTC' } });
+      const timestampHover = (await hover('10:32')) as { value: string };
+      assert.match(timestampHover.value, /UTC set by you/, 'it requests the settings either way');
       assert.deepEqual(client.registered, dynamicRegistration ? ['workspace/didChangeConfiguration'] : []);
       assert.deepEqual(client.messages, []);
     });
@@ -46,7 +46,7 @@ describe('registration for settings changes', () => {
 
 describe('a hover', () => {
   it('is plain text for an editor that supports nothing else', async () => {
-    const { hover } = await editorWith({ textDocument: { hover: { contentFormat: ['plaintext'] } } });
+    const { hover } = await connectEditor({ textDocument: { hover: { contentFormat: ['plaintext'] } } });
     assert.deepEqual(await hover('10:32'), {
       kind: 'plaintext',
       value: [
@@ -59,7 +59,7 @@ describe('a hover', () => {
   });
 
   it('has lists instead of tables for an editor that declares no Markdown parser', async () => {
-    const { hover } = await editorWith({ textDocument: { hover: { contentFormat: ['markdown'] } } });
+    const { hover } = await connectEditor({ textDocument: { hover: { contentFormat: ['markdown'] } } });
     assert.deepEqual(await hover('10:32'), {
       kind: 'markdown',
       value: [
@@ -76,7 +76,7 @@ describe('a hover', () => {
   it('is Markdown for an editor that prefers it or states no preference', async () => {
     for (const format of [['markdown', 'plaintext'] as const, undefined]) {
       const contentFormat = format && { contentFormat: [...format] };
-      const { hover } = await editorWith({ textDocument: { hover: contentFormat ?? {} } });
+      const { hover } = await connectEditor({ textDocument: { hover: contentFormat ?? {} } });
       assert.equal(((await hover('0x2001')) as { kind: string }).kind, 'markdown');
     }
   });

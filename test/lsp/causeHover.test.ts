@@ -6,7 +6,7 @@ import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 
 /** Opens the log of server 1, and returns a function that hovers over a text on a line. */
-async function hoversIn(
+async function openForHovers(
   files: Files,
   context: TestContext,
 ): Promise<(line: number, part: string) => Promise<string>> {
@@ -17,16 +17,16 @@ async function hoversIn(
   await client.open(uri, text);
   return async (line, part) => {
     const position = { line, character: (text.split('\n')[line] ?? '').indexOf(part) + 1 };
-    const found = await client.connection.sendRequest<Hover>('textDocument/hover', {
+    const hover = await client.connection.sendRequest<Hover>('textDocument/hover', {
       textDocument: { uri },
       position,
     });
-    return (found.contents as MarkupContent).value;
+    return (hover.contents as MarkupContent).value;
   };
 }
 
 /** A hover waits only briefly for the cause, so on a busy machine it takes several attempts. */
-async function withCause(hover: () => Promise<string>): Promise<string> {
+async function hoverUntilCause(hover: () => Promise<string>): Promise<string> {
   let text = '';
   for (let tries = 0; tries < 200 && !text.includes('Cause'); tries++) text = await hover();
   return text;
@@ -36,10 +36,10 @@ it('the hover on a message that shows a cause, and on its repeats, begins with t
   const refused = (time: string): string =>
     `${time} WARN RateLogger: Error accepting new connection: Too many connections from /10.4.1.7 - max is 60`;
   const files = ensemble({ 1: [refused('10:01:00'), refused('10:01:05')] });
-  const hover = await hoversIn(files, context);
+  const hover = await openForHovers(files, context);
   for (const line of [5, 6])
     assert.match(
-      await withCause(() => hover(line, 'Error accepting')),
+      await hoverUntilCause(() => hover(line, 'Error accepting')),
       /Cause.*Too many connections · 10.*Find the application.*Meaning/s,
     );
   assert.doesNotMatch(await hover(5, 'RateLogger'), /Cause/);
@@ -51,9 +51,9 @@ it('the hover on the signature of a known bug names it', async (context) => {
     '10:00:03 INFO Environment: Server environment:zookeeper.version=3.5.7-0a1b2c, built on 01/02/2020',
     '10:01:00 ERROR NIOServerCnxnFactory: Thread Thread[WorkerReceiver[myid=1],5,main] died\njava.nio.BufferUnderflowException',
   ];
-  const hover = await hoversIn(ensemble({ 1: lines }), context);
+  const hover = await openForHovers(ensemble({ 1: lines }), context);
   assert.match(
-    await withCause(() => hover(6, 'Thread Thread')),
+    await hoverUntilCause(() => hover(6, 'Thread Thread')),
     /Known.*probably ZOOKEEPER-3769, fixed in 3\.5\.8/,
   );
 });

@@ -21,12 +21,12 @@ it("a decimal session id in an application's log has a hover and references", as
     await client.open(uri, text);
     assert.match((await client.hover(uri, 0, 45)) ?? '', new RegExp(`Session ${FIRST_SESSION}`));
     assert.equal(await client.hover(uri, 1, 45), undefined);
-    const places = await client.connection.sendRequest<Location[]>('textDocument/references', {
+    const locations = await client.connection.sendRequest<Location[]>('textDocument/references', {
       textDocument: { uri },
       position: { line: 0, character: 45 },
       context: { includeDeclaration: true },
     });
-    assert.deepEqual(places.map((place) => place.uri.split('/').at(-2)).sort(), [
+    assert.deepEqual(locations.map((location) => location.uri.split('/').at(-2)).sort(), [
       'broker',
       'gateway',
       'zk-1',

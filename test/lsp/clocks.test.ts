@@ -28,7 +28,9 @@ const zones = { '*': '+08:00' };
  * Waits for the notification that a clock is wrong. The same notification may first announce that the servers
  * are known.
  */
-function clocksSettled({ connection }: Awaited<ReturnType<typeof connectClient>>): Promise<unknown> {
+function waitForClockNotification({
+  connection,
+}: Awaited<ReturnType<typeof connectClient>>): Promise<unknown> {
   // The server's own timer does not keep the process alive.
   const alive = setInterval(() => undefined, 1_000);
   return new Promise((resolve) =>
@@ -43,14 +45,14 @@ describe('logLens.clocks', () => {
   it('corrects a clock after the first correlation, and notifies the client to ask again', async () => {
     const folder = election();
     const client = await connectClient({ folders: [folder], settings: { zones } });
-    const renewal = clocksSettled(client);
+    const notification = waitForClockNotification(client);
     const offsetOfNode3 = async (): Promise<number | undefined> => {
       const params = { uri: folder.uri('node9/zookeeper.log'), line: 5, scope: 'workspace' };
       const { logs } = (await client.execute('logLens.correlate', params)) as Correlation;
       return logs.find(({ node }) => node === 'node3')?.offsetMs;
     };
     assert.equal(await offsetOfNode3(), 0);
-    assert.deepEqual(await renewal, { uris: [folder.uri('node3/zookeeper.log')], clocks: true });
+    assert.deepEqual(await notification, { uris: [folder.uri('node3/zookeeper.log')], clocks: true });
     assert.ok(Math.abs(((await offsetOfNode3()) ?? 0) - 3_200) < 20);
     client.dispose();
   });
@@ -58,7 +60,7 @@ describe('logLens.clocks', () => {
   it('with correction off, measures the skew after a correlation and reports it without subtracting it', async () => {
     const folder = election();
     const client = await connectClient({ folders: [folder], settings: { zones, correctClocks: false } });
-    const notified = clocksSettled(client);
+    const notified = waitForClockNotification(client);
     const ask = async (): Promise<Correlation> =>
       (await client.execute('logLens.correlate', {
         uri: folder.uri('node9/zookeeper.log'),
@@ -71,18 +73,18 @@ describe('logLens.clocks', () => {
     // The full measurement follows the sample.
     await client.execute('logLens.clocks', {});
     const second = await ask();
-    const [noted, ...others] = second.logs.sort((a) => (a.node === 'node3' ? -1 : 1));
+    const [node3Log, ...others] = second.logs.sort((a) => (a.node === 'node3' ? -1 : 1));
     const note = /clock 3\.\d+ s ahead of node9 ± [\d.]+ ms \(not corrected\)/;
-    assert.match(noted?.clockNote ?? '', note);
-    assert.match(noted?.explanation ?? '', note);
-    assert.equal(noted?.offsetMs, 0);
+    assert.match(node3Log?.clockNote ?? '', note);
+    assert.match(node3Log?.explanation ?? '', note);
+    assert.equal(node3Log?.offsetMs, 0);
     assert.deepEqual(
       others.map(({ clockNote }) => clockNote),
       [undefined],
     );
     assert.deepEqual(
-      second.logs.map(({ nearest }) => nearest).sort(byPlace),
-      first.logs.map(({ nearest }) => nearest).sort(byPlace),
+      second.logs.map(({ nearest }) => nearest).sort(byText),
+      first.logs.map(({ nearest }) => nearest).sort(byText),
     );
     client.dispose();
   });
@@ -107,7 +109,7 @@ describe('logLens.clocks', () => {
   });
 });
 
-const byPlace = (
+const byText = (
   a: { byteOffset: number; text: string } | undefined,
   b: { byteOffset: number; text: string } | undefined,
 ): number => (a?.text ?? '').localeCompare(b?.text ?? '');

@@ -10,7 +10,7 @@ const clients: Client[] = [];
 after(() => {
   for (const client of clients) client.dispose();
 });
-async function editorWith(editor: EditorOptions = {}): Promise<Client> {
+async function connectEditor(editor: EditorOptions = {}): Promise<Client> {
   const client = await connectClient(editor);
   clients.push(client);
   return client;
@@ -18,7 +18,7 @@ async function editorWith(editor: EditorOptions = {}): Promise<Client> {
 
 const LOG = zookeeperLine('10:32:21,662', 'LOOKING').repeat(3);
 
-async function opened(
+async function openLog(
   client: Client,
   folder: LogFolder,
   name = 'zookeeper.log',
@@ -28,7 +28,7 @@ async function opened(
   return folder.uri(name);
 }
 
-const tokens = (
+const requestTokens = (
   client: Client,
   uri: string,
   method: string,
@@ -46,8 +46,8 @@ function describeTokens(client: Client, { data }: SemanticTokens): string[] {
   const types = client.initialized.capabilities.semanticTokensProvider?.legend.tokenTypes ?? [];
   let line = 0;
   return Array.from({ length: data.length / 5 }, (_, index) => {
-    const [down = 0, , length = 0, type = 0] = data.slice(5 * index, 5 * index + 4);
-    line += down;
+    const [deltaLine = 0, , length = 0, type = 0] = data.slice(5 * index, 5 * index + 4);
+    line += deltaLine;
     return `${line} ${length} ${types[type] ?? ''}`;
   });
 }
@@ -55,11 +55,11 @@ function describeTokens(client: Client, { data }: SemanticTokens): string[] {
 describe('semantic tokens', () => {
   it('are sent for a range, with our own types, to our own extension', async () => {
     const folder = new LogFolder({ 'zookeeper.log': LOG });
-    const client = await editorWith({ folders: [folder], clientCommands: true });
+    const client = await connectEditor({ folders: [folder], clientCommands: true });
     const { range, full } = client.initialized.capabilities.semanticTokensProvider!;
     assert.deepEqual([range, full], [true, false]);
-    const uri = await opened(client, folder);
-    assert.deepEqual(describeTokens(client, await tokens(client, uri, 'range', [1, 1])), [
+    const uri = await openLog(client, folder);
+    assert.deepEqual(describeTokens(client, await requestTokens(client, uri, 'range', [1, 1])), [
       '1 23 logTimestamp',
       '1 4 logKey',
       '1 4 logThread',
@@ -71,18 +71,18 @@ describe('semantic tokens', () => {
 
   it('are sent for the whole document, with standard types, to other editors', async () => {
     const folder = new LogFolder({ 'zookeeper.log': LOG });
-    const client = await editorWith({ folders: [folder] });
-    const uri = await opened(client, folder);
-    const all = describeTokens(client, await tokens(client, uri, 'full'));
+    const client = await connectEditor({ folders: [folder] });
+    const uri = await openLog(client, folder);
+    const all = describeTokens(client, await requestTokens(client, uri, 'full'));
     assert.equal(all.length, 21);
     assert.deepEqual(all.slice(14, 17), ['2 23 comment', '2 4 parameter', '2 4 keyword']);
   });
 
   it('are empty for a file that is not a log', async () => {
     const folder = new LogFolder({ 'notes.txt': 'a note\n' });
-    const client = await editorWith({ folders: [folder] });
-    const uri = await opened(client, folder, 'notes.txt', 'a note\n');
-    assert.deepEqual((await tokens(client, uri, 'range', [0, 1])).data, []);
+    const client = await connectEditor({ folders: [folder] });
+    const uri = await openLog(client, folder, 'notes.txt', 'a note\n');
+    assert.deepEqual((await requestTokens(client, uri, 'range', [0, 1])).data, []);
   });
 });
 
@@ -100,8 +100,8 @@ describe('format detection', () => {
       'zookeeper.log': text,
       'gc.log': gcLog('2023-10-24T10:32:30.000+0800'),
     });
-    const client = await editorWith({ folders: [folder] });
-    const answer = await ask(client, await opened(client, folder, 'zookeeper.log', text));
+    const client = await connectEditor({ folders: [folder] });
+    const answer = await ask(client, await openLog(client, folder, 'zookeeper.log', text));
     assert.deepEqual(answer, {
       format: 'ZooKeeper server log',
       dialect: 'log4j 1.2 layout, [myid:]',
@@ -113,8 +113,8 @@ describe('format detection', () => {
 
   it('says why a file is not a log', async () => {
     const folder = new LogFolder({ 'notes.txt': 'a note\n' });
-    const client = await editorWith({ folders: [folder] });
-    const answer = await ask(client, await opened(client, folder, 'notes.txt', 'a note\n'));
+    const client = await connectEditor({ folders: [folder] });
+    const answer = await ask(client, await openLog(client, folder, 'notes.txt', 'a note\n'));
     assert.deepEqual(answer?.clues, []);
     assert.match(answer.reason, /the file is not a JVM GC log, ZooKeeper server log/);
     assert.equal(answer.format, undefined);

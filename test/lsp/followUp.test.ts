@@ -8,9 +8,9 @@ import { FollowUp } from '../../server/src/lsp/followUp.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import {
   awaitedUris,
+  type LogDisplayInfo,
   requests,
   type SettledParams,
-  type LogDisplayInfo,
 } from '../../server/src/protocol/index.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import type { Connection } from 'vscode-languageserver/node';
@@ -21,19 +21,19 @@ import { LogFolder } from '../support/logFolder.ts';
 import { longCapture } from '../support/longCapture.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
 
-const WRITTEN = generateLog({ seed: 81, records: 70_000, disorder: 900 });
+const LARGE_LOG = generateLog({ seed: 81, records: 70_000, disorder: 900 });
 
-/** A small log with the pivot, and a large one that has not been read. */
+/** Creates a small log with the starting line, and a large one that has not been read. */
 function incident(): LogFolder {
-  const { stamp } = WRITTEN.records[40_000] ?? assert.fail();
+  const { stamp } = LARGE_LOG.records[40_000] ?? assert.fail();
   const time = new Date(stamp).toISOString().slice(11, 23).replace('.', ',');
   const folder = new LogFolder({ 'node9/zookeeper.log': zookeeperLine(time, 'GOODBYE', 'WARN') });
   folder.write('node8/zookeeper.log', '');
-  writeFileSync(folder.at('node8/zookeeper.log'), WRITTEN.bytes);
+  writeFileSync(folder.at('node8/zookeeper.log'), LARGE_LOG.bytes);
   return folder;
 }
 
-const settled = (client: Client): Promise<{ uris: string[] }> =>
+const waitForLogsRead = (client: Client): Promise<{ uris: string[] }> =>
   new Promise((resolve) =>
     client.connection.onNotification('logLens/settled', (notification: { uris: string[] }) => {
       // The notification that the servers are known has no URIs.
@@ -41,16 +41,16 @@ const settled = (client: Client): Promise<{ uris: string[] }> =>
     }),
   );
 
-async function correlate(client: Client, folder: LogFolder, more = {}): Promise<Correlation> {
-  const argument = { uri: folder.uri('node9/zookeeper.log'), line: 0, scope: 'workspace', ...more };
+async function correlate(client: Client, folder: LogFolder, extraParams = {}): Promise<Correlation> {
+  const argument = { uri: folder.uri('node9/zookeeper.log'), line: 0, scope: 'workspace', ...extraParams };
   return (await client.execute('logLens.correlate', argument)) as Correlation;
 }
 
 describe('a large log that was never read', () => {
-  it('answers from a probe, and gives the same hits with line numbers once it is read', async () => {
+  it('answers from samples at first, and gives the same hits with line numbers once it is read', async () => {
     const folder = incident();
     const client = await connectClient({ folders: [folder] });
-    const done = settled(client);
+    const done = waitForLogsRead(client);
     const first = await correlate(client, folder);
     const [probed] = first.logs;
     assert.equal(probed?.provisional, true);
@@ -61,7 +61,7 @@ describe('a large log that was never read', () => {
     const [read] = second.logs;
     assert.equal(read?.provisional, undefined);
     const withoutLines = read?.hits.map(({ line, endLine, ...hit }) => {
-      const record = WRITTEN.records.find(({ byteOffset }) => byteOffset === hit.byteOffset);
+      const record = LARGE_LOG.records.find(({ byteOffset }) => byteOffset === hit.byteOffset);
       assert.deepEqual([line, endLine], [record?.line, record?.endLine]);
       return hit;
     });
@@ -70,20 +70,20 @@ describe('a large log that was never read', () => {
     client.dispose();
   });
 
-  it('answers from a probe if it is a capture, with the same packets before and after it is read', async () => {
+  it('answers from samples if it is a capture, with the same packets before and after it is read', async () => {
     const folder = new ArchiveFolder();
     const start = Date.UTC(2026, 11, 18);
     const times = Array.from({ length: 120_000 }, (_, at) => start + at * 40);
     const uri = folder.write('node8/trace.pcap', longCapture(times, 'pcap'));
     const client = await connectClient({ folders: [folder] });
-    const done = settled(client);
+    const done = waitForLogsRead(client);
     const ask = async (): Promise<LogHits | undefined> => {
-      const question = {
+      const params = {
         time: new Date(start + 3_000_000).toISOString(),
         windowMs: 5_000,
         scope: 'workspace',
       };
-      return ((await client.execute('logLens.correlate', question)) as Correlation).logs[0];
+      return ((await client.execute('logLens.correlate', params)) as Correlation).logs[0];
     };
     const probed = await ask();
     assert.equal(probed?.provisional, true);
@@ -109,8 +109,8 @@ describe('a large log that was never read', () => {
     const answer = await answerOf(snapshot, argument);
     assert.equal(answer.logs[0]?.provisional, true);
     const notified: unknown[] = [];
-    const sendNotification = (_method: string, settled: SettledParams): Promise<void> =>
-      Promise.resolve(void notified.push(settled.uris));
+    const sendNotification = (_method: string, waitForLogsRead: SettledParams): Promise<void> =>
+      Promise.resolve(void notified.push(waitForLogsRead.uris));
     const connection = { sendNotification } as unknown as Connection;
     const followUp = new FollowUp(connection, new Background());
     await Promise.all(Array.from({ length: 20 }, () => followUp.readAwaited(answer, snapshot, false)));
@@ -142,7 +142,7 @@ describe('a large log that was never read', () => {
     const { logs } = (await client.execute('logLens.correlate', argument)) as Correlation;
     const grown = logs.find(({ uri }) => uri === folder.uri('node8/zookeeper.log'));
     assert.equal(grown?.nearest?.text, 'the newest');
-    assert.equal(grown.nearest.line, WRITTEN.lineCount);
+    assert.equal(grown.nearest.line, LARGE_LOG.lineCount);
     client.dispose();
   });
 });
@@ -157,12 +157,12 @@ describe('the incidents of the cluster', () => {
     workspace.folders = [folder.uri('')];
     const snapshot = await workspace.snapshot();
     const notified: SettledParams[] = [];
-    const sendNotification = (_method: string, settled: SettledParams): Promise<void> =>
-      Promise.resolve(void notified.push(settled));
+    const sendNotification = (_method: string, waitForLogsRead: SettledParams): Promise<void> =>
+      Promise.resolve(void notified.push(waitForLogsRead));
     const followUp = new FollowUp({ sendNotification } as unknown as Connection, new Background());
     await findIncidents(snapshot);
     followUp.findIncidentsSoon(snapshot);
-    await settledWithin(() => notified.length > 0);
+    await waitUntil(() => notified.length > 0);
     assert.deepEqual(notified, [{ uris: [], members: true }]);
     followUp.findIncidentsSoon(snapshot);
     await new Promise((resolve) => setTimeout(resolve, 50));
@@ -170,7 +170,7 @@ describe('the incidents of the cluster', () => {
   });
 });
 
-async function settledWithin(isDone: () => boolean): Promise<void> {
+async function waitUntil(isDone: () => boolean): Promise<void> {
   for (let tries = 0; !isDone() && tries < 1_000; tries++)
     await new Promise((resolve) => setTimeout(resolve, 10));
 }

@@ -14,7 +14,7 @@ function slowWork() {
   return { runs, work };
 }
 
-const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 it('work that is always too slow gives its partial answer first, and its result the next time', async () => {
   const [answers, { runs, work }] = [new LateAnswers<Answer>(), slowWork()];
@@ -22,7 +22,7 @@ it('work that is always too slow gives its partial answer first, and its result 
   assert.deepEqual(await answers.within(0, ['a'], work), ['partial']);
   assert.equal(runs.length, 1);
   runs[0]?.resolve(['full']);
-  await settle();
+  await flushPromises();
   assert.deepEqual(await answers.within(0, ['a'], work), ['full']);
   assert.deepEqual(await answers.within(0, ['b'], work), ['partial']);
 });
@@ -31,7 +31,7 @@ it('a fresh result wins over a late one', async () => {
   const [answers, { runs, work }] = [new LateAnswers<Answer>(), slowWork()];
   await answers.within(0, ['a'], work);
   runs[0]?.resolve(['late']);
-  await settle();
+  await flushPromises();
   assert.deepEqual(await answers.within(0, ['a'], () => Promise.resolve(['fresh'])), ['fresh']);
   assert.deepEqual(await answers.within(0, ['a'], work), ['partial']);
 });
@@ -40,6 +40,6 @@ it('a late error is delivered to the next request', async () => {
   const [answers, { runs, work }] = [new LateAnswers<Answer>(), slowWork()];
   await answers.within(0, ['a'], work);
   runs[0]?.reject(new Error('too many files'));
-  await settle();
+  await flushPromises();
   await assert.rejects(answers.within(0, ['a'], work), /too many files/);
 });

@@ -11,10 +11,12 @@ import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 
-/** To send more, run `LOG_LENS_QUESTIONS=10000 npm test -- test/lsp/leaks.test.ts`. */
-const QUESTIONS = Number(process.env['LOG_LENS_QUESTIONS'] ?? 180);
+/**
+ * The number of requests. To send more, run `LOG_LENS_QUESTIONS=10000 npm test -- test/lsp/leaks.test.ts`.
+ */
+const REQUEST_COUNT = Number(process.env['LOG_LENS_QUESTIONS'] ?? 180);
 /** How much the heap may grow after the first third of the requests. */
-const MAX_BYTES = 2_500_000;
+const MAX_HEAP_GROWTH_BYTES = 2_500_000;
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -22,7 +24,7 @@ const collectGarbage = runInNewContext('gc') as () => void;
 const openFiles = (): number => (existsSync('/proc/self/fd') ? readdirSync('/proc/self/fd').length : 0);
 
 /** Counts the open files, after waiting for those that are kept open briefly for reuse. */
-async function filesLeft(max: number): Promise<number> {
+async function countRemainingFiles(max: number): Promise<number> {
   for (let waited = 0; waited < 30 && openFiles() > max; waited++)
     await new Promise((resolve) => setTimeout(resolve, 200));
   return openFiles();
@@ -34,7 +36,7 @@ function heapInUse(): number {
   return process.memoryUsage().heapUsed;
 }
 
-it(`${QUESTIONS} requests leak neither memory nor file descriptors`, async () => {
+it(`${REQUEST_COUNT} requests leak neither memory nor file descriptors`, async () => {
   const folder = new LogFolder({ ...incident, 'node8/log/gc.log': gcLog('2023-10-24T10:32:31.666+0800') });
   const client = await connectClient({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
   const { connection } = client;
@@ -43,7 +45,7 @@ it(`${QUESTIONS} requests leak neither memory nor file descriptors`, async () =>
   const textDocument = { uri };
   const correlate = (line: number): Promise<unknown> => client.execute('logLens.correlate', { uri, line });
   const around = Date.parse('2023-10-24T10:32:31.666+08:00');
-  const kinds: ((round: number) => Promise<unknown>)[] = [
+  const requestTypes: ((round: number) => Promise<unknown>)[] = [
     (round) => client.hover(uri, round % 12, 40 + (round % 60)),
     (round) => correlate(round % 12),
     () => connection.sendRequest('textDocument/documentSymbol', { textDocument }),
@@ -55,9 +57,9 @@ it(`${QUESTIONS} requests leak neither memory nor file descriptors`, async () =>
     // A log that is created and deleted.
     async (round) => {
       const name = `passing/zookeeper-${round}.log`;
-      const passing = folder.write(name, incident['node8/log/zookeeper.log']);
+      const temporaryUri = folder.write(name, incident['node8/log/zookeeper.log']);
       const answer = (await client.execute('logLens.correlate', { uri, line: 10 })) as Correlation;
-      assert.ok(answer.logs.some((log) => log.uri === passing));
+      assert.ok(answer.logs.some((log) => log.uri === temporaryUri));
       rmSync(folder.at(name));
     },
   ];
@@ -76,18 +78,21 @@ it(`${QUESTIONS} requests leak neither memory nor file descriptors`, async () =>
         LSPErrorCodes.RequestCancelled,
       );
   };
-  const ask = async (from: number, to: number): Promise<void> => {
-    for (let round = from; round < to; round++) await kinds[round % kinds.length]?.(round);
+  const sendRequests = async (from: number, to: number): Promise<void> => {
+    for (let round = from; round < to; round++) await requestTypes[round % requestTypes.length]?.(round);
   };
-  const third = Math.ceil(QUESTIONS / 3);
+  const third = Math.ceil(REQUEST_COUNT / 3);
   await cancelMany();
-  await ask(0, third);
+  await sendRequests(0, third);
   const before = { heap: heapInUse(), files: openFiles() };
   await cancelMany();
-  await ask(third, QUESTIONS);
-  const now = { files: await filesLeft(before.files), heap: heapInUse() };
+  await sendRequests(third, REQUEST_COUNT);
+  const now = { files: await countRemainingFiles(before.files), heap: heapInUse() };
   client.dispose();
   console.log(`heap ${before.heap} → ${now.heap} bytes, open files ${before.files} → ${now.files}`);
-  assert.ok(now.heap - before.heap < MAX_BYTES, `the heap gained ${now.heap - before.heap} bytes`);
+  assert.ok(
+    now.heap - before.heap < MAX_HEAP_GROWTH_BYTES,
+    `the heap gained ${now.heap - before.heap} bytes`,
+  );
   assert.ok(now.files <= before.files, `${now.files - before.files} more files are open`);
 });

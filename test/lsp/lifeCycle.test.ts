@@ -17,7 +17,11 @@ const NODES = { command: 'logLens.nodes', arguments: [{}] };
 const INITIALIZE = { processId: null, rootUri: null, capabilities: {} };
 
 /** Checks that the server rejects these requests with this code. */
-async function refuses(connection: ProtocolConnection, code: number, requests: Record<string, object>) {
+async function assertRejected(
+  connection: ProtocolConnection,
+  code: number,
+  requests: Record<string, object>,
+) {
   for (const [method, params] of Object.entries(requests))
     await assert.rejects(connection.sendRequest(method, params), { code }, method);
 }
@@ -29,17 +33,17 @@ describe('the server', () => {
   it('rejects requests before initialize, and a second initialize', async () => {
     const { connection, dispose } = connectInMemory();
     connection.listen();
-    await refuses(connection, ErrorCodes.ServerNotInitialized, requests);
+    await assertRejected(connection, ErrorCodes.ServerNotInitialized, requests);
     await connection.sendRequest('initialize', INITIALIZE);
     assert.equal(await connection.sendRequest('textDocument/hover', hover), null);
-    await refuses(connection, ErrorCodes.InvalidRequest, { initialize: INITIALIZE });
+    await assertRejected(connection, ErrorCodes.InvalidRequest, { initialize: INITIALIZE });
     dispose();
   });
 
   it('rejects requests after shutdown', async () => {
     const client = await connectClient();
     await client.connection.sendRequest('shutdown');
-    await refuses(client.connection, ErrorCodes.InvalidRequest, requests);
+    await assertRejected(client.connection, ErrorCodes.InvalidRequest, requests);
     client.dispose();
   });
 

@@ -42,7 +42,7 @@ describe('requests about logs that are being written', () => {
   });
 
   /** Opens a log in an editor, with another log next to it. */
-  async function shown(lines: readonly string[]): Promise<{
+  async function openWithNeighbour(lines: readonly string[]): Promise<{
     client: Client;
     folder: LogFolder;
     uri: string;
@@ -54,62 +54,75 @@ describe('requests about logs that are being written', () => {
     const client = await connectClient({ folders: [folder], settings: IN_UTC });
     await client.open(uri, lines.join(''));
     let version = 1;
-    const show = (text: string): Promise<void> =>
+    const setEditorText = (text: string): Promise<void> =>
       client.connection.sendNotification('textDocument/didChange', {
         textDocument: { uri, version: ++version },
         contentChanges: [{ text }],
       });
-    const ask = async (line: number): Promise<string> => (await correlate(client, { uri, line })).pivot.text;
-    return { client, folder, uri, show, ask };
+    const correlatedText = async (line: number): Promise<string> =>
+      (await correlate(client, { uri, line })).pivot.text;
+    return { client, folder, uri, show: setEditorText, ask: correlatedText };
   }
 
   const line = (second: number): string =>
     zookeeperLine(`10:00:${String(second).padStart(2, '0')},000`, `second ${second}`);
 
   it('use the lines that the editor shows, both before and after it reloads the file', async () => {
-    const { client, folder, uri, show, ask } = await shown([line(1), line(2)]);
+    const {
+      client,
+      folder,
+      uri,
+      show: setEditorText,
+      ask: correlatedText,
+    } = await openWithNeighbour([line(1), line(2)]);
     const text = line(3);
     appendFileSync(folder.at('node8/zookeeper.log'), text);
-    assert.equal(await ask(1), 'second 2');
+    assert.equal(await correlatedText(1), 'second 2');
     assert.ok(await client.hover(uri, 1, 5));
     assert.equal(await client.hover(uri, 2, 5), undefined);
-    await show(line(1) + line(2) + text);
+    await setEditorText(line(1) + line(2) + text);
     assert.match((await client.hover(uri, 2, 15)) ?? '', /10:00:03/);
-    assert.equal(await ask(2), 'second 3');
-    assert.equal(await ask(3), 'second 3', 'the empty line after the last');
+    assert.equal(await correlatedText(2), 'second 3');
+    assert.equal(await correlatedText(3), 'second 3', 'the empty line after the last');
     // A line that is written in two parts.
     appendFileSync(folder.at('node8/zookeeper.log'), line(4).slice(0, 60));
-    await show(line(1) + line(2) + text + line(4).slice(0, 60));
+    await setEditorText(line(1) + line(2) + text + line(4).slice(0, 60));
     assert.ok(
       line(4)
         .slice(0, 60)
-        .endsWith(await ask(3)),
+        .endsWith(await correlatedText(3)),
     );
     appendFileSync(folder.at('node8/zookeeper.log'), line(4).slice(60));
-    await show(line(1) + line(2) + text + line(4));
-    assert.equal(await ask(3), 'second 4');
+    await setEditorText(line(1) + line(2) + text + line(4));
+    assert.equal(await correlatedText(3), 'second 4');
     client.dispose();
   });
 
   it('find the displayed line after it has moved in the file', async () => {
-    const { client, folder, ask } = await shown([1, 2, 3, 4].map(line));
+    const { client, folder, ask: correlatedText } = await openWithNeighbour([1, 2, 3, 4].map(line));
     writeFileSync(folder.at('node8/zookeeper.log'), line(3) + line(4) + line(5) + line(6));
-    assert.equal(await ask(2), 'second 3');
-    assert.equal(await ask(3), 'second 4');
+    assert.equal(await correlatedText(2), 'second 3');
+    assert.equal(await correlatedText(3), 'second 4');
     client.dispose();
   });
 
   it('are rejected with a message for a line that was rotated away, and answered after a reload', async () => {
-    const { client, folder, uri, show, ask } = await shown([line(1), line(2)]);
+    const {
+      client,
+      folder,
+      uri,
+      show: setEditorText,
+      ask: correlatedText,
+    } = await openWithNeighbour([line(1), line(2)]);
     renameSync(folder.at('node8/zookeeper.log'), folder.at('node8/zookeeper.log.1'));
     writeFileSync(folder.at('node8/zookeeper.log'), line(11) + line(12));
     await assert.rejects(
-      ask(1),
+      correlatedText(1),
       /node8\/zookeeper\.log has changed on disk, and line 2 is no longer the line shown/,
     );
     assert.ok(await client.hover(uri, 1, 5), 'the displayed text still has hovers');
-    await show(line(11) + line(12));
-    assert.equal(await ask(1), 'second 12');
+    await setEditorText(line(11) + line(12));
+    assert.equal(await correlatedText(1), 'second 12');
     const { logs } = await correlate(client, { time: '2023-10-24T10:00:02Z' });
     assert.ok(
       logs.some(({ nearest }) => nearest?.text === 'second 2'),

@@ -9,7 +9,7 @@ const clients: Client[] = [];
 after(() => clients.forEach((client) => client.dispose()));
 
 /** Messages that name the session, each with the form that it has there. */
-const NAMED: readonly (readonly [message: string, name: string])[] = [
+const MENTIONS: readonly (readonly [message: string, name: string])[] = [
   ['Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded', '0x2001776d0d90000'],
   ['Closed session 0X2001776D0D90000', '0X2001776D0D90000'],
   ['Unable to closeSession() for session: 0x0x2001776d0d90000', '0x0x2001776d0d90000'],
@@ -19,7 +19,7 @@ const NAMED: readonly (readonly [message: string, name: string])[] = [
   ['é€𝄞 sessionid:0x2001776d0d90000 type:create cxid:0x1 zxid:0x11100000003 txntype:1', '0x2001776d0d90000'],
 ];
 /** Messages that contain the same characters but name something else. */
-const OTHERS = [
+const NEAR_MISSES = [
   'Expiring session 0x2001776d0d900001, timeout of 4000ms exceeded',
   'Expiring session 0x12001776d0d90000, timeout of 4000ms exceeded',
   'Creating new log file: log.2001776d0d90000',
@@ -29,7 +29,7 @@ const OTHERS = [
 const lines = (messages: readonly string[]): string =>
   messages.map((message, at) => zookeeperLine(`10:32:31,${String(100 + at)}`, message)).join('');
 
-async function editorOn(texts: Record<string, string>): Promise<{ client: Client; folder: LogFolder }> {
+async function openLogs(texts: Record<string, string>): Promise<{ client: Client; folder: LogFolder }> {
   const folder = new LogFolder(texts);
   const client = await connectClient({ folders: [folder] });
   clients.push(client);
@@ -37,11 +37,11 @@ async function editorOn(texts: Record<string, string>): Promise<{ client: Client
   return { client, folder };
 }
 
-const session = {
+const sessionLogs = {
   'node9/zookeeper.log': lines(['Closing session 0x2001776d0d90000']),
-  'node8/zookeeper.log': lines([...OTHERS, ...NAMED.map(([message]) => message)]),
+  'node8/zookeeper.log': lines([...NEAR_MISSES, ...MENTIONS.map(([message]) => message)]),
 };
-const column = session['node9/zookeeper.log'].indexOf('0x2001') + 5;
+const column = sessionLogs['node9/zookeeper.log'].indexOf('0x2001') + 5;
 
 describe('references to a session', () => {
   const at = (uri: string) => ({
@@ -51,7 +51,7 @@ describe('references to a session', () => {
   });
 
   it('are found in every log and every printed form, without false matches', async () => {
-    const { client, folder } = await editorOn(session);
+    const { client, folder } = await openLogs(sessionLogs);
     const found = await client.connection.sendRequest<Location[]>(
       'textDocument/references',
       at(folder.uri('node9/zookeeper.log')),
@@ -59,18 +59,21 @@ describe('references to a session', () => {
     const names = found
       .filter(({ uri }) => uri === folder.uri('node8/zookeeper.log'))
       .map(({ range }) => {
-        const line = session['node8/zookeeper.log'].split('\n')[range.start.line] ?? '';
-        return [range.start.line - OTHERS.length, line.slice(range.start.character, range.end.character)];
+        const line = sessionLogs['node8/zookeeper.log'].split('\n')[range.start.line] ?? '';
+        return [
+          range.start.line - NEAR_MISSES.length,
+          line.slice(range.start.character, range.end.character),
+        ];
       });
     assert.deepEqual(
       names,
-      NAMED.map(([, name], index) => [index, name]),
+      MENTIONS.map(([, name], index) => [index, name]),
     );
-    assert.equal(found.length, NAMED.length + 1);
+    assert.equal(found.length, MENTIONS.length + 1);
   });
 
   it('are sent as partial results to an editor that supports them', async () => {
-    const { client, folder } = await editorOn(session);
+    const { client, folder } = await openLogs(sessionLogs);
     const received: Location[] = [];
     client.connection.onNotification(
       '$/progress',
@@ -83,26 +86,26 @@ describe('references to a session', () => {
       partialResultToken: 'parts',
     });
     assert.deepEqual(rest, []);
-    assert.equal(received.length, NAMED.length + 1);
+    assert.equal(received.length, MENTIONS.length + 1);
   });
 
   it('are highlighted in the open log', async () => {
-    const { client, folder } = await editorOn(session);
+    const { client, folder } = await openLogs(sessionLogs);
     const uri = folder.uri('node8/zookeeper.log');
-    const line = OTHERS.length;
-    const character = (session['node8/zookeeper.log'].split('\n')[line] ?? '').indexOf('0x2001') + 1;
+    const line = NEAR_MISSES.length;
+    const character = (sessionLogs['node8/zookeeper.log'].split('\n')[line] ?? '').indexOf('0x2001') + 1;
     const found = await client.connection.sendRequest<DocumentHighlight[]>('textDocument/documentHighlight', {
       textDocument: { uri },
       position: { line, character },
     });
     assert.deepEqual(
-      found.map(({ range }) => range.start.line - OTHERS.length),
-      NAMED.map((_, index) => index),
+      found.map(({ range }) => range.start.line - NEAR_MISSES.length),
+      MENTIONS.map((_, index) => index),
     );
   });
 
-  it('do not include the same year on every line', async () => {
-    const { client, folder } = await editorOn(session);
+  it('are not confused with a timestamp, where only that timestamp is highlighted', async () => {
+    const { client, folder } = await openLogs(sessionLogs);
     const found = await client.connection.sendRequest<DocumentHighlight[]>('textDocument/documentHighlight', {
       textDocument: { uri: folder.uri('node8/zookeeper.log') },
       position: { line: 0, character: 2 },
@@ -117,7 +120,7 @@ describe('references to a session', () => {
 it('a session is found inside the payloads of learner pings', async () => {
   const ping = (payload: string): string =>
     `Learner ping writePacket() takes 0ms, data len: 48, view: 0ms, data: ${payload}`;
-  const { client, folder } = await editorOn({
+  const { client, folder } = await openLogs({
     'node7/zookeeper.log': lines([
       'Closing session 0x902bc7d15917881',
       ping('AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fRWReIEAAAu4'),
@@ -138,7 +141,7 @@ it('a session is found inside the payloads of learner pings', async () => {
 });
 
 it('all references to a zxid are found, and ordinary text has none', async () => {
-  const { client, folder } = await editorOn({
+  const { client, folder } = await openLogs({
     'node7/zookeeper.log': lines([
       'Snapshotting: 0x11100000003 to /data/snapshot.11100000003',
       'zxid: 0x111000000031',

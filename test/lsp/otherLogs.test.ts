@@ -15,12 +15,12 @@ it('an editor without our commands can jump from a line to the same time in othe
   const client = await connectClient({ folders: [folder] });
   try {
     assert.equal(client.initialized.capabilities.implementationProvider, true);
-    const places = await client.connection.sendRequest<Location[]>('textDocument/implementation', {
+    const locations = await client.connection.sendRequest<Location[]>('textDocument/implementation', {
       textDocument: { uri: folder.uri('node9/zookeeper.log') },
       position: { line: 0, character: 0 },
     });
     assert.deepEqual(
-      places.map(({ uri, range }) => [uri, range.start.line]),
+      locations.map(({ uri, range }) => [uri, range.start.line]),
       [[folder.uri('node8/zookeeper.log'), 1]],
     );
   } finally {

@@ -19,7 +19,7 @@ const clients: Client[] = [];
 after(() => {
   for (const client of clients) client.dispose();
 });
-async function editorWith(editor: EditorOptions = {}): Promise<Client> {
+async function connectEditor(editor: EditorOptions = {}): Promise<Client> {
   const client = await connectClient(editor);
   clients.push(client);
   return client;
@@ -41,22 +41,22 @@ const PIVOT = 'node9/zookeeper.log';
 const incident = (): LogFolder => new LogFolder(TEXTS);
 const text = (name: keyof typeof TEXTS): string => TEXTS[name];
 
-const landings = ({ logs }: Correlation, folder: LogFolder): string[] =>
+const explanations = ({ logs }: Correlation, folder: LogFolder): string[] =>
   logs.map(({ uri, explanation }) => `${decodeURI(uri.slice(folder.uri().length + 1))}: ${explanation}`);
 
 async function correlate(client: Client, argument: unknown): Promise<Correlation> {
   return (await client.execute('logLens.correlate', argument)) as Correlation;
 }
 
-const refusal = (code: number, message: RegExp) => (error: ResponseError) => {
-  assert.equal(error.code, code);
+const isResponseError = (classHover: number, message: RegExp) => (error: ResponseError) => {
+  assert.equal(error.code, classHover);
   assert.match(error.message, message);
   return true;
 };
 
 describe('the server announces its capabilities', () => {
   it('to any editor', async () => {
-    const { initialized } = await editorWith();
+    const { initialized } = await connectEditor();
     assert.deepEqual(initialized.serverInfo, { name: 'ZooKeeper Log Lens' });
     const { hoverProvider, executeCommandProvider, codeActionProvider, codeLensProvider } =
       initialized.capabilities;
@@ -68,8 +68,8 @@ describe('the server announces its capabilities', () => {
     assert.equal(codeLensProvider, undefined, 'nor lenses');
   });
 
-  it('with more for an editor that has our commands', async () => {
-    const { initialized } = await editorWith({ clientCommands: true });
+  it('including code actions and lenses, to an editor that has our commands', async () => {
+    const { initialized } = await connectEditor({ clientCommands: true });
     assert.equal(initialized.capabilities.codeActionProvider, true);
     assert.deepEqual(initialized.capabilities.codeLensProvider, {});
   });
@@ -78,7 +78,7 @@ describe('the server announces its capabilities', () => {
 describe('a hover', () => {
   it('shows the time in the time zone of the nearby GC log, whether or not that is open', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     await client.open(folder.uri(PIVOT), text(PIVOT));
     assert.deepEqual(visibleLines((await client.hover(folder.uri(PIVOT), 1, 3))!), [
       '2023-10-24 10:32:31.666 +08:00 · Tuesday',
@@ -92,7 +92,7 @@ describe('a hover', () => {
   it('waits for the settings only if it depends on the time zone', async () => {
     const folder = incident();
     const settings = { zones: { node9: 'UTC' } };
-    const client = await editorWith({
+    const client = await connectEditor({
       folders: [folder],
       settings,
       pullsSettings: true,
@@ -101,19 +101,19 @@ describe('a hover', () => {
     const uri = folder.uri(PIVOT);
     await client.open(uri, text(PIVOT));
     const order: string[] = [];
-    const [moment, code] = await Promise.all([
+    const [timeHover, classHover] = await Promise.all([
       client.hover(uri, 1, 3).finally(() => order.push('moment')),
       client.hover(uri, 1, text(PIVOT).indexOf('QuorumPeer')).finally(() => order.push('class')),
     ]);
     assert.deepEqual(order, ['class', 'moment']);
-    assert.match(visibleLines(moment!).join(), /Time zone \| UTC set by you for "node9"/);
-    assert.match(visibleLines(code!).join(), /QuorumPeer/);
+    assert.match(visibleLines(timeHover!).join(), /Time zone \| UTC set by you for "node9"/);
+    assert.match(visibleLines(classHover!).join(), /QuorumPeer/);
   });
 
   it('has a link to correlate only if the editor has the command', async () => {
     const folder = incident();
     for (const clientCommands of [undefined, false, true]) {
-      const client = await editorWith({
+      const client = await connectEditor({
         folders: [folder],
         ...(clientCommands === undefined ? {} : { clientCommands }),
       });
@@ -126,7 +126,7 @@ describe('a hover', () => {
 
   it('is absent outside tokens, in a file that is not a log, and in one that is not open', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const notes = folder.write('notes.txt', 'session 0x2001776d0d90000\n');
     await client.open(folder.uri(PIVOT), text(PIVOT));
     await client.open(notes, 'session 0x2001776d0d90000\n');
@@ -137,7 +137,7 @@ describe('a hover', () => {
   });
 
   it('works in an unsaved text, and forgets it when it is closed', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     const uri = 'untitled:Untitled-1';
     await client.open(uri, zookeeperLine('10:00:00,000', 'first'));
     assert.match((await client.hover(uri, 0, 0))!, /10:00:00\.000/);
@@ -147,7 +147,7 @@ describe('a hover', () => {
   });
 
   it('works in pasted lines without timestamps, and shows no time there', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     await client.open(
       'untitled:Untitled-1',
       'Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded',
@@ -163,10 +163,10 @@ describe('a hover', () => {
   });
 
   it('counts a lone carriage return as a line break, as editors do', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     const uri = 'untitled:Untitled-1';
-    const bar = zookeeperLine('10:00:00,000', '10 %\r20 %\r30 %');
-    await client.open(uri, bar + zookeeperLine('10:00:01,000', 'session 0x2001776d0d90000'));
+    const progressBar = zookeeperLine('10:00:00,000', '10 %\r20 %\r30 %');
+    await client.open(uri, progressBar + zookeeperLine('10:00:01,000', 'session 0x2001776d0d90000'));
     assert.equal(await client.hover(uri, 1, 0), undefined);
     assert.match((await client.hover(uri, 3, 0))!, /10:00:01\.000/);
     assert.match((await client.hover(uri, 3, 81))!, /0x2001776d0d90000/);
@@ -177,7 +177,7 @@ describe('a hover', () => {
   });
 
   it('follows the text after an edit', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     const uri = 'untitled:Untitled-1';
     await client.open(uri, zookeeperLine('10:00:00,000', 'first'));
     await client.connection.sendNotification('textDocument/didChange', {
@@ -199,7 +199,7 @@ describe('logLens.correlate', () => {
 
   it('answers from all logs of the workspace, whatever else is open', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     await client.connection.sendNotification('logLens/openTabs', {
       uris: [folder.uri(PIVOT), folder.uri('node8/zookeeper.log')],
     });
@@ -210,13 +210,13 @@ describe('logLens.correlate', () => {
 
   it('uses only open tabs if that is set, with time zones from closed logs', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder], settings });
+    const client = await connectEditor({ folders: [folder], settings });
     for (const name of [PIVOT, 'node7/zookeeper.log', 'node8/zookeeper.log'] as const) {
       await client.open(folder.uri(name), text(name));
     }
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
     assert.deepEqual(answer.scope, { name: 'open', reason: 'the logs in open tabs' });
-    assert.deepEqual(landings(answer, folder), [
+    assert.deepEqual(explanations(answer, folder), [
       'node8/zookeeper.log: 21 ms after, the first entry in this log',
       'node7/zookeeper.log: 0.1 s after, the first entry in this log',
     ]);
@@ -231,7 +231,7 @@ describe('logLens.correlate', () => {
 
   it('returns the documented fields', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const argument = { uri: folder.uri(PIVOT), line: 1, windowMs: 2000, maxPerLog: 5, scope: 'workspace' };
     const answer = await correlate(client, argument);
     const instant = 1698114751666;
@@ -273,22 +273,22 @@ describe('logLens.correlate', () => {
       hits: [hit],
       more: 0,
     });
-    assert.equal(answer.logs.length, Object.keys(TEXTS).length - 1, 'every other log is named');
+    assert.equal(answer.logs.length, Object.keys(TEXTS).length - 1, 'every other log is listed');
   });
 
   it('answers around a time with a UTC offset', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const answer = await correlate(client, { time: '2023-10-24T02:32:31.666Z', scope: 'workspace' });
     assert.equal(answer.pivot.instant, 1698114751666);
     assert.equal(answer.pivot.uri, undefined);
-    assert.equal(landings(answer, folder).length, Object.keys(TEXTS).length);
-    assert.equal(landings(answer, folder)[0], 'node9/zookeeper.log: same millisecond');
+    assert.equal(explanations(answer, folder).length, Object.keys(TEXTS).length);
+    assert.equal(explanations(answer, folder)[0], 'node9/zookeeper.log: same millisecond');
   });
 
   it('widens to the workspace when no other log is open, and says so', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder], settings });
+    const client = await connectEditor({ folders: [folder], settings });
     await client.open(folder.uri(PIVOT), text(PIVOT));
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
     assert.deepEqual(answer.scope, {
@@ -300,7 +300,7 @@ describe('logLens.correlate', () => {
 
   it('does not widen an explicit scope', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     await client.open(folder.uri(PIVOT), text(PIVOT));
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1, scope: 'open' });
     assert.deepEqual([answer.scope.name, answer.logs], ['open', []]);
@@ -308,25 +308,25 @@ describe('logLens.correlate', () => {
 
   it('counts tabs that the editor does not synchronise', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder], settings });
+    const client = await connectEditor({ folders: [folder], settings });
     await client.open(folder.uri(PIVOT), text(PIVOT));
     await client.connection.sendNotification('logLens/openTabs', {
       uris: [folder.uri(PIVOT), folder.uri('node7/zookeeper.log')],
     });
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
     assert.deepEqual(
-      [answer.scope.name, ...landings(answer, folder)],
+      [answer.scope.name, ...explanations(answer, folder)],
       ['open', 'node7/zookeeper.log: 0.1 s after, the first entry in this log'],
     );
   });
 
   it('reports a tab whose file is missing, and leaves out non-logs', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder], settings });
+    const client = await connectEditor({ folders: [folder], settings });
     const uris = [folder.uri(PIVOT), folder.uri('gone/zookeeper.log'), folder.uri('node8/zookeeper.log')];
     uris.push(folder.write('notes.txt', 'Dear diary\n'));
     await client.connection.sendNotification('logLens/openTabs', { uris });
-    assert.deepEqual(landings(await correlate(client, { uri: uris[0], line: 1 }), folder), [
+    assert.deepEqual(explanations(await correlate(client, { uri: uris[0], line: 1 }), folder), [
       'node8/zookeeper.log: 21 ms after, the first entry in this log',
       'gone/zookeeper.log: cannot be read: no such file',
     ]);
@@ -337,7 +337,7 @@ describe('logLens.correlate', () => {
       'it (8)/zookeeper.log': zookeeperLine('10:00:00,000', 'LOOKING'),
       'a+b/zookeeper.log': zookeeperLine('10:00:00,000', 'LOOKING'),
     });
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const encoded = (name: string): string =>
       `${folder.uri()}/${name.split('/').map(encodeURIComponent).join('/')}`.replace(
         /[()]/g,
@@ -352,7 +352,7 @@ describe('logLens.correlate', () => {
     );
   });
 
-  const wrong: [string, (folder: LogFolder) => unknown, RegExp][] = [
+  const invalidArguments: [string, (folder: LogFolder) => unknown, RegExp][] = [
     ['a time without a zone', () => ({ time: '2023-10-24T10:32:31' }), /needs a time zone/],
     ['a line past the end', (folder) => ({ uri: folder.uri(PIVOT), line: 9 }), /^Line 10 is past the end/],
     [
@@ -373,13 +373,13 @@ describe('logLens.correlate', () => {
     ],
     ['an invalid URI', () => ({ uri: 7, line: 0 }), /^Specify either/],
   ];
-  for (const [what, argument, message] of wrong) {
+  for (const [what, argument, message] of invalidArguments) {
     it(`rejects ${what} with a message`, async () => {
       const folder = incident();
-      const client = await editorWith({ folders: [folder] });
+      const client = await connectEditor({ folders: [folder] });
       await assert.rejects(
         correlate(client, argument(folder)),
-        refusal(LSPErrorCodes.RequestFailed, message),
+        isResponseError(LSPErrorCodes.RequestFailed, message),
       );
       assert.deepEqual(client.messages, [], 'it is not logged as an internal error');
     });
@@ -389,7 +389,7 @@ describe('logLens.correlate', () => {
 describe('other commands', () => {
   it('logLens.records returns the records of part of a log', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const answer = (await client.execute('logLens.records', {
       uri: folder.uri(PIVOT),
       fromLine: 0,
@@ -404,7 +404,7 @@ describe('other commands', () => {
   });
 
   it('logLens.session parses an id in any form, and rejects other text', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     const expected = {
       id: '0x2001776d0d90000',
       myid: 2,
@@ -414,18 +414,18 @@ describe('other commands', () => {
       hash: -757_524_618,
     };
     for (const id of ['0x2001776d0d90000', '144140987153317888', '0x0x2001776d0d90000']) {
-      const { reason, ...reading } = (await client.execute('logLens.session', { id })) as { reason: string };
-      assert.deepEqual(reading, expected);
+      const { reason, ...decoded } = (await client.execute('logLens.session', { id })) as { reason: string };
+      assert.deepEqual(decoded, expected);
       assert.match(reason, /^The timestamp is host uptime /);
     }
     await assert.rejects(
       client.execute('logLens.session', { id: 'mine' }),
-      refusal(LSPErrorCodes.RequestFailed, /"mine" is not a session id/),
+      isResponseError(LSPErrorCodes.RequestFailed, /"mine" is not a session id/),
     );
   });
 
   it('logLens/recognise returns the language of a text, or why it has none', async () => {
-    const { connection } = await editorWith();
+    const { connection } = await connectEditor();
     const recognise = (name: string, head: string): Promise<RecogniseAnswer> =>
       connection.sendRequest('logLens/recognise', { name, head });
     const languages = await Promise.all(
@@ -441,7 +441,7 @@ describe('other commands', () => {
   });
 
   it('logLens/inventory counts the logs of the workspace and their servers', async () => {
-    const { connection } = await editorWith({ folders: [incident()] });
+    const { connection } = await connectEditor({ folders: [incident()] });
     const { formats, nodes } = await connection.sendRequest<InventoryAnswer>('logLens/inventory', {});
     assert.equal(nodes, 3);
     assert.deepEqual(Object.fromEntries(formats.map(({ title, count }) => [title, count])), {
@@ -453,7 +453,7 @@ describe('other commands', () => {
 
   it('logLens/evidence renders a correlation as Markdown, with relative paths', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const correlation = await correlate(client, { uri: folder.uri(PIVOT), line: 1, scope: 'workspace' });
     const markdown = await client.connection.sendRequest<string>('logLens/evidence', { correlation });
     assert.match(
@@ -464,10 +464,10 @@ describe('other commands', () => {
   });
 
   it('an unknown command is rejected', async () => {
-    const client = await editorWith();
+    const client = await connectEditor();
     await assert.rejects(
       client.execute('logLens.dance'),
-      refusal(LSPErrorCodes.RequestFailed, /There is no command logLens\.dance/),
+      isResponseError(LSPErrorCodes.RequestFailed, /There is no command logLens\.dance/),
     );
   });
 });
@@ -482,7 +482,7 @@ describe('settings', () => {
   for (const pullsSettings of [true, false]) {
     it(`apply from the first request when the editor ${pullsSettings ? 'is asked for them' : 'pushes them'}`, async () => {
       const folder = incident();
-      const client = await editorWith({
+      const client = await connectEditor({
         folders: [folder],
         settings,
         pullsSettings,
@@ -496,7 +496,7 @@ describe('settings', () => {
 
     it(`can change while the server runs when the editor ${pullsSettings ? 'is asked for them' : 'pushes them'}`, async () => {
       const folder = incident();
-      const client = await editorWith({ folders: [folder], settings, pullsSettings });
+      const client = await connectEditor({ folders: [folder], settings, pullsSettings });
       await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
       client.settings = { correlate: { windowSeconds: 2 } };
       await client.connection.sendNotification('workspace/didChangeConfiguration', {
@@ -512,7 +512,7 @@ describe('settings', () => {
     const folder = incident();
     const uri = folder.uri(PIVOT);
     const lensesWith = async (section: unknown): Promise<CodeLens[]> => {
-      const client = await editorWith({ folders: [folder], clientCommands: true, settings: section });
+      const client = await connectEditor({ folders: [folder], clientCommands: true, settings: section });
       await client.open(uri, text(PIVOT));
       return client.connection.sendRequest('textDocument/codeLens', { textDocument: { uri } });
     };
@@ -533,7 +533,7 @@ describe('settings', () => {
 
 it('a code action correlates around the line', async () => {
   const folder = incident();
-  const client = await editorWith({ folders: [folder], clientCommands: true });
+  const client = await connectEditor({ folders: [folder], clientCommands: true });
   const uri = folder.uri(PIVOT);
   await client.open(uri, text(PIVOT));
   const start = { line: 1, character: 7 };
@@ -550,7 +550,7 @@ it('a code action correlates around the line', async () => {
 
 it('workspace folders can be added and removed', async () => {
   const [first, second] = [incident(), incident()];
-  const client = await editorWith({ folders: [first] });
+  const client = await connectEditor({ folders: [first] });
   const ask = async (): Promise<number> =>
     (await correlate(client, { uri: first.uri(PIVOT), line: 1, scope: 'workspace' })).logs.length;
   const others = Object.keys(TEXTS).length - 1;
@@ -575,7 +575,7 @@ it('workspace folders can be added and removed', async () => {
 describe('error handling', () => {
   it('a cancelled request is answered as cancelled and does no work', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const cancel = new CancellationTokenSource();
     const argument = { uri: folder.uri(PIVOT), line: 1, scope: 'workspace' };
     const answer = client.connection.sendRequest(
@@ -584,7 +584,7 @@ describe('error handling', () => {
       cancel.token,
     );
     cancel.cancel();
-    await assert.rejects(answer, refusal(LSPErrorCodes.RequestCancelled, /cancelled/));
+    await assert.rejects(answer, isResponseError(LSPErrorCodes.RequestCancelled, /cancelled/));
     assert.deepEqual(client.messages, []);
   });
 
@@ -594,16 +594,16 @@ describe('error handling', () => {
       'a/zookeeper.log': line.repeat(60_000),
       'b/zookeeper.log': line.repeat(60_000),
     });
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const argument = { uri: folder.uri('a/zookeeper.log'), line: 1, scope: 'workspace', maxPerLog: 1 };
     const cancel = new CancellationTokenSource();
-    const given = client.connection.sendRequest(
+    const cancelled = client.connection.sendRequest(
       'workspace/executeCommand',
       { command: 'logLens.correlate', arguments: [argument] },
       cancel.token,
     );
     const waiting = correlate(client, argument);
-    const outcome = assert.rejects(given, refusal(LSPErrorCodes.RequestCancelled, /cancelled/));
+    const outcome = assert.rejects(cancelled, isResponseError(LSPErrorCodes.RequestCancelled, /cancelled/));
     await new Promise((resolve) => setTimeout(resolve, 3));
     cancel.cancel();
     await outcome;
@@ -617,10 +617,13 @@ describe('error handling', () => {
 
   it('an internal error fails only one request, and is logged', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
-    const hostile = { correlation: { pivot: null } };
-    const request = client.connection.sendRequest('logLens/evidence', hostile);
-    await assert.rejects(request, refusal(LSPErrorCodes.RequestFailed, /See its output channel for details/));
+    const client = await connectEditor({ folders: [folder] });
+    const invalid = { correlation: { pivot: null } };
+    const request = client.connection.sendRequest('logLens/evidence', invalid);
+    await assert.rejects(
+      request,
+      isResponseError(LSPErrorCodes.RequestFailed, /See its output channel for details/),
+    );
     assert.equal(client.messages.length, 1);
     assert.match(client.messages[0]!, /^logLens\/evidence: TypeError/);
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1, scope: 'workspace' });
@@ -629,18 +632,18 @@ describe('error handling', () => {
 
   it('the empty line after the last maps to the last record, and a line beyond it is rejected', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const uri = folder.uri(PIVOT);
     const count = TEXTS[PIVOT].trimEnd().split('\n').length;
     const last = await correlate(client, { uri, line: count - 1 });
     assert.deepEqual((await correlate(client, { uri, line: count })).pivot, last.pivot);
     const beyond = correlate(client, { uri, line: count + 1 });
-    await assert.rejects(beyond, refusal(LSPErrorCodes.RequestFailed, /is past the end/));
+    await assert.rejects(beyond, isResponseError(LSPErrorCodes.RequestFailed, /is past the end/));
   });
 
-  it('a URI on another machine does no harm', async () => {
+  it('a URI on another machine does not break a correlation', async () => {
     const folder = incident();
-    const client = await editorWith({ folders: [folder] });
+    const client = await connectEditor({ folders: [folder] });
     const uris = [
       folder.uri(PIVOT),
       folder.uri('node8/zookeeper.log'),

@@ -14,19 +14,19 @@ const PIVOT = 'node9/zookeeper.log';
 const GOODBYE = incident[PIVOT].split('\n').findIndex((line) => line.includes('GOODBYE'));
 const settings = { zones: { '*': '+08:00' } };
 
-const known = (client: Client): Promise<SettledParams> =>
+const waitForServers = (client: Client): Promise<SettledParams> =>
   new Promise((resolve) => {
     // Background work alone does not keep the process alive.
-    const waiting = setInterval(() => undefined, 1_000);
+    const keepAlive = setInterval(() => undefined, 1_000);
     client.connection.onNotification('logLens/settled', (settled: SettledParams) => {
       if (!settled.members) return;
-      clearInterval(waiting);
+      clearInterval(keepAlive);
       resolve(settled);
     });
   });
 
-async function correlate(client: Client, folder: LogFolder, more = {}): Promise<Correlation> {
-  const argument = { uri: folder.uri(PIVOT), line: GOODBYE, scope: 'workspace', ...more };
+async function correlate(client: Client, folder: LogFolder, extraParams = {}): Promise<Correlation> {
+  const argument = { uri: folder.uri(PIVOT), line: GOODBYE, scope: 'workspace', ...extraParams };
   return (await client.execute('logLens.correlate', argument)) as Correlation;
 }
 
@@ -39,11 +39,11 @@ function withoutMember<T extends { member?: unknown }>(item: T): T {
   return rest;
 }
 
-describe('the servers of an answer', () => {
+describe('the servers of a correlation', () => {
   it('are announced once they are known, and can be added to an earlier answer', async () => {
     const folder = new LogFolder(incident);
     const client = await connectClient({ folders: [folder], settings });
-    const done = known(client);
+    const done = waitForServers(client);
     await correlate(client, folder);
     assert.deepEqual(await done, { uris: [], members: true });
 
@@ -65,10 +65,10 @@ describe('the servers of an answer', () => {
       logs: second.logs.map(withoutMember),
       membersPending: true,
     };
-    const renewed = await client.connection.sendRequest<Correlation>('logLens/members', {
+    const completed = await client.connection.sendRequest<Correlation>('logLens/members', {
       correlation: first,
     });
-    assert.deepEqual(renewed, second, 'an earlier answer is completed without querying a log');
+    assert.deepEqual(completed, second, 'an earlier answer is completed without querying a log');
     client.dispose();
   });
 
@@ -77,8 +77,8 @@ describe('the servers of an answer', () => {
     const client = await connectClient({ folders: [folder], settings });
     await client.execute('logLens.nodes', {});
     assert.equal(labels(await correlate(client, folder))[1], '8 · 10.255.0.141 · follower');
-    const stranger = new ServerLog(5, '10.255.0.99:2181').start('10:30:00,000', 'zk-5');
-    folder.write('node8/log/zookeeper.log', stranger.peer('10:40:00,000', 'QuorumPeer', 'FOLLOWING').text);
+    const otherServer = new ServerLog(5, '10.255.0.99:2181').start('10:30:00,000', 'zk-5');
+    folder.write('node8/log/zookeeper.log', otherServer.peer('10:40:00,000', 'QuorumPeer', 'FOLLOWING').text);
     assert.notEqual(labels(await correlate(client, folder))[1], '8 · 10.255.0.141 · follower');
     await client.execute('logLens.nodes', {});
     assert.equal(labels(await correlate(client, folder))[1], '5 · 10.255.0.99 · looking');
@@ -115,7 +115,7 @@ describe('what an editor shows about the servers', () => {
     const inventory = (): Promise<InventoryAnswer> => client.connection.sendRequest('logLens/inventory', {});
     assert.equal(await owners(), null);
     assert.equal(await owners(), null, 'asking did not make them known');
-    const done = known(client);
+    const done = waitForServers(client);
     assert.deepEqual(await inventory(), {
       formats: [{ id: 'zookeeper', title: 'ZooKeeper server log', count: 2 }],
       nodes: 0,
@@ -139,9 +139,9 @@ describe('what an editor shows about the servers', () => {
     const client = await connectClient({ folders: [folder] });
     const uri = folder.uri(PIVOT);
     await client.open(uri, incident[PIVOT]);
-    const at = (line: number, more = {}): Promise<CursorAnswer | null> =>
-      client.connection.sendRequest('logLens/cursor', { uri, line, ...more });
-    const done = known(client);
+    const at = (line: number, extraParams = {}): Promise<CursorAnswer | null> =>
+      client.connection.sendRequest('logLens/cursor', { uri, line, ...extraParams });
+    const done = waitForServers(client);
     assert.equal((await at(GOODBYE))?.member, undefined);
     await done;
     const { member, zone, deltaMs, spanMs } = (await at(GOODBYE)) ?? assert.fail();

@@ -11,8 +11,8 @@ import { ids, sessionLogs } from '../support/sessionLogs.ts';
 const clients: Client[] = [];
 after(() => clients.forEach((client) => client.dispose()));
 
-const EIGHT = 'node8/zookeeper.log';
-const NINE = 'node9/zookeeper.log';
+const SERVER_8_LOG = 'node8/zookeeper.log';
+const SERVER_9_LOG = 'node9/zookeeper.log';
 
 async function openSessionEditor(clientCommands?: boolean): Promise<{ client: Client; folder: LogFolder }> {
   const folder = new LogFolder(sessionLogs);
@@ -22,12 +22,13 @@ async function openSessionEditor(clientCommands?: boolean): Promise<{ client: Cl
     ...(clientCommands === undefined ? {} : { clientCommands }),
   });
   clients.push(client);
-  for (const name of [EIGHT, NINE] as const) await client.open(folder.uri(name), sessionLogs[name]);
+  for (const name of [SERVER_8_LOG, SERVER_9_LOG] as const)
+    await client.open(folder.uri(name), sessionLogs[name]);
   return { client, folder };
 }
 
 /** Finds the last occurrence of a text in a log. */
-function placeOf(name: keyof typeof sessionLogs, text: string): { line: number; character: number } {
+function positionOf(name: keyof typeof sessionLogs, text: string): { line: number; character: number } {
   const lines = sessionLogs[name].split('\n');
   const line = lines.findLastIndex((candidate) => candidate.includes(text));
   return { line, character: lines[line]!.indexOf(text) + 3 };
@@ -36,13 +37,13 @@ function placeOf(name: keyof typeof sessionLogs, text: string): { line: number; 
 /**
  * Returns the hover once the logs have been read. On a busy machine, that takes longer than one hover waits.
  */
-async function settledHover(
+async function completeHover(
   { client, folder }: Awaited<ReturnType<typeof openSessionEditor>>,
   id: string,
 ): Promise<string> {
-  const { line, character } = placeOf(NINE, id);
+  const { line, character } = positionOf(SERVER_9_LOG, id);
   for (;;) {
-    const markdown = await client.hover(folder.uri(NINE), line, character);
+    const markdown = await client.hover(folder.uri(SERVER_9_LOG), line, character);
     assert.ok(markdown);
     if (!/still being read/i.test(markdown)) return markdown;
     assert.match(markdown, /myid \| `0x0[89]`/);
@@ -52,7 +53,7 @@ async function settledHover(
 describe('a hover on a session, with the logs', () => {
   it('decodes the id, summarises its lifetime, and names the command for its history', async () => {
     const editor = await openSessionEditor();
-    const lines = visibleLines(await settledHover(editor, ids.falselyExpired));
+    const lines = visibleLines(await completeHover(editor, ids.falselyExpired));
     assert.deepEqual(lines, [
       `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`,
       'myid | 0x09 | 9 · node9 (10.255.0.143)',
@@ -65,23 +66,27 @@ describe('a hover on a session, with the logs', () => {
 
   it('has History, References, Correlate and Copy links in our own client', async () => {
     const editor = await openSessionEditor(true);
-    const markdown = await settledHover(editor, ids.expired);
+    const markdown = await completeHover(editor, ids.expired);
     const links = [...markdown.matchAll(/\[([^\]]*)\]\(command:([\w.]+)\?([^)]*)\)/g)].map(
-      ([, words, command, argument = '']) => [
-        words,
+      ([, label, command, argument = '']) => [
+        label,
         command,
         JSON.parse(decodeURIComponent(argument)) as unknown,
       ],
     );
-    const place = placeOf(NINE, ids.expired);
+    const position = positionOf(SERVER_9_LOG, ids.expired);
     assert.deepEqual(links, [
       ['History', 'logLens.showSessionHistory', [{ id: ids.expired }]],
       [
         'References',
         'logLens.findReferencesAt',
-        [{ uri: editor.folder.uri(NINE), ...place, character: place.character - 3 }],
+        [{ uri: editor.folder.uri(SERVER_9_LOG), ...position, character: position.character - 3 }],
       ],
-      ['Correlate', 'logLens.correlateAroundThisLine', [{ uri: editor.folder.uri(NINE), line: place.line }]],
+      [
+        'Correlate',
+        'logLens.correlateAroundThisLine',
+        [{ uri: editor.folder.uri(SERVER_9_LOG), line: position.line }],
+      ],
       ['Copy', 'logLens.copyText', [{ text: ids.expired }]],
     ]);
   });
@@ -90,27 +95,34 @@ describe('a hover on a session, with the logs', () => {
 describe('the definition of a session', () => {
   it('is in the log of the server that created it, or else on the first line that names it', async () => {
     const { client, folder } = await openSessionEditor();
-    const definition = async (id: string, name: keyof typeof sessionLogs = NINE): Promise<string[]> => {
+    const definition = async (
+      id: string,
+      name: keyof typeof sessionLogs = SERVER_9_LOG,
+    ): Promise<string[]> => {
       const found = await client.connection.sendRequest<Location[]>('textDocument/definition', {
         textDocument: { uri: folder.uri(name) },
-        position: placeOf(name, id),
+        position: positionOf(name, id),
       });
       return found.map(({ uri, range: { start, end } }) => {
-        const file = uri === folder.uri(EIGHT) ? EIGHT : NINE;
+        const file = uri === folder.uri(SERVER_8_LOG) ? SERVER_8_LOG : SERVER_9_LOG;
         const line = sessionLogs[file].split('\n')[start.line] ?? '';
         assert.equal(start.line, end.line);
         return `${file}: ${line.slice(0, 23)} ${line.slice(start.character, end.character)}`;
       });
     };
-    assert.deepEqual(await definition(ids.expired), [`${EIGHT}: 2023-10-24 10:30:11,000 ${ids.expired}`]);
-    assert.deepEqual(await definition(ids.falselyExpired), [
-      `${NINE}: 2023-10-24 10:30:12,000 ${ids.falselyExpired}`,
+    assert.deepEqual(await definition(ids.expired), [
+      `${SERVER_8_LOG}: 2023-10-24 10:30:11,000 ${ids.expired}`,
     ]);
-    assert.deepEqual(await definition(ids.foreign, EIGHT), [
-      `${EIGHT}: 2023-10-24 10:30:13,000 ${ids.foreign}`,
+    assert.deepEqual(await definition(ids.falselyExpired), [
+      `${SERVER_9_LOG}: 2023-10-24 10:30:12,000 ${ids.falselyExpired}`,
+    ]);
+    assert.deepEqual(await definition(ids.foreign, SERVER_8_LOG), [
+      `${SERVER_8_LOG}: 2023-10-24 10:30:13,000 ${ids.foreign}`,
     ]);
     // The definition of a zxid is its first occurrence.
-    assert.deepEqual(await definition('0x11200000004'), [`${NINE}: 2023-10-24 10:40:10,400 0x11200000004`]);
+    assert.deepEqual(await definition('0x11200000004'), [
+      `${SERVER_9_LOG}: 2023-10-24 10:40:10,400 0x11200000004`,
+    ]);
   });
 
   it('is found among the workspace symbols', async () => {
@@ -125,8 +137,8 @@ describe('the definition of a session', () => {
         containerName,
       ]),
       [
-        [ids.closed, folder.uri(EIGHT), 11, 'session created on server 8 · 2 logs, 3 lines'],
-        [ids.expired, folder.uri(EIGHT), 12, 'session created on server 8 · 2 logs, 5 lines'],
+        [ids.closed, folder.uri(SERVER_8_LOG), 11, 'session created on server 8 · 2 logs, 3 lines'],
+        [ids.expired, folder.uri(SERVER_8_LOG), 12, 'session created on server 8 · 2 logs, 5 lines'],
       ],
     );
   });
@@ -151,13 +163,13 @@ describe('the commands about sessions', () => {
     assert.equal(title, `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`);
     assert.deepEqual(
       [...body.matchAll(/href="command:logLens\.openEvidence\?([^"]*)"><code>([^<]*)/g)].map(
-        ([, query = '', place]): unknown => [place, JSON.parse(decodeURIComponent(query))],
+        ([, query = '', position]): unknown => [position, JSON.parse(decodeURIComponent(query))],
       ),
       (
         [
-          [NINE, 13],
-          [NINE, 17],
-          [EIGHT, 23],
+          [SERVER_9_LOG, 13],
+          [SERVER_9_LOG, 17],
+          [SERVER_8_LOG, 23],
         ] as const
       ).map(([name, line]) => [`${name}:${line}`, [{ uri: folder.uri(name), line: line - 1 }]]),
     );

@@ -14,7 +14,7 @@ const SLOW_MS = 20;
 function stall(path: string): { readonly stalled: Promise<void>; readonly recover: () => void } {
   const { read, readSync } = fs;
   const { ino } = fs.statSync(path);
-  const held: (() => void)[] = [];
+  const blockedReads: (() => void)[] = [];
   mock.method(fs, 'readSync', (...args: Parameters<typeof readSync>) => {
     if (fs.fstatSync(args[0]).ino === ino)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, SLOW_MS);
@@ -26,7 +26,7 @@ function stall(path: string): { readonly stalled: Promise<void>; readonly recove
         read(...args);
         return;
       }
-      held.push(() => read(...args));
+      blockedReads.push(() => read(...args));
       resolve();
     });
   });
@@ -34,7 +34,7 @@ function stall(path: string): { readonly stalled: Promise<void>; readonly recove
   const recover = (): void => {
     mock.restoreAll();
     syncBuiltinESMExports();
-    for (const resume of held.splice(0)) resume();
+    for (const resume of blockedReads.splice(0)) resume();
   };
   return { stalled, recover };
 }
@@ -48,15 +48,15 @@ it('while a disk stalls, hovers and cancellation still work, and the answer is c
   await client.open(uri, incident['node9/zookeeper.log']);
   const params = { command: 'logLens.correlate', arguments: [{ uri, line: 10 }] };
   const source = new CancellationTokenSource();
-  const impatient = client.connection.sendRequest('workspace/executeCommand', params, source.token);
-  const patient = client.connection.sendRequest<Correlation>('workspace/executeCommand', params);
+  const cancelled = client.connection.sendRequest('workspace/executeCommand', params, source.token);
+  const awaited = client.connection.sendRequest<Correlation>('workspace/executeCommand', params);
   await stalled;
 
   assert.match(JSON.stringify(await client.hover(uri, 0, 12)), /UTC/);
   source.cancel();
-  await assert.rejects(impatient, { code: LSPErrorCodes.RequestCancelled });
+  await assert.rejects(cancelled, { code: LSPErrorCodes.RequestCancelled });
 
   recover();
-  const late = (await patient).logs.find((log) => log.uri === folder.uri('node8/log/zookeeper.log'));
+  const late = (await awaited).logs.find((log) => log.uri === folder.uri('node8/log/zookeeper.log'));
   assert.ok(late?.nearest, 'the log on that disk answers');
 });

@@ -19,8 +19,8 @@ async function correlatePasted(text: string, line: number): Promise<string[]> {
   const client = await connectClient({ folders: [shanghaiLogs()] });
   try {
     const argument = { uri: 'untitled:Untitled-1', line, text };
-    const { pivot, logs } = (await client.execute('logLens.correlate', argument)) as Correlation;
-    return [pivot.text, ...logs.map(({ explanation }) => explanation)];
+    const { pivot: pivotText, logs } = (await client.execute('logLens.correlate', argument)) as Correlation;
+    return [pivotText.text, ...logs.map(({ explanation }) => explanation)];
   } finally {
     client.dispose();
   }
@@ -28,8 +28,8 @@ async function correlatePasted(text: string, line: number): Promise<string[]> {
 
 describe('a correlation from a text that the editor does not synchronise', () => {
   it('works on log lines', async () => {
-    const [pivot, nearest] = await correlatePasted(PASTED, 1);
-    assert.equal(pivot, 'Read timed out');
+    const [pivotText, nearest] = await correlatePasted(PASTED, 1);
+    assert.equal(pivotText, 'Read timed out');
     assert.match(nearest ?? '', /^21 ms after/);
   });
 
@@ -46,8 +46,8 @@ describe('a correlation from a text that the editor does not synchronise', () =>
 
   it('uses the time on the line if the text is not a log, in the time zone of all logs', async () => {
     const notes = 'The follower left:\n\n* 2023-10-24 10:32:31,666 it said goodbye\n  and came back\n';
-    const [pivot, nearest] = await correlatePasted(notes, 3);
-    assert.equal(pivot, '2023-10-24 10:32:31,666');
+    const [pivotText, nearest] = await correlatePasted(notes, 3);
+    assert.equal(pivotText, '2023-10-24 10:32:31,666');
     assert.match(nearest ?? '', /^21 ms after/);
   });
 

@@ -12,8 +12,8 @@ import { type ProbedPart, probePackets } from '../../server/src/packets/packetPr
 import { PacketText } from '../../server/src/packets/packetText.ts';
 import { firstSection } from '../../server/src/packets/sections.ts';
 import {
-  readAround,
   type Neighbourhood,
+  readAround,
   type StampWindow,
 } from '../../server/src/reading/around/neighbourhood.ts';
 import { ArchiveFolder } from '../support/archiveFolder.ts';
@@ -26,14 +26,14 @@ import { dialectOf } from '../support/section.ts';
 const START = Date.UTC(2026, 11, 18);
 const COUNT = 60_000;
 /** An hour without packets. */
-const QUIET_MS = 3_600_000;
+const SILENCE_MS = 3_600_000;
 
 /**
  * Twenty packets per second, with an hour of silence in the middle. One in a hundred is four seconds late.
  */
 const TIMES = Array.from(
   { length: COUNT },
-  (_, at) => START + at * 50 + (at > COUNT / 2 ? QUIET_MS : 0) - (at > 100 && at % 100 === 0 ? 4_000 : 0),
+  (_, at) => START + at * 50 + (at > COUNT / 2 ? SILENCE_MS : 0) - (at > 100 && at % 100 === 0 ? 4_000 : 0),
 );
 const dialect = dialectOf(
   packets,
@@ -47,7 +47,7 @@ function partAround(bytes: Uint8Array, around: StampWindow): Promise<ProbedPart 
 }
 
 /** Returns the user-visible parts of an answer, with the line of each hit. */
-const shown = (
+const visibleParts = (
   { before, after, more, nearest, hits }: Neighbourhood,
   lineOf: (byte: number) => number,
 ): object => ({
@@ -74,18 +74,20 @@ async function checkInstant(
   const found = await readAround(text, dialect, timeIndexOfPackets(part.index, LINE_BYTES), around);
   const lineOf = (byte: number): number => packetForKey(index, packetKey(part.index, byte / LINE_BYTES));
   assert.deepEqual(
-    shown(found, lineOf),
-    shown(whole, (byte) => byte / LINE_BYTES),
+    visibleParts(found, lineOf),
+    visibleParts(whole, (byte) => byte / LINE_BYTES),
   );
 }
 
 describe('a capture that is not indexed', () => {
-  for (const storage of ['pcap', 'pcap of nanoseconds', 'two clocks'] as const satisfies LongCaptureFormat[])
-    it(`gives the same answer around an instant as the full index: ${storage}`, async () => {
-      const bytes = longCapture(TIMES, storage);
+  for (const format of ['pcap', 'pcap of nanoseconds', 'two clocks'] as const satisfies LongCaptureFormat[])
+    it(`gives the same answer around an instant as the full index: ${format}`, async () => {
+      const bytes = longCapture(TIMES, format);
       const whole = await readCapture(bytes);
       const last = TIMES.at(-1) ?? 0;
-      const instants = [0, 0.1, 0.3, 0.31, 0.5, 0.7, 0.99, 1].map((share) => START + share * (last - START));
+      const instants = [0, 0.1, 0.3, 0.31, 0.5, 0.7, 0.99, 1].map(
+        (fraction) => START + fraction * (last - START),
+      );
       for (const stamp of [START - 60_000, ...instants, last + 60_000])
         await checkInstant(bytes, whole, stamp);
     });

@@ -17,21 +17,21 @@ const PINGS_TEXT = [
 ];
 
 /** Removes the retransmission and duplicate marks from a line. */
-const firstTime = (line: string): string => line.replace(/ (?:retransmission|duplicate)/, '');
+const withoutRepeatMarks = (line: string): string => line.replace(/ (?:retransmission|duplicate)/, '');
 
 async function checkLines(
   packets: string,
   expected: readonly string[],
-  storage?: CaptureOptions,
+  options?: CaptureOptions,
 ): Promise<void> {
-  const { lines } = await readCapture(captureOf(packets, storage));
+  const { lines } = await readCapture(captureOf(packets, options));
   // The two addresses are padded to the same width on every line.
-  const shown = lines.map((line) => line.replace(/ {2,}/g, ' ').replace(/^2026-12-18T00:50:/, ''));
-  assert.deepEqual(shown, expected);
+  const compact = lines.map((line) => line.replace(/ {2,}/g, ' ').replace(/^2026-12-18T00:50:/, ''));
+  assert.deepEqual(compact, expected);
 }
 
 describe('a capture as text', () => {
-  const storages: readonly CaptureOptions[] = [
+  const fileFormats: readonly CaptureOptions[] = [
     {},
     { isBigEndian: true },
     { isNano: true },
@@ -40,26 +40,27 @@ describe('a capture as text', () => {
     { kind: 'pcapng', isBigEndian: true },
     { kind: 'pcapng', isNano: true },
   ];
-  for (const storage of storages)
-    it(`has a line for each packet: ${JSON.stringify(storage)}`, async () => {
-      const { lines, notes } = await readCapture(captureOf(PINGS, storage));
+  for (const options of fileFormats)
+    it(`has a line for each packet: ${JSON.stringify(options)}`, async () => {
+      const { lines, notes } = await readCapture(captureOf(PINGS, options));
       assert.deepEqual(lines, PINGS_TEXT);
       assert.deepEqual(notes, []);
     });
 
   /** An Ethernet frame with an IPv4 packet of this protocol. */
-  const outer = (protocol: string, ...payload: readonly Buffer[]): Buffer =>
+  const outerPacket = (protocol: string, ...payload: readonly Buffer[]): Buffer =>
     Buffer.concat([
       hex(`${'00'.repeat(12)}0800 45000000 00000000 40${protocol}0000 c0a80001 c0a80002`),
       ...payload,
     ]);
   const hex = (digits: string): Buffer => Buffer.from(digits.replaceAll(' ', ''), 'hex');
   const tunnels: Record<string, (packet: Buffer) => Buffer> = {
-    VXLAN: (packet) => outer('11', hex('c000 12b5 00000000 08000000 00000100'), packet),
-    "VXLAN on Linux's port": (packet) => outer('11', hex('c000 2118 00000000 08000000 00000100'), packet),
+    VXLAN: (packet) => outerPacket('11', hex('c000 12b5 00000000 08000000 00000100'), packet),
+    "VXLAN on Linux's port": (packet) =>
+      outerPacket('11', hex('c000 2118 00000000 08000000 00000100'), packet),
     'Geneve with an option': (packet) =>
-      outer('11', hex('c000 17c1 00000000 01006558 00000100 01020300'), packet),
-    'IP in IP': (packet) => outer('04', packet.subarray(14)),
+      outerPacket('11', hex('c000 17c1 00000000 01006558 00000100 01020300'), packet),
+    'IP in IP': (packet) => outerPacket('04', packet.subarray(14)),
   };
   for (const [name, wrap] of Object.entries(tunnels))
     it(`has the inner packets of ${name}`, async () => {
@@ -68,7 +69,8 @@ describe('a capture as text', () => {
     });
 
   it('does not treat other UDP packets as tunnels', async () => {
-    const wrap = (packet: Buffer): Buffer => outer('11', hex('c000 0035 00000000 08000000 00000100'), packet);
+    const wrap = (packet: Buffer): Buffer =>
+      outerPacket('11', hex('c000 0035 00000000 08000000 00000100'), packet);
     const { lines } = await readCapture(captureOf(PINGS, { wrap }));
     assert.equal(lines.filter((line) => line.includes('no TCP segment')).length, 3);
   });
@@ -79,7 +81,7 @@ describe('a capture as text', () => {
       captureOf(PINGS, { kind: 'pcapng', isBigEndian: true }),
     ];
     const { lines } = await readCapture(Buffer.concat(parts));
-    assert.deepEqual(lines.map(firstTime), [...PINGS_TEXT, ...PINGS_TEXT]);
+    assert.deepEqual(lines.map(withoutRepeatMarks), [...PINGS_TEXT, ...PINGS_TEXT]);
   });
 
   it('shortens IPv6 addresses', () =>
@@ -173,7 +175,11 @@ describe('a capture as text', () => {
       const bytes = Buffer.from(captureOf(PINGS.repeat(4), { kind }));
       bytes.fill(0xff, start, start + 50);
       const { lines, notes } = await readCapture(bytes);
-      assert.deepEqual(lines.slice(-9).map(firstTime), [...PINGS_TEXT, ...PINGS_TEXT, ...PINGS_TEXT]);
+      assert.deepEqual(lines.slice(-9).map(withoutRepeatMarks), [
+        ...PINGS_TEXT,
+        ...PINGS_TEXT,
+        ...PINGS_TEXT,
+      ]);
       assert.match(notes.join(), /^skipped \d+ damaged bytes at offset \d+$/);
     });
 
@@ -186,7 +192,7 @@ describe('a capture as text', () => {
     assert.match(notes.join(), /^skipped \d\d damaged bytes at offset \d+$/);
   });
 
-  it('prints the same line however it is reached', async () => {
+  it('prints the same line whichever block is read first', async () => {
     const packets = Array.from({ length: 40_000 }, (_, at) => {
       const time = `00:${String(Math.floor(at / 6000)).padStart(2, '0')}:09.${String(at).padStart(6, '0')}`;
       return `${time} 10.0.0.5:2888 > 10.0.0.${at % 7}:43002 [.] seq ${Math.floor(at / 21) * 20} PING 0x1`;
@@ -198,6 +204,6 @@ describe('a capture as text', () => {
       await open().read(part, position);
       assert.equal(Buffer.from(part).toString(), whole.subarray(position, position + 1000).toString());
     }
-    assert.ok((index.starts.at(-1) ?? 0) > 2 * layout.trackingWindowBytes, 'several stretches');
+    assert.ok((index.starts.at(-1) ?? 0) > 2 * layout.trackingWindowBytes, 'several tracking windows');
   });
 });

@@ -13,9 +13,10 @@ const LEADER = '10.0.0.5:2888';
 const FOLLOWER = '10.0.0.3:43002';
 
 /** Builds the packets that one side sends at these seconds of a minute. */
-const sent = (from: string, to: string, seconds: readonly number[], more = ''): string[] =>
+const sent = (from: string, to: string, seconds: readonly number[], extraFields = ''): string[] =>
   seconds.map(
-    (at) => `00:50:${at.toFixed(6).padStart(9, '0')} ${from} > ${to} [P.] seq ${at * 100}${more} PING 0x1`,
+    (at) =>
+      `00:50:${at.toFixed(6).padStart(9, '0')} ${from} > ${to} [P.] seq ${at * 100}${extraFields} PING 0x1`,
   );
 const upTo = (end: number, step = 1): number[] =>
   Array.from({ length: Math.floor(end / step) }, (_, at) => at * step);

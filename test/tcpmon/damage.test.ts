@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { seeded, randomInt } from '../log/random.ts';
+import { randomInt, seeded } from '../log/random.ts';
 import {
   counters,
   dataFile,
@@ -16,60 +16,61 @@ import { decodeTcpmon } from '../support/tcpmonText.ts';
 
 const FIRST = 1_698_114_690;
 const records = Array.from({ length: 8 }, (_, index) => recordsOfSecond(FIRST + index)).flat();
-const whole8 = Buffer.concat(records);
+const intactFile = Buffer.concat(records);
 const textOf = async (bytes: Uint8Array): Promise<string> => (await decodeTcpmon([bytes])).text;
 
 /** Returns the data file with one record replaced. */
 const withRecord = (index: number, record: Uint8Array): Buffer =>
   Buffer.concat(records.map((original, at) => (at === index ? record : original)));
-const without = (index: number): Buffer => withRecord(index, new Uint8Array());
+const withoutRecord = (index: number): Buffer => withRecord(index, new Uint8Array());
 
 async function check(
   bytes: Uint8Array,
   intact: Uint8Array,
   notes: readonly (string | RegExp)[],
 ): Promise<void> {
-  const found = await decodeTcpmon([bytes]);
-  assert.equal(found.text, await textOf(intact));
-  assert.equal(found.notes.length, notes.length, found.notes.join('\n'));
+  const decoded = await decodeTcpmon([bytes]);
+  assert.equal(decoded.text, await textOf(intact));
+  assert.equal(decoded.notes.length, notes.length, decoded.notes.join('\n'));
   notes.forEach((note, index) =>
     typeof note === 'string'
-      ? assert.equal(found.notes[index], note)
-      : assert.match(found.notes[index] ?? '', note),
+      ? assert.equal(decoded.notes[index], note)
+      : assert.match(decoded.notes[index] ?? '', note),
   );
 }
 
-const at = (index: number): number => records.slice(0, index).reduce((sum, { length }) => sum + length, 0);
-const grouped = (value: number): string => value.toLocaleString('en-US');
-const gap = (index: number): string =>
-  `bytes ${grouped(at(index))} to ${grouped(at(index + 1) - 1)} are damaged and were skipped`;
+const offsetOf = (index: number): number =>
+  records.slice(0, index).reduce((sum, { length }) => sum + length, 0);
+const formatCount = (value: number): string => value.toLocaleString('en-US');
+const gapNote = (index: number): string =>
+  `bytes ${formatCount(offsetOf(index))} to ${formatCount(offsetOf(index + 1) - 1)} are damaged and were skipped`;
 
 describe('a damaged data file', () => {
   it('is read up to a truncated body or header', async () => {
     const [last, size] = [records.length - 1, records.at(-1)!.length];
     const body = size - 6;
-    for (let left = 6; left < size; left += 7)
-      await check(whole8.subarray(0, at(last) + left), without(last), [
-        `the last record is truncated (${left - 6} of ${body} bytes) and was skipped`,
+    for (let presentBytes = 6; presentBytes < size; presentBytes += 7)
+      await check(intactFile.subarray(0, offsetOf(last) + presentBytes), withoutRecord(last), [
+        `the last record is truncated (${presentBytes - 6} of ${body} bytes) and was skipped`,
       ]);
-    for (let left = 1; left < 6; left++)
-      await check(whole8.subarray(0, at(last) + left), without(last), [
-        `the file ends ${left} bytes into a record header`,
+    for (let presentBytes = 1; presentBytes < 6; presentBytes++)
+      await check(intactFile.subarray(0, offsetOf(last) + presentBytes), withoutRecord(last), [
+        `the file ends ${presentBytes} bytes into a record header`,
       ]);
   });
 
   it('resumes after a wrong magic number', async () => {
     const record = Buffer.from(records[9]!);
     record[0] = 0;
-    await check(withRecord(9, record), without(9), [gap(9)]);
-    await check(withRecord(0, Buffer.alloc(records[0]!.length)), without(0), [gap(0)]);
+    await check(withRecord(9, record), withoutRecord(9), [gapNote(9)]);
+    await check(withRecord(0, Buffer.alloc(records[0]!.length)), withoutRecord(0), [gapNote(0)]);
   });
 
   it('resumes after an absurd length, without allocating memory for it', async () => {
     for (const length of [2 ** 31, 2 ** 32 - 1, 100_000, records[9]!.length - 5, 1]) {
       const record = Buffer.from(records[9]!);
       record.writeUInt32LE(length, 2);
-      await check(withRecord(9, record), without(9), [gap(9)]);
+      await check(withRecord(9, record), withoutRecord(9), [gapNote(9)]);
     }
   });
 
@@ -94,7 +95,7 @@ describe('a damaged data file', () => {
     for (const body of bodies) {
       const bytes = withRecord(9, frame(body));
       const { text: all, notes } = await decodeTcpmon([bytes]);
-      assert.equal(all, await textOf(without(9)));
+      assert.equal(all, await textOf(withoutRecord(9)));
       assert.equal(notes.length, 1);
     }
   });
@@ -105,8 +106,8 @@ describe('a damaged data file', () => {
       Buffer.concat([records[0]!, records[1]!]),
       ['2 empty records'],
     );
-    const later = frame(Buffer.concat([records[9]!.subarray(6), encode([[1023, text('later')]])]));
-    await check(withRecord(9, later), whole8, []);
+    const withNewField = frame(Buffer.concat([records[9]!.subarray(6), encode([[1023, text('later')]])]));
+    await check(withRecord(9, withNewField), intactFile, []);
   });
 
   it('reads both generations of host counters', async () => {
@@ -124,19 +125,19 @@ describe('a damaged data file', () => {
     assert.deepEqual((await decodeTcpmon([new Uint8Array()])).notes, []);
   });
 
-  it('describes a few damaged places, and counts the others', async () => {
+  it('describes a few damaged sections, and counts the others', async () => {
     const many = Buffer.concat(records.flatMap((record) => [record, Buffer.from('xx')]));
     const { text: all, notes } = await decodeTcpmon([many]);
-    assert.equal(all, await textOf(whole8));
+    assert.equal(all, await textOf(intactFile));
     assert.equal(notes.length, 5);
     assert.match(notes.at(-1) ?? '', /^other damaged sections: 20$/);
   });
 
-  it('is abandoned if it consists only of frame headers', async () => {
-    const head = frame(
+  it('is not read to its end if it consists only of frame headers', async () => {
+    const header = frame(
       encode([[3, { bytes: Buffer.concat([encode([[1, varint(FIRST)]]), Buffer.alloc(7, 0xff)]) }]]),
     );
-    const { notes } = await decodeTcpmon([Buffer.concat(Array.from({ length: 20_000 }, () => head))]);
+    const { notes } = await decodeTcpmon([Buffer.concat(Array.from({ length: 20_000 }, () => header))]);
     assert.match(notes.join(), /^reading stopped at offset 0 because too much of the file is damaged$/);
     const magics = Buffer.alloc(1 << 20, Uint8Array.of(0xde, 0xad));
     assert.match((await decodeTcpmon([magics])).notes.join(), /reading stopped at offset 0/);
@@ -144,9 +145,9 @@ describe('a damaged data file', () => {
 
   it('prints no line that the intact file lacks, whichever bytes are damaged', async () => {
     const random = seeded(31);
-    const intact = new Set((await textOf(whole8)).split('\n'));
+    const intact = new Set((await textOf(intactFile)).split('\n'));
     for (let round = 0; round < 150; round++) {
-      const bytes = Buffer.from(whole8);
+      const bytes = Buffer.from(intactFile);
       const from = randomInt(random, 0, bytes.length - 1);
       const to = Math.min(bytes.length, from + randomInt(random, 1, 400));
       const cut =
@@ -156,7 +157,7 @@ describe('a damaged data file', () => {
       const lines = (await textOf(cut)).split('\n');
       const unexpected = lines.filter((line) => !intact.has(line));
       // Values may have changed inside a record that still parses, but in at most one record.
-      assert.ok(unexpected.length <= 216, `turn ${round}: ${unexpected[0]}`);
+      assert.ok(unexpected.length <= 216, `round ${round}: ${unexpected[0]}`);
       assert.ok(lines.length >= intact.size / 2 || round % 2 === 1 || to - from > 300 || lines.length > 500);
     }
   });

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, headOf } from '../../server/src/formats/detect.ts';
 import { readAround } from '../../server/src/reading/around/neighbourhood.ts';
-import { PRINTED_BLOCK_BYTES, buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
-import { readBlock, changeLinesOf } from '../../server/src/reading/records/block.ts';
+import { buildTimeIndex, PRINTED_BLOCK_BYTES } from '../../server/src/reading/indexing/timeIndex.ts';
+import { changeLinesOf, readBlock } from '../../server/src/reading/records/block.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { indexFile } from '../../server/src/tcpmon/captureIndex.ts';
-import { seeded, randomInt } from '../log/random.ts';
+import { randomInt, seeded } from '../log/random.ts';
 import { MemorySource } from '../support/memorySource.ts';
 import {
   dataFile,
@@ -25,8 +25,8 @@ const FIRST = 1_698_114_690;
 const files = [dataFile(FIRST, 20, 30), dataFile(FIRST + 20, 10, 5)];
 const dialectOf = (text: string) => detect(headOf('', Buffer.from(text.slice(0, 60_000)), false))!.dialect;
 
-describe('the text of raw data', () => {
-  it('is the same wherever it is read', async () => {
+describe('the text decoded from tcpmon raw data', () => {
+  it('is the same from whichever offset it is read', async () => {
     const { text, open } = await decodeTcpmon(files);
     const bytes = Buffer.from(text);
     const random = seeded(7);
@@ -43,20 +43,20 @@ describe('the text of raw data', () => {
   it('has the same time index as a pass over the text finds', async () => {
     const { text, index, open } = await decodeTcpmon(files);
     const { timeIndex } = index;
-    const wanted = await buildTimeIndex(open().source, dialectOf(text).headerFinder());
-    assert.deepEqual(timeIndex.range, wanted.range);
-    assert.equal(timeIndex.lines[timeIndex.count], wanted.lines[wanted.count]);
+    const expected = await buildTimeIndex(open().source, dialectOf(text).headerFinder());
+    assert.deepEqual(timeIndex.range, expected.range);
+    assert.equal(timeIndex.lines[timeIndex.count], expected.lines[expected.count]);
     assert.equal(
       timeIndex.recordCounts.reduce((a, b) => a + b),
-      wanted.recordCounts.reduce((a, b) => a + b),
+      expected.recordCounts.reduce((a, b) => a + b),
     );
     const bytes = Buffer.from(text);
     for (let block = 0; block < timeIndex.count; block++) {
       const [from, to] = [timeIndex.offsets[block]!, timeIndex.offsets[block + 1]!];
-      const within = bytes.subarray(from, to).toString();
-      const stamps = [...within.matchAll(/ (\d{10})$/gm)].map((match) => Number(match[1]) * 1000);
-      assert.match(within, /^(?:tcp,.* (?:Timer|State)=|nic,.* RxErrors=|net,.* IpForwarding=)/);
-      assert.equal(within.split('\n').length - 1, timeIndex.lines[block + 1]! - timeIndex.lines[block]!);
+      const blockText = bytes.subarray(from, to).toString();
+      const stamps = [...blockText.matchAll(/ (\d{10})$/gm)].map((match) => Number(match[1]) * 1000);
+      assert.match(blockText, /^(?:tcp,.* (?:Timer|State)=|nic,.* RxErrors=|net,.* IpForwarding=)/);
+      assert.equal(blockText.split('\n').length - 1, timeIndex.lines[block + 1]! - timeIndex.lines[block]!);
       assert.equal(stamps.length, timeIndex.recordCounts[block]);
       assert.deepEqual(
         [Math.min(...stamps), Math.max(...stamps)],
@@ -87,12 +87,12 @@ describe('the text of raw data', () => {
     const found = await readAround(source, dialectOf(text), index.timeIndex, around);
     assert.deepEqual([found.before, found.after], [0, 1000]);
     assert.ok(found.hits.length === 20 && found.hits.every((hit) => Math.abs(hit.stamp - stamp) <= 1000));
-    const taken = raws[0]!.bytesRead / busy[0]!.length;
-    assert.ok(taken < 0.06, `${Math.round(taken * 100)} % of the data were read`);
+    const fractionRead = raws[0]!.bytesRead / busy[0]!.length;
+    assert.ok(fractionRead < 0.06, `${Math.round(fractionRead * 100)} % of the data were read`);
   });
 
   it('gives the same change lines as filtering the fully printed text', async () => {
-    const odd = metric('tcp', FIRST + 40, [
+    const unusual = metric('tcp', FIRST + 40, [
       [
         3,
         nested([...socket('10.0.0.1:1', 'x State=1,PeerAddr=\n', 3), [9, nested([[1, text('a State=1')]])]]),
@@ -126,7 +126,7 @@ describe('the text of raw data', () => {
       text: all,
       index,
       open,
-    } = await decodeTcpmon([...files, Buffer.concat([odd, net, nic].map((body) => frame(body)))]);
+    } = await decodeTcpmon([...files, Buffer.concat([unusual, net, nic].map((body) => frame(body)))]);
     const dialect = dialectOf(all);
     const { source } = open();
     let lines = 0;
@@ -151,7 +151,7 @@ describe('the text of raw data', () => {
     }
   });
 
-  it('is read by the format like any export', async () => {
+  it('is parsed like a text that tcpmon exported', async () => {
     const { text, open } = await decodeTcpmon(files);
     let found = 0;
     for await (const records of eachRecord(chunksOf(open().source), dialectOf(text))) found += records.length;

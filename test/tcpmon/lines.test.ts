@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { seeded, randomInt } from '../log/random.ts';
+import { randomInt, seeded } from '../log/random.ts';
 import {
   counters,
   dataFile,
@@ -74,8 +74,8 @@ describe('a socket', () => {
     );
     assert.equal(printedValues.get('State'), '"TCP_LISTEN"');
     for (const [number, name, value] of VALUES) {
-      const wanted = FLOATS.has(Number(number)) ? Number(value).toFixed(6) : value;
-      assert.equal(printedValues.get(name), wanted, name);
+      const expected = FLOATS.has(Number(number)) ? Number(value).toFixed(6) : value;
+      assert.equal(printedValues.get(name), expected, name);
     }
     MEMORY.forEach((name, index) => assert.equal(printedValues.get(name), String(1000 + index)));
     assert.equal(lines.length, 53);
@@ -118,7 +118,7 @@ describe('a socket', () => {
       );
   });
 
-  it('stays on its line whatever its names contain', async () => {
+  it('escapes control characters in its names', async () => {
     const lines = await socketLines(
       [
         [6, text('a\nb')],
@@ -207,7 +207,7 @@ describe('interfaces and hosts', () => {
 describe('the measured and the printed size', () => {
   it('are equal for random input', async () => {
     const random = seeded(29);
-    const anything = (depth: number): Message =>
+    const randomMessage = (depth: number): Message =>
       Array.from({ length: randomInt(random, 0, 12) }, () => {
         const field = randomInt(random, 1, 60);
         const kind = randomInt(random, 0, depth > 0 ? 3 : 2);
@@ -215,15 +215,18 @@ describe('the measured and the printed size', () => {
           return [field, varint(BigInt(Math.floor(random() * 2 ** 53)) << BigInt(randomInt(random, 0, 11)))];
         if (kind === 1) return [field, double((random() - 0.3) * 10 ** randomInt(random, -6, 25))];
         if (kind === 2) return [field, text('é\0\n;x'.slice(0, randomInt(random, 0, 5)))];
-        return [field, nested(anything(depth - 1))];
+        return [field, nested(randomMessage(depth - 1))];
       });
     for (let round = 0; round < 300; round++) {
-      const items: Message = Array.from({ length: randomInt(random, 0, 4) }, () => [3, nested(anything(2))]);
+      const items: Message = Array.from({ length: randomInt(random, 0, 4) }, () => [
+        3,
+        nested(randomMessage(2)),
+      ]);
       const kind = (['tcp', 'nic', 'net'] as const)[randomInt(random, 0, 2)]!;
       const body = metric(
         kind,
         SECOND + round,
-        kind === 'net' ? anything(1).filter(([field]) => field > 2) : items,
+        kind === 'net' ? randomMessage(1).filter(([field]) => field > 2) : items,
       );
       // Reading fails if the printed text is not as long as measured.
       const { text: all, index } = await decodeTcpmon([frame(body), dataFile(SECOND, 1)]);

@@ -12,7 +12,12 @@ import { double, encode, type Message, nested, socket, text, varint } from '../s
 const SUFFIX = Buffer.from(' 1698114690\n');
 
 /** Returns the printer's measurement of a socket, and the size that it really prints. */
-function both(body: Uint8Array): { measured: number; printed: number; lines: number; newlines: number } {
+function measureAndPrint(body: Uint8Array): {
+  measured: number;
+  printed: number;
+  lines: number;
+  newlines: number;
+} {
   const printer = new SocketPrinter('zk-9');
   const { bytes: measured, lines } = printer.measure(new ProtobufReader(body), body.length, SUFFIX.length);
   const into = new TextBuffer(1 << 20);
@@ -23,19 +28,22 @@ function both(body: Uint8Array): { measured: number; printed: number; lines: num
 
 const kernel = new MeasureKernel(',Hostname=zk-9'.length, SUFFIX.length);
 
-/** Returns the kernel's measurement of a socket. Undefined if the socket is not ordinary. */
-function ordinary(body: Uint8Array): { lines: number; measured: number } | undefined {
+/**
+ * Returns the kernel's measurement of a socket. Undefined if the socket is not ordinary, that is, too unusual
+ * for the WebAssembly fast path.
+ */
+function measureInKernel(body: Uint8Array): { lines: number; measured: number } | undefined {
   const record = encode([
     [1, varint(1_698_114_690)],
     [3, { bytes: body }],
   ]);
-  const runs = kernel.measureSockets(record, 0, record.length, 0, false);
+  const rowCount = kernel.measureSockets(record, 0, record.length, 0, false);
   if (kernel.stoppedAtUnusualSocket) return undefined;
-  assert.deepEqual([runs, kernel.second, kernel.stoppedAt], [1, 1_698_114_690, record.length]);
+  assert.deepEqual([rowCount, kernel.second, kernel.stoppedAt], [1, 1_698_114_690, record.length]);
   return { lines: kernel.rows[1] ?? 0, measured: kernel.rows[2] ?? 0 };
 }
 
-const isOrdinary = (body: Uint8Array): boolean => ordinary(body) !== undefined;
+const isOrdinary = (body: Uint8Array): boolean => measureInKernel(body) !== undefined;
 
 const FLOATS = [15, 16, 17, 20, 21, 22, 23, 24, 30];
 
@@ -59,9 +67,9 @@ describe('the measured size of a record', () => {
         ...(round % 2 === 0 ? socket('10.0.0.1:2181', '10.0.0.2:4\x07', round) : []),
         ...fields,
       ]);
-      let found;
+      let sizes;
       try {
-        found = both(body);
+        sizes = measureAndPrint(body);
       } catch {
         // An invalid socket is already rejected when it is measured.
         assert.throws(() =>
@@ -69,16 +77,16 @@ describe('the measured size of a record', () => {
         );
         continue;
       }
-      const inKernel = ordinary(body);
+      const inKernel = measureInKernel(body);
       if (inKernel) {
         fastPathCount++;
         assert.deepEqual(
           [inKernel.measured, inKernel.lines],
-          [found.printed, found.newlines],
-          `turn ${round}`,
+          [sizes.printed, sizes.newlines],
+          `round ${round}`,
         );
       }
-      assert.deepEqual([found.measured, found.lines], [found.printed, found.newlines], `turn ${round}`);
+      assert.deepEqual([sizes.measured, sizes.lines], [sizes.printed, sizes.newlines], `round ${round}`);
     }
     assert.ok(fastPathCount > 10, `${fastPathCount} ordinary ones`);
   });
@@ -96,19 +104,19 @@ describe('the measured size of a record', () => {
       ];
       const body = encode(fields);
       assert.deepEqual(
-        ordinary(body),
-        { lines: both(body).lines, measured: both(body).printed },
+        measureInKernel(body),
+        { lines: measureAndPrint(body).lines, measured: measureAndPrint(body).printed },
         `${number}`,
       );
     }
     let fastPathCount = 0;
     for (const number of numbers)
-      for (const less of [0, 4e-7, 6e-7, 1e-6, 9e-5, 1.1e-4, 0.5, 1 / 128]) {
-        const body = encode([[20, double(number - less)]]);
-        const inKernel = ordinary(body);
+      for (const deduction of [0, 4e-7, 6e-7, 1e-6, 9e-5, 1.1e-4, 0.5, 1 / 128]) {
+        const body = encode([[20, double(number - deduction)]]);
+        const inKernel = measureInKernel(body);
         if (!inKernel) continue;
         fastPathCount++;
-        assert.equal(inKernel.measured, both(body).printed, `${number} - ${less}`);
+        assert.equal(inKernel.measured, measureAndPrint(body).printed, `${number} - ${deduction}`);
       }
     assert.ok(fastPathCount > numbers.length * 6, `${fastPathCount} ordinary ones`);
   });
@@ -120,7 +128,7 @@ describe('the measured size of a record', () => {
       [2, varint(5283)],
       [3, varint(9)],
     ]);
-    const is = (more: Message): boolean => isOrdinary(encode([...usual, ...more]));
+    const isOrdinaryWith = (extraBytes: Message): boolean => isOrdinary(encode([...usual, ...extraBytes]));
     assert.equal(
       isOrdinary(encode(socket('10.0.0.1:1', '10.0.0.2:2', 3).filter(([field]) => field !== 38))),
       true,
@@ -129,11 +137,11 @@ describe('the measured size of a record', () => {
     assert.equal(isOrdinary(encode([...rest, [38, varint(2 ** 48)]])), true);
     assert.equal(isOrdinary(encode([...rest, [8, process]])), true, 'a second process');
     assert.equal(isOrdinary(encode(usual)), false, 'a number of more than 49 bits');
-    assert.equal(is([[4, varint(1)]]), false, 'a field twice');
+    assert.equal(isOrdinaryWith([[4, varint(1)]]), false, 'a field twice');
     assert.equal(isOrdinary(encode([...rest, [29, varint(1)]])), false, 'an unknown field');
     assert.equal(isOrdinary(encode(rest).subarray(0, -1)), false, 'cut off');
-    const odd = rest.map((pair) => (pair[0] === 7 ? ([7, text('a\nb')] as const) : pair));
-    assert.equal(isOrdinary(encode(odd)), false, 'a line feed in a name');
+    const withLineFeed = rest.map((pair) => (pair[0] === 7 ? ([7, text('a\nb')] as const) : pair));
+    assert.equal(isOrdinary(encode(withLineFeed)), false, 'a line feed in a name');
   });
 
   it('equals the printed length of a host, and only ordinary hosts are measured', () => {
@@ -148,17 +156,17 @@ describe('the measured size of a record', () => {
       if (round % 4 > 0) message.push([303, varint(-1)]);
       if (round % 5 === 0) message.push([oneOf(random, [3, 99, 101, 303, 751]), varint(1)]);
       const body = encode([[1, varint(1_698_114_690)], ...message]);
-      const more = kernel.measureHost(body, 0, body.length);
+      const extraBytes = kernel.measureHost(body, 0, body.length);
       const numbers = message.map(([field]) => field);
-      const isPlain = numbers.every(
+      const isOrdinaryHost = numbers.every(
         (field, at) => HOST_COUNTERS.indexByField.has(field) && numbers.indexOf(field) === at,
       );
-      assert.equal(more >= 0, isPlain, `turn ${round}`);
-      if (!isPlain) continue;
+      assert.equal(extraBytes >= 0, isOrdinaryHost, `round ${round}`);
+      if (!isOrdinaryHost) continue;
       fastPathCount++;
       const into = new TextBuffer(1 << 20);
       printer.print(new ProtobufReader(body), body.length, SUFFIX, into);
-      assert.equal(zeros.bytes + more, into.length, `turn ${round}`);
+      assert.equal(zeros.bytes + extraBytes, into.length, `round ${round}`);
     }
     assert.ok(fastPathCount > 10, `${fastPathCount} ordinary ones`);
   });

@@ -18,7 +18,7 @@ const later = dataFile(FIRST + 6, 3);
 const folder = new LogFolder();
 
 /** Returns a block with a tar's magic number, but otherwise invalid. */
-function gnuLike(): Buffer {
+function corruptTarBlock(): Buffer {
   const block = Buffer.alloc(512, 'x');
   block.write('ustar  \0', 257);
   return block;
@@ -31,13 +31,13 @@ async function open(name: string, bytes: Uint8Array): ReturnType<typeof openLogF
   return openLogFile(folder.uri(name));
 }
 
-async function log(name: string, bytes: Uint8Array): Promise<LogFile> {
+async function openAsLog(name: string, bytes: Uint8Array): Promise<LogFile> {
   const found = await open(name, bytes);
   assert.ok(isLog(found), isLog(found) ? '' : found.reason);
   return found;
 }
 
-async function refusal(name: string, bytes: Uint8Array): Promise<string> {
+async function rejectionReason(name: string, bytes: Uint8Array): Promise<string> {
   const found = await open(name, bytes);
   assert.ok(!isLog(found) && found.problem === 'foreign');
   return found.reason;
@@ -54,7 +54,7 @@ async function check(
   intact: Uint8Array,
   notes: readonly string[] = [],
 ): Promise<LogFile> {
-  const found = await log(name, bytes);
+  const found = await openAsLog(name, bytes);
   const host = /Hostname "(.*?)"/.exec(found.recognition.reason)?.[1] ?? '';
   assert.deepEqual(await read(found), [(await decodeTcpmon([intact], host)).text, notes]);
   assert.equal(found.recognition.format.id, 'tcpmon');
@@ -86,11 +86,13 @@ describe('raw data as a log', () => {
   });
 
   it('resumes after damage, and reports it', async () => {
-    const cut = data.subarray(0, -5);
+    const truncated = data.subarray(0, -5);
     const body = data.length - data.lastIndexOf(Buffer.from([0xde, 0xad])) - 6;
     const note = `the last record is truncated (${body - 5} of ${body} bytes) and was skipped`;
-    await check('db/tcpmon-dataf-3', cut, data.subarray(0, data.length - body - 6), [note]);
-    await check('db/tcpmon-dataf-4.zst', zstdFrame(cut), data.subarray(0, data.length - body - 6), [note]);
+    await check('db/tcpmon-dataf-3', truncated, data.subarray(0, data.length - body - 6), [note]);
+    await check('db/tcpmon-dataf-4.zst', zstdFrame(truncated), data.subarray(0, data.length - body - 6), [
+      note,
+    ]);
     const garbage = Buffer.from('stale');
     await check('db/tcpmon-dataf-11.zst', Buffer.concat([zstdFrame(data), garbage]), data, [
       'the last 5 bytes are not zstd data',
@@ -110,7 +112,7 @@ describe('raw data as a log', () => {
 
   it('gives the complete blocks of a truncated compressed file', async () => {
     const long = dataFile(FIRST, 900, 3);
-    const found = await log('db/tcpmon-dataf-12.zst', zstdFrame(long).subarray(0, 300_000));
+    const found = await openAsLog('db/tcpmon-dataf-12.zst', zstdFrame(long).subarray(0, 300_000));
     const [text, notes] = await read(found);
     assert.ok(text.length > 100_000 && (await decodeTcpmon([long], 'db')).text.length > text.length);
     assert.equal(notes[0], 'the zstd data is truncated in the middle of a block');
@@ -120,54 +122,63 @@ describe('raw data as a log', () => {
   it('reports when the file name is wrong about the compression', async () => {
     const raw = await check('db/tcpmon-dataf-13.zst', data, data);
     assert.match(raw.recognition.reason, /not compressed despite its name/);
-    const sealed = await check('db/tcpmon-dataf-14', zstdFrame(data), data);
-    assert.match(sealed.recognition.reason, /compressed with zstd despite its name/);
+    const compressed = await check('db/tcpmon-dataf-14', zstdFrame(data), data);
+    assert.match(compressed.recognition.reason, /compressed with zstd despite its name/);
   });
 
   it('is rejected with a reason if it has no record yet', async () => {
-    assert.match(await refusal('db/tcpmon-dataf-1', new Uint8Array()), /^empty tcpmon data file /);
-    assert.match(await refusal('db/tcpmon-dataf-2.zst', new Uint8Array()), /^empty tcpmon data file /);
+    assert.match(await rejectionReason('db/tcpmon-dataf-1', new Uint8Array()), /^empty tcpmon data file /);
     assert.match(
-      await refusal('tcpmon-datastore-h.tar', Buffer.alloc(1024)),
+      await rejectionReason('db/tcpmon-dataf-2.zst', new Uint8Array()),
+      /^empty tcpmon data file /,
+    );
+    assert.match(
+      await rejectionReason('tcpmon-datastore-h.tar', Buffer.alloc(1024)),
       /^empty tcpmon backup \(it contains no data files\)/,
     );
     assert.match(
-      await refusal('tcpmon-datastore-i.tar', Buffer.alloc(0)),
+      await rejectionReason('tcpmon-datastore-i.tar', Buffer.alloc(0)),
       /^empty tcpmon backup \(it contains no data files\)/,
     );
     assert.equal(
-      await refusal('db/tcpmon-dataf-9.zst', zstdFrame(data).subarray(0, 60)),
+      await rejectionReason('db/tcpmon-dataf-9.zst', zstdFrame(data).subarray(0, 60)),
       'no readable data: the zstd data is truncated in the middle of a block',
     );
   });
 
   it('is recognised by its name if its start is damaged', async () => {
-    const found = await log('node-9/tcpmon-dataf-15.zst', zstdFrame(Buffer.concat([Buffer.alloc(9), data])));
+    const found = await openAsLog(
+      'node-9/tcpmon-dataf-15.zst',
+      zstdFrame(Buffer.concat([Buffer.alloc(9), data])),
+    );
     const [text, notes] = await read(found);
     assert.equal(text, (await decodeTcpmon([data], 'node-9')).text);
     assert.equal(notes.length, 1);
-    const nothing = await log('db/tcpmon-dataf-16.zst', zstdFrame(Buffer.from('nothing of the kind')));
-    assert.deepEqual(await read(nothing), [
+    const invalid = await openAsLog('db/tcpmon-dataf-16.zst', zstdFrame(Buffer.from('nothing of the kind')));
+    assert.deepEqual(await read(invalid), [
       '',
       ['the last 19 bytes (from offset 0) contain no valid record'],
     ]);
-    assert.equal((await nothing.timeIndex()).range, undefined);
-    const tar = Buffer.concat([gnuLike(), Buffer.alloc(900, 'x')]);
-    assert.match(await refusal('tcpmon-datastore-x.tar', tar), /^no readable data: the archive is corrupt/);
-    assert.match(await refusal('x.tar', tar), /compressed file \(tar\)/);
+    assert.equal((await invalid.timeIndex()).range, undefined);
+    const tar = Buffer.concat([corruptTarBlock(), Buffer.alloc(900, 'x')]);
+    assert.match(
+      await rejectionReason('tcpmon-datastore-x.tar', tar),
+      /^no readable data: the archive is corrupt/,
+    );
+    assert.match(await rejectionReason('x.tar', tar), /compressed file \(tar\)/);
   });
 
   it('is not detected in other kinds of files', async () => {
     assert.match(
-      await refusal('zookeeper.log.zst', zstdFrame(Buffer.from('2023-10-24 10:32:31,666'))),
+      await rejectionReason('zookeeper.log.zst', zstdFrame(Buffer.from('2023-10-24 10:32:31,666'))),
       /compressed file \(zstd\)/,
     );
     assert.match(
-      await refusal('other.tar', await tarball({ 'zookeeper.log': data })),
+      await rejectionReason('other.tar', await tarball({ 'zookeeper.log': data })),
       /compressed file \(tar\)/,
     );
-    assert.match(await refusal('x.bin', Buffer.from([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4])), /tcpmon/);
-    assert.match(await refusal('x.bin', Buffer.concat([Buffer.alloc(3), data])), /tcpmon/);
+    assert.match(await rejectionReason('x.bin', Buffer.from([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4])), /tcpmon/);
+    assert.match(await rejectionReason('x.bin', Buffer.concat([Buffer.alloc(3), data])), /tcpmon/);
     assert.ok(isLog(await open('a.log', Buffer.from(`net,Hostname=h TcpRetransSegs=5 ${FIRST}\n`))));
   });
 
@@ -175,7 +186,10 @@ describe('raw data as a log', () => {
     const entries = Buffer.from(`\x0a\x1e\x0a\x16tcp/1691130000000/0001\x12\x04abcd`, 'latin1');
     const length = Buffer.alloc(8);
     length.writeBigUInt64LE(BigInt(entries.length));
-    const reason = await refusal('tcpmon-dump-host-10.255.0.143.bak', Buffer.concat([length, entries]));
+    const reason = await rejectionReason(
+      'tcpmon-dump-host-10.255.0.143.bak',
+      Buffer.concat([length, entries]),
+    );
     assert.match(reason, /^backups from tcpmon 0\.9\.3 or older \(Badger databases\) are not supported/);
   });
 });
@@ -211,9 +225,9 @@ describe('a backup as a log', () => {
       const found = nodeNames(logs);
       return logs.map(({ path }) => found.get(path ?? ''));
     };
-    const first = await log('backups/tcpmon-datastore-a.tar', tar);
-    const other = await log('backups/tcpmon-datastore-b.tar', tar);
-    const raw = await log('backups/tcpmon-dataf-1', data);
+    const first = await openAsLog('backups/tcpmon-datastore-a.tar', tar);
+    const other = await openAsLog('backups/tcpmon-datastore-b.tar', tar);
+    const raw = await openAsLog('backups/tcpmon-dataf-1', data);
     assert.deepEqual(names([first, other, raw]), ['a', 'b', 'backups']);
     assert.deepEqual(names([first, raw]), ['backups', 'backups']);
   });
@@ -228,8 +242,8 @@ describe('a backup as a log', () => {
 
   it('gives what remains if it is truncated, and names the incomplete file', async () => {
     const tar = await tarball({ 'tcpmon-dataf-9.zst': zstdFrame(data), 'tcpmon-dataf-10': later });
-    const cut = tar.subarray(0, tar.length - 1024 - 512 - 600);
-    const found = await log('tcpmon-datastore-b.tar', cut);
+    const truncated = tar.subarray(0, tar.length - 1024 - 512 - 600);
+    const found = await openAsLog('tcpmon-datastore-b.tar', truncated);
     const [text, notes] = await read(found);
     assert.ok((await decodeTcpmon([both], 'b')).text.startsWith(text));
     assert.ok(text.length > (await decodeTcpmon([data], 'b')).text.length);
@@ -250,12 +264,12 @@ describe('a backup as a log', () => {
   it('may contain other files, and names with terminal escape codes', async () => {
     const name = 'x\u001b[2J\n/tcpmon-dataf-9';
     const tar = await tarball({ 'db/LOCK': Buffer.from('1'), [name]: data.subarray(0, -4) });
-    const found = await log('tcpmon-datastore-e.tar', tar);
+    const found = await openAsLog('tcpmon-datastore-e.tar', tar);
     const [note = '', ...others] = (await found.decoded?.notes()) ?? [];
     assert.match(note, /^x \[2J \/tcpmon-dataf-9: the last record is truncated/);
     assert.deepEqual(others, []);
     assert.equal(found.recognition.reason.includes('\u001b'), false);
-    assert.match(await refusal('e.tar', tar), /compressed file \(tar\)/);
+    assert.match(await rejectionReason('e.tar', tar), /compressed file \(tar\)/);
   });
 
   it('counts the remaining problems if very many files are damaged', async () => {
@@ -265,7 +279,8 @@ describe('a backup as a log', () => {
         Buffer.concat([data, Buffer.from('x')]),
       ]),
     );
-    const notes = (await (await log('tcpmon-datastore-f.tar', await tarball(files))).decoded?.notes()) ?? [];
+    const notes =
+      (await (await openAsLog('tcpmon-datastore-f.tar', await tarball(files))).decoded?.notes()) ?? [];
     assert.equal(notes.length, 21);
     assert.equal(notes[20], '10 more problems in this file');
   });

@@ -4,7 +4,7 @@ import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import type { FrameParts, MeasuredFrame } from '../../server/src/tcpmon/frameParts.ts';
 import { FramePrinter } from '../../server/src/tcpmon/framePrinter.ts';
 import { walkFrames } from '../../server/src/tcpmon/walkFrames.ts';
-import { oneOf, seeded, randomInt } from '../log/random.ts';
+import { oneOf, randomInt, seeded } from '../log/random.ts';
 import {
   counters,
   encode,
@@ -20,35 +20,35 @@ import {
 const SECOND = 1_698_114_690;
 
 /** Measures every record separately. */
-class OneByOne extends FramePrinter {
+class UnbatchedPrinter extends FramePrinter {
   override measureOrdinary(): number {
     return 0;
   }
 }
 
-/** Counts the records that are measured together, and those that are not. */
-class Counting extends FramePrinter {
-  together = 0;
-  alone = 0;
+/** Counts the records that are measured in a batch, and those that are not. */
+class CountingPrinter extends FramePrinter {
+  batched = 0;
+  unbatched = 0;
 
   override measureOrdinary(
     bytes: Uint8Array,
-    runs: FrameParts,
-    take: (body: number, measured: MeasuredFrame) => void,
+    parts: FrameParts,
+    visit: (body: number, measured: MeasuredFrame) => void,
   ): number {
-    return super.measureOrdinary(bytes, runs, (body, measured) => {
-      this.together++;
-      take(body, measured);
+    return super.measureOrdinary(bytes, parts, (body, measured) => {
+      this.batched++;
+      visit(body, measured);
     });
   }
 
   override measure(...args: Parameters<FramePrinter['measure']>): Promise<MeasuredFrame> {
-    this.alone++;
+    this.unbatched++;
     return super.measure(...args);
   }
 }
 
-async function visited(bytes: Uint8Array, frames: FramePrinter) {
+async function collectFrames(bytes: Uint8Array, printer: FramePrinter) {
   const source: ByteSource = {
     size: bytes.length,
     read: (into, position) => {
@@ -58,14 +58,14 @@ async function visited(bytes: Uint8Array, frames: FramePrinter) {
     },
   };
   const seen: unknown[] = [];
-  const damages = await walkFrames(source, frames, (offset, measured, { offsets, lines, bytes }) =>
+  const damages = await walkFrames(source, printer, (offset, measured, { offsets, lines, bytes }) =>
     seen.push([offset, measured, [...offsets], [...lines], [...bytes]]),
   );
   return { seen, damages: damages.notes };
 }
 
 const random = seeded(53);
-const small = (): number => oneOf(random, [0, 9, 10, 127, 128, 70_000, 2 ** 40]);
+const randomCounter = (): number => oneOf(random, [0, 9, 10, 127, 128, 70_000, 2 ** 40]);
 
 /** Builds a socket that the kernel can measure, by omitting its one number that is too large. */
 const ordinarySocket = (index: number): Message =>
@@ -73,15 +73,15 @@ const ordinarySocket = (index: number): Message =>
 
 const item = (message: Message): Message[number] => [3, nested(message)];
 
-function adapter(): Message {
+function randomInterface(): Message {
   const fields: (readonly [number, ReturnType<typeof varint>])[] = [
     [1, text(oneOf(random, ['lo', 'port-storage', '']))],
   ];
-  for (let field = 2; field <= 10; field++) if (random() < 0.5) fields.push([field, varint(small())]);
+  for (let field = 2; field <= 10; field++) if (random() < 0.5) fields.push([field, varint(randomCounter())]);
   return fields.sort(() => random() - 0.5);
 }
 
-const ordinary = (second: number): Uint8Array =>
+const randomOrdinaryRecord = (second: number): Uint8Array =>
   oneOf(random, [
     () =>
       metric(
@@ -93,13 +93,13 @@ const ordinary = (second: number): Uint8Array =>
       metric(
         'nic',
         second,
-        Array.from({ length: randomInt(random, 0, 5) }, () => item(adapter())),
+        Array.from({ length: randomInt(random, 0, 5) }, () => item(randomInterface())),
       ),
-    () => counters(second, { 100: 1, 102: small(), 303: -1, 311: small() }),
+    () => counters(second, { 100: 1, 102: randomCounter(), 303: -1, 311: randomCounter() }),
   ])();
 
 /** Records that are not ordinary, both valid and invalid. */
-const ODD: readonly ((second: number) => Uint8Array)[] = [
+const UNUSUAL_RECORDS: readonly ((second: number) => Uint8Array)[] = [
   (second) => metric('tcp', second, [item(socket('10.0.0.1:1', '10.0.0.2:2', 3)), item(ordinarySocket(1))]),
   (second) => metric('tcp', second, [item([[29, varint(1)]])]),
   (second) => metric('tcp', second, [item(ordinarySocket(1)), [4, varint(7)], item(ordinarySocket(2))]),
@@ -129,43 +129,43 @@ const ODD: readonly ((second: number) => Uint8Array)[] = [
   () => Buffer.from('no message at all'),
 ];
 
-describe('ordinary records', () => {
+describe('ordinary records, which the WebAssembly kernel measures in batches,', () => {
   it('give the same result in a batch as one by one, whatever is between them', async () => {
-    const counting = new Counting('zk-9');
+    const counting = new CountingPrinter('zk-9');
     for (let round = 0; round < 40; round++) {
       const pieces: Uint8Array[] = [];
       for (let index = 0; index < 60; index++) {
         const second = SECOND + index;
-        if (random() < 0.1) pieces.push(frame(oneOf(random, ODD)(second)));
+        if (random() < 0.1) pieces.push(frame(oneOf(random, UNUSUAL_RECORDS)(second)));
         else if (round % 4 === 3 && random() < 0.05) pieces.push(Buffer.from('damage \xde\xad', 'latin1'));
-        else pieces.push(frame(ordinary(second)));
+        else pieces.push(frame(randomOrdinaryRecord(second)));
       }
       const all = Buffer.concat(pieces);
       const bytes = round % 3 === 2 ? all.subarray(0, -randomInt(random, 1, 40)) : all;
       assert.deepEqual(
-        await visited(bytes, counting),
-        await visited(bytes, new OneByOne('zk-9')),
-        `turn ${round}`,
+        await collectFrames(bytes, counting),
+        await collectFrames(bytes, new UnbatchedPrinter('zk-9')),
+        `round ${round}`,
       );
     }
-    assert.ok(counting.together > 40 * 40, `${counting.together} together`);
-    assert.ok(counting.alone > 40, `${counting.alone} alone`);
+    assert.ok(counting.batched > 40 * 40, `${counting.batched} batched`);
+    assert.ok(counting.unbatched > 40, `${counting.unbatched} unbatched`);
   });
 
   it('are interrupted by each unusual record, which is measured separately', async () => {
-    for (const [position, odd] of ODD.entries()) {
-      const counting = new Counting('zk-9');
+    for (const [position, unusual] of UNUSUAL_RECORDS.entries()) {
+      const counting = new CountingPrinter('zk-9');
       const bytes = Buffer.concat([
         frame(counters(SECOND, { 100: 1 })),
-        frame(odd(SECOND)),
+        frame(unusual(SECOND)),
         frame(counters(SECOND, { 100: 1 })),
       ]);
       assert.deepEqual(
-        await visited(bytes, counting),
-        await visited(bytes, new OneByOne('zk-9')),
-        `odd ${position}`,
+        await collectFrames(bytes, counting),
+        await collectFrames(bytes, new UnbatchedPrinter('zk-9')),
+        `unusual record ${position}`,
       );
-      assert.equal(counting.together, 2, `odd ${position}`);
+      assert.equal(counting.batched, 2, `unusual record ${position}`);
     }
   });
 
@@ -177,9 +177,12 @@ describe('ordinary records', () => {
     );
     const quiet = Array.from({ length: 700 }, (_, index) => frame(counters(SECOND + index, { 100: index })));
     const bytes = Buffer.concat([...quiet, ...Array.from({ length: 12 }, () => frame(busy)), ...quiet]);
-    const counting = new Counting('zk-9');
-    assert.deepEqual(await visited(bytes, counting), await visited(bytes, new OneByOne('zk-9')));
-    assert.equal(counting.alone, 0);
-    assert.equal(counting.together, 1412);
+    const counting = new CountingPrinter('zk-9');
+    assert.deepEqual(
+      await collectFrames(bytes, counting),
+      await collectFrames(bytes, new UnbatchedPrinter('zk-9')),
+    );
+    assert.equal(counting.unbatched, 0);
+    assert.equal(counting.batched, 1412);
   });
 });

@@ -44,8 +44,8 @@ describe('no network access and no stray files', () => {
 
   it('the guard detects network access and writes', async () => {
     // A local server that must receive no connection.
-    const reached: unknown[] = [];
-    const server = createServer((socket) => reached.push(socket.destroy())).listen(0, '127.0.0.1');
+    const connections: unknown[] = [];
+    const server = createServer((socket) => connections.push(socket.destroy())).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const run = (code: string): string =>
@@ -58,7 +58,7 @@ describe('no network access and no stray files', () => {
       assert.match(run(code), /^forbidden: /m, code);
     server.close();
     await once(server, 'close');
-    assert.deepEqual(reached, []);
+    assert.deepEqual(connections, []);
     const folder = new LogFolder();
     const touch = `require('fs').promises.utimes(${JSON.stringify(folder.path)}, 1, 1)`;
     assert.deepEqual(pathsWritten(run(touch)), [folder.path]);

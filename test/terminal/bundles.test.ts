@@ -5,16 +5,19 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
-import { lens, type CommandResult } from '../support/terminal.ts';
+import { type CommandResult, lens } from '../support/terminal.ts';
 import { zipFile } from '../support/zipFile.ts';
 
 const LOG = zookeeperLines(0, 300);
-const INSIDE = 'var/log/zookeeper/zookeeper.log';
+const LOG_IN_ARCHIVE = 'var/log/zookeeper/zookeeper.log';
 
 /** Creates a folder with an archive for each of two servers, and a compressed log of a third. */
 async function incident(): Promise<ArchiveFolder> {
   const folder = new ArchiveFolder();
-  folder.write('zookeeper-log-zk-1.tar.gz', await tarGz({ [INSIDE]: LOG, 'etc/zoo.cfg': 'tickTime=2000\n' }));
+  folder.write(
+    'zookeeper-log-zk-1.tar.gz',
+    await tarGz({ [LOG_IN_ARCHIVE]: LOG, 'etc/zoo.cfg': 'tickTime=2000\n' }),
+  );
   folder.write('node2.zip', zipFile([{ name: 'zookeeper.log', bytes: Buffer.from(LOG) }]));
   folder.write('node3/zookeeper.log.1.gz', gzipSync(LOG));
   return folder;
@@ -33,7 +36,7 @@ describe('archives in the terminal', () => {
     const folder = await incident();
     for (const path of [
       'zookeeper-log-zk-1.tar.gz',
-      `zookeeper-log-zk-1.tar.gz!/${INSIDE}`,
+      `zookeeper-log-zk-1.tar.gz!/${LOG_IN_ARCHIVE}`,
       'zookeeper-log-zk-1.tar.gz!/',
     ]) {
       const { code, out } = await run(folder, 'records', path, '--zone', 'UTC');
@@ -43,7 +46,7 @@ describe('archives in the terminal', () => {
       const { file, line, node, time } = found[299] ?? {};
       assert.deepEqual(
         [file, line, node, time],
-        [`zookeeper-log-zk-1.tar.gz!/${INSIDE}`, 300, 'zk-1', '2023-10-24T00:04:59.001Z'],
+        [`zookeeper-log-zk-1.tar.gz!/${LOG_IN_ARCHIVE}`, 300, 'zk-1', '2023-10-24T00:04:59.001Z'],
       );
     }
     const { out } = await run(folder, 'records', 'node3/zookeeper.log.1.gz', '--zone', 'UTC');
@@ -55,12 +58,12 @@ describe('archives in the terminal', () => {
 
   it('correlate: works across archives, files and folders, from a line in an archive', async () => {
     const folder = await incident();
-    const places = [
-      `zookeeper-log-zk-1.tar.gz!/${INSIDE}:100`,
-      `${INSIDE}:100`,
-      join(folder.path, `zookeeper-log-zk-1.tar.gz!/${INSIDE}:100`),
+    const startLines = [
+      `zookeeper-log-zk-1.tar.gz!/${LOG_IN_ARCHIVE}:100`,
+      `${LOG_IN_ARCHIVE}:100`,
+      join(folder.path, `zookeeper-log-zk-1.tar.gz!/${LOG_IN_ARCHIVE}:100`),
     ];
-    for (const at of places) {
+    for (const at of startLines) {
       const { code, out, err } = await run(
         folder,
         'correlate',
@@ -92,7 +95,7 @@ describe('archives in the terminal', () => {
       '--zone',
       'UTC',
       '--at',
-      `${INSIDE}:100`,
+      `${LOG_IN_ARCHIVE}:100`,
     );
     assert.equal(second.code, 0, second.err);
     const { out } = await run(folder, 'correlate', '.', '--zone', 'UTC', '--at', '2023-10-24T00:01:00Z');
@@ -108,7 +111,7 @@ describe('archives in the terminal', () => {
       found.map(({ file, format }) => [file, format]),
       [
         ['zookeeper-log-zk-1.tar.gz!/etc/zoo.cfg', null],
-        [`zookeeper-log-zk-1.tar.gz!/${INSIDE}`, 'zookeeper'],
+        [`zookeeper-log-zk-1.tar.gz!/${LOG_IN_ARCHIVE}`, 'zookeeper'],
       ],
     );
   });
@@ -126,9 +129,9 @@ describe('archives in the terminal', () => {
     assert.deepEqual([missing.code, missing.out], [2, '']);
     assert.equal(missing.err, 'log-lens: node2.zip!/nothing.log: no such file\n');
     folder.write('a.7z', Buffer.from('7z\xbc\xaf\x27\x1c', 'latin1'));
-    const odd = await run(folder, 'records', 'a.7z');
+    const unsupported = await run(folder, 'records', 'a.7z');
     assert.deepEqual(
-      [odd.code, odd.err],
+      [unsupported.code, unsupported.err],
       [2, 'log-lens: a.7z: 7z is not supported. Extract the file with 7z x\n'],
     );
   });

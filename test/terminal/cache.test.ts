@@ -25,7 +25,7 @@ const refusal = (time: string, host: string): string =>
   );
 const routine = (time: string): string => serverLog(1, runs(time)).repeat(40_000);
 
-/** About 9 MB, with the deciding lines far from both ends. */
+/** A log of about 9 MB, with the lines that show its problem far from both ends. */
 const text = [
   serverLog(1, starts('10:00:00'), follows('10:00:02')),
   routine('10:01:00'),
@@ -35,12 +35,12 @@ const text = [
 ].join('');
 
 /** A folder with that log, and its own cache. */
-class Case {
+class CachedLogCase {
   readonly logs = new LogFolder({ [LOG]: text });
   readonly cache = new LogFolder().at('log-lens');
 
   /** Runs `incidents`, and returns its problems and how many bytes it read. */
-  ask(...options: string[]): { words: string; bytes: number; timings: string } {
+  run(...options: string[]): { problemsText: string; bytes: number; timings: string } {
     const args = [bundle('cli.js'), 'incidents', '.', '--json', '--zone', 'UTC', '--timings', ...options];
     const env = { ...process.env, LOG_LENS_CACHE: this.cache };
     const { stdout, stderr } = spawnSync(process.execPath, args, {
@@ -51,7 +51,7 @@ class Case {
     const { problems } = JSON.parse(stdout) as IncidentsAnswer;
     const bytes = Number(/([\d,]+) +total/.exec(stderr)?.[1]?.replaceAll(',', ''));
     return {
-      words: problems.map(({ words, count }) => `${count}: ${words}`).join('\n'),
+      problemsText: problems.map(({ words, count }) => `${count}: ${words}`).join('\n'),
       bytes,
       timings: stderr,
     };
@@ -64,10 +64,10 @@ class Case {
 
 describe('the cache of the terminal command', () => {
   it('answers a second run without scanning, and is private', () => {
-    const testCase = new Case();
-    const [first, second] = [testCase.ask(), testCase.ask()];
-    assert.match(first.words, /^20: .*10\.0\.0\.7/);
-    assert.equal(second.words, first.words);
+    const testCase = new CachedLogCase();
+    const [first, second] = [testCase.run(), testCase.run()];
+    assert.match(first.problemsText, /^20: .*10\.0\.0\.7/);
+    assert.equal(second.problemsText, first.problemsText);
     assert.match(first.timings, /thread scanLog/);
     assert.doesNotMatch(second.timings, /thread /);
     assert.ok(first.bytes > 2 * text.length && second.bytes < first.bytes - 2 * text.length, second.timings);
@@ -77,48 +77,48 @@ describe('the cache of the terminal command', () => {
   });
 
   it('is neither written nor read with --no-cache', () => {
-    const testCase = new Case();
-    testCase.ask('--no-cache');
+    const testCase = new CachedLogCase();
+    testCase.run('--no-cache');
     assert.throws(() => testCase.entries, /ENOENT/);
-    testCase.ask();
-    assert.match(testCase.ask('--no-cache').timings, /thread scanLog/);
+    testCase.run();
+    assert.match(testCase.run('--no-cache').timings, /thread scanLog/);
   });
 
-  it('follows a log that grew and was rotated', () => {
-    const testCase = new Case();
-    testCase.ask();
+  it('is updated when a log grows or is rotated', () => {
+    const testCase = new CachedLogCase();
+    testCase.run();
     appendFileSync(testCase.logs.at(LOG), refusal('10:04:00', '10.0.0.7'));
-    assert.match(testCase.ask().words, /^40: /);
+    assert.match(testCase.run().problemsText, /^40: /);
     renameSync(testCase.logs.at(LOG), testCase.logs.at(`${LOG}.1`));
     testCase.logs.write(LOG, refusal('10:05:00', '10.0.0.7'));
-    assert.match(testCase.ask().words, /^60: /);
+    assert.match(testCase.run().problemsText, /^60: /);
   });
 
   it('notices an edit that keeps the size and the time of a log, and a replacement that is longer', () => {
-    const testCase = new Case();
+    const testCase = new CachedLogCase();
     const path = testCase.logs.at(LOG);
     utimesSync(path, 1e9, 1e9);
-    testCase.ask();
+    testCase.run();
     writeFileSync(path, text.replaceAll('10.0.0.7', '10.0.0.8'));
     utimesSync(path, 1e9, 1e9);
-    assert.match(testCase.ask().words, /10\.0\.0\.8/);
+    assert.match(testCase.run().problemsText, /10\.0\.0\.8/);
     writeFileSync(`${path}.new`, text.replaceAll('10.0.0.7', '10.0.0.6') + serverLog(1, runs('10:04:00')));
     renameSync(`${path}.new`, path);
-    assert.match(testCase.ask().words, /10\.0\.0\.6/);
+    assert.match(testCase.run().problemsText, /10\.0\.0\.6/);
   });
 
   it('gives the same results if it is damaged', () => {
-    const testCase = new Case();
-    const { words } = testCase.ask();
+    const testCase = new CachedLogCase();
+    const { problemsText } = testCase.run();
     for (const entry of testCase.entries)
       writeFileSync(entry, readFileSync(entry, 'latin1').replaceAll('10.0.0.7', '10.0.0.5'), 'latin1');
-    assert.equal(testCase.ask().words, words);
+    assert.equal(testCase.run().problemsText, problemsText);
   });
 
   it('gives the same results if it cannot be written', () => {
-    const testCase = new Case();
+    const testCase = new CachedLogCase();
     writeFileSync(testCase.cache, '');
-    assert.match(testCase.ask().words, /^20: /);
+    assert.match(testCase.run().problemsText, /^20: /);
   });
 
   it('is in the usual place of each platform', () => {

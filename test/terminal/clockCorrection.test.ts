@@ -53,7 +53,7 @@ describe('a proven clock offset', () => {
     assert.match(words ?? '', /^47\.5 s behind/);
   });
 
-  it('leaves records as written', async () => {
+  it('is not applied by the records command', async () => {
     assert.equal((await run('records')).out, (await run('records', '--no-clock-correction')).out);
   });
 });

@@ -8,7 +8,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type CommandOptions, lens, type CommandResult, shell } from '../support/terminal.ts';
+import { type CommandOptions, type CommandResult, lens, shell } from '../support/terminal.ts';
 
 const incident = new LogFolder({
   'node9/log/zookeeper.log':
@@ -20,27 +20,27 @@ const incident = new LogFolder({
   'node8/gc.log': gcLog('2023-10-24T02:00:00.000+0000'),
   'notes.md': 'Dear diary\n',
 });
-const alone = new LogFolder({ 'zookeeper.log': zookeeperLine('10:32:31,666', 'LOOKING') });
+const singleLog = new LogFolder({ 'zookeeper.log': zookeeperLine('10:32:31,666', 'LOOKING') });
 
 /** Asserts a usage error: exit code 2, nothing on stdout and one line on stderr. */
 async function checkUsageError(
   args: readonly string[],
   message: RegExp,
-  around: CommandOptions = {},
+  options: CommandOptions = {},
 ): Promise<void> {
-  const { code, out, err } = await lens(args, around);
+  const { code, out, err } = await lens(args, options);
   assert.deepEqual([code, out], [2, ''], err);
   assert.match(err, /^log-lens: [^\n]+\n$/, 'one line');
   assert.match(err, message);
 }
 
-function succeeded({ code, out, err }: CommandResult): string {
+function outputOfSuccess({ code, out, err }: CommandResult): string {
   assert.deepEqual([code, err], [0, '']);
   return out;
 }
 
-const correlation = async (args: readonly string[], around: CommandOptions = {}): Promise<Correlation> =>
-  JSON.parse(succeeded(await lens(['correlate', ...args, '--json'], around))) as Correlation;
+const correlation = async (args: readonly string[], options: CommandOptions = {}): Promise<Correlation> =>
+  JSON.parse(outputOfSuccess(await lens(['correlate', ...args, '--json'], options))) as Correlation;
 
 const jsonLines = (out: string): ProtocolRecord[] =>
   out
@@ -50,8 +50,8 @@ const jsonLines = (out: string): ProtocolRecord[] =>
 
 describe('log-lens', { concurrency: 2 }, () => {
   it('--help lists the commands and exit codes', async () => {
-    for (const word of ['--help', '-h', 'help']) {
-      const out = succeeded(await lens([word]));
+    for (const helpArgument of ['--help', '-h', 'help']) {
+      const out = outputOfSuccess(await lens([helpArgument]));
       for (const command of ['correlate', 'records', 'session', 'detect']) {
         assert.match(out, new RegExp(`^ {2}log-lens ${command} `, 'm'));
       }
@@ -60,15 +60,15 @@ describe('log-lens', { concurrency: 2 }, () => {
   });
 
   it('--help of a command lists only its own options', async () => {
-    const out = succeeded(await lens(['report', '--help']));
+    const out = outputOfSuccess(await lens(['report', '--help']));
     assert.match(out, /^log-lens report PATH… --output FILE\n/);
     assert.match(out, /^ {2}--incident N /m);
     assert.doesNotMatch(out, /--window/);
-    assert.equal(succeeded(await lens(['help', 'report'])), out);
+    assert.equal(outputOfSuccess(await lens(['help', 'report'])), out);
   });
 
   it('--version prints the package version', async () => {
-    assert.match(succeeded(await shell('log_lens --version')), /^\d+\.\d+\.\d+\n$/);
+    assert.match(outputOfSuccess(await shell('log_lens --version')), /^\d+\.\d+\.\d+\n$/);
   });
 
   it('takes a missing time zone and date from the logs', async () => {
@@ -77,17 +77,17 @@ describe('log-lens', { concurrency: 2 }, () => {
       'gc.log': gcLog('2023-10-24T10:00:00.000+0800'),
     });
     assert.match(
-      succeeded(await lens(['correlate', folder.path, '--at', '2023-10-24 10:32:31'])),
+      outputOfSuccess(await lens(['correlate', folder.path, '--at', '2023-10-24 10:32:31'])),
       /^Around 2023-10-24 10:32:31\.000 \+08:00 .*\n {2}time zone \+08:00 used by all logs\n/,
     );
     const cluster = join(import.meta.dirname, '../fixtures/incidents/quorum-lost');
     assert.match(
-      succeeded(await lens(['correlate', cluster, '--at', '02:21:16'])),
+      outputOfSuccess(await lens(['correlate', cluster, '--at', '02:21:16'])),
       /^Around 2026-12-20 02:21:16\.000 \+08:00 /,
     );
   });
 
-  const wrong: [string[], RegExp][] = [
+  const usageErrors: [string[], RegExp][] = [
     [[], /missing command\. Use one of .*correlate.*--help/],
     [['dance'], /unknown command dance\. Use one of .*correlate/],
     [['.'], /missing command\. To see what happened, run log-lens incidents \. /],
@@ -128,15 +128,15 @@ describe('log-lens', { concurrency: 2 }, () => {
     [['session', 'mine'], /"mine" is not a session id/],
     [['session', '0x12345678901234567'], /is not a session id/],
   ];
-  for (const [args, message] of wrong) {
-    const words = args.join(' ').replaceAll(incident.path, 'FOLDER');
-    it(`refuses "${words}" in one line`, () => checkUsageError(args, message));
+  for (const [args, message] of usageErrors) {
+    const commandLine = args.join(' ').replaceAll(incident.path, 'FOLDER');
+    it(`refuses "${commandLine}" in one line`, () => checkUsageError(args, message));
   }
 });
 
 describe('log-lens correlate', { concurrency: 2 }, () => {
   it('prints the lines of every log as text', async () => {
-    const out = succeeded(
+    const out = outputOfSuccess(
       await lens(['correlate', '.', '--at', 'node9/log/zookeeper.log:3'], { cwd: incident.path }),
     );
     assert.equal(
@@ -163,7 +163,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
   });
 
   it('prints Markdown', async () => {
-    const out = succeeded(
+    const out = outputOfSuccess(
       await lens(['correlate', '.', '--at', 'node9/log/zookeeper.log:2', '--format', 'markdown'], {
         cwd: incident.path,
       }),
@@ -181,7 +181,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
       lens([...at, '--json'], { cwd: incident.path }),
       lens([...at, '--format', 'json'], { cwd: incident.path }),
     ]);
-    assert.equal(succeeded(first), succeeded(second));
+    assert.equal(outputOfSuccess(first), outputOfSuccess(second));
     const { pivot, logs, scope } = JSON.parse(first.out) as Correlation;
     assert.deepEqual([pivot.line, pivot.endLine, pivot.uri], [2, 4, incident.uri('node9/log/zookeeper.log')]);
     assert.deepEqual([logs[0]?.nearest?.line, logs[0]?.hits[0]?.endLine], [1, 1]);
@@ -192,7 +192,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
   it('finds FILE:LINE relative to the current folder or a PATH, or by its full path', async () => {
     const elsewhere = new LogFolder({ 'here/x': '' });
     const cwd = elsewhere.path;
-    const places: [string[], string, string][] = [
+    const cases: [string[], string, string][] = [
       [['node8', 'node9'], 'node9/log/zookeeper.log:2', incident.path],
       [[incident.path], 'node9/log/zookeeper.log:2', cwd],
       [[incident.at('node8'), incident.at('node9')], 'log/zookeeper.log:2', cwd],
@@ -203,7 +203,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
         cwd,
       ],
     ];
-    for (const [paths, at, from] of places) {
+    for (const [paths, at, from] of cases) {
       const { pivot, logs } = await correlation([...paths, '--at', at, '--zone', 'UTC'], { cwd: from });
       assert.equal(pivot.uri, incident.uri('node9/log/zookeeper.log'), at);
       assert.equal(pivot.line, 2);
@@ -227,12 +227,12 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
     for (const form of forms) {
       const { pivot, logs } = await correlation([incident.path, '--at', ...form]);
       assert.equal(pivot.instant, 1698114751666, form.join(' '));
-      assert.equal(logs.length, 4, 'every log is asked');
+      assert.equal(logs.length, 4, 'every log is queried');
     }
   });
 
   it('shows times in the given time zone', async () => {
-    const out = succeeded(
+    const out = outputOfSuccess(
       await lens(['correlate', incident.path, '--at', '2023-10-24 10:32:31', '--zone', 'Asia/Shanghai']),
     );
     assert.match(out, /^Around 2023-10-24 10:32:31\.000 \+08:00 \(±5 s\)\n/);
@@ -278,14 +278,14 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
       '1h': 3_600_000,
       '7': 7000,
     };
-    for (const [window, half] of Object.entries(spans)) {
+    for (const [window, halfWidthMs] of Object.entries(spans)) {
       const answer = await correlation([incident.path, '--at', '2023-10-24T10:32:31Z', '--window', window]);
-      assert.equal(answer.window.to - answer.window.from, 2 * half, window);
+      assert.equal(answer.window.to - answer.window.from, 2 * halfWidthMs, window);
     }
   });
 
   it("says when a log's time zone is only assumed", async () => {
-    const { logs } = await correlation([alone.path, '--at', '2023-10-24T14:32:31.666Z']);
+    const { logs } = await correlation([singleLog.path, '--at', '2023-10-24T14:32:31.666Z']);
     assert.deepEqual(
       logs.map(({ zone, landing }) => [zone.name, zone.assumed, landing]),
       [['America/New_York', true, 'exact']],
@@ -303,14 +303,14 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
       ['correlate', 'node8/zookeeper.log', 'notes.md', '--at', 'node8/zookeeper.log:1', '--zone', 'UTC'],
       { cwd: incident.path },
     );
-    assert.equal(code, 1, 'nobody else answers');
+    assert.equal(code, 1, 'there is no other log');
     assert.match(err, /^log-lens: notes\.md is not in a supported log format: [^\n]+\n$/);
   });
 });
 
 describe('log-lens records', { concurrency: 2 }, () => {
   it('prints one JSON object per record, with 1-based lines', async () => {
-    const out = succeeded(
+    const out = outputOfSuccess(
       await lens(['records', 'node9/log/zookeeper.log', 'node9/gc.log'], { cwd: incident.path }),
     );
     assert.deepEqual(
@@ -333,12 +333,14 @@ describe('log-lens records', { concurrency: 2 }, () => {
   it('reads standard input', async () => {
     const input = zookeeperLine('10:32:31,666', 'LOOKING') + '\tat a.B.c(B.java:1)\n';
     const args = ['records', '-', '--zone', 'Asia/Shanghai'];
-    const [record] = jsonLines(succeeded(await lens(args, { input })));
+    const [record] = jsonLines(outputOfSuccess(await lens(args, { input })));
     assert.deepEqual(
       [record?.file, record?.line, record?.endLine, record?.time, record?.zone],
       ['-', 1, 2, '2023-10-24T10:32:31.666+08:00', 'Asia/Shanghai'],
     );
-    const [sample] = jsonLines(succeeded(await lens(args, { input: tcpmonLine(1698114751).repeat(3) })));
+    const [sample] = jsonLines(
+      outputOfSuccess(await lens(args, { input: tcpmonLine(1698114751).repeat(3) })),
+    );
     assert.deepEqual([sample?.instant, sample?.fields['RetransTotal']], [1698114751000, 1]);
   });
 
@@ -361,7 +363,7 @@ describe('log-lens records', { concurrency: 2 }, () => {
   it('streams all of a large standard input', async () => {
     const lines = 30_000;
     const input = zookeeperLine('10:32:31,666', 'x'.repeat(100)).repeat(lines);
-    const out = succeeded(await lens(['records', '-', '--zone', 'UTC'], { input }));
+    const out = outputOfSuccess(await lens(['records', '-', '--zone', 'UTC'], { input }));
     const records = out.trimEnd().split('\n');
     assert.equal(records.length, lines);
     assert.equal((JSON.parse(records.at(-1)!) as ProtocolRecord).line, lines);
@@ -403,10 +405,10 @@ describe('log-lens records', { concurrency: 2 }, () => {
 
 describe('log-lens session', { concurrency: 2 }, () => {
   it('decodes the id', async () => {
-    const { reason, ...reading } = JSON.parse(
-      succeeded(await lens(['session', '0x2001776d0d90000', '--json'])),
+    const { reason, ...decoded } = JSON.parse(
+      outputOfSuccess(await lens(['session', '0x2001776d0d90000', '--json'])),
     ) as Record<string, unknown>;
-    assert.deepEqual(reading, {
+    assert.deepEqual(decoded, {
       id: '0x2001776d0d90000',
       myid: 2,
       counter: 0,
@@ -427,14 +429,14 @@ describe('log-lens session', { concurrency: 2 }, () => {
       [['--json', '-71916856514445312'], '0xff00800002180000'],
     ];
     for (const [args, id] of forms) {
-      const reading = JSON.parse(succeeded(await lens(['session', ...args]))) as { id: string };
-      assert.equal(reading.id, id, args.join(' '));
+      const decoded = JSON.parse(outputOfSuccess(await lens(['session', ...args]))) as { id: string };
+      assert.equal(decoded.id, id, args.join(' '));
     }
   });
 
   it('prints text by default', async () => {
     assert.equal(
-      succeeded(await lens(['session', '0x2001776d0d90000']))
+      outputOfSuccess(await lens(['session', '0x2001776d0d90000']))
         .split('\n')
         .slice(0, 4)
         .join('\n'),
@@ -459,9 +461,9 @@ describe('log-lens detect', { concurrency: 2 }, () => {
   });
 
   it('prints versions with their lines, the time zone with its source, and the line count', async () => {
-    const head = '2026-11-23 08:14:27,179 [myid:] - INFO  [main:Environment@98] - ';
+    const linePrefix = '2026-11-23 08:14:27,179 [myid:] - INFO  [main:Environment@98] - ';
     const folder = new LogFolder({
-      'node1/zookeeper.log': `${head}x\n${head}Server environment:zookeeper.version=3.8.0-5a02, built on 2022-02-25\n${head}Server environment:java.version=17.0.15\n`,
+      'node1/zookeeper.log': `${linePrefix}x\n${linePrefix}Server environment:zookeeper.version=3.8.0-5a02, built on 2022-02-25\n${linePrefix}Server environment:java.version=17.0.15\n`,
       'node1/gc.log':
         '[2026-11-23T08:14:27.179+0800][0.009s][info][gc] Using G1\n[2026-11-23T08:14:27.179+0800][0.009s][info][gc,init] Version: 17.0.15+6-Debian (release)\n' +
         gcLog('2026-11-23T08:14:27.179+0800'),
@@ -470,7 +472,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
       'metrics.txt': tcpmonLine(1698114690),
     });
     const files = ['node1/zookeeper.log', 'node1/gc.log', 'node2/gc.log', 'metrics.txt'];
-    const out = succeeded(await lens(['detect', ...files], { cwd: folder.path }));
+    const out = outputOfSuccess(await lens(['detect', ...files], { cwd: folder.path }));
     const details = out.split('\n').filter((line) => line.startsWith('  '));
     assert.deepEqual(details, [
       '  time zone +08:00 from the nearby JVM GC log (gc.log)',
@@ -498,14 +500,14 @@ describe('log-lens detect', { concurrency: 2 }, () => {
         'CommitProcessor:2:LeaderSessionTracker',
       );
     const folder = new LogFolder({ 'zookeeper.log': log });
-    const out = succeeded(await lens(['detect', 'zookeeper.log', '--json'], { cwd: folder.path }));
+    const out = outputOfSuccess(await lens(['detect', 'zookeeper.log', '--json'], { cwd: folder.path }));
     const [found] = JSON.parse(out) as { clues: unknown; lines: number }[];
     assert.deepEqual(found?.clues, [{ what: 'ZooKeeper', value: '3.6 or later', line: 2 }]);
     assert.equal(found.lines, 2);
   });
 
   it('gives the same as JSON', async () => {
-    const out = succeeded(
+    const out = outputOfSuccess(
       await lens(['detect', 'node9/gc.log', 'notes.md', '--json'], { cwd: incident.path }),
     );
     const found = JSON.parse(out) as {
@@ -534,7 +536,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
 
   it('reads standard input', async () => {
     assert.match(
-      succeeded(await lens(['detect', '-'], { input: zookeeperLine('10:00:00,000', 'x') })),
+      outputOfSuccess(await lens(['detect', '-'], { input: zookeeperLine('10:00:00,000', 'x') })),
       /^-: zookeeper /,
     );
   });

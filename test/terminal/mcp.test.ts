@@ -33,15 +33,15 @@ describe('log-lens mcp on the sample incident', () => {
     const found = await assistant.call('incidents');
     assert.match(found.text, /Server 8 paused for 12\.9 s \(Full GC\)/);
     assert.match(found.text, /gc\.log\.0\.current:143 .*│ \[Full GC \(Allocation Failure\)/);
-    const place = /\S+gc\.log\.0\.current:143/.exec(found.text)?.[0] ?? '';
-    const [file, line] = place.split(':');
-    const proof = await assistant.call('records', { file, fromLine: Number(line), toLine: Number(line) });
-    assert.match(proof.text, /143 {2}2023-10-25 14:17:38\.214 \+08:00 {2}\(decoded\) {2}│ Full GC/);
+    const location = /\S+gc\.log\.0\.current:143/.exec(found.text)?.[0] ?? '';
+    const [file, line] = location.split(':');
+    const evidence = await assistant.call('records', { file, fromLine: Number(line), toLine: Number(line) });
+    assert.match(evidence.text, /143 {2}2023-10-25 14:17:38\.214 \+08:00 {2}\(decoded\) {2}│ Full GC/);
     const around = await assistant.call('correlate', { at: 'zk-9-node-143/zookeeper.log:228' });
     assert.match(around.text, /What happened\n +Server 8 paused for 12\.9 s/);
     const servers = await assistant.call('nodes');
     assert.match(servers.text, /8 · zk-8-node-141 · 10\.20\.0\.141/);
-    const all = [found, proof, around, servers].map(({ text }) => text).join('');
+    const all = [found, evidence, around, servers].map(({ text }) => text).join('');
     assert.ok(Buffer.byteLength(all) <= 8 * 1024, `${Buffer.byteLength(all)} bytes`);
   });
 
@@ -73,24 +73,25 @@ describe('log-lens mcp on the sample incident', () => {
   });
 
   it('explains invalid arguments', async () => {
-    const wrong: readonly (readonly [name: string, input: Record<string, unknown>, words: RegExp])[] = [
-      ['correlate', {}, /^The argument at is missing\. A log line as FILE:LINE/],
-      ['correlate', { at: 'yesterday' }, /^"yesterday" is neither a line \(FILE:LINE\) nor a time/],
-      ['correlate', { at: 5, windowSeconds: 'wide' }, /^The argument windowSeconds must be an integer/],
+    const invalidCalls: readonly (readonly [name: string, input: Record<string, unknown>, words: RegExp])[] =
       [
-        'records',
-        { file: 'x', lines: 3 },
-        /^Unknown argument lines\. Valid arguments: file, fromLine, toLine\.$/,
-      ],
-      ['session', { id: 'me' }, /^"me" is not a session id$/],
-      ['incidents', { from: '2023-10-26', to: '2023-10-25' }, /^"from" must not be after "to"\.$/],
-      ['nodes', { server: '12' }, /^Unknown server 12\. Servers in the logs: 2, 3, 7, 8, 9\.$/],
-      // A session id of this size is rounded as a number.
-      ['session', { id: 2 ** 57 }, /^The argument id must be a string\.$/],
-    ];
-    for (const [name, input, words] of wrong) {
+        ['correlate', {}, /^The argument at is missing\. A log line as FILE:LINE/],
+        ['correlate', { at: 'yesterday' }, /^"yesterday" is neither a line \(FILE:LINE\) nor a time/],
+        ['correlate', { at: 5, windowSeconds: 'wide' }, /^The argument windowSeconds must be an integer/],
+        [
+          'records',
+          { file: 'x', lines: 3 },
+          /^Unknown argument lines\. Valid arguments: file, fromLine, toLine\.$/,
+        ],
+        ['session', { id: 'me' }, /^"me" is not a session id$/],
+        ['incidents', { from: '2023-10-26', to: '2023-10-25' }, /^"from" must not be after "to"\.$/],
+        ['nodes', { server: '12' }, /^Unknown server 12\. Servers in the logs: 2, 3, 7, 8, 9\.$/],
+        // A session id of this size is rounded as a number.
+        ['session', { id: 2 ** 57 }, /^The argument id must be a string\.$/],
+      ];
+    for (const [name, input, message] of invalidCalls) {
       const { text, isError } = await assistant.call(name, input);
-      assert.match(text, words);
+      assert.match(text, message);
       assert.equal(isError, true);
     }
   });
@@ -100,18 +101,18 @@ describe('log-lens mcp on the sample incident', () => {
   });
 
   it('reports progress on request, and stops when it is cancelled', async () => {
-    const heard: unknown[] = [];
+    const notifications: unknown[] = [];
     // The client's own `onprogress` misses what arrives together with the answer.
     assistant.client.setNotificationHandler(
       ProgressNotificationSchema,
-      ({ params }) => void heard.push(params),
+      ({ params }) => void notifications.push(params),
     );
     await assistant.client.callTool({ name: 'incidents', _meta: { progressToken: 'asked' } });
-    assert.deepEqual(heard[0], { progressToken: 'asked', progress: 0, message: 'Reading logs' });
+    assert.deepEqual(notifications[0], { progressToken: 'asked', progress: 0, message: 'Reading logs' });
     const stop = new AbortController();
-    const ask = assistant.client.callTool({ name: 'incidents' }, undefined, { signal: stop.signal });
+    const call = assistant.client.callTool({ name: 'incidents' }, undefined, { signal: stop.signal });
     stop.abort(new Error('enough'));
-    await assert.rejects(ask, /enough/);
+    await assert.rejects(call, /enough/);
     assert.match((await assistant.call('incidents')).text, /^2 incidents/);
   });
 });

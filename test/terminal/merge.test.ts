@@ -21,7 +21,7 @@ const folder = new LogFolder({
     '[0.005s][info][gc] Using Serial\n[5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n',
 });
 /** Two servers in different time zones, which their GC logs show. */
-const zoned = new LogFolder({
+const twoZones = new LogFolder({
   'node8/zookeeper.log': zookeeperLine('10:32:31,600', 'eight'),
   'node8/gc.log':
     '[2023-10-24T10:32:31.700+0800][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n',
@@ -29,7 +29,7 @@ const zoned = new LogFolder({
   'node9/gc.log':
     '[2023-10-24T02:32:31.650+0000][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n',
 });
-const ALL = ['--from', '2023-10-24T10:32:00+08:00', '--to', '2023-10-24T10:33:00+08:00'];
+const TIME_RANGE = ['--from', '2023-10-24T10:32:00+08:00', '--to', '2023-10-24T10:33:00+08:00'];
 
 const messages = (out: string): string[] =>
   out
@@ -39,7 +39,7 @@ const messages = (out: string): string[] =>
 
 describe('log-lens merge', { concurrency: 2 }, () => {
   it('puts the records of all logs in time order, each in its zone', async () => {
-    const { code, out, err } = await lens(['merge', zoned.path, ...ALL, '--json']);
+    const { code, out, err } = await lens(['merge', twoZones.path, ...TIME_RANGE, '--json']);
     assert.deepEqual([code, err], [0, '']);
     const records = out
       .trimEnd()
@@ -58,7 +58,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
 
   it('prints text with continuation lines', async () => {
     const { code, out } = await lens(
-      ['merge', 'node8/zookeeper.log', 'node9/export.txt', '--zone', '+08:00', ...ALL],
+      ['merge', 'node8/zookeeper.log', 'node9/export.txt', '--zone', '+08:00', ...TIME_RANGE],
       { cwd: folder.path },
     );
     assert.equal(code, 0);
@@ -77,19 +77,25 @@ describe('log-lens merge', { concurrency: 2 }, () => {
 
   it('breaks ties by the order in which the logs are named', async () => {
     const window = ['--from', '2023-10-24T02:32:31.687Z', '--to', '2023-10-24T02:32:31.687Z', '--json'];
-    const other = ['--zone', 'UTC'];
-    const eight = new LogFolder({
+    const zone = ['--zone', 'UTC'];
+    const tiedLogs = new LogFolder({
       'a/x.log': zookeeperLine('02:32:31,687', 'one'),
       'b/x.log': zookeeperLine('02:32:31,687', 'two'),
     });
-    const forward = await lens(['merge', eight.at('a/x.log'), eight.at('b/x.log'), ...window, ...other]);
+    const forward = await lens(['merge', tiedLogs.at('a/x.log'), tiedLogs.at('b/x.log'), ...window, ...zone]);
     assert.deepEqual(messages(forward.out), ['one', 'two']);
-    const backward = await lens(['merge', eight.at('b/x.log'), eight.at('a/x.log'), ...window, ...other]);
+    const backward = await lens([
+      'merge',
+      tiedLogs.at('b/x.log'),
+      tiedLogs.at('a/x.log'),
+      ...window,
+      ...zone,
+    ]);
     assert.deepEqual(messages(backward.out), ['two', 'one']);
   });
 
   it('applies clock offsets', async () => {
-    const { out } = await lens(['merge', zoned.path, ...ALL, '--json', '--offset', 'node8=+1s']);
+    const { out } = await lens(['merge', twoZones.path, ...TIME_RANGE, '--json', '--offset', 'node8=+1s']);
     assert.deepEqual(
       messages(out).map((message) => message.split(' ')[0]),
       ['eight', 'Young', 'Young', 'nine'],
@@ -101,8 +107,8 @@ describe('log-lens merge', { concurrency: 2 }, () => {
     const start = Date.UTC(2023, 9, 24);
     for (let index = 0; index < 6_000; index++) {
       state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
-      const back = state % 50 === 0 ? 400_000 : state % 300;
-      const time = new Date(start + index * 100 - back).toISOString();
+      const backwardMs = state % 50 === 0 ? 400_000 : state % 300;
+      const time = new Date(start + index * 100 - backwardMs).toISOString();
       const day = time.slice(0, 10);
       text += zookeeperLine(
         time.slice(11, 23).replace('.', ','),
@@ -132,12 +138,12 @@ describe('log-lens merge', { concurrency: 2 }, () => {
   });
 
   it('says what it leaves out', async () => {
-    const { code, out, err } = await lens(['merge', folder.at('node7/gc.log'), ...ALL]);
+    const { code, out, err } = await lens(['merge', folder.at('node7/gc.log'), ...TIME_RANGE]);
     assert.deepEqual([code, out], [1, '']);
     assert.match(err, /gc\.log: skipped: its records have no dates/);
   });
 
-  const wrong: [string[], RegExp][] = [
+  const usageErrors: [string[], RegExp][] = [
     [['merge'], /specify log files/],
     [['merge', folder.path], /specify a time range, such as --from/],
     [['merge', folder.path, '--from', 'yesterday'], /--from yesterday: expected a time such as/],
@@ -146,9 +152,9 @@ describe('log-lens merge', { concurrency: 2 }, () => {
       ['merge', folder.path, '--from', '2023-10-24T10:00:00Z', '--to', '2023-10-24T09:00:00Z'],
       /is after --to/,
     ],
-    [['merge', folder.path, ...ALL, '--format', 'markdown'], /text or json/],
+    [['merge', folder.path, ...TIME_RANGE, '--format', 'markdown'], /text or json/],
   ];
-  for (const [args, message] of wrong)
+  for (const [args, message] of usageErrors)
     it(`reports a usage error: ${args.slice(0, 1).concat(args.slice(2)).join(' ')}`, async () => {
       const { code, out, err } = await lens(args);
       assert.deepEqual([code, out], [2, '']);
@@ -158,7 +164,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
 
   it('exits quietly when the pipe is closed', async () => {
     const { err } = await shell(
-      `log_lens merge ${folder.at('node8')} ${ALL.join(' ')} --zone +08:00 | head -n 1 >/dev/null`,
+      `log_lens merge ${folder.at('node8')} ${TIME_RANGE.join(' ')} --zone +08:00 | head -n 1 >/dev/null`,
     );
     assert.equal(err, '');
   });

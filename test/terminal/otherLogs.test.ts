@@ -27,7 +27,7 @@ interface LogRecordJson {
   readonly message: string;
 }
 
-const landings = ({ logs }: Correlation): string[] =>
+const nearestTexts = ({ logs }: Correlation): string[] =>
   logs.map(({ uri, nearest }) => `${uri.replace(`${folder.uri()}/`, '')} ${nearest?.text ?? '-'}`);
 
 describe('logs of other programs', () => {
@@ -36,7 +36,7 @@ describe('logs of other programs', () => {
     assert.equal(code, 0);
     assert.equal(err, '');
     const answer = JSON.parse(out) as Correlation;
-    assert.deepEqual(landings(answer), [
+    assert.deepEqual(nearestTexts(answer), [
       'node8/gc.log Young GC (Allocation Failure) 12.3 ms, 100 MB → 20 MB of 300 MB',
       'node8/zookeeper.log Connection broken',
       'app/orders.log [main] Orders - no lock',
@@ -105,7 +105,7 @@ describe('logs of other programs', () => {
       time: AT,
       scope: 'workspace',
     })) as Correlation;
-    assert.deepEqual(landings(answer).length, 2);
+    assert.deepEqual(nearestTexts(answer).length, 2);
     client.dispose();
   });
 });

@@ -31,7 +31,7 @@ function withInjections(folder: string): Record<string, string> {
   );
 }
 
-describe('log text reaches an assistant only after the mark', () => {
+describe('log text reaches an assistant only after the │ marker', () => {
   for (const name of [
     'failedStarts',
     'wrongPorts',
@@ -46,9 +46,9 @@ describe('log text reaches an assistant only after the mark', () => {
       try {
         const { text } = await assistant.call('incidents');
         assert.match(text, new RegExp(INJECTION));
-        const places = [...new Set(text.match(/(?<= )\S+\.log:\d+/g))].slice(0, 8);
+        const locations = [...new Set(text.match(/(?<= )\S+\.log:\d+/g))].slice(0, 8);
         const answers = await Promise.all([
-          ...places.map((at) => assistant.call('correlate', { at })),
+          ...locations.map((at) => assistant.call('correlate', { at })),
           assistant.call('nodes'),
           assistant.call('records', { file: 'unknown/zookeeper.log' }),
           ...['1', '2', '3'].map((server) => assistant.call('nodes', { server })),
@@ -77,7 +77,7 @@ describe('every quotation occurs in its file, unless it is marked as decoded', (
           ([, file = '', line = '', quotations = '']) => [file, line, quotations.split('` `')],
         );
       const rows = rowsOf(page);
-      const [file, line] = rows.find(([place]) => place.includes('gc.log')) ?? rows[0] ?? [];
+      const [file, line] = rows.find(([location]) => location.includes('gc.log')) ?? rows[0] ?? [];
       const at = `${file}:${line}`;
       const { out } = await lens(['correlate', '.', '--at', at, '--format', 'markdown'], { cwd });
       const assistant = await Assistant.start([cwd]);

@@ -38,8 +38,8 @@ async function recordsIn(
 
 /** The reference implementation of the command's output, checked against JSON.stringify. */
 function referenceJson(source: Parameters<typeof createRecordSerialiser>[0], record: LogRecord): string {
-  const wire = toProtocolRecord(source, record);
-  const printed = { ...wire, line: wire.line + 1, endLine: wire.endLine + 1 };
+  const protocolRecord = toProtocolRecord(source, record);
+  const printed = { ...protocolRecord, line: protocolRecord.line + 1, endLine: protocolRecord.endLine + 1 };
   const json = visibleJson(printed);
   assert.deepEqual(JSON.parse(json), JSON.parse(JSON.stringify(printed)));
   return `${json}\n`;
@@ -89,19 +89,29 @@ describe('a record as JSON', () => {
         assert.equal(json(record), referenceJson(source, record), JSON.stringify([text, value]));
       }
     }
-    const { stamp: when, ...rest } = first!;
+    const { stamp: firstStamp, ...rest } = first!;
     for (const record of [
       { ...rest, stamp: stamp(NaN), fields: {} },
       { ...rest, stamp: stamp(-Infinity), fields: {} },
-      { ...rest, stamp: when, eventPeriod: { start: stamp(when - 5), end: when } },
-      { ...rest, stamp: when, eventPeriod: { start: stamp(when - 5), end: when }, fields: {} },
-      { ...rest, stamp: when, eventPeriod: { start: when, end: when }, fields: { endInstant: 1, a: 2 } },
+      { ...rest, stamp: firstStamp, eventPeriod: { start: stamp(firstStamp - 5), end: firstStamp } },
+      {
+        ...rest,
+        stamp: firstStamp,
+        eventPeriod: { start: stamp(firstStamp - 5), end: firstStamp },
+        fields: {},
+      },
+      {
+        ...rest,
+        stamp: firstStamp,
+        eventPeriod: { start: firstStamp, end: firstStamp },
+        fields: { endInstant: 1, a: 2 },
+      },
     ])
       assert.equal(json(record), referenceJson(source, record));
   });
 });
 
-describe('isoTimes', () => {
+describe('createIsoFormatter', () => {
   const zones = [
     'UTC',
     '+08:00',
@@ -134,9 +144,11 @@ describe('isoTimes', () => {
       for (const change of changes) {
         const around = Date.parse(change);
         for (let round = 0; round < 150; round++) {
-          const reach = round % 3 === 0 ? 7_200_000 : round % 3 === 1 ? 90_000 : 1_500;
-          const moment = instant(around + randomInt(random, -reach, reach) + (round % 5 === 0 ? 0.5 : 0));
-          assert.equal(timeOf(moment), formatIso(moment, zone));
+          const maxDistanceMs = round % 3 === 0 ? 7_200_000 : round % 3 === 1 ? 90_000 : 1_500;
+          const time = instant(
+            around + randomInt(random, -maxDistanceMs, maxDistanceMs) + (round % 5 === 0 ? 0.5 : 0),
+          );
+          assert.equal(timeOf(time), formatIso(time, zone));
         }
       }
     });

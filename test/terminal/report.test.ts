@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens, type CommandResult, shell } from '../support/terminal.ts';
+import { type CommandResult, lens, shell } from '../support/terminal.ts';
 
 /** The same cluster, in which server 8 logs why it lost its leader. */
 const logs = {
@@ -18,19 +18,19 @@ const logs = {
 const folder = new LogFolder(logs);
 
 /** Writes a report next to the logs, and reads it back. */
-async function written(
+async function writeReport(
   output: string,
   ...options: string[]
 ): Promise<CommandResult & { readonly text: string }> {
-  const ran = await lens(['report', '.', '--zone', '+08:00', ...options, '--output', output], {
+  const result = await lens(['report', '.', '--zone', '+08:00', ...options, '--output', output], {
     cwd: folder.path,
   });
-  return { ...ran, text: readFileSync(join(folder.path, output), 'utf8') };
+  return { ...result, text: readFileSync(join(folder.path, output), 'utf8') };
 }
 
 describe('log-lens report', () => {
   it('writes an incident as Markdown, with its evidence and what to do', async () => {
-    const { code, out, text } = await written('report.md', '--incident', '1');
+    const { code, out, text } = await writeReport('report.md', '--incident', '1');
     assert.equal(code, 0);
     assert.match(out, /^report\.md: Server 8 lost the connection to the leader\n/);
     assert.match(
@@ -46,7 +46,7 @@ describe('log-lens report', () => {
   });
 
   it('writes HTML that escapes log text and loads nothing', async () => {
-    const { text } = await written('report.html');
+    const { text } = await writeReport('report.html');
     assert.match(text, /Read timed out &#60;img src=x onerror=alert\(1\)&#62;/);
     assert.doesNotMatch(text, /<(?:img|script|link|iframe)|https?:/);
   });
@@ -57,8 +57,8 @@ describe('log-lens report', () => {
       (count, second) =>
         `tcp,Hostname=zk-9,LocalAddr=10.255.0.143:2888,PeerAddr=10.255.0.141:41168,Process=java RetransTotal=${count} ${begin + second}\n`,
     );
-    const measured = new LogFolder({ ...logs, 'node9/tcpmon.txt': sockets.join('') });
-    const cwd = measured.path;
+    const withTcpmon = new LogFolder({ ...logs, 'node9/tcpmon.txt': sockets.join('') });
+    const cwd = withTcpmon.path;
     const { code } = await lens(['report', '.', '--zone', '+08:00', '--output', 'report.md'], { cwd });
     assert.equal(code, 0);
     assert.match(
@@ -68,7 +68,7 @@ describe('log-lens report', () => {
   });
 
   it('writes JSON for a time range, with 1-based lines', async () => {
-    const { code, text } = await written(
+    const { code, text } = await writeReport(
       'report.json',
       '--from',
       '2023-10-24T10:32:00',

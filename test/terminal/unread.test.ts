@@ -59,7 +59,7 @@ describe('an unread file', () => {
       const reported = err.split('\n').filter((line) => line.includes('not read: '));
       assert.deepEqual(
         reported,
-        UNREAD.map(([name, why]) => `log-lens: ${name}: not read: ${why}`),
+        UNREAD.map(([name, reason]) => `log-lens: ${name}: not read: ${reason}`),
       );
       const { unread } = JSON.parse((await lens([...args, '--json'], { cwd: folder.path })).out) as {
         unread: unknown;
@@ -84,17 +84,17 @@ describe('an unread file', () => {
       tcpmonLine(1698114751).replace(/Hostname=[^,]+/, `Hostname=${host}`),
     );
     const cwd = new LogFolder({ 'metrics.txt': twoHosts.join('') }).path;
-    for (const [command, why] of [
+    for (const [command, reason] of [
       ['nodes', 'the logs do not identify any server'],
       ['clocks', 'the logs do not identify any server'],
       ['sessions', 'no session ids found in these logs'],
     ] as const) {
       const { code, err } = await lens([command, 'metrics.txt'], { cwd });
-      assert.deepEqual([code, err], [1, `log-lens: ${why}\n`], command);
+      assert.deepEqual([code, err], [1, `log-lens: ${reason}\n`], command);
     }
   });
 
-  it('is not reported if there is none', async () => {
+  it('is not mentioned if every file was read', async () => {
     const { code, err } = await lens(['nodes', new LogFolder().path]);
     assert.deepEqual([code, err], [1, 'log-lens: no logs found in the given paths\n']);
     const { err: sessionsError } = await lens(['sessions', 'node4', '--zone', 'UTC'], { cwd: folder.path });

@@ -44,7 +44,7 @@ describe('the clock of a server', () => {
     assert.deepEqual(skew?.messages, { transaction: 2 });
   });
 
-  it('is not compared with a file of the same name that was wiped', async () => {
+  it('is not compared through a transaction log that replaced an earlier one of the same name', async () => {
     const folder = new LogFolder({
       'zk-1/zookeeper.log': server(1, [
         ['10:30:00,000', 'LEADING'],

@@ -7,7 +7,7 @@ import { LogFolder } from '../support/logFolder.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 describe('the files of a transaction log', () => {
-  it('answer as one log, and files from other times are not decoded', async () => {
+  it('are correlated as one log, and files from other times are not decoded', async () => {
     const folder = new LogFolder();
     folder.write('zk-1/zookeeper.log', zookeeperLine('02:32:30,000', 'Read timed out', 'WARN'));
     for (const [zxid, minute] of [

@@ -10,12 +10,12 @@ import { type Client, connectClient } from '../support/lspClient.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const ID = '0x2001776d0d90000';
-const BEGINS = `2023-10-24T02:32:20.000Z ${ID} 0x0 0x100000001 createSession 6000`;
-const GOES_ON = `2023-10-24T02:32:40.000Z ${ID} 0x7 0x200000002 setData /app`;
-const EXPIRES = `2023-10-24T02:32:30.000Z ${ID} 0x0 0x100000002 closeSession`;
-const CLOSES = `2023-10-24T02:32:50.000Z ${ID} 0x8 0x200000003 closeSession`;
+const CREATE_SESSION = `2023-10-24T02:32:20.000Z ${ID} 0x0 0x100000001 createSession 6000`;
+const SET_DATA = `2023-10-24T02:32:40.000Z ${ID} 0x7 0x200000002 setData /app`;
+const EXPIRY = `2023-10-24T02:32:30.000Z ${ID} 0x0 0x100000002 closeSession`;
+const CLIENT_CLOSE = `2023-10-24T02:32:50.000Z ${ID} 0x8 0x200000003 closeSession`;
 
-/** A folder for each server, with its own log and its transactions. */
+/** Creates a folder for each server, with its own log and its transactions. */
 function servers(transactions: readonly (readonly string[])[]): LogFolder {
   const folder = new LogFolder();
   for (const [index, lines] of transactions.entries()) {
@@ -27,7 +27,7 @@ function servers(transactions: readonly (readonly string[])[]): LogFolder {
   return folder;
 }
 
-async function lifeOf(transactions: readonly (readonly string[])[]): Promise<string[]> {
+async function historyOf(transactions: readonly (readonly string[])[]): Promise<string[]> {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [servers(transactions).uri()];
   const catalogue = await (await workspace.snapshot()).sessions.all({ whole: true });
@@ -40,23 +40,23 @@ async function lifeOf(transactions: readonly (readonly string[])[]): Promise<str
 
 describe('the transactions of a session', () => {
   it('show when it began, its timeout, and who ended it', async () => {
-    const all = [BEGINS, GOES_ON, CLOSES];
-    assert.deepEqual(await lifeOf([all, all, all]), [
+    const all = [CREATE_SESSION, SET_DATA, CLIENT_CLOSE];
+    assert.deepEqual(await historyOf([all, all, all]), [
       '02:32:20 createSession (timeout 6000 ms), 3',
       '02:32:50 closeSession (requested by the client), 3',
     ]);
   });
 
   it('do not count if only a deposed leader has them', async () => {
-    const others = [BEGINS, GOES_ON];
-    assert.deepEqual(await lifeOf([others, others, [BEGINS, EXPIRES, GOES_ON]]), [
+    const others = [CREATE_SESSION, SET_DATA];
+    assert.deepEqual(await historyOf([others, others, [CREATE_SESSION, EXPIRY, SET_DATA]]), [
       '02:32:20 createSession (timeout 6000 ms), 3',
       '02:32:30 closeSession (expired), 1 | certain: only 1 of 3 servers have this transaction; a deposed leader wrote it, and it was never committed',
     ]);
   });
 
   it('are trusted if no other server has a transaction log', async () => {
-    assert.deepEqual(await lifeOf([[BEGINS, EXPIRES]]), [
+    assert.deepEqual(await historyOf([[CREATE_SESSION, EXPIRY]]), [
       '02:32:20 createSession (timeout 6000 ms), 1',
       '02:32:30 closeSession (expired), 1',
     ]);
@@ -68,7 +68,7 @@ describe('references', () => {
   after(() => clients.forEach((client) => client.dispose()));
 
   it('lead from a server log to the transactions of the session, in text that editors can show', async () => {
-    const folder = servers([[BEGINS, GOES_ON]]);
+    const folder = servers([[CREATE_SESSION, SET_DATA]]);
     const text = zookeeperLine('10:32:31,100', `Expiring session ${ID}, timeout of 6000ms exceeded`);
     folder.write('zk-1/zookeeper.log', text);
     const client = await connectClient({ folders: [folder] });
@@ -79,13 +79,13 @@ describe('references', () => {
       position: { line: 0, character: text.indexOf(ID) + 4 },
       context: { includeDeclaration: true },
     });
-    const own = found.filter(({ uri }) => uri.startsWith('log-lens-slice:'));
+    const inSlices = found.filter(({ uri }) => uri.startsWith('log-lens-slice:'));
     assert.deepEqual(
-      own.map(({ uri, range }) => [sourceUriOf(uri), range.start.line, range.start.character]),
+      inSlices.map(({ uri, range }) => [sourceUriOf(uri), range.start.line, range.start.character]),
       [0, 1].map((line) => [folder.uri('zk-1/version-2/log.100000001'), line, 33]),
     );
     const { text: shown } = await client.connection.sendRequest<{ text: string }>('logLens/slice', {
-      slice: own[0]?.uri,
+      slice: inSlices[0]?.uri,
     });
     assert.match(shown, /createSession, 36 bytes, timeout 6000 ms\n.* setData \/app, 40 bytes\n$/);
   });

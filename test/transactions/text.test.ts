@@ -27,15 +27,15 @@ async function read(bytes: Uint8Array): Promise<{ text: string; damage: string |
   const index = await indexTransactions(raw);
   const source = new TransactionText(raw, new TransactionBlocks(index));
   const text = Buffer.alloc(source.size);
-  for (let at = 0; at < source.size; at += PIECE)
-    await source.read(text.subarray(at, Math.min(at + PIECE, source.size)), at);
+  for (let at = 0; at < source.size; at += READ_BYTES)
+    await source.read(text.subarray(at, Math.min(at + READ_BYTES, source.size)), at);
   // The block offsets are known before any text is printed.
   if (index.damage === undefined)
     assert.deepEqual(index.timeIndex, await buildTimeIndex(bytesSource(text), transactionHeads));
   return { text: text.toString(), damage: index.damage };
 }
 
-const PIECE = 10_007;
+const READ_BYTES = 10_007;
 
 const LOG = `
   2026-12-18T00:49:56.258Z 0x3000012d2570000 0x0 0x100000001 createSession 20000
@@ -63,7 +63,7 @@ describe('the text of a transaction log', () => {
     assert.equal((await read(transactionLog('', 1000))).text, 'This file contains no transactions.\n');
   });
 
-  it('keeps a path on its line, whatever it contains', async () => {
+  it('prints a path on one line, whatever it contains', async () => {
     const path = '/a\nb\u001b[31m\u202ec ü, 5 bytes';
     const bytes = Buffer.concat([
       transactionLog(''),
@@ -74,7 +74,7 @@ describe('the text of a transaction log', () => {
 
   it('reads transactions longer than the read buffer', async () => {
     const long = entry(`2026-12-18T00:49:57.001Z 0x1 0x1 0x1 setData /${'x'.repeat(3 << 20)}`);
-    const { text, damage } = await read(Buffer.concat([transactionLog(LOG), long, entry(LAST)]));
+    const { text, damage } = await read(Buffer.concat([transactionLog(LOG), long, entry(LAST_TRANSACTION)]));
     assert.equal(text.split('\n').length, 9);
     assert.equal(damage, undefined);
   });
@@ -102,7 +102,11 @@ describe('the text of a transaction log', () => {
   });
 
   it('resumes after damage, and reports what is missing', async () => {
-    const bytes = Buffer.concat([transactionLog(LOG), Buffer.from('no transaction at all'), entry(LAST)]);
+    const bytes = Buffer.concat([
+      transactionLog(LOG),
+      Buffer.from('no transaction at all'),
+      entry(LAST_TRANSACTION),
+    ]);
     const { text, damage } = await read(bytes);
     assert.match(
       text,
@@ -120,7 +124,7 @@ describe('the text of a transaction log', () => {
   });
 });
 
-const LAST = '2026-12-18T00:51:00.000Z 0x3000012d2570000 0x5 0x100000007 setData /app';
+const LAST_TRANSACTION = '2026-12-18T00:51:00.000Z 0x3000012d2570000 0x5 0x100000007 setData /app';
 
 describe('the checksum of a transaction', () => {
   it("matches zlib's checksum for any number of bytes", () => {
@@ -157,7 +161,7 @@ it('the fast checksum equals the plain one for any length', () => {
     new Uint8Array(5_000).fill(255),
     Uint8Array.from({ length: 5_000 }, (_, at) => at * at + 7),
   ]) {
-    const quick = fastAdler32For(bytes);
-    for (let to = 3; to <= bytes.length; to++) assert.equal(quick(bytes, 3, to), adler32(bytes, 3, to));
+    const fast = fastAdler32For(bytes);
+    for (let to = 3; to <= bytes.length; to++) assert.equal(fast(bytes, 3, to), adler32(bytes, 3, to));
   }
 });

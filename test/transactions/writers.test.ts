@@ -22,9 +22,9 @@ const writes = (session: string, count: number, to: number): string[] =>
 describe('the busiest writer before an incident', () => {
   it("is named in the incident's sentence if one session made most of the writes", async () => {
     const folder = new LogFolder(incident);
-    const look = async (): ReturnType<typeof incidents> =>
+    const findIncidents = async (): ReturnType<typeof incidents> =>
       incidents((await openPaths([folder.path], settings)).snapshot);
-    const [before] = (await look()).incidents;
+    const [before] = (await findIncidents()).incidents;
     assert.ok(before);
     assert.match(before.words, / Cause unknown\.$/);
     const name = Object.keys(incident)[0]?.split('/')[0] ?? '';
@@ -32,14 +32,14 @@ describe('the busiest writer before an incident', () => {
       folder.write(`${name}/version-2/log.100000001`, transactionLog(lines.join('\n'), 1000));
     write([...writes('0x2001776d0d90000', 150, before.from), ...writes('0x4', 20, before.from)]);
     assert.equal(
-      (await look()).incidents[0]?.words,
+      (await findIncidents()).incidents[0]?.words,
       before.words.replace(
         / Cause unknown\.$/,
         ' In the second before the incident, session 0x2001776d0d90000 wrote 150 of 170 transactions (6 KB). Cause unknown.',
       ),
     );
     write(writes('0x2001776d0d90000', 50, before.from));
-    assert.equal((await look()).incidents[0]?.words, before.words);
+    assert.equal((await findIncidents()).incidents[0]?.words, before.words);
   });
 });
 
@@ -61,19 +61,19 @@ describe('a burst of writes', () => {
     ...writes('0x2001776d0d90000', 150, at),
   ];
   folder.write('zk-2/version-2/log.100000001', transactionLog(transactions.join('\n'), 1000));
-  const ask = async (...args: readonly string[]): Promise<string> =>
+  const run = async (...args: readonly string[]): Promise<string> =>
     (await lens([...args, folder.path, '--zone', 'UTC'])).out;
 
   it('is reported around its time, with its client and its paths', async () => {
     assert.match(
-      await ask('correlate', '--at', '2023-10-24T10:32:30.500Z', '--window', '500ms'),
+      await run('correlate', '--at', '2023-10-24T10:32:30.500Z', '--window', '500ms'),
       /session 0x2001776d0d90000 \(10\.9\.0\.7\) wrote 150 of 170 transactions \(6 KB\): \/app\n.*log\.100000001:41/,
     );
   });
 
   it('is the cause if the logs show no other', async () => {
     assert.match(
-      await ask('incidents'),
+      await run('incidents'),
       /Server 2 lost the connection to the leader, possibly because of a write burst/,
     );
   });

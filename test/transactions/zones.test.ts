@@ -5,19 +5,19 @@ import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
-const BEGINS = '2023-10-24T02:32:20.000Z 0x2001776d0d90000 0x0 0x100000001 createSession 6000';
-const EXPIRES = '2023-10-24T02:32:30.000Z 0x2001776d0d90000 0x0 0x100000002 closeSession';
+const CREATE_SESSION = '2023-10-24T02:32:20.000Z 0x2001776d0d90000 0x0 0x100000001 createSession 6000';
+const EXPIRY = '2023-10-24T02:32:30.000Z 0x2001776d0d90000 0x0 0x100000002 closeSession';
 
 /** Returns the time zone inferred for a server log next to its transactions, and the reason. */
 async function zoneOf(messages: readonly (readonly [time: string, message: string])[]): Promise<string> {
   const folder = new LogFolder();
   const lines = [['08:02:00,000', 'Reading configuration from: /a'], ...messages] as const;
   folder.write('zk-1/zookeeper.log', lines.map(([time, message]) => zookeeperLine(time, message)).join(''));
-  folder.write('zk-1/version-2/log.100000001', transactionLog(`${BEGINS}\n${EXPIRES}`, 100));
+  folder.write('zk-1/version-2/log.100000001', transactionLog(`${CREATE_SESSION}\n${EXPIRY}`, 100));
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [folder.uri()];
-  const dated = await (await workspace.snapshot()).dated();
-  const zone = dated.find(({ log }) => log.dialect.timeBase === 'local')?.clock.zone;
+  const clockedLogs = await (await workspace.snapshot()).dated();
+  const zone = clockedLogs.find(({ log }) => log.dialect.timeBase === 'local')?.clock.zone;
   return zone?.assumed ? 'assumed' : `${zone?.name} ${zone?.reason}`;
 }
 

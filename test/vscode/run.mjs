@@ -6,7 +6,7 @@ import { runTests } from '@vscode/test-electron';
 import * as esbuild from 'esbuild';
 import { ensureChromium } from '../../scripts/editor/chromium.mjs';
 import { ensureVsCodeServer } from '../../scripts/editor/installServer.mjs';
-import { projectRoot, releases, isServerSupported } from '../../scripts/editor/releases.mjs';
+import { isServerSupported, projectRoot, releases } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { reportAlone, withSetupFailures } from '../support/stageResult.mjs';
 import { copySamples } from '../support/workspaceCopy.mjs';
@@ -33,8 +33,8 @@ export function runVsCodeSuite(options = {}) {
 async function runSuite({ latest = false, files, grep, extension = projectRoot, samples, env = {} }) {
   const version = latest ? 'latest' : '1.100';
   const runFolder = createRunFolder();
-  const endNow = () => process.exit(143);
-  process.once('SIGTERM', endNow);
+  const exitOnSignal = () => process.exit(143);
+  process.once('SIGTERM', exitOnSignal);
   try {
     const editor = await prepareEditor(version);
     await bundleSuite(files);
@@ -59,9 +59,9 @@ async function runSuite({ latest = false, files, grep, extension = projectRoot, 
       () => undefined,
       (error) => error,
     );
-    return verdict(resultFile, failure);
+    return readResult(resultFile, failure);
   } finally {
-    process.removeListener('SIGTERM', endNow);
+    process.removeListener('SIGTERM', exitOnSignal);
     removeRunFolder(runFolder);
   }
 }
@@ -96,12 +96,12 @@ async function bundleSuite(files = fs.readdirSync(suiteFolder)) {
 }
 
 /** Returns the suite's result. A suite that crashed or ran no test counts as one failure. */
-function verdict(resultFile, failure) {
+function readResult(resultFile, failure) {
   const counts = fs.existsSync(resultFile)
     ? JSON.parse(fs.readFileSync(resultFile, 'utf8'))
     : { passed: 0, failed: 0, skipped: 0 };
-  const brokeOtherwise = counts.failed === 0 && (failure !== undefined || counts.passed === 0);
-  if (!brokeOtherwise) return counts;
+  const hasCrashed = counts.failed === 0 && (failure !== undefined || counts.passed === 0);
+  if (!hasCrashed) return counts;
   const message = `The suite in VS Code broke: ${failure?.message ?? 'no test ran'}`;
   console.error(message);
   return { ...counts, failed: 1, failures: [message] };

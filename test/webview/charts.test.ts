@@ -23,9 +23,9 @@ const chart: ChartModel = {
 const viewport = (from: number, to: number) => ({ view: { from: from * 1000, to: to * 1000 }, width: 1_180 });
 
 describe('a chart of the timeline', () => {
-  it('highlights the chosen server if it has values in view, else the highest', () => {
-    const highlighted = (chosen: string, from: number): string | undefined =>
-      seriesInView(chart, chosen, viewport(from, from + 100))[0]?.line.node;
+  it('highlights the selected server if it has values in view, else the highest', () => {
+    const highlighted = (selected: string, from: number): string | undefined =>
+      seriesInView(chart, selected, viewport(from, from + 100))[0]?.line.node;
     assert.deepEqual(
       [highlighted('zk-1', 0), highlighted('zk-3', 0), highlighted('zk-1', 450), highlighted('zk-1', 600)],
       ['zk-1', 'zk-2', 'zk-2', undefined],
@@ -33,11 +33,11 @@ describe('a chart of the timeline', () => {
   });
 
   it('has the same sums in its bars and in its tooltip', () => {
-    const far = viewport(0, 3_000);
-    assert.equal(barMs(far), 10_000);
-    assert.equal(seriesInView(chart, 'zk-1', far)[0]?.max, 5);
+    const zoomedOut = viewport(0, 3_000);
+    assert.equal(barMs(zoomedOut), 10_000);
+    assert.equal(seriesInView(chart, 'zk-1', zoomedOut)[0]?.max, 5);
     assert.deepEqual(
-      [valueAt(chart, first, 19_000, far), valueAt(chart, first, 20_000, far)],
+      [valueAt(chart, first, 19_000, zoomedOut), valueAt(chart, first, 20_000, zoomedOut)],
       [5, undefined],
     );
   });

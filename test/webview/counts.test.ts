@@ -19,7 +19,7 @@ function* numbers(seed: number): Generator<number> {
   }
 }
 
-describe('times in pixels', () => {
+describe('event times on the canvas', () => {
   const random = numbers(7);
   const next = (): number => random.next().value as number;
 
@@ -32,23 +32,23 @@ describe('times in pixels', () => {
       const perPixel = (view.to - view.from) / width;
       const counts = new Float64Array(width);
       const max = countPerPixel(times, view, counts);
-      const plain = counts.map(
+      const naive = counts.map(
         (_, pixel) =>
           times.filter((at) => at >= from + pixel * perPixel && at < from + (pixel + 1) * perPixel).length,
       );
-      assert.deepEqual(counts, plain);
-      assert.equal(max, Math.max(...plain));
+      assert.deepEqual(counts, naive);
+      assert.equal(max, Math.max(...naive));
     }
   });
 
-  it('give the share of each pixel that was paused', () => {
+  it('give the fraction of each pixel that was paused', () => {
     const pauses = new Pauses([
       { from: 10, to: 15 },
       { from: 30, to: 60 },
     ]);
-    const shares = new Float64Array(4);
-    pauses.fillPausedFractions({ from: 0, to: 80 }, shares);
-    assert.deepEqual([...shares], [0.25, 0.5, 1, 0]);
+    const fractions = new Float64Array(4);
+    pauses.fillPausedFractions({ from: 0, to: 80 }, fractions);
+    assert.deepEqual([...fractions], [0.25, 0.5, 1, 0]);
     assert.deepEqual(pauses.at(17, 3), { from: 10, to: 15 });
     assert.equal(pauses.at(20, 3), undefined);
   });
@@ -67,8 +67,8 @@ describe('the visible range', () => {
   const whole = { from: 0, to: 1_000 };
 
   it('keeps the instant under the pointer in place when zooming', () => {
-    const near = zoomSpan({ from: 200, to: 600 }, 0.5, 300, whole);
-    assert.deepEqual(near, { from: 250, to: 450 });
+    const zoomed = zoomSpan({ from: 200, to: 600 }, 0.5, 300, whole);
+    assert.deepEqual(zoomed, { from: 250, to: 450 });
   });
 
   it('stacks problems in rows without overlaps', () => {

@@ -30,7 +30,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     case 'timeline': {
       if (!data.timeline) {
         elementById('span').textContent = '';
-        elementById('said').textContent = t(
+        elementById('announcement').textContent = t(
           'No ZooKeeper server log was found. Open a folder or an archive of logs to see the timeline.',
         );
         return;
@@ -86,7 +86,8 @@ function listEnsembles({ ensembles }: TimelineModel): void {
 
 function showPendingTarget(): void {
   // An incident's text can be shown before the timeline has loaded.
-  if (!page && pendingTarget?.type === 'incident') elementById('said').textContent = pendingTarget.words;
+  if (!page && pendingTarget?.type === 'incident')
+    elementById('announcement').textContent = pendingTarget.words;
   if (!page || !pendingTarget) return;
   if (pendingTarget.type === 'moment') page.showMoment(pendingTarget.instant, pendingTarget.node);
   else {

@@ -298,7 +298,7 @@ export class TimelinePage {
 
   /** Shows a text under the title, where screen readers announce it. */
   announce(text: string): void {
-    elementById('said').textContent = text;
+    elementById('announcement').textContent = text;
   }
 
   #orderCharts(): void {

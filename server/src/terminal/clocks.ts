@@ -86,7 +86,7 @@ const row = (label: string, text: string): string => `  ${padToWidth(label, 11)}
 
 /** Converts the line numbers of an answer to 1-based ones. */
 function withOneBasedLines(answer: ClocksAnswer): ClocksAnswer {
-  const toOneBasedLocation = <Place extends RecordLocation>(at: Place): Place =>
+  const toOneBasedLocation = <At extends RecordLocation>(at: At): At =>
     at.line === undefined ? at : { ...at, line: at.line + 1 };
   const toOneBasedSkew = (skew: Skew): Skew => ({
     ...skew,

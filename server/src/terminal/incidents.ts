@@ -74,7 +74,7 @@ const withOneBasedLines = (answer: IncidentsAnswer): IncidentsAnswer => ({
   ...(answer.changes ? { changes: answer.changes.map(toOneBasedLocation) } : {}),
 });
 
-export const toOneBasedLocation = <Place extends LineLocation>(at: Place): Place => ({
+export const toOneBasedLocation = <At extends LineLocation>(at: At): At => ({
   ...at,
   line: at.line + 1,
 });

@@ -72,7 +72,7 @@ const toOneBasedDisruption = ({ cause, lines, ...disruption }: SessionDisruption
 });
 
 /** Converts the line number of a location to a 1-based one. */
-export const toOneBasedLocation = <Place extends LineLocation>(location: Place): Place => ({
+export const toOneBasedLocation = <At extends LineLocation>(location: At): At => ({
   ...location,
   line: location.line + 1,
 });

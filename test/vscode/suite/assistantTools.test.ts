@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { event, logUri, openLog } from './incident';
+import { knownEvent, logUri, openLog } from './incident';
 
 describe('Tools for assistants', function () {
   this.timeout(120_000);
-  const timeout = event('first.readTimedOut');
+  const timeout = knownEvent('first.readTimedOut');
 
   before(() => openLog(logUri(timeout.file)));
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));

@@ -5,10 +5,10 @@ import * as zlib from 'node:zlib';
 import * as vscode from 'vscode';
 import { pack } from 'tar-stream';
 import type { Correlation } from '#protocol';
-import { event, logUri, openLog, until } from './incident';
+import { knownEvent, logUri, openLog, until } from './incident';
 
 const SCHEME = 'log-lens-bundle';
-const INSIDE = 'var/log/zookeeper/zookeeper.log';
+const LOG_IN_ARCHIVE = 'var/log/zookeeper/zookeeper.log';
 
 /** A tar.gz of these files. */
 async function tarGz(files: Readonly<Record<string, Buffer>>): Promise<Buffer> {
@@ -22,11 +22,11 @@ async function tarGz(files: Readonly<Record<string, Buffer>>): Promise<Buffer> {
 
 describe('Log bundles', function () {
   this.timeout(120_000);
-  const pivot = event('first.readTimedOut');
+  const pivot = knownEvent('first.readTimedOut');
   const log = logUri(pivot.file);
   const folder = path.join(path.dirname(log.fsPath), '..', '..', 'bundled');
   const file = vscode.Uri.file(path.join(folder, 'zookeeper-log-zk-77.tar.gz'));
-  const inside = vscode.Uri.from({ scheme: SCHEME, path: `${file.path}!/${INSIDE}` });
+  const logInBundle = vscode.Uri.from({ scheme: SCHEME, path: `${file.path}!/${LOG_IN_ARCHIVE}` });
 
   before(async () => {
     fs.mkdirSync(folder, { recursive: true });
@@ -63,40 +63,40 @@ describe('Log bundles', function () {
   });
 
   it('contain logs that open with their language, text and hovers', async () => {
-    const document = await vscode.workspace.openTextDocument(inside);
+    const document = await vscode.workspace.openTextDocument(logInBundle);
     await vscode.window.showTextDocument(document);
-    assert.equal(document.uri.toString(), inside.toString());
+    assert.equal(document.uri.toString(), logInBundle.toString());
     assert.equal(document.languageId, 'zookeeper-log');
     assert.equal(document.getText(), fs.readFileSync(log.fsPath, 'utf8'));
     const at = new vscode.Position(pivot.line - 1, 5);
     const hovers = async (): Promise<vscode.Hover[]> =>
-      vscode.commands.executeCommand<vscode.Hover[]>('vscode.executeHoverProvider', inside, at);
+      vscode.commands.executeCommand<vscode.Hover[]>('vscode.executeHoverProvider', logInBundle, at);
     await until('a hover in the bundle', async () => (await hovers()).length > 0);
-    const words = (await hovers())
+    const hoverTexts = (await hovers())
       .flatMap(({ contents }) => contents)
       .map((content) => (content as vscode.MarkdownString).value);
-    assert.match(words.join('\n'), /2023-10-2/);
+    assert.match(hoverTexts.join('\n'), /2023-10-2/);
   });
 
   it('refuse to be edited', async () => {
-    await assert.rejects(Promise.resolve(vscode.workspace.fs.writeFile(inside, Buffer.from('x'))));
+    await assert.rejects(Promise.resolve(vscode.workspace.fs.writeFile(logInBundle, Buffer.from('x'))));
     const edit = new vscode.WorkspaceEdit();
-    edit.insert(inside, new vscode.Position(0, 0), 'x');
+    edit.insert(logInBundle, new vscode.Position(0, 0), 'x');
     await vscode.workspace.applyEdit(edit);
-    const document = await vscode.workspace.openTextDocument(inside);
+    const document = await vscode.workspace.openTextDocument(logInBundle);
     assert.equal(await document.save(), false);
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
   it("take part in correlations, with the server name from the archive's name", async () => {
-    const client = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
-    assert.ok(client?.isActive);
+    const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
+    assert.ok(extension?.isActive);
     const answer = await vscode.commands.executeCommand<Correlation>('logLens.correlate', {
       uri: log.toString(),
       line: pivot.line - 1,
       scope: 'workspace',
     });
-    const found = answer.logs.find(({ uri }) => vscode.Uri.parse(uri).toString() === inside.toString());
+    const found = answer.logs.find(({ uri }) => vscode.Uri.parse(uri).toString() === logInBundle.toString());
     assert.equal(found?.node, 'zk-77');
     assert.equal(found.landing, 'exact');
   });
@@ -115,7 +115,7 @@ describe('Log bundles', function () {
   });
 
   it('report a missing entry', async () => {
-    const missing = inside.with({ path: `${file.path}!/none.log` });
+    const missing = logInBundle.with({ path: `${file.path}!/none.log` });
     await assert.rejects(
       Promise.resolve(vscode.workspace.fs.stat(missing)),
       /FileNotFound|EntryNotFound|none\.log/,

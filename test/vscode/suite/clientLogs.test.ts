@@ -11,13 +11,13 @@ describe("An application's log", () => {
 
   it('keeps its language, and has hover and references on a session id', async () => {
     const [id = ''] = /0x[0-9a-f]{15}\b/.exec(readLog('zk-9-node-143/zookeeper.log')) ?? [];
-    const lost = `[2023-10-24 10:32:31,000] WARN Unable to reconnect to ZooKeeper service, session ${id} has expired (org.apache.zookeeper.ClientCnxn)`;
+    const expiryLine = `[2023-10-24 10:32:31,000] WARN Unable to reconnect to ZooKeeper service, session ${id} has expired (org.apache.zookeeper.ClientCnxn)`;
     const uri = writeLog(
       'apps [1]/server.log',
-      `[2023-10-24 10:30:00,000] INFO Started (kafka.Kafka)\n${lost}\n`,
+      `[2023-10-24 10:30:00,000] INFO Started (kafka.Kafka)\n${expiryLine}\n`,
     );
     const { document } = await vscode.window.showTextDocument(uri);
-    const position = new vscode.Position(1, lost.indexOf(id) + 3);
+    const position = new vscode.Position(1, expiryLine.indexOf(id) + 3);
     await until(
       'a hover',
       async () => {
@@ -32,13 +32,13 @@ describe("An application's log", () => {
       },
       30_000,
     );
-    const places = await vscode.commands.executeCommand<vscode.Location[]>(
+    const locations = await vscode.commands.executeCommand<vscode.Location[]>(
       'vscode.executeReferenceProvider',
       uri,
       position,
     );
-    assert.ok(places.some((place) => place.uri.path.endsWith('/zookeeper.log')));
-    assert.ok(places.some((place) => place.uri.path === uri.path));
+    assert.ok(locations.some((location) => location.uri.path.endsWith('/zookeeper.log')));
+    assert.ok(locations.some((location) => location.uri.path === uri.path));
     assert.equal(document.languageId, 'log');
   });
 });

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { event, logUri, openLog } from './incident';
+import { knownEvent, logUri, openLog } from './incident';
 
 interface Manifest {
   readonly contributes: {
@@ -33,7 +33,7 @@ describe('Commands', () => {
   });
 
   it('offer to correlate as a code action on every line', async () => {
-    const { file, line } = event('first.readTimedOut');
+    const { file, line } = knownEvent('first.readTimedOut');
     await openLog(logUri(file));
     const at = new vscode.Range(line - 1, 0, line - 1, 0);
     const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>(

@@ -51,7 +51,7 @@ function backgroundIn(file: string): string | undefined {
   );
 }
 
-const builtIn = vscode.extensions.all
+const builtInThemes = vscode.extensions.all
   .filter(({ id }) => id.startsWith('vscode.theme-'))
   .flatMap(({ extensionPath, packageJSON }) =>
     ((packageJSON as { contributes: { themes?: Theme[] } }).contributes.themes ?? []).map((theme) => ({
@@ -89,9 +89,9 @@ describe('Colours of errors, warnings and the like', () => {
   const defaults = (extension!.packageJSON as Manifest).contributes.configurationDefaults;
 
   it('are readable in every built-in theme', () => {
-    assert.ok(builtIn.length > 10, `${builtIn.length} themes`);
-    const pale: string[] = [];
-    for (const { name, background } of builtIn) {
+    assert.ok(builtInThemes.length > 10, `${builtInThemes.length} themes`);
+    const lowContrast: string[] = [];
+    for (const { name, background } of builtInThemes) {
       const { rules } = coloursFor(defaults['editor.semanticTokenColorCustomizations'], name);
       const { textMateRules } = coloursFor(defaults['editor.tokenColorCustomizations'], name);
       const colours = [
@@ -102,10 +102,10 @@ describe('Colours of errors, warnings and the like', () => {
         ...textMateRules.map(({ scope, settings }) => [scope[0], settings.foreground]),
       ];
       for (const [what = '', colour = ''] of colours) {
-        const found = contrast(colour, background);
-        if (!(found >= MIN_CONTRAST)) pale.push(`${name}: ${what} ${found.toFixed(1)}`);
+        const ratio = contrast(colour, background);
+        if (!(ratio >= MIN_CONTRAST)) lowContrast.push(`${name}: ${what} ${ratio.toFixed(1)}`);
       }
     }
-    assert.deepEqual(pale, []);
+    assert.deepEqual(lowContrast, []);
   });
 });

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation, LogHits } from '#protocol';
-import { event, activeLine, logUri, openLog, readLog, until, writeLog } from './incident';
+import { activeLine, knownEvent, logUri, openLog, readLog, until, writeLog } from './incident';
 
 const correlate = (params: object): Thenable<Correlation> =>
   vscode.commands.executeCommand<Correlation>('logLens.correlate', params);
@@ -18,7 +18,7 @@ async function closeAll(): Promise<void> {
 }
 
 describe('Correlate Around This Line', () => {
-  const pivot = event('first.readTimedOut');
+  const pivot = knownEvent('first.readTimedOut');
 
   beforeEach(closeAll);
   after(closeAll);
@@ -67,13 +67,13 @@ describe('Correlate Around This Line', () => {
     assert.equal(answer.scope.name, 'workspace');
     assert.equal(answer.logs.length, 11);
     const pause = logOf(answer, 'zk-8-node-141/gc.log.0.current');
-    const expected = event('first.fullGc');
+    const expected = knownEvent('first.fullGc');
     const hit = pause.hits.find(({ line }) => line === expected.line - 1);
     assert.equal(hit?.deltaMs, expected.instant - pivot.instant);
     assert.match(pause.explanation, /this time falls within a pause of 12\.9 s/);
     const newYork = logOf(answer, 'zk-7-node-109/zookeeper.log');
     assert.equal(newYork.zone.name, '-04:00');
-    const vote = event('first.voteSeen.7');
+    const vote = knownEvent('first.voteSeen.7');
     assert.equal(
       newYork.hits.find(({ line }) => line === vote.line - 1)?.deltaMs,
       vote.instant - pivot.instant,
@@ -89,13 +89,13 @@ describe('Correlate Around This Line', () => {
     });
     assert.equal(answer.window.from, pivot.instant - 10_000);
     assert.match(answer.window.reason, /^10 s before: tickTime 2000 × syncLimit 5$/);
-    const words = new Map(answer.gc?.map((verdict) => [verdict.node, verdict.words]));
-    assert.equal(words.size, 5);
+    const verdictTexts = new Map(answer.gc?.map((verdict) => [verdict.node, verdict.words]));
+    assert.equal(verdictTexts.size, 5);
     assert.match(
-      words.get('zk-8-node-141') ?? '',
+      verdictTexts.get('zk-8-node-141') ?? '',
       /^12\.9 s Full GC \(Allocation Failure\), covers this time/,
     );
-    assert.match(words.get('zk-2-node-96') ?? '', /^no pause over 50 ms from 10 s before/);
+    assert.match(verdictTexts.get('zk-2-node-96') ?? '', /^no pause over 50 ms from 10 s before/);
   });
 
   it('assembles an answer that arrives in parts', async () => {
@@ -127,21 +127,21 @@ describe('Correlate Around This Line', () => {
       uri: logUri(pivot.file).toString(),
       line: pivot.line - 1,
     });
-    await until('the first landing to be previewed', () => vscode.window.visibleTextEditors.length === 2);
+    await until('the first log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
-    const landed = activeLine();
-    assert.notEqual(landed.split(':')[0], pivot.file);
+    const jumpTarget = activeLine();
+    assert.notEqual(jumpTarget.split(':')[0], pivot.file);
     await vscode.commands.executeCommand('logLens.nextCorrelatedLog');
-    assert.notEqual(activeLine(), landed);
+    assert.notEqual(activeLine(), jumpTarget);
     await vscode.commands.executeCommand('logLens.previousCorrelatedLog');
-    assert.equal(activeLine(), landed);
+    assert.equal(activeLine(), jumpTarget);
     await vscode.commands.executeCommand('logLens.backToWhereIWas');
     assert.equal(activeLine(), `${pivot.file}:${pivot.line}`);
   });
 
   it('keeps two rows, with the starting log on top, when it starts from the lower log', async () => {
-    const land = async (): Promise<string> => {
+    const jump = async (): Promise<string> => {
       const start = activeLine();
       const done = vscode.commands.executeCommand('logLens.correlateAroundThisLine');
       await until('a preview', () => activeLine() !== start && vscode.window.visibleTextEditors.length === 2);
@@ -153,15 +153,15 @@ describe('Correlate Around This Line', () => {
       vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn === vscode.ViewColumn.One);
     const editor = await openLog(logUri(pivot.file));
     editor.selection = new vscode.Selection(pivot.line - 1, 0, pivot.line - 1, 0);
-    await land();
-    const landed = vscode.window.activeTextEditor?.document;
-    const second = await land();
+    await jump();
+    const jumpTarget = vscode.window.activeTextEditor?.document;
+    const second = await jump();
     assert.equal(vscode.window.tabGroups.all.length, 2);
-    assert.equal(upper()?.document, landed);
+    assert.equal(upper()?.document, jumpTarget);
     await vscode.commands.executeCommand('logLens.backToWhereIWas');
     assert.equal(activeLine(), second);
     await vscode.commands.executeCommand('logLens.nextCorrelatedLog');
-    assert.equal(upper()?.document, landed, 'the next log opens below');
+    assert.equal(upper()?.document, jumpTarget, 'the next log opens below');
     assert.equal(vscode.window.activeTextEditor?.viewColumn, vscode.ViewColumn.Two);
   });
 
@@ -169,7 +169,7 @@ describe('Correlate Around This Line', () => {
     const editor = await openLog(logUri(pivot.file));
     editor.selection = new vscode.Selection(pivot.line - 1, 5, pivot.line - 1, 5);
     const done = vscode.commands.executeCommand('logLens.correlateAroundThisLine');
-    await until('the first landing to be previewed', () => vscode.window.visibleTextEditors.length === 2);
+    await until('the first log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
     await vscode.commands.executeCommand('workbench.action.closeQuickOpen');
     await done;
     assert.equal(vscode.window.tabGroups.all.length, 1);
@@ -199,7 +199,7 @@ describe('Correlate Around This Line', () => {
           (editor) => `${editor.viewColumn} ${editor.document.uri.path} ${JSON.stringify(editor.selection)}`,
         )
         .sort(),
-      front: activeLine(),
+      activeLocation: activeLine(),
     });
     const before = await state();
     const done = vscode.commands.executeCommand('logLens.correlateAroundThisLine', {
@@ -220,7 +220,7 @@ describe('Correlate Around This Line', () => {
       uri: logUri(pivot.file),
       lineNumber: pivot.line,
     });
-    await until('the first landing to be previewed', () => vscode.window.visibleTextEditors.length === 2);
+    await until('the first log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
     await vscode.commands.executeCommand('logLens.backToWhereIWas');
@@ -247,7 +247,7 @@ describe('Correlate Around This Line', () => {
     const editor = await vscode.window.showTextDocument(document);
     editor.selection = new vscode.Selection(2, 0, 2, 0);
     const done = vscode.commands.executeCommand('logLens.correlateAroundThisLine');
-    await until('the first landing to be previewed', () => vscode.window.visibleTextEditors.length === 2);
+    await until('the first log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
     await vscode.commands.executeCommand('logLens.backToWhereIWas');
@@ -255,7 +255,7 @@ describe('Correlate Around This Line', () => {
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
-  it('accepts a file above 50 MB as a target and, by its line number, as the pivot', async () => {
+  it('accepts a file above 50 MB as a target and, by its line number, as the start', async () => {
     const lines: string[] = [];
     const start = Date.UTC(2023, 9, 25, 14, 0);
     for (let index = 0; index < 520_000; index++) {
@@ -286,7 +286,7 @@ describe('Correlate Around This Line', () => {
       uri: large,
       lineNumber: line + 1,
     });
-    await until('a landing to be previewed', () =>
+    await until('a log to be previewed', () =>
       vscode.window.visibleTextEditors.some(
         ({ document }) => path.dirname(document.uri.fsPath) !== path.dirname(large.fsPath),
       ),

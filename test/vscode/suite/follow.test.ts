@@ -1,15 +1,15 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { event, activeLine, logUri, openLog, until } from './incident';
+import { activeLine, knownEvent, logUri, openLog, until } from './incident';
 
-describe('Following', function () {
+describe('Follow in Other Logs', function () {
   this.timeout(120_000);
-  const timeout = event('first.readTimedOut');
+  const timeout = knownEvent('first.readTimedOut');
 
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
   it('scrolls the other visible log to its nearest record, without moving the focus or its cursor', async () => {
-    const own = await openLog(logUri(timeout.file));
+    const activeEditor = await openLog(logUri(timeout.file));
     const document = await vscode.workspace.openTextDocument(logUri('zk-8-node-141/zookeeper.log'));
     await vscode.window.showTextDocument(document, {
       viewColumn: vscode.ViewColumn.Beside,
@@ -22,7 +22,7 @@ describe('Following', function () {
     await vscode.commands.executeCommand('logLens.toggleFollow');
     try {
       const line = timeout.line - 1;
-      own.selection = new vscode.Selection(line, 0, line, 0);
+      activeEditor.selection = new vscode.Selection(line, 0, line, 0);
       // Server 8 wrote nothing from its long pause until a few seconds after the timeout.
       const stamps = (): string[] =>
         other()

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { event, logUri, openLog } from './incident';
+import { knownEvent, logUri, openLog } from './incident';
 
 /** Returns the hover on the first occurrence of `word` on a 1-based line. */
 async function hoverOn(uri: vscode.Uri, line: number, word: string, languageId?: string): Promise<string> {
@@ -21,13 +21,13 @@ async function hoverOn(uri: vscode.Uri, line: number, word: string, languageId?:
 describe('Hover', () => {
   // There are no hovers until the server has started.
   before(async () => {
-    const { file, line } = event('first.readTimedOut');
+    const { file, line } = knownEvent('first.readTimedOut');
     while ((await hoverOn(logUri(file), line, 'LearnerHandler')) === '')
       await new Promise((resolve) => setTimeout(resolve, 50));
   });
 
   it('decodes a session id into myid, timestamp and counter', async () => {
-    const { file, line } = event('first.expiring');
+    const { file, line } = knownEvent('first.expiring');
     const text = await hoverOn(logUri(file), line, '0x80000af480856bb');
     assert.match(text, /Session 0x80000af480856bb/);
     assert.match(text, /\| myid \| `0x08` \| 8/);
@@ -37,7 +37,7 @@ describe('Hover', () => {
   });
 
   it('shows a timestamp in UTC, with its time zone and the source of it, and links to correlate', async () => {
-    const { file, line } = event('first.readTimedOut');
+    const { file, line } = knownEvent('first.readTimedOut');
     const text = await hoverOn(logUri(file), line, '2023-10-25T14:17:48,213');
     assert.match(text, /2023-10-25 14:17:48\.213 \+08:00/);
     assert.match(text, /Wednesday/);
@@ -48,7 +48,7 @@ describe('Hover', () => {
   });
 
   it('shows the start, end and duration of a GC pause', async () => {
-    const { file, line } = event('first.fullGc');
+    const { file, line } = knownEvent('first.fullGc');
     const text = await hoverOn(logUri(file), line, 'Full GC', 'gc-log');
     assert.match(text, /12\.871 s/);
     assert.match(text, /14:17:38\.214 \+08:00/);
@@ -57,7 +57,7 @@ describe('Hover', () => {
   });
 
   it('decodes the sessions of a learner ping', async () => {
-    const { file, line } = event('slowPing.8.1405.sent');
+    const { file, line } = knownEvent('slowPing.8.1405.sent');
     const { document } = await openLog(logUri(file));
     const data = /data: (\S+)/.exec(document.lineAt(line - 1).text)?.[1] ?? assert.fail('no data');
     const text = await hoverOn(logUri(file), line, data);

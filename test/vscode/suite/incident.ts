@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 const workspace = process.env['LOG_LENS_TEST_WORKSPACE'] ?? assert.fail('no workspace');
 
 /** An event in the ground truth of the sample incident. `line` is 1-based. */
-export interface TrueEvent {
+export interface KnownEvent {
   readonly key: string;
   readonly instant: number;
   readonly file: string;
@@ -14,13 +14,13 @@ export interface TrueEvent {
 }
 
 interface Truth {
-  readonly events: readonly TrueEvent[];
+  readonly events: readonly KnownEvent[];
 }
 
 const truth = JSON.parse(fs.readFileSync(path.join(workspace, 'incident-truth.json'), 'utf8')) as Truth;
 
 /** Returns the sample incident's event with this key. */
-export const event = (key: string): TrueEvent =>
+export const knownEvent = (key: string): KnownEvent =>
   truth.events.find((candidate) => candidate.key === key) ?? assert.fail(`no event ${key}`);
 
 /** Returns the uri of a file in the sample incident, or of one that a test writes next to it. */

@@ -2,12 +2,12 @@ import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { EditorPage, Incident, IncidentsAnswer } from '#protocol';
-import { event, activeLine, logUri, openLog, until, writeLog } from './incident';
+import { activeLine, knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const extension = (): vscode.Extension<unknown> =>
   vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens') ?? assert.fail('no extension');
 
-const times = { offsetMinutes: 480, isOneDay: true };
+const timeFormat = { offsetMinutes: 480, isOneDay: true };
 
 /** Returns the sample's two incidents, as a command on their rows receives them. */
 async function sampleIncidents(): Promise<Incident[]> {
@@ -18,7 +18,7 @@ async function sampleIncidents(): Promise<Incident[]> {
 
 describe('Incidents', function () {
   this.timeout(120_000);
-  const timeout = event('first.readTimedOut');
+  const timeout = knownEvent('first.readTimedOut');
 
   before(() => openLog(logUri(timeout.file)));
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
@@ -36,13 +36,15 @@ describe('Incidents', function () {
   });
 
   it('are in the Problems panel with their rule, fix and related lines, unless that is turned off', async () => {
-    const ours = (): vscode.Diagnostic[] =>
+    const ourDiagnostics = (): vscode.Diagnostic[] =>
       vscode.languages
         .getDiagnostics()
         .flatMap(([, all]) => all.filter(({ source }) => source === 'Log Lens'));
     await vscode.commands.executeCommand('logLens.incidentsView.focus');
-    await until('both causes', () => ours().length === 2);
-    const pause = ours().find(({ code }) => typeof code === 'object' && code.value === 'jvm-pause/gc');
+    await until('both causes', () => ourDiagnostics().length === 2);
+    const pause = ourDiagnostics().find(
+      ({ code }) => typeof code === 'object' && code.value === 'jvm-pause/gc',
+    );
     assert.match(pause?.message ?? '', /^Full GC 12\.9 s · server 8\n1\. .*(?:GC|heap)/);
     assert.ok(
       pause?.relatedInformation?.some(({ message }) =>
@@ -51,9 +53,9 @@ describe('Incidents', function () {
     );
     const settings = vscode.workspace.getConfiguration('logLens');
     await settings.update('diagnostics.enabled', false, vscode.ConfigurationTarget.Global);
-    await until('none', () => ours().length === 0);
+    await until('none', () => ourDiagnostics().length === 0);
     await settings.update('diagnostics.enabled', undefined, vscode.ConfigurationTarget.Global);
-    await until('both again', () => ours().length === 2);
+    await until('both again', () => ourDiagnostics().length === 2);
   });
 
   it('have a page, from which evidence opens in another group', async () => {
@@ -76,7 +78,7 @@ describe('Incidents', function () {
 
   it('are copied with their time zone and evidence', async () => {
     const [incident] = await sampleIncidents();
-    await vscode.commands.executeCommand('logLens.copyIncident', { kind: 'incident', incident, times });
+    await vscode.commands.executeCommand('logLens.copyIncident', { kind: 'incident', incident, timeFormat });
     const text = await vscode.env.clipboard.readText();
     assert.match(text, /^### 2023-10-25 14:17:38\.\d{3} \+08:00 · .*\n\nServer 8 .*Full GC/);
     assert.match(text, /\n\| 14:17:38\.\d{3} .* `zk-8-node-141\/gc\.log\.0\.current:\d+` \|/);
@@ -85,7 +87,11 @@ describe('Incidents', function () {
   it('are saved as an HTML report', async () => {
     const [incident] = await sampleIncidents();
     const page = writeLog('incident-report.html', '');
-    await vscode.commands.executeCommand('logLens.saveReport', { kind: 'incident', incident, times }, page);
+    await vscode.commands.executeCommand(
+      'logLens.saveReport',
+      { kind: 'incident', incident, timeFormat },
+      page,
+    );
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(page));
     assert.match(
       text,

@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { event, activeLine, logUri, openLog, until } from './incident';
+import { activeLine, knownEvent, logUri, openLog, until } from './incident';
 
 describe('Merged logs', function () {
   this.timeout(120_000);
-  const timeout = event('first.readTimedOut');
+  const timeout = knownEvent('first.readTimedOut');
 
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
@@ -12,21 +12,21 @@ describe('Merged logs', function () {
     const editor = await openLog(logUri(timeout.file));
     editor.selection = new vscode.Selection(timeout.line - 1, 0, timeout.line - 1, 0);
     await vscode.commands.executeCommand('logLens.mergeAround');
-    const shown = vscode.window.activeTextEditor ?? assert.fail('no editor');
-    assert.equal(shown.document.uri.scheme, 'log-lens-merged');
-    const line = shown.document.lineAt(shown.selection.active.line).text;
+    const mergedEditor = vscode.window.activeTextEditor ?? assert.fail('no editor');
+    assert.equal(mergedEditor.document.uri.scheme, 'log-lens-merged');
+    const line = mergedEditor.document.lineAt(mergedEditor.selection.active.line).text;
     assert.match(
       line,
       /^14:17:48\.213 +0\.000 s {2}server 9 +zookeeper\.log:228 +ERROR {2}Unexpected exception .* \| .*Read timed out$/,
     );
-    const times = shown.document.getText().match(/^\d\d:\d\d:\d\d\.\d{3}/gm) ?? [];
+    const times = mergedEditor.document.getText().match(/^\d\d:\d\d:\d\d\.\d{3}/gm) ?? [];
     assert.ok(times.length > 20);
     assert.deepEqual(times, [...times].sort());
 
     const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
       'vscode.executeHoverProvider',
-      shown.document.uri,
-      new vscode.Position(shown.selection.active.line, line.indexOf('Unexpected') + 2),
+      mergedEditor.document.uri,
+      new vscode.Position(mergedEditor.selection.active.line, line.indexOf('Unexpected') + 2),
     );
     const hoverTexts = hovers.flatMap(({ contents }) =>
       contents.map((content) => (content as vscode.MarkdownString).value),
@@ -35,15 +35,15 @@ describe('Merged logs', function () {
 
     const colours = await vscode.commands.executeCommand<vscode.SemanticTokens | undefined>(
       'vscode.provideDocumentSemanticTokens',
-      shown.document.uri,
+      mergedEditor.document.uri,
     );
     assert.ok((colours?.data.length ?? 0) > 100);
 
     const links = await vscode.commands.executeCommand<vscode.DocumentLink[]>(
       'vscode.executeLinkProvider',
-      shown.document.uri,
+      mergedEditor.document.uri,
     );
-    const link = links.find(({ range }) => range.start.line === shown.selection.active.line);
+    const link = links.find(({ range }) => range.start.line === mergedEditor.selection.active.line);
     const [command = '', argument = ''] = (link?.target?.toString(true) ?? '')
       .replace(/^command:/, '')
       .split('?');

@@ -40,8 +40,8 @@ describe('Recognition', () => {
   });
 
   it('recognises a log that begins in the middle of a stack trace', async () => {
-    const torn = `\tat java.net.SocketInputStream.read(SocketInputStream.java:171)\n${zookeeper}`;
-    await openLog(writeLog('names/torn.txt', torn));
+    const midTrace = `\tat java.net.SocketInputStream.read(SocketInputStream.java:171)\n${zookeeper}`;
+    await openLog(writeLog('names/torn.txt', midTrace));
   });
 
   it('recognises lines pasted into an empty editor', async () => {

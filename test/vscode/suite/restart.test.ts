@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { event, logUri, openLog, until } from './incident';
+import { knownEvent, logUri, openLog, until } from './incident';
 
 const sample = (): vscode.Uri => {
   const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
@@ -29,7 +29,7 @@ function languageServers(): number[] {
 
 describe('A language server that crashes', function () {
   this.timeout(300_000);
-  const pivot = event('first.readTimedOut');
+  const pivot = knownEvent('first.readTimedOut');
   const uri = logUri(pivot.file);
 
   before(function () {

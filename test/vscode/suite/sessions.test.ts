@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { EditorPage } from '#protocol';
-import { event, logUri, openLog, until } from './incident';
+import { knownEvent, logUri, openLog, until } from './incident';
 
 const ID = '0x80000af480856bb';
 
 /** Returns the position of the session id on the line that logs its expiry. */
-async function place(): Promise<{ uri: vscode.Uri; position: vscode.Position }> {
-  const { file, line } = event('first.expiring');
+async function locateId(): Promise<{ uri: vscode.Uri; position: vscode.Position }> {
+  const { file, line } = knownEvent('first.expiring');
   const uri = logUri(file);
   const { document } = await openLog(uri);
   return { uri, position: new vscode.Position(line - 1, document.lineAt(line - 1).text.indexOf(ID)) };
@@ -50,13 +50,13 @@ describe('Sessions', () => {
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
-  it('have a hover with their fate and working links', async () => {
-    const { uri, position } = await place();
+  it('have a hover that says how they ended, with working links', async () => {
+    const { uri, position } = await locateId();
     const text = await hoverAt(uri, position);
     assert.match(text, /First seen 14:00:05 · expired 14:17:41/);
     const links = [...text.matchAll(/\[([^\]]*)\]\(command:([\w.]+)\?([^)]*)\)/g)];
     assert.deepEqual(
-      links.map(([, words]) => words),
+      links.map(([, label]) => label),
       ['History', 'References', 'Correlate', 'Copy'],
     );
     const [history, references, , copy] = links;
@@ -76,7 +76,7 @@ describe('Sessions', () => {
   });
 
   it('are defined at their first mention, and are found by id', async () => {
-    const { uri, position } = await place();
+    const { uri, position } = await locateId();
     const [found] = await vscode.commands.executeCommand<vscode.Location[]>(
       'vscode.executeDefinitionProvider',
       uri,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { ClocksAnswer, Correlation } from '#protocol';
-import { event, logUri, openLog, until, writeLog } from './incident';
+import { knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 describe('Settings', () => {
   const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration('logLens');
@@ -17,7 +17,7 @@ describe('Settings', () => {
   });
 
   it("apply the time zone that is set for a log's server", async () => {
-    const { file, line, instant } = event('first.readTimedOut');
+    const { file, line, instant } = knownEvent('first.readTimedOut');
     await openLog(logUri(file));
     await store('zones', { 'zk-9-node-143': 'America/New_York' });
     await until('the setting to be known', async () => {

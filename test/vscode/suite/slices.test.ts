@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { event, logUri, openLog, until, writeLog } from './incident';
+import { knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const RECORDS = 620_000;
@@ -38,7 +38,7 @@ async function closeAll(): Promise<void> {
 describe('Slices of a log above 50 MB', function () {
   this.timeout(120_000);
   let large: vscode.Uri;
-  const pivot = event('first.readTimedOut');
+  const pivot = knownEvent('first.readTimedOut');
 
   /** Limits correlations to open tabs, so that a jump goes to the slice. */
   const setScope = (scope: string | undefined): Thenable<void> =>
@@ -166,19 +166,19 @@ describe('Slices of a log above 50 MB', function () {
     await vscode.commands.executeCommand('workbench.action.keepEditor');
     await openLog(logUri(pivot.file));
     const done = run('correlateAroundThisLine', { uri: logUri(pivot.file).toString(), line: pivot.line - 1 });
-    await until('the landing to be previewed in a slice', () =>
+    await until('the target to be previewed in a slice', () =>
       vscode.window.visibleTextEditors.some(({ document }) => document.uri.scheme === SCHEME),
     );
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
-    const landed = slice();
+    const jumpTarget = slice();
     const index = Math.floor((pivot.instant - (START - 8 * 3_600_000)) / 10);
-    assert.equal(landed.document.lineAt(landed.selection.active.line).text, line(index));
-    assert.ok(tabOf(landed.document.uri), 'its tab stays');
+    assert.equal(jumpTarget.document.lineAt(jumpTarget.selection.active.line).text, line(index));
+    assert.ok(tabOf(jumpTarget.document.uri), 'its tab stays');
     await run('nextCorrelatedLog');
     assert.equal(vscode.window.activeTextEditor?.document.uri.fsPath, logUri(pivot.file).fsPath);
     await run('previousCorrelatedLog');
-    assert.equal(slice().document.uri.toString(), landed.document.uri.toString());
+    assert.equal(slice().document.uri.toString(), jumpTarget.document.uri.toString());
     await run('backToWhereIWas');
     assert.equal(vscode.window.activeTextEditor.document.uri.fsPath, logUri(pivot.file).fsPath);
   });
@@ -186,7 +186,7 @@ describe('Slices of a log above 50 MB', function () {
   it('can start a correlation, and going back returns to the slice', async () => {
     const { document, selection } = await openAround(300_000);
     const done = run('correlateAroundThisLine');
-    await until('a landing to be previewed', () => vscode.window.visibleTextEditors.length === 2);
+    await until('a log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
     assert.notEqual(vscode.window.activeTextEditor?.document.uri.toString(), document.uri.toString());
@@ -196,7 +196,7 @@ describe('Slices of a log above 50 MB', function () {
   });
 
   it('are opened by a search in the past hour', async () => {
-    const [wanted = 0, from = 0] = MARKED;
+    const [target = 0, from = 0] = MARKED;
     const editor = await openAround(from);
     const at = editor.document.lineAt(editor.selection.active.line).range.end;
     editor.selection = new vscode.Selection(at.translate(0, -'marked'.length), at);
@@ -206,12 +206,12 @@ describe('Slices of a log above 50 MB', function () {
     // The only match, because the cursor's own line is left out.
     await until('the line to be previewed', () => {
       const shown = vscode.window.visibleTextEditors.find(({ document: { uri } }) => uri.scheme === SCHEME);
-      return shown?.document.lineAt(shown.selection.active.line).text === line(wanted);
+      return shown?.document.lineAt(shown.selection.active.line).text === line(target);
     });
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
     const found = slice();
-    assert.equal(found.document.lineAt(found.selection.active.line).text, line(wanted));
+    assert.equal(found.document.lineAt(found.selection.active.line).text, line(target));
     assert.notEqual(found.document.uri.toString(), editor.document.uri.toString());
   });
 
@@ -245,7 +245,7 @@ describe('Slices of a log above 50 MB', function () {
     await openLog(fresh);
     await openLog(logUri(pivot.file));
     const done = run('correlateAroundThisLine', { uri: logUri(pivot.file).toString(), line: pivot.line - 1 });
-    await until('the landing', () => vscode.window.tabGroups.all.length === 2);
+    await until('the preview', () => vscode.window.tabGroups.all.length === 2);
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await done;
     const editor = vscode.window.activeTextEditor ?? assert.fail('no editor');
@@ -255,21 +255,21 @@ describe('Slices of a log above 50 MB', function () {
   });
 
   it('show the right text whatever bytes the log has and whatever files.encoding is', async () => {
-    const head = '2023-10-25T13:00:00,000 [myid:] - INFO  [main:QuorumPeer@1] - ';
-    const text = `${'\0'.repeat(40)}${head}é 10 %\r20 %\n${head}日本\n`;
-    const odd = writeLog('incident/zk-5-sliced/odd.log', text);
+    const linePrefix = '2023-10-25T13:00:00,000 [myid:] - INFO  [main:QuorumPeer@1] - ';
+    const text = `${'\0'.repeat(40)}${linePrefix}é 10 %\r20 %\n${linePrefix}日本\n`;
+    const oddLog = writeLog('incident/zk-5-sliced/odd.log', text);
     const files = vscode.workspace.getConfiguration('files');
     await files.update('encoding', 'gbk', vscode.ConfigurationTarget.Global);
     try {
-      await run('openAroundThisTime', { uri: odd, lineNumber: 2 });
+      await run('openAroundThisTime', { uri: oddLog, lineNumber: 2 });
       const { document, selection } = slice();
       assert.equal(document.getText(), text.replace('\r', '␍'));
       assert.equal(selection.active.line, 1);
       await run('openAroundThisTime', {
-        uri: writeLog('incident/zk-5-sliced/plain.log', `${head}é日本\n`),
+        uri: writeLog('incident/zk-5-sliced/plain.log', `${linePrefix}é日本\n`),
         lineNumber: 1,
       });
-      assert.equal(slice().document.lineAt(0).text, `${head}é日本`);
+      assert.equal(slice().document.lineAt(0).text, `${linePrefix}é日本`);
     } finally {
       await files.update('encoding', undefined, vscode.ConfigurationTarget.Global);
     }

@@ -4,14 +4,14 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
 import { dataFile } from '../../support/tcpmonData';
-import { event, logUri, openLog, until, writeLog } from './incident';
+import { knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const allTabs = (): vscode.Tab[] => vscode.window.tabGroups.all.flatMap(({ tabs }) => [...tabs]);
 const run = (command: string, ...args: unknown[]): Thenable<unknown> =>
   vscode.commands.executeCommand(`logLens.${command}`, ...args);
 
-async function opened(uri: vscode.Uri): Promise<vscode.TextEditor> {
+async function openDecoded(uri: vscode.Uri): Promise<vscode.TextEditor> {
   await vscode.commands.executeCommand('vscode.open', uri);
   await until(
     `the text of ${uri.path}`,
@@ -22,7 +22,7 @@ async function opened(uri: vscode.Uri): Promise<vscode.TextEditor> {
 
 describe("Slices of tcpmon's raw data", function () {
   this.timeout(60_000);
-  const pivot = event('first.readTimedOut');
+  const pivot = knownEvent('first.readTimedOut');
   const second = Math.floor(pivot.instant / 1000);
   let raw: vscode.Uri;
 
@@ -36,7 +36,7 @@ describe("Slices of tcpmon's raw data", function () {
   });
 
   it('open as text when their file is opened, in one tab', async () => {
-    const { document } = await opened(raw);
+    const { document } = await openDecoded(raw);
     assert.equal(document.languageId, 'tcpmon-export');
     assert.match(document.lineAt(0).text, /^tcp,LocalAddr=.* \d{10}$/);
     await until('the tab to be the only one', () => allTabs().length === 1);
@@ -51,7 +51,7 @@ describe("Slices of tcpmon's raw data", function () {
   });
 
   it('can start a correlation and be its target', async () => {
-    const { document } = await opened(raw);
+    const { document } = await openDecoded(raw);
     await vscode.commands.executeCommand('workbench.action.keepEditor');
     const line = document
       .getText()
@@ -78,15 +78,15 @@ describe("Slices of tcpmon's raw data", function () {
     await settings.update('scope', undefined, vscode.ConfigurationTarget.Workspace);
     const editor = vscode.window.activeTextEditor ?? assert.fail('no editor');
     assert.equal(editor.document.uri.scheme, SCHEME);
-    const landed = editor.document.lineAt(editor.selection.active.line).text;
-    assert.ok(Math.abs(Number(/\d{10}$/.exec(landed)?.[0]) - second) <= 1, landed);
+    const targetLine = editor.document.lineAt(editor.selection.active.line).text;
+    assert.ok(Math.abs(Number(/\d{10}$/.exec(targetLine)?.[0]) - second) <= 1, targetLine);
   });
 
   it('note the damaged parts of a file, and show the rest', async () => {
     const intact = dataFile(second, 20);
     const damaged = Buffer.from(intact);
     damaged.fill(0, 3_000, 3_400);
-    const { document } = await opened(writeLog('incident/zk-6-raw/tcpmon-dataf-4', damaged));
+    const { document } = await openDecoded(writeLog('incident/zk-6-raw/tcpmon-dataf-4', damaged));
     assert.ok(document.lineCount > 100);
     const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
       'vscode.executeCodeLensProvider',
@@ -110,7 +110,7 @@ describe("Slices of tcpmon's raw data", function () {
   });
 
   it('stay open on "Show in the Whole Log", because there is no text file', async () => {
-    const { document } = await opened(raw);
+    const { document } = await openDecoded(raw);
     await run('showInWholeLog');
     assert.equal(vscode.window.activeTextEditor?.document.uri.toString(), document.uri.toString());
   });

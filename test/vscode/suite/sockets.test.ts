@@ -6,7 +6,7 @@ import { logUri, openLog, until } from './incident';
 const LOG = logUri('zk-9-node-143/zookeeper.log');
 
 /** Returns the position of the learner's address on the leader's GOODBYE line. */
-async function goodbye(): Promise<vscode.Position> {
+async function goodbyeAddress(): Promise<vscode.Position> {
   const { document } = await openLog(LOG);
   const at = document.getText().indexOf('GOODBYE /10.20.0.141:42652');
   assert.notEqual(at, -1);
@@ -15,13 +15,13 @@ async function goodbye(): Promise<vscode.Position> {
 
 describe('An endpoint', () => {
   it('has a hover with its retransmissions, and a link that copies a Wireshark filter', async () => {
-    const place = await goodbye();
+    const position = await goodbyeAddress();
     let text = '';
     await until('the logs to be read', async () => {
       const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
         'vscode.executeHoverProvider',
         LOG,
-        place,
+        position,
       );
       text = hovers
         .flatMap(({ contents }) => contents)
@@ -44,14 +44,14 @@ describe('An endpoint', () => {
   });
 
   it('is defined where the learner connected', async () => {
-    const place = await goodbye();
+    const position = await goodbyeAddress();
     const found = await vscode.commands.executeCommand<(vscode.Location | vscode.LocationLink)[]>(
       'vscode.executeDefinitionProvider',
       LOG,
-      place,
+      position,
     );
     const [first] = found;
-    assert.ok(first && 'range' in first, `${found.length} places`);
+    assert.ok(first && 'range' in first, `${found.length} locations`);
     const { document } = await openLog(LOG);
     assert.equal(path.basename(first.uri.fsPath), 'zookeeper.log');
     assert.match(

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { snappy } from '../../support/snappy';
 import { snapshot, transactionLog } from '../../support/transactionLog';
-import { event, until, writeLog } from './incident';
+import { knownEvent, until, writeLog } from './incident';
 
 const CREATE = '2023-10-25T06:17:48.000Z 0x4000012a3150000 0x1 0x100000009 create /app';
 
@@ -14,7 +14,7 @@ describe('Transaction logs', function () {
   let log: vscode.Uri;
 
   before(() => {
-    const at = new Date(event('first.readTimedOut').instant).toISOString();
+    const at = new Date(knownEvent('first.readTimedOut').instant).toISOString();
     const text = `${at} 0x4000012a3150000 0x0 0x100000001 createSession 4000\n${at} 0x4000012a3150000 0x1 0x100000002 create /app`;
     log = writeLog('incident/zk-6-data/version-2/log.100000001', transactionLog(text, 1 << 20));
   });

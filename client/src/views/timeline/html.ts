@@ -29,7 +29,7 @@ ${button('in', '+', t('Zoom in (W)'))}${button('out', '−', t('Zoom out (S)'))}
 <button id="as-table" aria-pressed="false" title="${t('Show as a table (T)')}">${t('Table')}</button>
 </nav>
 </header>
-<p id="said" role="status"></p>
+<p id="announcement" role="status"></p>
 <div id="range" hidden>${button('zoom-range', t('Zoom to Selection (F)'))}${button('correlate', t('Correlate'))}${button('merge', t('Merge All Logs'))}${button('report', t('Save Report…'))}</div>
 <canvas id="overview" aria-hidden="true"></canvas>
 <div id="stage" tabindex="0" role="application" aria-label="${help}">

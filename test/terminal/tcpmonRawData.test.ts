@@ -69,7 +69,7 @@ describe('log-lens on tcpmon raw data', () => {
       cwd: folder.path,
     });
     assert.deepEqual([code, err], [0, '']);
-    const cut = data.length - data.lastIndexOf(Buffer.from([0xde, 0xad])) - 6;
+    const bodyBytes = data.length - data.lastIndexOf(Buffer.from([0xde, 0xad])) - 6;
     const host =
       'Hostname "node-9" is taken from the folder name, because the data does not identify the host';
     assert.equal(
@@ -78,7 +78,7 @@ describe('log-lens on tcpmon raw data', () => {
         `node-9/db/tcpmon-dataf-7: tcpmon (100 %), raw data, as dialect F: tcpmon data file; ${host}`,
         `node-9/db/tcpmon-dataf-6.zst: tcpmon (100 %), raw data, as dialect F: tcpmon data file, compressed with zstd; ${host}`,
         `node-9/db/tcpmon-dataf-5: tcpmon (100 %), raw data, as dialect F: tcpmon data file; ${host}`,
-        `  the last record is truncated (${cut - 4} of ${cut} bytes) and was skipped`,
+        `  the last record is truncated (${bodyBytes - 4} of ${bodyBytes} bytes) and was skipped`,
         'node-9/db/tcpmon-dataf-8: not recognised: empty tcpmon data file (tcpmon creates one at every start)',
         'tcpmon-datastore-node-9.tar: tcpmon (100 %), raw data, as dialect F: tar archive of tcpmon data files, starting with ' +
           'tcpmon-dataf-7.zst; Hostname "node-9" is taken from the backup\'s file name',

@@ -26,8 +26,8 @@ describe('a server is named by its id', () => {
     const symbols: DocumentSymbol[] = await client.connection.sendRequest('textDocument/documentSymbol', {
       textDocument: { uri },
     });
-    const all = symbols.flatMap(function under(symbol): DocumentSymbol[] {
-      return [symbol, ...(symbol.children ?? []).flatMap(under)];
+    const all = symbols.flatMap(function withDescendants(symbol): DocumentSymbol[] {
+      return [symbol, ...(symbol.children ?? []).flatMap(withDescendants)];
     });
     const { name, detail = '' } = all.find((symbol) => symbol.name.startsWith('GOODBYE')) ?? assert.fail();
     assert.equal(name, 'GOODBYE to server 8');

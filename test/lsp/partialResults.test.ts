@@ -13,12 +13,12 @@ describe('a correlation among hundreds of logs', () => {
     (_, at) => `zk-${at % 5}/zookeeper.log.${at}`,
   );
   const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, TEXT])));
-  const question = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
+  const params = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
   let client: Client;
   before(async () => (client = await connectClient({ folders: [folder] })));
   after(() => client.dispose());
 
-  const ask = async (more: object): Promise<{ answer: Correlation; parts: LogHits[][] }> => {
+  const ask = async (extraParams: object): Promise<{ answer: Correlation; parts: LogHits[][] }> => {
     const parts: LogHits[][] = [];
     client.connection.onNotification(
       '$/progress',
@@ -26,7 +26,7 @@ describe('a correlation among hundreds of logs', () => {
         if (token === 'logs') parts.push(value);
       },
     );
-    const answer = (await client.execute('logLens.correlate', { ...question, ...more })) as Correlation;
+    const answer = (await client.execute('logLens.correlate', { ...params, ...extraParams })) as Correlation;
     return { answer, parts };
   };
 

@@ -38,7 +38,7 @@ describe('a large unread GC log outside the scope', () => {
     });
     const uris = ['node9/zookeeper.log', 'node8/zookeeper.log'].map((name) => folder.uri(name));
     await client.connection.sendNotification('logLens/openTabs', { uris });
-    const settled = new Promise<{ uris: string[] }>((resolve) =>
+    const notification = new Promise<{ uris: string[] }>((resolve) =>
       // The notification that the servers are known has no URIs.
       client.connection.onNotification('logLens/settled', (notification: { uris: string[] }) => {
         if (notification.uris.length > 0) resolve(notification);
@@ -59,7 +59,7 @@ describe('a large unread GC log outside the scope', () => {
       ['GC log still being read', 'unknown', true],
     );
     assert.deepEqual(awaitedUris(first), [folder.uri('node8/gc.log')]);
-    assert.deepEqual((await settled).uris, [folder.uri('node8/gc.log')]);
+    assert.deepEqual((await notification).uris, [folder.uri('node8/gc.log')]);
     const second = await ask();
     assert.deepEqual(awaitedUris(second), []);
     const final = verdictOf(second, 'node8');

@@ -120,13 +120,15 @@ describe('hostile log text stays harmless in a terminal', () => {
 
 /** All requests, grouped by how an editor displays their answers. */
 const REQUESTS_BY_DISPLAY: Readonly<
-  Record<'markdown' | 'page' | 'shown' | 'escaped' | 'silent', readonly string[]>
+  Record<'markdown' | 'page' | 'verbatim' | 'escaped' | 'noLogText', readonly string[]>
 > = {
   markdown: ['textDocument/hover', ourRequests.evidence],
   page: [ourRequests.report, ourRequests.page],
   /** Shown as is. */
-  shown: ['textDocument/documentSymbol', 'workspace/symbol', ourRequests.ask, ourRequests.merged],
-  /** Data that the extension escapes for each place. `test/journeys/hostile.journey.mjs` checks those. */
+  verbatim: ['textDocument/documentSymbol', 'workspace/symbol', ourRequests.ask, ourRequests.merged],
+  /**
+   * Data that the extension escapes wherever it displays it. `test/journeys/hostile.journey.mjs` checks that.
+   */
   escaped: [
     ourRequests.detection,
     ourRequests.cursor,
@@ -146,7 +148,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     bundleRequests.list,
   ],
   /** Positions, numbers, our own texts, or the log itself as a document. */
-  silent: [
+  noLogText: [
     'textDocument/codeLens',
     'textDocument/codeAction',
     'textDocument/definition',
@@ -203,22 +205,22 @@ describe('hostile log text stays harmless in an editor', () => {
     assert.match(pages[0]?.body ?? '', /href=/);
     for (const { title, body } of pages) {
       // Our links run one of two commands, and their arguments are escaped.
-      const ours =
+      const ownMarkup =
         /<a (?:class="place" )?href="command:logLens\.(?:openEvidence|copyText)\?[\w%.~-]+"(?: aria-label="[^"<>]*")?>|<\/a>|<br>/g;
-      assertPlainPage(body.replaceAll(ours, ''));
+      assertPlainPage(body.replaceAll(ownMarkup, ''));
       assertVisible(`${title}\n${body}`, ourRequests.page);
     }
     for (const [method, params] of [
       ['textDocument/documentSymbol', { textDocument }],
       ['workspace/symbol', { query: '0x2001' }],
     ] as const) {
-      const shown: string[] = [];
+      const verbatim: string[] = [];
       JSON.stringify(await ask(method, params), (name: string, value: unknown) => {
-        if (typeof value === 'string' && name !== 'uri') shown.push(value);
+        if (typeof value === 'string' && name !== 'uri') verbatim.push(value);
         return value;
       });
-      assert.ok(shown.length > 0, method);
-      for (const value of shown) assertVisible(value, method);
+      assert.ok(verbatim.length > 0, method);
+      for (const value of verbatim) assertVisible(value, method);
     }
     for (const [tool, input] of [
       ['incidents', {}],

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { integerLength, fixedLength, TextBuffer, bigLength } from '../../server/src/tcpmon/textBuffer.ts';
+import { bigLength, fixedLength, integerLength, TextBuffer } from '../../server/src/tcpmon/textBuffer.ts';
 import { seeded } from '../log/random.ts';
 
-const written = (write: (text: TextBuffer) => void): string => {
+const textWrittenBy = (write: (text: TextBuffer) => void): string => {
   const text = new TextBuffer(64);
   text.reserve(2048);
   write(text);
   return Buffer.from(text.bytes.subarray(0, text.length)).toString();
 };
-const fixed = (value: number): string => written((text) => text.putFixed(value));
+const fixed = (value: number): string => textWrittenBy((text) => text.putFixed(value));
 
 /** Computes `%f` with exact arithmetic, rounding ties to the even digit. */
-function exactly(value: number): string {
+function exactFixed(value: number): string {
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value);
   const bits = view.getBigUint64(0);
@@ -30,9 +30,9 @@ function exactly(value: number): string {
   return `${bits >> 63n ? '-' : ''}${text.slice(0, -6)}.${text.slice(-6)}`;
 }
 
-describe('%f', () => {
+describe("a number in Go's %f format", () => {
   it('has six decimals, no exponent, and rounds a tie to the even digit', () => {
-    const known: [number, string][] = [
+    const cases: [number, string][] = [
       [0, '0.000000'],
       [-0, '-0.000000'],
       [0.107, '0.107000'],
@@ -49,7 +49,7 @@ describe('%f', () => {
       [Infinity, '+Inf'],
       [-Infinity, '-Inf'],
     ];
-    for (const [value, text] of known) assert.equal(fixed(value), text, String(value));
+    for (const [value, text] of cases) assert.equal(fixed(value), text, String(value));
   });
 
   it('is exact for any double', () => {
@@ -61,9 +61,9 @@ describe('%f', () => {
       values.push(Math.floor(random() * 1e9) / 1e6 + 5e-7);
     }
     for (const value of values) {
-      assert.equal(fixed(value), exactly(value));
+      assert.equal(fixed(value), exactFixed(value));
       assert.equal(fixedLength(value), fixed(value).length);
-      assert.equal(fixed(-value), exactly(-value));
+      assert.equal(fixed(-value), exactFixed(-value));
     }
   });
 });
@@ -73,7 +73,7 @@ describe('integers', () => {
     const values = [0, 1, 9, 10, 99, 100, 999, 1000, 9999, 10_000, 2 ** 32 - 1, 2 ** 32, 2 ** 53 - 1];
     for (const value of values) {
       assert.equal(
-        written((text) => text.putInteger(value)),
+        textWrittenBy((text) => text.putInteger(value)),
         String(value),
       );
       assert.equal(integerLength(value), String(value).length);
@@ -91,7 +91,7 @@ describe('integers', () => {
       -1n,
     ]) {
       assert.equal(
-        written((text) => text.putBig(value)),
+        textWrittenBy((text) => text.putBig(value)),
         String(value),
       );
       assert.equal(bigLength(value), String(value).length);
