@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { recordInPlace } from '../../server/src/features/document/view.ts';
+import { recordAtLine } from '../../server/src/features/document/lineSource.ts';
 import { gc } from '../../server/src/formats/gc/index.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { lineSource } from '../support/hover.ts';
@@ -26,7 +26,7 @@ describe('real GC lines', () => {
       for (let sample = 0; sample < 4; sample++) {
         const at = randomInt(random, 0, source.lineCount - 1);
         const [line = ''] = source.lines(at, at + 1);
-        const record = recordInPlace(source, dialect, at)?.record;
+        const record = recordAtLine(source, dialect, at)?.record;
         const lines = record ? source.lines(record.line, record.endLine + 1) : [line];
         const tokens = dialect.tokens(lines, record ? at - record.line : 0);
         for (const { index } of line.matchAll(/[\w.,%$/#:-]*\w/g)) {

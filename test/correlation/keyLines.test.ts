@@ -11,7 +11,7 @@ import {
   shortMessage,
 } from '../../client/src/views/pickLines.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
-import { evidence } from '../../server/src/features/correlate/evidence.ts';
+import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
 import { withWhatHappened } from '../../server/src/features/correlate/whatHappened.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
@@ -72,8 +72,8 @@ describe('the key lines of a read timeout', () => {
   it('are the same in the terminal and in Copy Evidence', async () => {
     const answer = await request;
     const places = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
-    assert.deepEqual(evidence(answer, 'text', nameOf).match(/(?<=^ {14})\S+:\d+/gm), places);
-    const copied = evidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
+    assert.deepEqual(formatEvidence(answer, 'text', nameOf).match(/(?<=^ {14})\S+:\d+/gm), places);
+    const copied = formatEvidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
     assert.deepEqual(
       copied?.filter((place) => places.includes(place)),
       places,

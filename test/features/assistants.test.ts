@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
+import { joinWithinLimit, firstNotes } from '../../server/src/features/assistants/answerText.ts';
 import { tools } from '../../server/src/features/assistants/tools.ts';
-import { joinWithinLimit, firstNotes } from '../../server/src/features/assistants/wording.ts';
 import { markLogText, quoted } from '../../server/src/features/render/assistant.ts';
 
 describe('answers for assistants', () => {

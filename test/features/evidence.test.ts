@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { evidence } from '../../server/src/features/correlate/evidence.ts';
+import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
 import { correlateAround, type AroundOptions } from '../support/checkAround.ts';
 
 const LOGS = `
@@ -28,7 +28,7 @@ async function checkEvidence(
   query = QUERY,
 ): Promise<void> {
   const { answer, folder } = await correlateAround(text, query);
-  const found = evidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
+  const found = formatEvidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
   assert.equal(`\n${found}`, expected);
 }
 
@@ -99,7 +99,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
     const proof = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
     const title = 'server 8 timed out waiting for server 9';
     const known = { ...answer, keyLines: [{ ...proof, title, deltaMs: 20, count: 1 }] };
-    const found = evidence(known, 'markdown', (uri) => relative(folder.path, fileURLToPath(uri)));
+    const found = formatEvidence(known, 'markdown', (uri) => relative(folder.path, fileURLToPath(uri)));
     assert.equal(
       found,
       `### Around 2023-10-24 10:32:31.666 +08:00
@@ -147,14 +147,14 @@ a torn<|> line
     const logs = answer.logs.map((log) => (log.node === 'node8' ? { ...log, member } : log));
     const known = { ...answer, logs: [...logs, ...logs.slice(0, 1)] };
     const nameOf = (uri: string): string => relative(folder.path, fileURLToPath(uri));
-    const text = evidence(known, 'text', nameOf);
+    const text = formatEvidence(known, 'text', nameOf);
     assert.match(
       text,
       /^8 · 10\.0\.0\.8 \[31m · follower · node8\/zookeeper\.log:2 {2}20 ms after\n {2}time zone UTC [^\n]*\n {2}server 8 becomes looking \+0\.034 s$/m,
     );
     assert.equal(text.match(/becomes/g)?.length, 1, 'shown once for all logs of a server');
     assert.match(
-      evidence(known, 'markdown', nameOf),
+      formatEvidence(known, 'markdown', nameOf),
       /^#### 8 · 10\.0\.0\.8 \\\[31m · follower · node8\/zookeeper\.log:2 · 20 ms after$/m,
     );
   });

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import type { LineSource } from '../../server/src/features/document/lineSource.ts';
 import {
   allSemanticTokens,
-  coloursFor,
+  semanticTokenCapabilities,
   semanticTokens,
 } from '../../server/src/features/document/semanticTokens.ts';
-import type { LineSource } from '../../server/src/features/document/view.ts';
 import { detect } from '../../server/src/formats/detect.ts';
 import { type Colour, COLOUR_KINDS } from '../../server/src/log/colour.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
@@ -27,7 +27,7 @@ interface Manifest {
 
 const { contributes } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
 const scopes: Readonly<Record<string, readonly string[]>> = contributes.semanticTokenScopes[0]?.scopes ?? {};
-const ours = coloursFor(true).legend.tokenTypes;
+const isOwnClient = semanticTokenCapabilities(true).legend.tokenTypes;
 
 /** Kinds that require parsing values. A grammar may colour them as any number, or not at all. */
 const BEYOND_GRAMMARS = new Set<string>(['session', 'zxid', 'notable', 'severe']);
@@ -80,7 +80,7 @@ const isSame = ({ kind }: Colour, painted: Painted): boolean =>
   );
 
 const typeOf = (kind: string): string =>
-  ours[COLOUR_KINDS.findIndex((candidate) => candidate === kind)] ?? '';
+  isOwnClient[COLOUR_KINDS.findIndex((candidate) => candidate === kind)] ?? '';
 
 describe('the semantic tokens', () => {
   for (const format of formats) {
@@ -123,9 +123,9 @@ describe('the semantic token types', () => {
   it('are declared for VS Code, each with scopes', () => {
     assert.deepEqual(
       contributes.semanticTokenTypes.map(({ id }) => id),
-      ours,
+      isOwnClient,
     );
-    assert.deepEqual(Object.keys(scopes), ours);
+    assert.deepEqual(Object.keys(scopes), isOwnClient);
     for (const [type, ofType] of Object.entries(scopes)) assert.ok(ofType.length > 0, type);
   });
 
@@ -137,9 +137,9 @@ describe('the semantic token types', () => {
   });
 
   it('are the standard ones for other editors, which may request whole documents', () => {
-    const { legend, full } = coloursFor(false);
+    const { legend, full } = semanticTokenCapabilities(false);
     assert.equal(full, true);
-    assert.equal(coloursFor(true).full, false);
+    assert.equal(semanticTokenCapabilities(true).full, false);
     assert.deepEqual(
       legend.tokenTypes.filter((type) => type.startsWith('log')),
       [],
@@ -150,7 +150,7 @@ describe('the semantic token types', () => {
 /** Decodes the semantic tokens of some lines as `line text: type`. */
 async function tokensOf(text: string, from = 0, to = text.split('\n').length - 1): Promise<string[]> {
   const range = { start: { line: from, character: 0 }, end: { line: to, character: 0 } };
-  const { data } = await semanticTokens(lineSource(text), dialectOf(text), { range, ours: true });
+  const { data } = await semanticTokens(lineSource(text), dialectOf(text), { range, isOwnClient: true });
   const lines = text.split('\n');
   const all: string[] = [];
   let line = 0;
@@ -159,7 +159,7 @@ async function tokensOf(text: string, from = 0, to = text.split('\n').length - 1
     const [down = 0, right = 0, length = 0, type = 0] = data.slice(at, at + 4);
     line += down;
     start = down > 0 ? right : start + right;
-    all.push(`${line} ${lines[line]!.slice(start, start + length)}: ${ours[type] ?? ''}`);
+    all.push(`${line} ${lines[line]!.slice(start, start + length)}: ${isOwnClient[type] ?? ''}`);
   }
   return all;
 }
@@ -187,8 +187,8 @@ describe('colouring a range of a log', () => {
     const line = zookeeperLine('LOOKING');
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
     const source = (size: Partial<LineSource>): LineSource => ({ ...lineSource(line), ...size });
-    const levels = async (size: Partial<LineSource>, ours = true): Promise<number> => {
-      const { data } = await semanticTokens(source(size), dialectOf(line), { range, ours });
+    const levels = async (size: Partial<LineSource>, isOwnClient = true): Promise<number> => {
+      const { data } = await semanticTokens(source(size), dialectOf(line), { range, isOwnClient });
       return data.length / 5 - 7;
     };
     assert.equal(await levels({ length: 20 * 1024 * 1024, lineCount: 300_000 }), 0);
@@ -214,13 +214,13 @@ describe('colouring a range of a log', () => {
       },
     };
     const range = { start: { line: 40_000, character: 0 }, end: { line: 40_099, character: 5 } };
-    const { data } = await semanticTokens(source, dialectOf(text), { range, ours: true });
+    const { data } = await semanticTokens(source, dialectOf(text), { range, isOwnClient: true });
     assert.deepEqual(
       [requestedLines[0], requestedLines.at(-1), requestedLines.length],
       [40_000, 40_099, 100],
     );
     assert.deepEqual(data.slice(0, 2), [40_000, 0]);
-    assert.equal((await allSemanticTokens(source, dialectOf(text), { ours: false })).data.length, 0);
+    assert.equal((await allSemanticTokens(source, dialectOf(text), { isOwnClient: false })).data.length, 0);
   });
 
   it('accepts a range at or beyond the end of the document', async () => {
@@ -235,7 +235,7 @@ describe('colouring a range of a log', () => {
     const range = { start: { line: 0, character: 0 }, end: { line: 1, character: 0 } };
     const text = zookeeperLine('LOOKING');
     await assert.rejects(
-      semanticTokens(lineSource(text), dialectOf(text), { range, ours: true, signal: abort.signal }),
+      semanticTokens(lineSource(text), dialectOf(text), { range, isOwnClient: true, signal: abort.signal }),
       /no more/,
     );
   });

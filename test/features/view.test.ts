@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { recordInPlace } from '../../server/src/features/document/view.ts';
+import { recordAtLine } from '../../server/src/features/document/lineSource.ts';
 import { detect } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
@@ -19,7 +19,7 @@ it('a record and its neighbours are found, however long they are', () => {
   assert.equal(all.length, TRACES.length);
   all.forEach(({ line, endLine }, at) => {
     for (const requestedLine of new Set([line, Math.floor((line + endLine) / 2), endLine])) {
-      const found = recordInPlace(source, dialect, requestedLine);
+      const found = recordAtLine(source, dialect, requestedLine);
       assert.deepEqual(
         [found?.previous?.line, found?.record.line, found?.record.endLine],
         [all[at - 1]?.line, line, endLine],

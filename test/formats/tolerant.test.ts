@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { tokenAt } from '../../server/src/features/document/view.ts';
+import { tokenAt } from '../../server/src/features/document/lineSource.ts';
 import { detectAny } from '../../server/src/formats/detect.ts';
 import { applyDamage, type DamageName, DAMAGES } from '../support/damage.ts';
 import { diagnose, serverLog } from '../support/diagnosis.ts';

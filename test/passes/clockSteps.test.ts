@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { clocksAmong } from '../../server/src/features/clocks/clocks.ts';
+import { measureClocks } from '../../server/src/features/clocks/clocks.ts';
 import { documentSymbols } from '../../server/src/features/document/documentSymbols.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
@@ -87,7 +87,7 @@ describe('clock steps within a file', () => {
     const nameOf = (uri: string): string => uri;
     const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
     const sources = { logs, foreign: [], bundles: catalogue.bundles, nameOf };
-    const { nodes } = await clocksAmong(await ensembleOf(sources, settings), nameOf);
+    const { nodes } = await measureClocks(await ensembleOf(sources, settings), nameOf);
     const node3 = nodes.find(({ node }) => node === 'node3');
     assert.equal(node3?.steps.length, 1, JSON.stringify(nodes.map(({ words, steps }) => [words, steps])));
     const [step] = node3.steps;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { LineSource } from '../../server/src/features/document/view.ts';
+import type { LineSource } from '../../server/src/features/document/lineSource.ts';
 import { hover } from '../../server/src/features/hover/hover.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog } from '../../server/src/files/logFile.ts';

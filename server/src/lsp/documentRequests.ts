@@ -75,7 +75,7 @@ export async function colours(
   const document = await documentInLog(editor, params.textDocument.uri);
   if (!document) return { data: [] };
   const { source, dialect } = document;
-  const options = { ours: editor.hasOurCommands, signal };
+  const options = { isOwnClient: editor.hasOurCommands, signal };
   return 'range' in params
     ? semanticTokens(source, dialect, { ...options, range: params.range })
     : allSemanticTokens(source, dialect, options);

@@ -1,6 +1,6 @@
 import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import type { LineSource } from '../features/document/view.ts';
+import type { LineSource } from '../features/document/lineSource.ts';
 import type { OpenTexts } from '../files/catalogue.ts';
 import { isFromOtherProgram, isLog, type LogFile, orDated } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';

@@ -8,7 +8,7 @@ import {
   ResponseError,
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node';
-import { coloursFor } from '../features/document/semanticTokens.ts';
+import { semanticTokenCapabilities } from '../features/document/semanticTokens.ts';
 import { uriOfFile } from '../files/fileUris.ts';
 import { LogReader } from '../files/logReader.ts';
 import { useLanguage } from '../language.ts';
@@ -149,7 +149,7 @@ export class Editor {
         definitionProvider: { workDoneProgress: true },
         documentHighlightProvider: true,
         workspaceSymbolProvider: true,
-        semanticTokensProvider: coloursFor(this.hasOurCommands),
+        semanticTokensProvider: semanticTokenCapabilities(this.hasOurCommands),
         executeCommandProvider: { commands: Object.values(commands) },
         // Our own client has a view for correlations. Other editors jump to the lines instead.
         ...(this.hasOurCommands

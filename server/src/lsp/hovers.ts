@@ -1,5 +1,5 @@
 import { type Hover, type HoverParams, MarkupContent, type Position } from 'vscode-languageserver/node';
-import { tokenAt } from '../features/document/view.ts';
+import { tokenAt } from '../features/document/lineSource.ts';
 import { acrossLogs } from '../features/hover/acrossLogs.ts';
 import { findCauseOf, withCause } from '../features/hover/cause.ts';
 import type { HoverContext } from '../features/hover/context.ts';
@@ -69,11 +69,11 @@ type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
 async function causeAt(
   editor: Editor,
   document: DocumentInLog,
-  { token, place }: LocatedToken,
+  { token, recordContext }: LocatedToken,
   { line }: Position,
 ): Promise<Incident | Problem | undefined> {
-  if (token.kind !== 'fact' || !place || !document.dialect.catalogue) return undefined;
-  const { line: firstLine, endLine } = place.record;
+  if (token.kind !== 'fact' || !recordContext || !document.dialect.catalogue) return undefined;
+  const { line: firstLine, endLine } = recordContext.record;
   const lines = document.source.lines(firstLine, endLine + 1);
   const [record] = document.dialect.read({ firstLine, lines, offsets: lines.map(() => 0) });
   const text = lines[line - firstLine]?.slice(token.start, token.end);

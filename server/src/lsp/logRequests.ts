@@ -9,12 +9,12 @@ import {
 } from 'vscode-languageserver/node';
 import { withMembers } from '../correlation/members.ts';
 import { ask } from '../features/assistants/ask.ts';
-import type { ToolContext } from '../features/assistants/question.ts';
+import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { clocks } from '../features/clocks/clocks.ts';
 import { correlate } from '../features/correlate/correlate.ts';
 import { areIncidentsKnown, withWhatHappenedAround } from '../features/correlate/correlateInEnsemble.ts';
-import { lineOnDisk } from '../features/correlate/lineOnDisk.ts';
-import { placesInOtherLogs } from '../features/correlate/placesInOtherLogs.ts';
+import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
+import { locationsInOtherLogs } from '../features/correlate/locationsInOtherLogs.ts';
 import { inventory } from '../features/logs/inventory.ts';
 import { readRecords } from '../features/logs/records.ts';
 import { unreadIn } from '../features/logs/unread.ts';
@@ -75,7 +75,7 @@ async function correlateLine(
 ): Promise<Correlation> {
   editor.documents.keepSentText(params);
   const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
-  const onDisk = await lineOnDisk(snapshot, (uri) => editor.documents.lines(uri), params, signal);
+  const onDisk = await withLineOnDisk(snapshot, (uri) => editor.documents.lines(uri), params, signal);
   const inLog = await fromSliceToLog(snapshot, onDisk, signal);
   // Reading the logs for incidents may correct their clocks.
   if (params.provisional === false) await readServerLogs(snapshot);
@@ -121,7 +121,7 @@ export async function otherLogsAt(
     const log = snapshot.findAny(logUri);
     return log !== undefined && isLog(log) && !log.decoded;
   };
-  return placesInOtherLogs(answer, isText);
+  return locationsInOtherLogs(answer, isText);
 }
 
 export async function recordsBetween(

@@ -8,7 +8,7 @@ import {
   type WorkDoneProgressParams,
   type WorkDoneProgressReporter,
 } from 'vscode-languageserver/node';
-import { tokenAt } from '../features/document/view.ts';
+import { tokenAt } from '../features/document/lineSource.ts';
 import { definition } from '../features/navigation/definition.ts';
 import { documentHighlights } from '../features/navigation/documentHighlights.ts';
 import {
@@ -81,7 +81,12 @@ export async function definitionAt(
   const progressBar = connection.window.attachWorkDoneProgress(workDoneToken);
   progressBar.begin(t('Searching logs'), undefined, undefined, true);
   try {
-    return await definition(located.token, snapshot, { log, stamp: located.place?.record.stamp }, { signal });
+    return await definition(
+      located.token,
+      snapshot,
+      { log, stamp: located.recordContext?.record.stamp },
+      { signal },
+    );
   } finally {
     progressBar.done();
   }

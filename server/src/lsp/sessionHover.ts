@@ -1,5 +1,5 @@
 import type { Hover, Position } from 'vscode-languageserver/node';
-import { tokenAt } from '../features/document/view.ts';
+import { tokenAt } from '../features/document/lineSource.ts';
 import type { HoverSessions } from '../features/hover/context.ts';
 import { explainSession } from '../features/hover/session.ts';
 import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disruptions.ts';
@@ -53,7 +53,7 @@ export async function sessionHover(
   };
   const text = explainSession(
     id,
-    { line, character: located.token.start, record: located.place?.record },
+    { line, character: located.token.start, record: located.recordContext?.record },
     {
       dialect,
       clock: clockedDocument?.clock,

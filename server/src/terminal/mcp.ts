@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ask } from '../features/assistants/ask.ts';
-import type { ToolContext } from '../features/assistants/question.ts';
+import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { tools } from '../features/assistants/tools.ts';
 import { isPacked } from '../files/discover.ts';
 import { FileNames } from '../workspace/fileNames.ts';

@@ -9,22 +9,23 @@ import { markLogText } from '../render/assistant.ts';
 import { maskedNote } from '../render/secrets.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
-import { checkedInput, type ToolInput, textOf } from './input.ts';
+import { validateInput, type ToolInput, stringArgument } from './input.ts';
 import { nodesAnswer } from './nodesAnswer.ts';
-import { type ToolContext, unreadNote } from './question.ts';
 import { recordsAnswer } from './recordsAnswer.ts';
 import { searchAnswer } from './searchAnswer.ts';
 import { sessionAnswer } from './sessionAnswer.ts';
+import { type ToolContext, unreadNote } from './toolContext.ts';
 import { type ToolName, tools } from './tools.ts';
 
-const answers: Readonly<Record<ToolName, (context: ToolContext, input: ToolInput) => Promise<string>>> = {
-  incidents: incidentsAnswer,
-  correlate: correlateAnswer,
-  nodes: nodesAnswer,
-  session: sessionAnswer,
-  records: recordsAnswer,
-  search: searchAnswer,
-};
+const toolHandlers: Readonly<Record<ToolName, (context: ToolContext, input: ToolInput) => Promise<string>>> =
+  {
+    incidents: incidentsAnswer,
+    correlate: correlateAnswer,
+    nodes: nodesAnswer,
+    session: sessionAnswer,
+    records: recordsAnswer,
+    search: searchAnswer,
+  };
 
 const isTool = (name: string): name is ToolName => Object.hasOwn(tools, name);
 
@@ -42,22 +43,22 @@ export async function ask(
       throw new CannotAnswer(
         t('Unknown tool {0}. Available tools: {1}.', tool, Object.keys(tools).join(', ')),
       );
-    const checked = checkedInput(tools[tool], input);
+    const validatedInput = validateInput(tools[tool], input);
     context = await openLogs();
-    const pasted = tool === 'incidents' ? textOf(checked, 'text') : undefined;
-    if (pasted !== undefined)
-      context = { ...context, snapshot: await snapshotOfText('text', pasted, context.snapshot.settings) };
+    const pastedText = tool === 'incidents' ? stringArgument(validatedInput, 'text') : undefined;
+    if (pastedText !== undefined)
+      context = { ...context, snapshot: await snapshotOfText('text', pastedText, context.snapshot.settings) };
     const { snapshot, names } = context;
     if (snapshot.logs.length + snapshot.others.length === 0 && tool !== 'session')
       return {
         text:
-          pasted === undefined
+          pastedText === undefined
             ? markLogText([t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim())
             : noKnownLines(),
       };
-    const text = markLogText(await answers[tool](context, checked));
-    const masks = snapshot.settings.masksSecrets && hasSecret(text);
-    return { text: masks ? `${maskSecrets(text)}\n${maskedNote()}` : text };
+    const text = markLogText(await toolHandlers[tool](context, validatedInput));
+    const shouldMask = snapshot.settings.masksSecrets && hasSecret(text);
+    return { text: shouldMask ? `${maskSecrets(text)}\n${maskedNote()}` : text };
   } catch (error) {
     context?.control.signal?.throwIfAborted();
     if (error instanceof TooManyFiles) throw error;

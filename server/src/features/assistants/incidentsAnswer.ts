@@ -8,9 +8,9 @@ import { findingBlocks } from '../render/findingBlocks.ts';
 import { forReaders } from '../render/forReaders.ts';
 import { headingOf, layoutIn } from '../render/incidentBlocks.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { type ToolInput, spanOf } from './input.ts';
-import { type ToolContext, readAll, unreadNote } from './question.ts';
-import { joinWithinLimit, firstNotes, quotationNote } from './wording.ts';
+import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { type ToolInput, parseTimeRange } from './input.ts';
+import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
 /** With more incidents than this, evidence is left out. A recurrence counts as one. */
 const MAX_WITH_EVIDENCE = 8;
@@ -18,18 +18,18 @@ const MAX_WITH_EVIDENCE = 8;
 /** Implements the `incidents` tool. */
 export async function incidentsAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, control } = context;
-  await readAll(context);
-  const found = await incidents(snapshot, await spanOf(input, snapshot), control);
-  const { shown: answer } = await forReaders(found, snapshot, false);
+  await finishReading(context);
+  const rawAnswer = await incidents(snapshot, await parseTimeRange(input, snapshot), control);
+  const { shown: answer } = await forReaders(rawAnswer, snapshot, false);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const { incidents: all, notes } = answer;
-  const folded = answer.recurrences.reduce((sum, { incidents: { length } }) => sum + length - 1, 0);
-  const hasEvidence = all.length - folded <= MAX_WITH_EVIDENCE;
+  const foldedCount = answer.recurrences.reduce((sum, { incidents: { length } }) => sum + length - 1, 0);
+  const hasEvidence = all.length - foldedCount <= MAX_WITH_EVIDENCE;
   const shown = hasEvidence
     ? answer
     : { ...answer, incidents: all.map((incident) => ({ ...incident, lines: [] })) };
-  const everything = findingBlocks(shown, layoutIn(zone, context.names.nameOf));
-  const blocks = inTimeOrder(everything.filter((block) => !('summary' in block)));
+  const allBlocks = findingBlocks(shown, layoutIn(zone, context.names.nameOf));
+  const blocks = inTimeOrder(allBlocks.filter((block) => !('summary' in block)));
   const rows = asRows(blocks);
   // A truncated answer names the start time of the first omitted entry.
   const starts = blocks.flatMap((block) =>
@@ -38,11 +38,11 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   return joinWithinLimit(
     [
       headingOf(answer, zone),
-      ...asRows(everything.filter((block) => 'summary' in block)),
+      ...asRows(allBlocks.filter((block) => 'summary' in block)),
       ...firstNotes(notes),
       unreadNote(context),
-      rows.length > 0 ? quotationNote() : '',
-      hasEvidence && folded === 0
+      rows.length > 0 ? untrustedTextNote() : '',
+      hasEvidence && foldedCount === 0
         ? ''
         : t('To see the evidence for an incident, call again with "from" and "to" around it.'),
     ],

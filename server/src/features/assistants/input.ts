@@ -5,7 +5,7 @@ import { type Instant, stamp } from '../../log/instant.ts';
 import { parseIso, parseLocalIso } from '../../log/zone.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import type { Argument, Tool } from './tools.ts';
+import type { ArgumentSchema, Tool } from './tools.ts';
 
 /** A tool's arguments, validated against its schema. */
 export type ToolInput = Readonly<Record<string, string | number | undefined>>;
@@ -14,18 +14,18 @@ export type ToolInput = Readonly<Record<string, string | number | undefined>>;
  * Validates arguments against a tool's schema. Throws {@link CannotAnswer} with the mistake and the valid
  * form.
  */
-export function checkedInput(tool: Tool, given: unknown): ToolInput {
+export function validateInput(tool: Tool, rawInput: unknown): ToolInput {
   const { properties, required = [] } = tool.inputSchema;
-  const input = given ?? {};
+  const input = rawInput ?? {};
   if (typeof input !== 'object' || Array.isArray(input))
     throw new CannotAnswer(t('The arguments must be a JSON object.'));
-  const known = Object.keys(properties).join(', ');
+  const validNames = Object.keys(properties).join(', ');
   const values: Record<string, string | number> = {};
   for (const [name, value] of Object.entries(input)) {
     const argument = Object.hasOwn(properties, name) ? properties[name] : undefined;
-    if (!argument) throw new CannotAnswer(t('Unknown argument {0}. Valid arguments: {1}.', name, known));
+    if (!argument) throw new CannotAnswer(t('Unknown argument {0}. Valid arguments: {1}.', name, validNames));
     if (value === null || value === undefined) continue;
-    values[name] = valueOf(name, value, argument);
+    values[name] = validateArgument(name, value, argument);
   }
   for (const name of required)
     if (values[name] === undefined || values[name] === '')
@@ -35,7 +35,7 @@ export function checkedInput(tool: Tool, given: unknown): ToolInput {
   return values;
 }
 
-function valueOf(name: string, value: unknown, { type, minimum }: Argument): string | number {
+function validateArgument(name: string, value: unknown, { type, minimum }: ArgumentSchema): string | number {
   if (type === 'string') {
     // A larger number, such as a decimal session id, was rounded when the JSON was parsed.
     if (typeof value === 'string' || Number.isSafeInteger(value)) return String(value);
@@ -47,21 +47,21 @@ function valueOf(name: string, value: unknown, { type, minimum }: Argument): str
   throw new CannotAnswer(t('The argument {0} must be an integer of at least {1}.', name, minimum ?? 0));
 }
 
-export const textOf = (input: ToolInput, name: string): string | undefined =>
+export const stringArgument = (input: ToolInput, name: string): string | undefined =>
   input[name] === undefined || input[name] === '' ? undefined : String(input[name]);
 
-export const numberOf = (input: ToolInput, name: string): number | undefined =>
+export const numberArgument = (input: ToolInput, name: string): number | undefined =>
   typeof input[name] === 'number' ? input[name] : undefined;
 
 /** Parses the `from` and `to` arguments. Rejects with {@link CannotAnswer}. */
-export async function spanOf(
+export async function parseTimeRange(
   input: ToolInput,
   snapshot: Snapshot,
 ): Promise<{ readonly from?: Instant; readonly to?: Instant }> {
-  const [from, to] = [textOf(input, 'from'), textOf(input, 'to')];
+  const [from, to] = [stringArgument(input, 'from'), stringArgument(input, 'to')];
   const span = {
-    ...(from === undefined ? {} : { from: await timeOf(from, snapshot) }),
-    ...(to === undefined ? {} : { to: await timeOf(to, snapshot) }),
+    ...(from === undefined ? {} : { from: await parseTime(from, snapshot) }),
+    ...(to === undefined ? {} : { to: await parseTime(to, snapshot) }),
   };
   if (span.from !== undefined && span.to !== undefined && span.from > span.to)
     throw new CannotAnswer(t('"{0}" must not be after "{1}".', 'from', 'to'));
@@ -72,7 +72,7 @@ export async function spanOf(
  * Parses a time. The default time zone is that of most servers, as in the answers. Rejects with {@link
  * CannotAnswer}.
  */
-export async function timeOf(text: string, snapshot: Snapshot): Promise<Instant> {
+export async function parseTime(text: string, snapshot: Snapshot): Promise<Instant> {
   const moment = parseIso(text);
   if (moment !== undefined) return moment;
   const local = parseLocalIso(text);

@@ -6,30 +6,30 @@ import { byEnsemble, type EnsembleNodes, type Node, type NodeRole } from '../../
 import { formatSpan } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { nodes } from '../servers/nodes.ts';
-import { type ToolInput, textOf } from './input.ts';
-import { placeOf, type ToolContext, readAll, unreadNote } from './question.ts';
-import { joinWithinLimit, firstNotes, quotationNote } from './wording.ts';
+import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { type ToolInput, stringArgument } from './input.ts';
+import { formatLocation, type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
 /** Implements the `nodes` tool. */
 export async function nodesAnswer(context: ToolContext, input: ToolInput): Promise<string> {
-  await readAll(context);
+  await finishReading(context);
   const answer = await nodes(context.snapshot, context.control.signal);
-  const { nodes: all, notes } = answer;
-  const wanted = textOf(input, 'server');
-  const header = [quotationNote(), ...firstNotes(notes), unreadNote(context)];
-  if (wanted !== undefined) {
-    const found = all.filter((node) => matchesName(node, wanted));
-    if (found.length === 0) throw new CannotAnswer(noSuchServer(wanted, all));
+  const { nodes: servers, notes } = answer;
+  const serverQuery = stringArgument(input, 'server');
+  const header = [untrustedTextNote(), ...firstNotes(notes), unreadNote(context)];
+  if (serverQuery !== undefined) {
+    const matches = servers.filter((node) => matchesName(node, serverQuery));
+    if (matches.length === 0) throw new CannotAnswer(unknownServerText(serverQuery, servers));
     return joinWithinLimit(
       header,
-      found.flatMap((node) => [
+      matches.flatMap((node) => [
         serverRow(context, node),
         ...node.roles.map((role) => roleRow(context, role, node)),
       ]),
       (omitted) => t('… {0} more. For a shorter time range, call incidents with "from" and "to"', omitted),
     );
   }
-  if (all.length === 0)
+  if (servers.length === 0)
     return [t('No server could be identified from these logs.'), ...header].join('\n').trim();
   return joinWithinLimit(
     header,
@@ -38,7 +38,7 @@ export async function nodesAnswer(context: ToolContext, input: ToolInput): Promi
   );
 }
 
-function ensembleRows(context: ToolContext, { cluster, nodes: all }: EnsembleNodes): string[] {
+function ensembleRows(context: ToolContext, { cluster, nodes: servers }: EnsembleNodes): string[] {
   const leaderRows = cluster.stretches.map(({ from, to, title, details, at }) =>
     visibleText(
       [
@@ -46,27 +46,27 @@ function ensembleRows(context: ToolContext, { cluster, nodes: all }: EnsembleNod
         title,
         formatSpan(to - from),
         details,
-        ...(at ? [placeOf(context, at)] : []),
+        ...(at ? [formatLocation(context, at)] : []),
       ].join('  '),
     ),
   );
   return [
-    ...all.map((node) => serverRow(context, node)),
+    ...servers.map((node) => serverRow(context, node)),
     ...(leaderRows.length === 0 ? [] : [t('Leaders'), ...leaderRows]),
   ];
 }
 
-function matchesName({ name, aliases, myid, addresses }: Node, wanted: string): boolean {
-  const plain = wanted.trim().replace(/^(?:server|myid)[ =:.]*/i, '');
+function matchesName({ name, aliases, myid, addresses }: Node, serverQuery: string): boolean {
+  const withoutPrefix = serverQuery.trim().replace(/^(?:server|myid)[ =:.]*/i, '');
   const names = [name, ...aliases, ...addresses, ...(myid === undefined ? [] : [String(myid)])];
-  return names.some((candidate) => candidate === plain || candidate === wanted);
+  return names.some((candidate) => candidate === withoutPrefix || candidate === serverQuery);
 }
 
-const noSuchServer = (wanted: string, all: readonly Node[]): string =>
+const unknownServerText = (serverQuery: string, servers: readonly Node[]): string =>
   t(
     'Unknown server {0}. Servers in the logs: {1}.',
-    wanted,
-    all.map(({ myid, name }) => myid ?? name).join(t(', ')),
+    serverQuery,
+    servers.map(({ myid, name }) => myid ?? name).join(t(', ')),
   );
 
 /**
@@ -84,7 +84,7 @@ function serverRow(
     ...versions.zookeeper.map((version) => `ZooKeeper ${version}`),
     ...versions.jdk.map((version) => `JDK ${version}`),
     last?.words,
-    ...logs.slice(0, MAX_LOGS).map((uri) => placeOf(context, { uri })),
+    ...logs.slice(0, MAX_LOGS).map((uri) => formatLocation(context, { uri })),
     ...(logs.length > MAX_LOGS ? [t('and {0} more', logs.length - MAX_LOGS)] : []),
     ...conflicts.map(({ words }) => words),
   ];
@@ -106,7 +106,7 @@ function roleRow(
       formatSpan(to - from),
       ...(epoch === undefined ? [] : [`epoch ${epoch}`]),
       ...(note === undefined ? [] : [note]),
-      ...(at ? [placeOf(context, at)] : []),
+      ...(at ? [formatLocation(context, at)] : []),
     ].join('  '),
   );
 }

@@ -8,9 +8,9 @@ import { readRecords } from '../logs/records.ts';
 import { quoted } from '../render/assistant.ts';
 import { levelOrDecoded } from '../render/summarised.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { type ToolInput, numberOf, textOf } from './input.ts';
-import { fileNamed, placeOf, type ToolContext, unreadNote } from './question.ts';
-import { joinWithinLimit, quotationNote } from './wording.ts';
+import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
+import { type ToolInput, numberArgument, stringArgument } from './input.ts';
+import { findFileByName, formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
 
 /** The number of lines read if `toLine` is not given. */
 const DEFAULT_LINES = 50;
@@ -22,18 +22,18 @@ const MAX_QUOTED = 1_000;
 /** Implements the `records` tool. */
 export async function recordsAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, control } = context;
-  const first = numberOf(input, 'fromLine') ?? 1;
-  const last = numberOf(input, 'toLine') ?? first + DEFAULT_LINES;
+  const first = numberArgument(input, 'fromLine') ?? 1;
+  const last = numberArgument(input, 'toLine') ?? first + DEFAULT_LINES;
   if (last < first) throw new CannotAnswer(t('"{0}" must not be after "{1}".', 'fromLine', 'toLine'));
-  const file = fileNamed(context, textOf(input, 'file') ?? '');
+  const file = findFileByName(context, stringArgument(input, 'file') ?? '');
   const { uri } = await partAt(file, first - 1, control);
   const span = { fromLine: first - 1, toLine: last - 1, limit: MAX_RECORDS };
   const { records, next } = await readRecords(snapshot, { uri, ...span }, control.signal);
-  const name = placeOf(context, { uri });
+  const name = formatLocation(context, { uri });
   if (records.length === 0) return t('{0}: no record starts between lines {1} and {2}.', name, first, last);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   return joinWithinLimit(
-    [name, quotationNote(), unreadNote(context)],
+    [name, untrustedTextNote(), unreadNote(context)],
     records.map((record) => describeRecord(record, zone)),
     (_, index) =>
       t('… more records follow. Call again with "fromLine" set to {0}', (records[index]?.line ?? 0) + 1),

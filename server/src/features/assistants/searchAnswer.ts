@@ -6,11 +6,11 @@ import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { quoted } from '../render/assistant.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { type ToolInput, spanOf, textOf } from './input.ts';
-import { fileNamed, filesIn, placeOf, type ToolContext, unreadNote } from './question.ts';
+import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { type ToolInput, parseTimeRange, stringArgument } from './input.ts';
 import { describeRecord } from './recordsAnswer.ts';
-import { type FileMatches, linesBetween, linesWith, MAX_SEARCH_BYTES } from './searchIn.ts';
-import { joinWithinLimit, firstNotes, quotationNote } from './wording.ts';
+import { type FileMatches, searchTimeRange, searchWholeFile, MAX_SEARCH_BYTES } from './searchFile.ts';
+import { findFileByName, listLogFiles, formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
 
 /** The number of logs searched concurrently. */
 const CONCURRENCY = 4;
@@ -20,41 +20,41 @@ const MAX_SHOWN = 40;
 /** Implements the `search` tool. */
 export async function searchAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, control } = context;
-  const text = textOf(input, 'text') ?? '';
+  const text = stringArgument(input, 'text') ?? '';
   if (Buffer.byteLength(text) > MAX_SEARCH_BYTES || /[\r\n]/.test(text))
     throw new CannotAnswer(
       t('The search text must be a single line of at most {0} bytes.', MAX_SEARCH_BYTES),
     );
-  const name = textOf(input, 'file');
-  const namedFile = name === undefined ? undefined : fileNamed(context, name);
+  const name = stringArgument(input, 'file');
+  const requestedFile = name === undefined ? undefined : findFileByName(context, name);
   const { needles, target } = parseQuery(text);
-  const all = namedFile ? [namedFile] : filesIn(context);
+  const all = requestedFile ? [requestedFile] : listLogFiles(context);
   // Decoding a binary file is slow, so it is searched only for ids and endpoints, which it stores as numbers.
   const isWorthDecoding = ({ decoded, dialect }: LogFile): boolean =>
     typeof target === 'bigint'
       ? dialect.ids !== undefined
       : target !== undefined && decoded?.blocksWith !== undefined;
-  const files = all.filter((file) => file === namedFile || !file.decoded || isWorthDecoding(file));
+  const files = all.filter((file) => file === requestedFile || !file.decoded || isWorthDecoding(file));
   const skippedCount = all.length - files.length;
-  const span = await spanOf(input, snapshot);
+  const span = await parseTimeRange(input, snapshot);
   const hasSpan = span.from !== undefined || span.to !== undefined;
   const problems =
     skippedCount === 0
       ? []
       : [t('Binary files skipped: {0}. To search one, pass it as "file".', skippedCount)];
-  const found = await mapConcurrently(files, CONCURRENCY, async (file): Promise<FileMatches> => {
+  const results = await mapConcurrently(files, CONCURRENCY, async (file): Promise<FileMatches> => {
     try {
       return hasSpan
-        ? await linesBetween(context, file, needles, span)
-        : await linesWith(context, file, needles, target);
+        ? await searchTimeRange(context, file, needles, span)
+        : await searchWholeFile(context, file, needles, target);
     } catch (error) {
       control.signal?.throwIfAborted();
-      problems.push(t('{0}: {1}', placeOf(context, file), readingProblem(error)));
+      problems.push(t('{0}: {1}', formatLocation(context, file), readingProblem(error)));
       return { uri: file.uri, count: 0, records: [] };
     }
   });
-  const hits = found.filter(({ count }) => count > 0);
-  const total = hits.reduce((sum, { count }) => sum + count, 0);
+  const matchingFiles = results.filter(({ count }) => count > 0);
+  const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);
   const query = quoted(text).slice(2);
   if (total === 0)
@@ -66,24 +66,34 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
       .join('\n')
       .trim();
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
-  const maxPerLog = Math.max(1, Math.floor(MAX_SHOWN / hits.length));
-  const sections = hits.map(({ uri, count, records, isCut }) => {
+  const maxPerLog = Math.max(1, Math.floor(MAX_SHOWN / matchingFiles.length));
+  const sections = matchingFiles.map(({ uri, count, records, isCut }) => {
     const shown = records.slice(0, maxPerLog).map((record) => `  ${describeRecord(record, zone)}`);
     const lines = count === 1 ? t('1 line') : isCut ? t('at least {0} lines', count) : t('{0} lines', count);
-    const head = `${placeOf(context, { uri })}: ${lines}`;
-    return [head, ...shown, ...(count > shown.length ? [`  ${t('… {0} more', count - shown.length)}`] : [])];
+    const heading = `${formatLocation(context, { uri })}: ${lines}`;
+    return [
+      heading,
+      ...shown,
+      ...(count > shown.length ? [`  ${t('… {0} more', count - shown.length)}`] : []),
+    ];
   });
   return joinWithinLimit(
     [
-      hits.some(({ isCut }) => isCut)
-        ? t('"{0}" appears on at least {1} lines in {2} of {3}.', query, total, hits.length, searchedLogs)
+      matchingFiles.some(({ isCut }) => isCut)
+        ? t(
+            '"{0}" appears on at least {1} lines in {2} of {3}.',
+            query,
+            total,
+            matchingFiles.length,
+            searchedLogs,
+          )
         : total === 1
-          ? t('"{0}" appears on 1 line in {1} of {2}.', query, hits.length, searchedLogs)
-          : t('"{0}" appears on {1} lines in {2} of {3}.', query, total, hits.length, searchedLogs),
-      hits.some(({ count }) => count > maxPerLog)
+          ? t('"{0}" appears on 1 line in {1} of {2}.', query, matchingFiles.length, searchedLogs)
+          : t('"{0}" appears on {1} lines in {2} of {3}.', query, total, matchingFiles.length, searchedLogs),
+      matchingFiles.some(({ count }) => count > maxPerLog)
         ? t('Only the first matches are shown. Narrow the search with "file", "from" and "to".')
         : '',
-      quotationNote(),
+      untrustedTextNote(),
       ...firstNotes(problems),
       unreadNote(context),
     ],
@@ -97,15 +107,15 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
  * or endpoint that the text denotes.
  */
 function parseQuery(text: string): { readonly needles: string[]; readonly target?: bigint | Endpoint } {
-  const written = text.trim();
-  const [, digits] = /^(?:0x)+([0-9a-f]{9,16})$/i.exec(written) ?? [];
+  const trimmed = text.trim();
+  const [, digits] = /^(?:0x)+([0-9a-f]{9,16})$/i.exec(trimmed) ?? [];
   if (digits === undefined) {
-    const target = parseEndpoint(written);
+    const target = parseEndpoint(trimmed);
     return { needles: [text], ...(target ? { target } : {}) };
   }
   const target = BigInt(`0x${digits}`);
   const forms = digits.length < SESSION_DIGITS ? printedZxids(target) : printedForms(target);
-  return { needles: [...new Set([written, ...forms])], target };
+  return { needles: [...new Set([trimmed, ...forms])], target };
 }
 
 /** The minimum number of hex digits in a session id. */

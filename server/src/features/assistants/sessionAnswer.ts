@@ -6,9 +6,9 @@ import { disruptionBlocks, layoutIn } from '../render/incidentBlocks.ts';
 import { withDisruptions } from '../sessions/disruptions.ts';
 import { session } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';
-import { type ToolInput, textOf } from './input.ts';
-import { type ToolContext, unreadNote } from './question.ts';
-import { joinWithinLimit, firstNotes, quotationNote } from './wording.ts';
+import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { type ToolInput, stringArgument } from './input.ts';
+import { type ToolContext, unreadNote } from './toolContext.ts';
 
 /** Only the latest disruptions fit into an answer. */
 const MAX_DISRUPTIONS = 3;
@@ -16,13 +16,13 @@ const MAX_DISRUPTIONS = 3;
 /** Implements the `session` tool. */
 export async function sessionAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, names, control } = context;
-  const id = textOf(input, 'id') ?? '';
+  const id = stringArgument(input, 'id') ?? '';
   if (!session(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
   const catalogue = await snapshot.sessions.all({ whole: true, signal: control.signal });
   const lookup = { catalogue, nameOf: names.nameOf };
-  const found = session(id, lookup);
-  if (!found) return '';
-  const { shown } = await forReaders(await withDisruptions(found, snapshot), snapshot, false);
+  const decoded = session(id, lookup);
+  if (!decoded) return '';
+  const { shown } = await forReaders(await withDisruptions(decoded, snapshot), snapshot, false);
   const { disruptions = [], earlierDisruptions, ...answer } = shown;
   const zone = zoneOfSession(answer, lookup);
   const [summary = '', ...rest] = sessionText(answer, zone, names.nameOf).trimEnd().split('\n\n');
@@ -37,7 +37,7 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
     ...rest.flatMap((section) => `\n${section}`.split('\n')),
   ];
   return joinWithinLimit(
-    [quotationNote(), ...firstNotes(answer.logs?.notes ?? []), unreadNote(context)],
+    [untrustedTextNote(), ...firstNotes(answer.logs?.notes ?? []), unreadNote(context)],
     rows,
     (omitted) => t('… {0} more. Search for {1} with from and to.', omitted, answer.id),
   );

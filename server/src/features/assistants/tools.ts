@@ -1,5 +1,5 @@
 /** The schema of one argument. */
-export interface Argument {
+export interface ArgumentSchema {
   readonly type: 'string' | 'integer';
   readonly description: string;
   readonly minimum?: number;
@@ -11,20 +11,20 @@ export interface Tool {
   readonly description: string;
   readonly inputSchema: {
     readonly type: 'object';
-    readonly properties: Readonly<Record<string, Argument>>;
+    readonly properties: Readonly<Record<string, ArgumentSchema>>;
     readonly required?: readonly string[];
     readonly additionalProperties: false;
   };
 }
 
-const FILE = 'A log file, either as named in the results of these tools or as an absolute path.';
-const TIME =
+const FILE_HINT = 'A log file, either as named in the results of these tools or as an absolute path.';
+const TIME_HINT =
   'Use ISO 8601, such as 2023-10-25T14:17:48.213+08:00. A time without a UTC offset is read in the time zone used in the results.';
 
 const tool = (
   title: string,
   description: string,
-  properties: Readonly<Record<string, Argument>>,
+  properties: Readonly<Record<string, ArgumentSchema>>,
   required: readonly string[] = [],
 ): Tool => ({
   title,
@@ -43,8 +43,8 @@ export const tools = {
     'ZooKeeper incidents',
     'Lists the outages of a ZooKeeper cluster, each with its cause, impact, evidence and what to do. A cause that is not proven says probably or possibly. Also lists problems without an outage, such as refused clients, and the warnings that repeat if a cause is unknown. Start here when asked what went wrong in ZooKeeper logs, before searching or reading any file. It analyses all server, GC and network logs together, correcting for time zones and clock skew.',
     {
-      from: { type: 'string', description: `Only incidents that end at or after this time. ${TIME}` },
-      to: { type: 'string', description: `Only incidents that start at or before this time. ${TIME}` },
+      from: { type: 'string', description: `Only incidents that end at or after this time. ${TIME_HINT}` },
+      to: { type: 'string', description: `Only incidents that start at or before this time. ${TIME_HINT}` },
       text: {
         type: 'string',
         description:
@@ -58,7 +58,7 @@ export const tools = {
     {
       at: {
         type: 'string',
-        description: `A log line as FILE:LINE (numbered from 1, as in the results), or a time. ${TIME}`,
+        description: `A log line as FILE:LINE (numbered from 1, as in the results), or a time. ${TIME_HINT}`,
       },
       windowSeconds: {
         type: 'integer',
@@ -90,7 +90,7 @@ export const tools = {
     'Read ZooKeeper log records',
     'Reads a range of records from one log, with times converted to a common time zone. Also reads compressed and binary files (packet captures, transaction logs). Use it to see the context of a line from another result.',
     {
-      file: { type: 'string', description: FILE },
+      file: { type: 'string', description: FILE_HINT },
       fromLine: {
         type: 'integer',
         minimum: 1,
@@ -105,9 +105,9 @@ export const tools = {
     'Searches all logs, including compressed ones, for a string. Counts the matching lines and shows the first matches of each log with their times. Finds session ids and zxids in any notation. Use it instead of grep. To find out what went wrong, call incidents first.',
     {
       text: { type: 'string', description: 'The literal text to search for, not a regular expression.' },
-      file: { type: 'string', description: `Search only this file. ${FILE}` },
-      from: { type: 'string', description: `Only records at or after this time. ${TIME}` },
-      to: { type: 'string', description: `Only records at or before this time. ${TIME}` },
+      file: { type: 'string', description: `Search only this file. ${FILE_HINT}` },
+      from: { type: 'string', description: `Only records at or after this time. ${TIME_HINT}` },
+      to: { type: 'string', description: `Only records at or before this time. ${TIME_HINT}` },
     },
     ['text'],
   ),

@@ -4,9 +4,12 @@ import type { ClockStep, NodeClock, Skew } from '../../protocol/clocks.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { skewText } from '../../workspace/clocks/skew/skewTexts.ts';
 
-/** Adds the steps that the messages between servers do not show. A clock that stepped has no single skew. */
-export function withSteps(node: NodeClock, found: readonly ServerStep[]): NodeClock {
-  const added = found.filter(
+/**
+ * Adds the clock steps that were found by other means than the messages between servers. A clock that stepped
+ * has no single skew.
+ */
+export function withClockSteps(node: NodeClock, serverSteps: readonly ServerStep[]): NodeClock {
+  const added = serverSteps.filter(
     ({ source, byMs }) => source !== 'timestamps' && !node.steps.some(({ by }) => by > 0 === byMs > 0),
   );
   const [step] = added;
@@ -34,7 +37,7 @@ export const shiftedBy = ({ from, to }: Skew, ms: number): Pick<Skew, 'from' | '
 function toProtocolStep(step: ServerStep): ClockStep {
   const { byMs: by, after, before } = step;
   const span = formatSpan(by);
-  const moved = by > 0 ? t('stepped forward by {0}', span) : t('stepped back by {0}', span);
+  const movement = by > 0 ? t('stepped forward by {0}', span) : t('stepped back by {0}', span);
   if (step.source !== 'commits')
     return {
       is: 'moved',
@@ -42,10 +45,10 @@ function toProtocolStep(step: ServerStep): ClockStep {
       after,
       before,
       at: step.at,
-      words: t("{0} against the JVM's uptime (not corrected)", moved),
+      words: t("{0} against the JVM's uptime (not corrected)", movement),
     };
   const words = step.isCorrected
-    ? t('{0} against the commits of other servers (corrected)', moved)
-    : t('{0} against the commits of other servers (not corrected)', moved);
+    ? t('{0} against the commits of other servers (corrected)', movement)
+    : t('{0} against the commits of other servers (not corrected)', movement);
   return { is: 'moved', by, after, before, words };
 }

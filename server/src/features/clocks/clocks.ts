@@ -20,7 +20,7 @@ import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unreadIn } from '../logs/unread.ts';
-import { shiftedBy, withSteps } from './clockSteps.ts';
+import { shiftedBy, withClockSteps } from './clockSteps.ts';
 import { messageTitle } from './messageNames.ts';
 
 /**
@@ -31,7 +31,7 @@ export async function clocks(snapshot: Snapshot, signal?: AbortSignal): Promise<
   const { skippedNote, nameOf } = snapshot;
   const answers: Omit<ClocksAnswer, 'unread'>[] = [];
   for (const part of await snapshot.ensembles(signal)) {
-    const { reference, nodes, notes } = await clocksAmong(await part.ensemble(signal), nameOf, { signal });
+    const { reference, nodes, notes } = await measureClocks(await part.ensemble(signal), nameOf, { signal });
     const ensemble = part.ensembleName;
     answers.push({
       ...(reference && { reference: { ...reference, node: inEnsemble(ensemble, reference.node) } }),
@@ -55,16 +55,19 @@ export async function clocks(snapshot: Snapshot, signal?: AbortSignal): Promise<
 }
 
 /** The maximum size of the server logs that are read to check clocks without a user request. */
-const MAX_UNASKED_BYTES = 1 << 30;
+const MAX_BACKGROUND_BYTES = 1 << 30;
 
-/** Lists the logs whose clocks are still wrong. Skips ensembles with more than 1 GiB of server logs. */
+/**
+ * Lists the logs whose clocks are wrong and not corrected. Skips ensembles with more than 1 GiB of server
+ * logs.
+ */
 export async function logsWithWrongClock(snapshot: Snapshot): Promise<string[]> {
   const uris: string[] = [];
   for (const part of await snapshot.ensembles()) {
     const ensemble = await part.ensemble();
     const logs = ensemble.members.flatMap(({ node }) => node.logs);
     const serverLogs = logs.filter(({ dialect }) => dialect.messages);
-    if (serverLogs.reduce((sum, { size }) => sum + size, 0) > MAX_UNASKED_BYTES) continue;
+    if (serverLogs.reduce((sum, { size }) => sum + size, 0) > MAX_BACKGROUND_BYTES) continue;
     await cachedSkews(ensemble, snapshot.nameOf);
     uris.push(...logs.filter((log) => hasClockNote(log, ensemble.clocks.get(log.uri))).map(({ uri }) => uri));
   }
@@ -72,15 +75,15 @@ export async function logsWithWrongClock(snapshot: Snapshot): Promise<string[]> 
 }
 
 /** Measures the clocks of an ensemble's servers against each other. Rejects with the signal's reason. */
-export async function clocksAmong(
+export async function measureClocks(
   ensemble: Ensemble,
   nameOf: (uri: string) => string,
   control: TaskControl = {},
 ): Promise<Omit<ClocksAnswer, 'unread'>> {
-  const found = await cachedSkews(ensemble, nameOf, control);
+  const nodeSkews = await cachedSkews(ensemble, nameOf, control);
   const clocks = clocksToMeasure(ensemble);
   const steps = new Map<Member, ServerStep[]>();
-  for (const member of found.members) {
+  for (const member of nodeSkews.members) {
     const logs = member.node.logs.flatMap((log) => {
       const clock = clocks.get(log.uri);
       return clock ? { log, clock } : [];
@@ -88,16 +91,16 @@ export async function clocksAmong(
     const memberSteps = await serverSteps(logs, member.periods);
     if (memberSteps.length > 0) steps.set(member, memberSteps);
   }
-  const reference = chooseReference(found.members, found.skews, new Set(steps.keys()));
-  const measured = { ...found, reference };
+  const reference = chooseReference(nodeSkews.members, nodeSkews.skews, new Set(steps.keys()));
+  const measured = { ...nodeSkews, reference };
   const nodes: NodeClock[] = [];
   for (const member of ensemble.members.filter(({ node }) => node.logs.length > 0)) {
     const measuredZone =
       zoneByMessages(member, clocks, measured) ?? (await zoneBySockets(member, clocks, control));
     const node = nodeClock(member, clocks, measured, measuredZone);
-    const { error } = ensemble.clocks.get(serverLogOf(member)) ?? {};
+    const { error } = ensemble.clocks.get(serverLogUriOf(member)) ?? {};
     nodes.push({
-      ...withSteps(node, steps.get(member) ?? []),
+      ...withClockSteps(node, steps.get(member) ?? []),
       ...(error?.isCorrected && error.aheadMs !== 0 && { correctedMs: error.aheadMs }),
     });
   }
@@ -133,7 +136,7 @@ function skewNotes({ skews, reference, members }: NodeSkews): string[] {
   ];
 }
 
-const serverLogOf = ({ node: { logs } }: Member): string =>
+const serverLogUriOf = ({ node: { logs } }: Member): string =>
   (logs.find(({ dialect }) => dialect.messages) ?? logs[0])?.uri ?? '';
 
 function nodeClock(
@@ -151,15 +154,16 @@ function nodeClock(
       ? [{ uri, zone: { ...clock.zone }, offsetMs: clock.offsetMs }]
       : [];
   });
-  const offsetMs = clocks.get(serverLogOf(member))?.offsetMs ?? 0;
+  const offsetMs = clocks.get(serverLogUriOf(member))?.offsetMs ?? 0;
   const memberEras = skews.eras.flatMap((era, position) =>
-    era.node === index ? [{ era, place: position, skew: skewOf(measured, position, offsetMs) }] : [],
+    era.node === index ? [{ era, position, skew: skewOf(measured, position, offsetMs) }] : [],
   );
   const steps = [
     ...measured.steps.filter((step) => step.node === index && step.to < step.from).map(toProtocolStep),
     ...skews.moves.filter((move) => move.node === index).map((move) => toProtocolMove(move, members)),
   ];
-  const isReference = reference !== undefined && memberEras.some(({ place }) => place === reference.era);
+  const isReference =
+    reference !== undefined && memberEras.some(({ position }) => position === reference.era);
   const [only] = memberEras;
   const skew = memberEras.length === 1 ? only?.skew : undefined;
   const base = {
@@ -190,13 +194,13 @@ function describeClock(
 ): string {
   if (measuredZone && measuredZone.byMs !== 0) {
     const zone = logs.find(({ zone: { assumed } }) => assumed)?.zone.name ?? t('the assumed time zone');
-    const words = t('the assumed time zone {0} is wrong: {1}', zone, measuredZone.reason);
+    const text = t('the assumed time zone {0} is wrong: {1}', zone, measuredZone.reason);
     return skew
-      ? t('{0}; in that time zone, the clock is {1}', words, skewText(shiftedBy(skew, -measuredZone.byMs)))
-      : words;
+      ? t('{0}; in that time zone, the clock is {1}', text, skewText(shiftedBy(skew, -measuredZone.byMs)))
+      : text;
   }
-  const words = isReference ? t('reference for the other clocks') : describeSkew(skew, eras, referenceName);
-  return measuredZone ? t('{0}; the time zone is assumed, but {1}', words, measuredZone.reason) : words;
+  const text = isReference ? t('reference for the other clocks') : describeSkew(skew, eras, referenceName);
+  return measuredZone ? t('{0}; the time zone is assumed, but {1}', text, measuredZone.reason) : text;
 }
 
 /** Describes a clock's offset from the clock of `referenceName`. */
@@ -232,7 +236,7 @@ function evidenceOf(
   members: readonly Member[],
 ): SkewEvidence[] {
   if (era === referenceEra) return [];
-  const place = (at: FileLocation, node: number): SkewEvidence['sent'] => ({
+  const toLocation = (at: FileLocation, node: number): SkewEvidence['sent'] => ({
     uri: at.uri,
     ...(at.line === undefined ? {} : { line: at.line }),
     byteOffset: at.byteOffset,
@@ -240,8 +244,8 @@ function evidenceOf(
   });
   return skews.evidence(era, referenceEra).map(({ cause, effect, atMost }: Bound) => ({
     what: messageTitle(cause.key),
-    sent: place(cause.place, cause.node),
-    received: place(effect.place, effect.node),
+    sent: toLocation(cause.place, cause.node),
+    received: toLocation(effect.place, effect.node),
     atMost,
   }));
 }

@@ -1,8 +1,8 @@
 import { translated } from '../../log/template.ts';
 
 /**
- * The names of the messages between servers that are used to compare clocks. The logs of both ends yield the
- * same name.
+ * The names of the messages between servers that are used to compare clocks. The sender's and the receiver's
+ * log yield the same name.
  */
 export const MESSAGES = [
   'vote from server {0} for server {1} (zxid {2}, epoch {3}, round {4})',

@@ -25,30 +25,35 @@ export async function correlate(
   openUris: readonly string[] = [],
   control: TaskControl = {},
 ): Promise<Correlation> {
-  if (!isPlace(params))
+  if (!hasValidStart(params))
     throw new CannotAnswer(t('Specify either {uri, line} with a 0-based line, or {time} with a time zone.'));
   if (!isPositive(params.windowMs) || !isPositive(params.maxPerLog)) {
     throw new CannotAnswer(t('windowMs and maxPerLog must be numbers greater than 0.'));
   }
   const options = { ...params, provisional: params.provisional ?? true };
-  // Identifying the servers measures their clocks.
+  // Identifying the servers also measures their clock offsets, which a final answer needs.
   if (!options.provisional) await awaitEnsemble(snapshot, false);
   const scope = {
     snapshot,
-    ...scopeOf(snapshot, params, openUris),
+    ...chooseScope(snapshot, params, openUris),
     ensemble: () => awaitEnsemble(snapshot, options.provisional),
   };
-  const answer = await correlateInEnsemble(await startOf(snapshot, params, control), scope, options, control);
-  const others = new Set(
+  const answer = await correlateInEnsemble(
+    await resolveStart(snapshot, params, control),
+    scope,
+    options,
+    control,
+  );
+  const queriedOtherUris = new Set(
     snapshot.others.flatMap(({ uri, dialect }) => (dialect.timeBase === 'none' ? [] : uri)),
   );
-  const isAsked = ({ uri }: UnreadFile): boolean =>
-    !others.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
-  const unread = unreadIn(snapshot).filter(isAsked);
+  const shouldReport = ({ uri }: UnreadFile): boolean =>
+    !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
+  const unread = unreadIn(snapshot).filter(shouldReport);
   return { ...(await withMembers(answer, snapshot.ensembleKnown)), unread };
 }
 
-async function startOf(
+async function resolveStart(
   snapshot: Snapshot,
   params: CorrelateParams,
   control: TaskControl,
@@ -56,8 +61,8 @@ async function startOf(
   if ('time' in params) return { time: params.time };
   const log = snapshot.findAny(params.uri);
   if (log && isLog(log)) return resolveLine(snapshot, log, params.line, control);
-  const written = params.text === undefined ? undefined : timeOnLine(params.text, params.line);
-  if (written !== undefined) return { time: written };
+  const timestamp = params.text === undefined ? undefined : timeOnLine(params.text, params.line);
+  if (timestamp !== undefined) return { time: timestamp };
   const why =
     log?.problem === 'foreign'
       ? t('not in a supported log format ({0})', log.reason)
@@ -66,7 +71,7 @@ async function startOf(
 }
 
 /** Chooses the logs to query: those in open tabs, or all. Falls back to all if no other log is open. */
-function scopeOf(
+function chooseScope(
   snapshot: Snapshot,
   params: CorrelateParams,
   openUris: readonly string[],
@@ -86,8 +91,8 @@ function scopeOf(
   const allLogs = snapshot.isCut
     ? t('all logs in the workspace (limited to the first {0} files)', MAX_FILES)
     : t('all logs in the workspace');
-  const chosen = name === 'open' ? t('{0}, because no other log is open', allLogs) : allLogs;
-  const reason = [chosen, snapshot.skippedNote].filter(Boolean).join(t('; '));
+  const scopeText = name === 'open' ? t('{0}, because no other log is open', allLogs) : allLogs;
+  const reason = [scopeText, snapshot.skippedNote].filter(Boolean).join(t('; '));
   return { logs: all, unusable: snapshot.unreadable, scope: { name: 'workspace', reason } };
 }
 
@@ -100,15 +105,15 @@ const ENSEMBLE_WAIT_MS = 500;
 async function awaitEnsemble(snapshot: Snapshot, provisional: boolean): ReturnType<GetEnsemble> {
   const servers = snapshot.ensemble().catch(() => undefined);
   if (!provisional) return servers;
-  const inTime = await within(
+  const result = await within(
     ENSEMBLE_WAIT_MS,
     servers.then((ensemble) => ({ ensemble })),
   );
-  return inTime ? inTime.ensemble : 'pending';
+  return result ? result.ensemble : 'pending';
 }
 
-/** Checks the parameters, which another program may have sent. */
-function isPlace(params: CorrelateParams): boolean {
+/** Whether the parameters have a time, or a URI and a line. Another program may have sent them. */
+function hasValidStart(params: CorrelateParams): boolean {
   const { uri, line, time } = params as Partial<Record<'uri' | 'line' | 'time', unknown>>;
   return typeof time === 'string' || (typeof uri === 'string' && Number.isInteger(line) && Number(line) >= 0);
 }
@@ -124,7 +129,7 @@ const TIMESTAMP =
 
 /** Finds the timestamp on a line of any text, or on the nearest line above that has one. */
 function timeOnLine(text: string, line: number): string | undefined {
-  const above = text.split(/\r\n|\n|\r/, line + 1).slice(-MAX_ABOVE);
+  const above = text.split(/\r\n|\n|\r/, line + 1).slice(-MAX_LINES_ABOVE);
   for (const candidate of above.reverse()) {
     const match = TIMESTAMP.exec(candidate.slice(0, MAX_LINE_LENGTH));
     if (match) return match[0];
@@ -132,5 +137,5 @@ function timeOnLine(text: string, line: number): string | undefined {
   return undefined;
 }
 
-const MAX_ABOVE = 200;
+const MAX_LINES_ABOVE = 200;
 const MAX_LINE_LENGTH = 10_000;

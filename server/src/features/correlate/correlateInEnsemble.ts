@@ -24,11 +24,11 @@ export async function correlateInEnsemble(
   control?: TaskControl,
 ): Promise<Correlation> {
   const snapshot = scope.snapshot.around('log' in start ? start.log.uri : undefined);
-  const partScope =
+  const ensembleScope =
     snapshot === scope.snapshot ? scope : { ...scope, snapshot, ensemble: () => snapshot.ensemble() };
   const lookBack = await disruptionOfLine(start, scope.snapshot);
   return withDisruption(
-    await correlateLogs(start, { ...partScope, lookBack }, options, control),
+    await correlateLogs(start, { ...ensembleScope, lookBack }, options, control),
     lookBack?.incident,
   );
 }
@@ -38,8 +38,8 @@ export const areIncidentsKnown = ({ pivot }: Correlation, snapshot: Snapshot): b
   snapshot.around(pivot.uri).ensemblesKnown.every(incidentsIfReady);
 
 /**
- * Adds what happened in the pivot's ensemble. A pivot without one gets the first ensemble with an incident
- * then.
+ * Adds the incident, pauses and key lines of the pivot's ensemble. If the pivot belongs to no ensemble, the
+ * first one with an incident at that time is used.
  *
  * With `isKnown`, cached incidents are used. Rejects with the signal's reason.
  */
@@ -52,28 +52,34 @@ export async function withWhatHappenedAround(
     await readServerLogs(snapshot);
     await snapshot.ensemble(control.signal);
   }
-  const parts = snapshot.around(answer.pivot.uri).ensemblesKnown;
+  const ensembles = snapshot.around(answer.pivot.uri).ensemblesKnown;
   const answers: Correlation[] = [];
-  for (const part of parts) {
-    const incidents = (isKnown ? incidentsIfReady(part) : undefined) ?? (await findIncidents(part, control));
-    if (parts.length === 1)
+  for (const ensembleSnapshot of ensembles) {
+    const incidents =
+      (isKnown ? incidentsIfReady(ensembleSnapshot) : undefined) ??
+      (await findIncidents(ensembleSnapshot, control));
+    if (ensembles.length === 1)
       return withDisruption(await withWhatHappened(answer, incidents, control), answer.incident);
-    const filtered = withoutOtherEnsembles(answer, await part.ensemble(), await snapshot.ensemble());
-    const found = await withWhatHappened(filtered, incidents, control);
-    const { incident } = found;
+    const filtered = withoutOtherEnsembles(
+      answer,
+      await ensembleSnapshot.ensemble(),
+      await snapshot.ensemble(),
+    );
+    const result = await withWhatHappened(filtered, incidents, control);
+    const { incident } = result;
     if (incident) {
-      const words = inEnsemble(part.ensembleName, incident.words);
-      return { ...found, logs: answer.logs, scope: answer.scope, incident: { ...incident, words } };
+      const words = inEnsemble(ensembleSnapshot.ensembleName, incident.words);
+      return { ...result, logs: answer.logs, scope: answer.scope, incident: { ...incident, words } };
     }
-    answers.push(found);
+    answers.push(result);
   }
-  const pauses = parts.flatMap(({ ensembleName }, index) =>
+  const pauses = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.still ?? []).map((pause) => ({
       ...pause,
       words: inEnsemble(ensembleName, pause.words),
     })),
   );
-  const omissions = parts.flatMap(({ ensembleName }, index) =>
+  const omissions = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.omissions ?? []).map((note) => inEnsemble(ensembleName, note)),
   );
   return withOmissions({ ...answer, still: pauses }, omissions);

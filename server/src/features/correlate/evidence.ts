@@ -13,28 +13,29 @@ import { asMarkdown } from '../render/markdown.ts';
 import { isSummarised, levelOrDecoded } from '../render/summarised.ts';
 import { asText } from '../render/text.ts';
 import { escapeMarkdown } from '../text/markdown.ts';
-import { type Format, summaryBlocks, whatHappenedBlocks, describeZone } from './summary.ts';
-import { ticket } from './ticket.ts';
+import { type EvidenceFormat, summaryBlocks, whatHappenedBlocks, describeZone } from './summary.ts';
+import { ticketPageOf } from './ticket.ts';
 
 /** If there is a summary and the logs have more lines than this, their lines are left out. */
 const MAX_LINES = 10;
-/**
- * If more logs than this have nothing near the pivot, only the nearest are listed and the others are counted.
- */
+/** The maximum number of listed logs that have nothing near the pivot. The others are only counted. */
 const MAX_SILENT = 5;
 /** The level of the title in Markdown, which is pasted into notes. */
 const TITLE_LEVEL = 3;
 
-/** Writes a correlation like {@link evidence}, with the logs' own text and without secrets. */
+/**
+ * Formats a correlation like {@link formatEvidence}, but with the logs' original text and with secrets
+ * masked.
+ */
 export async function evidenceToShare(
   answer: Correlation,
   snapshot: Snapshot,
-  format: Format,
+  format: EvidenceFormat,
   nameOf: (uri: string) => string,
   all?: boolean,
 ): Promise<string> {
   const { shown, notes } = await forReaders(answer, snapshot);
-  const text = evidence(shown, format, nameOf, { all });
+  const text = formatEvidence(shown, format, nameOf, { all });
   return [text, ...notes.map((note) => `${format === 'text' ? note : escapeMarkdown(note)}\n`)].join('\n');
 }
 
@@ -45,34 +46,39 @@ export async function evidenceToShare(
  * the display name of a uri. If there is a summary, it comes first, and long lists of lines appear only with
  * `all`.
  */
-export function evidence(
+export function formatEvidence(
   answer: Correlation,
-  format: Format,
+  format: EvidenceFormat,
   nameOf: (uri: string) => string,
   { all = false }: { readonly all?: boolean | undefined } = {},
 ): string {
   const layout = layoutIn(answer.pivot.zone.name, nameOf);
-  const short = format === 'markdown' && !all ? ticket(answer, layout) : undefined;
-  const page = short ?? correlationPage(answer, format, layout, all);
+  const ticketPage = format === 'markdown' && !all ? ticketPageOf(answer, layout) : undefined;
+  const page = ticketPage ?? correlationPage(answer, format, layout, all);
   return format === 'text'
     ? asText([{ heading: page.title }, ...page.blocks])
     : asMarkdown(page, TITLE_LEVEL);
 }
 
-function correlationPage(answer: Correlation, format: Format, layout: OutputStyle, all: boolean): Page {
-  const title = titleOfMoment(answer, layout);
+function correlationPage(
+  answer: Correlation,
+  format: EvidenceFormat,
+  layout: OutputStyle,
+  all: boolean,
+): Page {
+  const title = correlationTitle(answer, layout);
   const { pivot, window, gc = [] } = answer;
   const notes = [describeZone(pivot), pivot.reason ?? [], window.notes ?? []].flat();
   const summary = summaryBlocks(answer, format, layout);
-  const top = [{ list: notes }, { code: quotedIn(format, pivot) }, ...summary];
+  const headerBlocks = [{ list: notes }, { code: lineText(format, pivot) }, ...summary];
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
-  if (summary.length > 0 && !all && lines > MAX_LINES) return { title, blocks: top };
+  if (summary.length > 0 && !all && lines > MAX_LINES) return { title, blocks: headerBlocks };
   const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
   const shownServers = new Set<string>();
   const pauses = gc.map(({ node, logs, words }) => [node ?? layout.nameOf(logs[0] ?? ''), words]);
   const blocks = [
-    ...top,
+    ...headerBlocks,
     ...(summary.length === 0 && folded.size > 0 ? whatHappenedBlocks(answer, layout) : []),
     ...(pauses.length === 0
       ? []
@@ -80,7 +86,7 @@ function correlationPage(answer: Correlation, format: Format, layout: OutputStyl
     ...rankLogs(answer)
       .filter((log) => !folded.has(log))
       .flatMap((log) => [
-        { heading: landingText(log, layout) },
+        { heading: logHeading(log, layout) },
         { list: [clockNote(log, pivot.zone.name), ...roleChangesNote(log, shownServers)] },
         ...hitBlocks(log, format, layout),
       ]),
@@ -89,28 +95,28 @@ function correlationPage(answer: Correlation, format: Format, layout: OutputStyl
   return { title, blocks };
 }
 
-function silentSection(logs: readonly LogHits[], format: Format, layout: OutputStyle): OutputBlock[] {
+function silentSection(logs: readonly LogHits[], format: EvidenceFormat, layout: OutputStyle): OutputBlock[] {
   if (logs.length === 0) return [];
   const more = logs.length - MAX_SILENT;
   return listSection(t('{0} logs have nothing near this time', logs.length), [
-    ...logs.slice(0, MAX_SILENT).map((log) => landingText(log, layout)),
+    ...logs.slice(0, MAX_SILENT).map((log) => logHeading(log, layout)),
     format === 'text' ? t('and {0} more (--all lists them)', more) : t('and {0} more', more),
   ]);
 }
 
 /** Formats a log's heading: `8 · 10.255.0.141 · leader · node8/zookeeper.log:12  0.6 s after`. */
-const landingText = (log: LogHits, { nameOf }: OutputStyle): string =>
-  `${titleOf(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
+const logHeading = (log: LogHits, { nameOf }: OutputStyle): string =>
+  `${logTitle(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
 
-function titleOfMoment({ pivot, window }: Correlation, { moment, nameOf }: OutputStyle): string {
+function correlationTitle({ pivot, window }: Correlation, { moment, nameOf }: OutputStyle): string {
   if (pivot.uri === undefined) return t('Around {0} ({1})', moment(pivot.instant), window.reason);
-  const place = `${titleOf(pivot, nameOf(pivot.uri))}${lineSuffix(pivot)}`;
-  return t('Around {0} on {1} ({2})', moment(pivot.instant), place, window.reason);
+  const location = `${logTitle(pivot, nameOf(pivot.uri))}${lineSuffix(pivot)}`;
+  return t('Around {0} on {1} ({2})', moment(pivot.instant), location, window.reason);
 }
 
 function hitBlocks(
   { hits, more, format: logFormat }: LogHits,
-  format: Format,
+  format: EvidenceFormat,
   { time }: OutputStyle,
 ): OutputBlock[] {
   const rows = hits.map((hit) => [
@@ -118,7 +124,7 @@ function hitBlocks(
     { time: time(hit.instant) },
     { time: String((hit.line ?? 0) + 1) },
     format === 'text' && isSummarised(logFormat) ? '' : levelOrDecoded(logFormat, hit.level),
-    { code: quotedIn(format, hit) },
+    { code: lineText(format, hit) },
   ]);
   return [
     ...(rows.length === 0 ? [] : [{ columns: ['', t('time'), t('line'), t('level'), t('message')], rows }]),
@@ -126,27 +132,33 @@ function hitBlocks(
   ];
 }
 
-function clockNote(log: LogHits, shown: string): string {
-  return zoneLabel(log.zone.name) === zoneLabel(shown)
+function clockNote(log: LogHits, displayZone: string): string {
+  return zoneLabel(log.zone.name) === zoneLabel(displayZone)
     ? describeZone(log)
-    : t('{0}; times shown in {1}', describeZone(log), zoneLabel(shown));
+    : t('{0}; times shown in {1}', describeZone(log), zoneLabel(displayZone));
 }
 
 /** Lists a server's role changes in the window, once for all its logs: `8 becomes looking +0.021 s`. */
 function roleChangesNote({ member }: LogHits, shownServers: Set<string>): string[] {
   const roleChanges = member?.turns ?? [];
-  const who = member && String(member.myid ?? member.name);
-  if (who === undefined || roleChanges.length === 0 || shownServers.has(who)) return [];
-  shownServers.add(who);
-  const words = roleChanges.map(({ role, deltaMs }) => `${roleLabel(role)} ${formatDelta(deltaMs)}`);
-  return [t('{0} becomes {1}', member?.myid === undefined ? who : t('server {0}', who), words.join(t(', ')))];
+  const server = member && String(member.myid ?? member.name);
+  if (server === undefined || roleChanges.length === 0 || shownServers.has(server)) return [];
+  shownServers.add(server);
+  const changeTexts = roleChanges.map(({ role, deltaMs }) => `${roleLabel(role)} ${formatDelta(deltaMs)}`);
+  return [
+    t(
+      '{0} becomes {1}',
+      member?.myid === undefined ? server : t('server {0}', server),
+      changeTexts.join(t(', ')),
+    ),
+  ];
 }
 
 /**
  * Formats `8 · 10.255.0.141 · leader · node8/zookeeper.log`. A label that is a folder in the path is left
  * out.
  */
-function titleOf(log: { node?: string; member?: MemberAt }, name: string): string {
+function logTitle(log: { node?: string; member?: MemberAt }, name: string): string {
   const label = nodeLabel(log);
   return label === undefined || name.split(/[\\/]/).includes(label) ? name : `${label} · ${name}`;
 }
@@ -154,5 +166,5 @@ function titleOf(log: { node?: string; member?: MemberAt }, name: string): strin
 const lineSuffix = ({ line }: Pick<Hit, 'line'>): string => (line === undefined ? '' : `:${line + 1}`);
 
 /** Terminal text adds server names to addresses. Markdown gets shared, so it keeps the log's own text. */
-const quotedIn = (format: Format, line: Pick<Hit, 'text' | 'named'>): string =>
+const lineText = (format: EvidenceFormat, line: Pick<Hit, 'text' | 'named'>): string =>
   (format === 'text' ? displayText(line).replace(/\s+/g, ' ') : line.text.replace(/[\r\n]\s*/g, ' ')).trim();

@@ -8,7 +8,7 @@ import type { Highlight, LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 
-/** How much each kind of trouble explains; causes weigh most. */
+/** The rank of each kind of trouble as an explanation. Causes weigh more than symptoms. */
 const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {
   'disk-full': 100,
   'out-of-memory': 100,
@@ -24,20 +24,23 @@ const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {
   'too-many-clients': 35,
   'sessions-expired': 30,
 };
-const LONG_PAUSE = 97;
+const LONG_PAUSE_WEIGHT = 97;
 /** A pause under a second explains almost nothing. */
-const SHORT_PAUSE = 10;
+const SHORT_PAUSE_WEIGHT = 10;
 const MAX_HIGHLIGHTS = 9;
-/** A disk this slow is a cause by itself. */
-const VERY_SLOW_MS = 1_000;
+/** A disk operation this slow is a cause by itself. */
+const VERY_SLOW_DISK_MS = 1_000;
 
-/** Trouble of one kind that is shown as one entry: from one server, or from all that lost the same leader. */
+/**
+ * Messages of one kind that are shown as one entry: those of one server, or of all servers that lost the same
+ * leader.
+ */
 interface TroubleGroup {
   readonly kind: TroubleCategory;
   readonly troubles: ServerTrouble[];
 }
 
-interface HighlightOrigin {
+interface HighlightPivot {
   readonly instant: number;
   readonly at: LineLocation | undefined;
 }
@@ -52,7 +55,7 @@ export const highlightsIn = (...args: Parameters<typeof rankHighlights>): Highli
 export function rankHighlights(
   cluster: Cluster,
   span: Interval,
-  pivot: HighlightOrigin,
+  pivot: HighlightPivot,
   serverPauses: readonly ServerPause[],
   servers = cluster.servers,
 ): { weight: number; highlight: Highlight }[] {
@@ -76,14 +79,14 @@ export function rankHighlights(
     const isRoutine = to - from < LONG_PAUSE_MS && !(from <= pivot.instant && pivot.instant <= to);
     const highlight = {
       ...at,
-      ...named(server),
+      ...serverFields(server),
       instant: from,
       deltaMs: from - pivot.instant,
       title: pauseTitle({ server, from, to, cause }),
       text: title ?? how,
       count: 1,
     };
-    return [{ weight: isRoutine ? SHORT_PAUSE : LONG_PAUSE, highlight }];
+    return [{ weight: isRoutine ? SHORT_PAUSE_WEIGHT : LONG_PAUSE_WEIGHT, highlight }];
   });
   return [...ranked, ...pauses].sort(
     (a, b) => b.weight - a.weight || Math.abs(a.highlight.deltaMs) - Math.abs(b.highlight.deltaMs),
@@ -91,9 +94,9 @@ export function rankHighlights(
 }
 
 function weightOf({ kind, troubles }: TroubleGroup): number {
-  const lasts = (minMs: number): boolean => troubles.some(({ trouble }) => (trouble.ms ?? 0) >= minMs);
-  if (kind === 'paused' && !lasts(LONG_PAUSE_MS)) return SHORT_PAUSE;
-  return WEIGHTS[kind] + (kind === 'disk-slow' && lasts(VERY_SLOW_MS) ? 20 : 0);
+  const lastsAtLeast = (minMs: number): boolean => troubles.some(({ trouble }) => (trouble.ms ?? 0) >= minMs);
+  if (kind === 'paused' && !lastsAtLeast(LONG_PAUSE_MS)) return SHORT_PAUSE_WEIGHT;
+  return WEIGHTS[kind] + (kind === 'disk-slow' && lastsAtLeast(VERY_SLOW_DISK_MS) ? 20 : 0);
 }
 
 /** Formats `server 4 paused for 15.7 s`. Without a GC log that shows the pause, it may have been a freeze. */
@@ -106,7 +109,7 @@ export function pauseTitle(
   return cause === 'gc' ? t('{0} paused for {1}', name, span) : t('{0} paused or froze for {1}', name, span);
 }
 
-const named = ({ node, myid }: Server): Pick<Highlight, 'node' | 'myid'> => ({
+const serverFields = ({ node, myid }: Server): Pick<Highlight, 'node' | 'myid'> => ({
   node,
   ...(myid === undefined ? {} : { myid }),
 });
@@ -118,7 +121,7 @@ function highlightOf({ troubles }: TroubleGroup, cluster: Cluster, pivot: number
   return cluster.ensemble.addresses.withNames({
     uri,
     line,
-    ...named(nearest.server),
+    ...serverFields(nearest.server),
     instant: at,
     deltaMs: at - pivot,
     title: troubleText(troubles, cluster),

@@ -32,7 +32,7 @@ const WEIGHTS = {
   minimum: 20,
 };
 
-/** What is known about the time around a pivot. */
+/** The cluster, time range and pauses that key lines are chosen from. `at` is the pivot's instant. */
 export interface KeyLineContext extends Pick<ClusterIncidents, 'cluster'> {
   readonly at: number;
   readonly window: Interval;
@@ -47,32 +47,32 @@ interface KeyLineCandidate {
 }
 
 /** Chooses the lines that explain a moment: `highlights` by importance, and the best five as `keyLines` in time order. */
-export async function keyLinesOf(
+export async function chooseKeyLines(
   answer: Correlation,
-  around: KeyLineContext,
+  context: KeyLineContext,
   control: TaskControl = {},
 ): Promise<Required<Pick<Correlation, 'highlights' | 'keyLines'>>> {
   const { pivot, scope, incident, writers = [] } = answer;
-  const { cluster, span, at } = around;
+  const { cluster, span, at } = context;
   const queriedUris = new Set([pivot.uri, ...answer.logs.map(({ uri }) => uri)]);
-  const place =
+  const pivotLine =
     pivot.uri === undefined || pivot.line === undefined ? undefined : { uri: pivot.uri, line: pivot.line };
   const candidates: KeyLineCandidate[] = [
-    ...overlapCandidates(answer, around),
-    ...packetCandidates(answer, around),
+    ...overlapCandidates(answer, context),
+    ...packetCandidates(answer, context),
     ...writers
-      .filter((writer) => isLoad(writer, around.window))
+      .filter((writer) => isLoad(writer, context.window))
       .map((writer) => writerHighlight(writer, at))
       .map((line) => ({ weight: WEIGHTS.writer, highlight: { ...line, brief: line.title } })),
-    ...rankHighlights(cluster, span, { instant: at, at: place }, notablePauses(around)),
-    ...longPauseCandidates(answer, around),
-    ...incidentCandidates(answer, around),
-    ...errorCandidates(answer, around),
+    ...rankHighlights(cluster, span, { instant: at, at: pivotLine }, notablePauses(context)),
+    ...longPauseCandidates(answer, context),
+    ...incidentCandidates(answer, context),
+    ...errorCandidates(answer, context),
   ].filter(
     ({ highlight }) =>
-      !isSameLine(highlight, place) && (scope.name !== 'open' || queriedUris.has(highlight.uri)),
+      !isSameLine(highlight, pivotLine) && (scope.name !== 'open' || queriedUris.has(highlight.uri)),
   );
-  const ranked = distinct(candidates)
+  const ranked = deduplicate(candidates)
     .filter(({ weight, highlight }) => weight >= WEIGHTS.minimum && !isDebug(highlight.level))
     .sort((a, b) => b.weight - a.weight || Math.abs(a.highlight.deltaMs) - Math.abs(b.highlight.deltaMs))
     .slice(0, MAX_HIGHLIGHTS);
@@ -87,8 +87,8 @@ export async function keyLinesOf(
 const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
   a.uri === b?.uri && a.line === b.line;
 
-/** Keeps the first candidate for each line, with the greatest weight of all that name it. */
-function distinct(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[] {
+/** Keeps the first candidate for each line, with the greatest weight of any candidate for that line. */
+function deduplicate(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[] {
   const byLine = new Map<string, KeyLineCandidate>();
   for (const { weight, highlight } of candidates) {
     const key = `${highlight.uri} ${highlight.line}`;
@@ -98,7 +98,10 @@ function distinct(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[] {
   return [...byLine.values()];
 }
 
-/** Each server's pause or freeze that covers the pivot, or else its longest one. Pauses under a second count only in the first case. */
+/**
+ * Returns each server's pause or freeze that covers the pivot, or else its longest one if that lasted a
+ * second or more.
+ */
 function notablePauses({ pauses, at }: KeyLineContext): ServerPause[] {
   const logged = pauses.filter((pause) => pause.at);
   return [...listsBy(logged, ({ server }) => server.node).values()].flatMap(
@@ -109,8 +112,8 @@ function notablePauses({ pauses, at }: KeyLineContext): ServerPause[] {
   );
 }
 
-/** The fields of a key line that follow from its place and its time. */
-function located(
+/** Returns the fields of a key line that follow from its location and its time. */
+function keyLineFields(
   { uri, line }: LineLocation,
   loggedAt: number,
   { cluster, at }: KeyLineContext,
@@ -127,16 +130,16 @@ function located(
   };
 }
 
-const writerOf = ({ node, myid }: Pick<KeyLine, 'node' | 'myid'>): string | undefined =>
+const loggingServerOf = ({ node, myid }: Pick<KeyLine, 'node' | 'myid'>): string | undefined =>
   node === undefined ? undefined : serverName({ node, myid });
 
 function overlapCandidates(
   { overlappingPauses = [] }: Correlation,
-  around: KeyLineContext,
+  context: KeyLineContext,
 ): KeyLineCandidate[] {
   return overlappingPauses.map((pause) => {
-    const line = located(pause, pause.from, around);
-    const server = writerOf(line) ?? t('the JVM');
+    const line = keyLineFields(pause, pause.from, context);
+    const server = loggingServerOf(line) ?? t('the JVM');
     const title = t('a pause on {0} {1}', server, pause.words);
     const weight = WEIGHTS.overlappingPause + Number(pause.sameServer);
     return { weight, highlight: { ...line, title, text: pause.text } };
@@ -147,29 +150,36 @@ function overlapCandidates(
  * Adds the longest pause of each GC verdict that the incidents lack. Incidents leave out servers whose logs
  * show no role.
  */
-function longPauseCandidates({ gc = [] }: Correlation, around: KeyLineContext): KeyLineCandidate[] {
-  const known = new Set(around.pauses.map(({ at }) => at?.uri));
+function longPauseCandidates({ gc = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
+  const knownPauseUris = new Set(context.pauses.map(({ at }) => at?.uri));
   return gc.flatMap(({ pauses }) => {
     const [pause] = pauses.toSorted((a, b) => b.to - b.from - (a.to - a.from));
-    if (!pause || pause.to - pause.from < LONG_PAUSE_MS || pauses.some(({ uri }) => known.has(uri)))
+    if (!pause || pause.to - pause.from < LONG_PAUSE_MS || pauses.some(({ uri }) => knownPauseUris.has(uri)))
       return [];
-    const line = located(pause, pause.from, around);
-    if (line.instant > around.span.to || line.instant + pause.to - pause.from < around.span.from) return [];
-    const title = t('{0} paused for {1}', writerOf(line) ?? t('the JVM'), formatSpan(pause.to - pause.from));
+    const line = keyLineFields(pause, pause.from, context);
+    if (line.instant > context.span.to || line.instant + pause.to - pause.from < context.span.from) return [];
+    const title = t(
+      '{0} paused for {1}',
+      loggingServerOf(line) ?? t('the JVM'),
+      formatSpan(pause.to - pause.from),
+    );
     return [{ weight: WEIGHTS.longPause, highlight: { ...line, title, text: pause.text } }];
   });
 }
 
-/** One packet for each verdict: the first retransmission on a link that lost packets, otherwise the last data before the silence. */
-function packetCandidates({ packets = [] }: Correlation, around: KeyLineContext): KeyLineCandidate[] {
-  const { cluster } = around;
+/**
+ * Chooses one packet for each verdict: the first retransmission on a link that lost packets, or else the last
+ * data before the silence.
+ */
+function packetCandidates({ packets = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
+  const { cluster } = context;
   return packets.flatMap((verdict) => {
     const lines = namedLines(verdict, cluster);
     const packet = (verdict.kind === 'process-stopped' ? undefined : lines[1]) ?? lines[0];
     if (!packet) return [];
     const highlight = {
       ...(verdict.node === undefined ? {} : { node: verdict.node }),
-      ...located(packet, packet.instant, around),
+      ...keyLineFields(packet, packet.instant, context),
       title: withServerNames(verdict.words, verdict, cluster),
       brief: withServerNames(verdict.brief, verdict, cluster),
       text: packet.text,
@@ -197,8 +207,8 @@ function incidentCandidates(
   });
 }
 
-/** The nearest error of each log, whether or not its message is a known one. */
-function errorCandidates({ logs }: Correlation, around: KeyLineContext): KeyLineCandidate[] {
+/** Returns the nearest error of each log, whether or not its message is a known one. */
+function errorCandidates({ logs }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
   const seen = new Set<string>();
   return logs.flatMap(({ uri, node, format, hits }) => {
     // We assign the levels of a GC log ourselves, and its pauses are already candidates.
@@ -209,14 +219,14 @@ function errorCandidates({ logs }: Correlation, around: KeyLineContext): KeyLine
     if (hit?.line === undefined) return [];
     const line = {
       ...(node === undefined ? {} : { node }),
-      ...located({ uri, line: hit.line }, hit.instant, around),
+      ...keyLineFields({ uri, line: hit.line }, hit.instant, context),
     };
-    if (line.instant < around.span.from || line.instant > around.span.to) return [];
+    if (line.instant < context.span.from || line.instant > context.span.to) return [];
     // A server may write the same lines to two logs.
     const key = `${line.myid ?? line.node} ${hit.instant} ${hit.text}`;
     if (seen.has(key)) return [];
     seen.add(key);
-    const server = writerOf(line);
+    const server = loggingServerOf(line);
     const title = server === undefined ? t('an error was logged') : t('{0} logged an error', server);
     return [
       { weight: WEIGHTS.error, highlight: { ...line, title, level: hit.level ?? 'ERROR', text: hit.text } },

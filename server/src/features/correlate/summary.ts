@@ -15,10 +15,14 @@ import {
   quoteSection,
 } from '../render/incidentBlocks.ts';
 
-export type Format = 'text' | 'markdown';
+export type EvidenceFormat = 'text' | 'markdown';
 
-/** Lays out what happened, who paused or froze, and the key lines; nothing if none of that is known. */
-export function summaryBlocks(answer: Correlation, format: Format, layout: OutputStyle): OutputBlock[] {
+/** Lays out the incident, the pauses and freezes, and the key lines. Returns nothing if there are none. */
+export function summaryBlocks(
+  answer: Correlation,
+  format: EvidenceFormat,
+  layout: OutputStyle,
+): OutputBlock[] {
   const { incident, still = [], keyLines = [] } = answer;
   if (!incident && still.length + keyLines.length === 0) return [];
   return [
@@ -79,22 +83,22 @@ export const keyLineBlocks = (keyLines: readonly KeyLine[], layout: OutputStyle)
 function otherLogRows({ logs }: Correlation): string[] {
   const near = logs.filter(({ hits }) => hits.length > 0);
   const lines = near.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
-  const silent = logs.filter(({ hits, landing }) => hits.length === 0 && !isUnread(landing));
+  const silent = logs.filter(({ hits, landing }) => hits.length === 0 && !isUnusable(landing));
   return [
     ...(near.length === 0
       ? []
       : [
           lines === 1
             ? t('1 log with 1 line in the window')
-            : t('{0} with {1} lines in the window', countOf(near), lines),
+            : t('{0} with {1} lines in the window', logCountText(near), lines),
         ]),
-    ...(silent.length === 0 ? [] : [t('{0} with nothing near this time', countOf(silent))]),
+    ...(silent.length === 0 ? [] : [t('{0} with nothing near this time', logCountText(silent))]),
     ...unreadRows(logs),
   ];
 }
 
 /** Lists the clocks that still distort time differences. Terminal text also says how to correct them. */
-export function clockRows({ logs, pivot }: Correlation, format: Format): string[] {
+export function clockRows({ logs, pivot }: Correlation, format: EvidenceFormat): string[] {
   const rows = [pivot, ...logs].flatMap((log) => {
     const { node = '', clockAheadMs = 0, offsetMs = 0 } = log;
     if (clockAheadMs === 0) return 'clockNote' in log ? t('{0}: {1}', node, log.clockNote) : [];
@@ -107,7 +111,7 @@ export function clockRows({ logs, pivot }: Correlation, format: Format): string[
 
 export const unreadRows = (logs: readonly LogHits[]): string[] =>
   logs
-    .filter(({ landing }) => isUnread(landing))
+    .filter(({ landing }) => isUnusable(landing))
     .map(({ uri, explanation }) => t('{0}: {1}', uri.slice(uri.lastIndexOf('/') + 1), explanation));
 
 /**
@@ -119,13 +123,14 @@ export function describeZone({
   offsetMs = 0,
   clockAheadMs,
 }: Pick<LogHits, 'zone' | 'clockAheadMs'> & { readonly offsetMs?: number }): string {
-  const words = t('time zone {0} {1}', zoneLabel(zone.name), zone.reason);
+  const text = t('time zone {0} {1}', zoneLabel(zone.name), zone.reason);
   return offsetMs === 0 || clockAheadMs === 0
-    ? words
-    : t('{0}, clock corrected by {1}', words, formatDelta(offsetMs));
+    ? text
+    : t('{0}, clock corrected by {1}', text, formatDelta(offsetMs));
 }
 
-const isUnread = (landing: LogHits['landing']): boolean => landing === 'unreadable' || landing === 'no-time';
+const isUnusable = (landing: LogHits['landing']): boolean =>
+  landing === 'unreadable' || landing === 'no-time';
 
-const countOf = (logs: readonly LogHits[]): string =>
+const logCountText = (logs: readonly LogHits[]): string =>
   logs.length === 1 ? t('1 log') : t('{0} logs', logs.length);

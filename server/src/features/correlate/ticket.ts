@@ -10,7 +10,7 @@ import { clockRows, unreadRows, describeZone } from './summary.ts';
  * Lays out a correlation for a ticket: the incident, the evidence from all servers in time order, and notes
  * on clocks. Returns undefined if there is neither an incident nor a key line.
  */
-export function ticket(answer: Correlation, layout: OutputStyle): Page | undefined {
+export function ticketPageOf(answer: Correlation, layout: OutputStyle): Page | undefined {
   const { incident, keyLines = [], pivot, logs, unread = [] } = answer;
   if (!incident && keyLines.length === 0) return undefined;
   const lines = evidenceOf(answer);
@@ -47,13 +47,13 @@ export function ticket(answer: Correlation, layout: OutputStyle): Page | undefin
 function evidenceOf({ pivot, incident, keyLines = [] }: Correlation): IncidentLine[] {
   const { uri, line, instant, text } = pivot;
   const all: IncidentLine[] = [
-    ...keyLines.map((key) => ({ ...key, count: 1 })),
+    ...keyLines.map((keyLine) => ({ ...keyLine, count: 1 })),
     ...(incident?.lines ?? []),
     ...(uri === undefined || line === undefined
       ? []
       : [{ uri, line, instant, text, ...('decoded' in pivot && { decoded: true }) }]),
   ];
   return all
-    .filter((place, index) => all.findIndex((other) => isSameLine(place, other)) === index)
+    .filter((candidate, index) => all.findIndex((other) => isSameLine(candidate, other)) === index)
     .sort((a, b) => Number(a.undated ?? false) - Number(b.undated ?? false) || a.instant - b.instant);
 }

@@ -14,11 +14,14 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { expiredIncident, incidentOf } from '../incidents/incidents.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { pauseTitle } from './highlights.ts';
-import { keyLinesOf } from './keyLines.ts';
+import { chooseKeyLines } from './keyLines.ts';
 
 /** The effects of an incident are still logged for this long after it. */
 const AFTERMATH_MS = 10_000;
-/** How far an answer looks back into an incident, which can last for weeks if a server stays down. */
+/**
+ * The furthest that an answer looks back into an incident. An incident can last for weeks if a server stays
+ * down.
+ */
 const LOOK_BACK_MS = 300_000;
 
 /**
@@ -34,24 +37,24 @@ export async function withWhatHappened(
   const { pivot, window } = answer;
   const at = pivot.instant;
   const to = at + (pivot.resolutionMs ?? 0);
-  const near = await incidents.within({ from: at, to });
-  const found = incidentAt(near, at, to);
+  const nearbyIncidents = await incidents.within({ from: at, to });
+  const match = incidentAt(nearbyIncidents, at, to);
   const incident =
-    found &&
-    (await ('outages' in found ? incidentOf(found, cluster, control) : expiredIncident(found, cluster)));
+    match &&
+    (await ('outages' in match ? incidentOf(match, cluster, control) : expiredIncident(match, cluster)));
   const span: Interval = {
     from: instant(Math.min(window.from, Math.max(incident?.from ?? Infinity, at - LOOK_BACK_MS))),
     to: instant(Math.max(window.to, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),
   };
-  const logged = await serverPausesIn(cluster, span, control);
-  const pauses = withCapturedFreezes(logged, answer.packets ?? [], cluster);
+  const loggedPauses = await serverPausesIn(cluster, span, control);
+  const pauses = withCapturedFreezes(loggedPauses, answer.packets ?? [], cluster);
   const still = await mapConcurrently(pauses, 1, toProtocolPause);
   const yielder = new Yielder(control);
-  const around = { from: instant(window.from), to: instant(window.to) };
-  const writers = await withClients(await writersIn(around, cluster.logs), cluster);
+  const windowSpan = { from: instant(window.from), to: instant(window.to) };
+  const writers = await withClients(await writersIn(windowSpan, cluster.logs), cluster);
   const quiet = quietNodes(answer.logs, cluster);
   await yielder.yieldIfDue();
-  const whole: Correlation = {
+  const extended: Correlation = {
     ...answer,
     ...(incident ? { incident } : {}),
     still,
@@ -60,12 +63,17 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  const lines = await keyLinesOf(whole, { cluster, at, window: around, span, pauses: logged }, control);
+  const lines = await chooseKeyLines(
+    extended,
+    { cluster, at, window: windowSpan, span, pauses: loggedPauses },
+    control,
+  );
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
-  return withOmissions({ ...whole, ...lines }, omissionNotes(near, span));
+  return withOmissions({ ...extended, ...lines }, omissionNotes(nearbyIncidents, span));
 }
 
+/** An incident with outages, or a burst of expired sessions. */
 type IncidentOrBurst = DiagnosedIncident | ClusterIncidents['expiryIncidents'][number];
 
 /**
@@ -94,6 +102,7 @@ function incidentAt(
   );
 }
 
+/** A line this close to the start or end of an incident counts as part of it. */
 const SLACK_MS = 500;
 
 /** Returns the servers whose own logs have no lines in the window. */

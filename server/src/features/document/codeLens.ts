@@ -3,8 +3,8 @@ import type { Dialect } from '../../log/format.ts';
 import { weight } from '../../log/record.ts';
 import { CORRELATE_COMMAND } from '../text/markdown.ts';
 import { correlateTitle } from './codeActions.ts';
+import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
-import type { LineSource } from './view.ts';
 
 /** More lenses in one document would hide the log. */
 const MAX_LENSES = 2_000;

@@ -8,7 +8,7 @@ import type { CursorAnswer, CursorParams } from '../../protocol/cursor.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
-import { type LineSource, recordInPlace, type RecordSpan } from './view.ts';
+import { type LineSource, recordAtLine, type RecordSpan } from './lineSource.ts';
 
 /** The log that contains the cursor. */
 export interface CursorContext {
@@ -39,14 +39,14 @@ function timesAt(
   { source, dialect, clock, member }: CursorContext,
   { line, anchorLine = line }: Pick<CursorParams, 'line' | 'anchorLine'>,
 ): CursorAnswer {
-  const place = recordInPlace(source, dialect, line);
-  const at = instantOf(place?.record, clock, dialect);
+  const surrounding = recordAtLine(source, dialect, line);
+  const at = instantOf(surrounding?.record, clock, dialect);
   if (at === undefined) return member ? { member: memberInPeriod(member, undefined) } : {};
-  const previous = instantOf(place?.previous, clock, dialect);
-  const other =
+  const previous = instantOf(surrounding?.previous, clock, dialect);
+  const anchorInstant =
     anchorLine === line
       ? undefined
-      : instantOf(recordInPlace(source, dialect, anchorLine)?.record, clock, dialect);
+      : instantOf(recordAtLine(source, dialect, anchorLine)?.record, clock, dialect);
   const { name, reason, assumed, plusMinusMs } = clock.zone;
   return {
     ...(member ? { member: memberAt(member, at) } : {}),
@@ -60,7 +60,7 @@ function timesAt(
       short: shortReason(clock),
     },
     ...(previous === undefined ? {} : { deltaMs: at - previous }),
-    ...(other === undefined ? {} : { spanMs: Math.abs(at - other) }),
+    ...(anchorInstant === undefined ? {} : { spanMs: Math.abs(at - anchorInstant) }),
   };
 }
 

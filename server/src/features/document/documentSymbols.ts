@@ -8,8 +8,8 @@ import { type StepBack, StepSearch } from '../../passes/clockSteps.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { type AddressBook, serverAtText } from '../../workspace/nodes/addressBook.ts';
+import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
-import type { LineSource } from './view.ts';
 
 const MAX_SYMBOLS = 5_000;
 const MAX_NAME_LENGTH = 120;
@@ -38,27 +38,27 @@ export async function documentSymbols(
     }
     if (landmarks.length >= MAX_SYMBOLS) break;
   }
-  landmarks.push(...(steps?.finish() ?? []).map(stepBack));
+  landmarks.push(...(steps?.finish() ?? []).map(stepBackLandmark));
   landmarks.sort((a, b) => a.line - b.line);
   const roots: DocumentSymbol[] = [];
-  const open: { readonly symbol: DocumentSymbol; readonly period: number }[] = [];
-  const closeUpTo = (period: number, line: number): void => {
-    for (let last = open.at(-1); last && last.period >= period; last = open.at(-1)) {
-      // A torn record may extend past the line on which the next one begins.
+  const openPeriods: { readonly symbol: DocumentSymbol; readonly period: number }[] = [];
+  const closePeriods = (period: number, line: number): void => {
+    for (let last = openPeriods.at(-1); last && last.period >= period; last = openPeriods.at(-1)) {
+      // A record that was interleaved with another may extend past the line on which the next one begins.
       last.symbol.range.end.line = Math.max(last.symbol.range.end.line, line);
-      open.pop();
+      openPeriods.pop();
     }
   };
   for (const record of landmarks.slice(0, MAX_SYMBOLS)) {
     const { period } = record;
-    if (period !== undefined) closeUpTo(period, record.line - 1);
-    const entry = symbol(addresses ? withServer(record, addresses) : record, dialect);
-    const parent = open.at(-1)?.symbol;
+    if (period !== undefined) closePeriods(period, record.line - 1);
+    const entry = toSymbol(addresses ? withServer(record, addresses) : record, dialect);
+    const parent = openPeriods.at(-1)?.symbol;
     if (parent) (parent.children ??= []).push(entry);
     else roots.push(entry);
-    if (period !== undefined) open.push({ symbol: entry, period });
+    if (period !== undefined) openPeriods.push({ symbol: entry, period });
   }
-  closeUpTo(0, (landmarks[MAX_SYMBOLS]?.line ?? source.lineCount) - 1);
+  closePeriods(0, (landmarks[MAX_SYMBOLS]?.line ?? source.lineCount) - 1);
   return roots;
 }
 
@@ -82,7 +82,7 @@ function withServer(record: Landmark, addresses: AddressBook): Landmark {
   };
 }
 
-const stepBack = ({ line, from, to }: StepBack): Landmark => ({
+const stepBackLandmark = ({ line, from, to }: StepBack): Landmark => ({
   stamp: to,
   line,
   endLine: line,
@@ -93,7 +93,7 @@ const stepBack = ({ line, from, to }: StepBack): Landmark => ({
   level: 'WARN',
 });
 
-function symbol(record: Landmark, dialect: Dialect): DocumentSymbol {
+function toSymbol(record: Landmark, dialect: Dialect): DocumentSymbol {
   const { line, endLine, explanation } = record;
   const landmark = visibleText(record.landmark ?? '');
   const detail = visibleText([timeOfDay(record, dialect), explanation].filter(Boolean).join(' · '));

@@ -1,6 +1,6 @@
 import type { FoldingRange } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
-import type { LineSource } from './view.ts';
+import type { LineSource } from './lineSource.ts';
 
 const BATCH_LINES = 2_000;
 /** Editors keep only 5,000 ranges by default. */
@@ -19,7 +19,7 @@ export async function foldingRanges(
   const bySecond = dialect.resolution >= 1000;
   const finder = dialect.headerFinder();
   let start: { line: number; stamp: number } | undefined;
-  const close = (last: number): void => {
+  const endRange = (last: number): void => {
     if (start && last > start.line && ranges.length < MAX_RANGES)
       ranges.push({ startLine: start.line, endLine: last, kind: 'region' });
   };
@@ -30,11 +30,11 @@ export async function foldingRanges(
       const bytes = encoder.encode(text);
       const stamp = finder.stampAt(bytes, 0, bytes.length);
       if (Number.isNaN(stamp) || (bySecond && stamp === start?.stamp)) return;
-      close(from + index - 1);
+      endRange(from + index - 1);
       start = { line: from + index, stamp };
     });
   }
-  close(lastTextLine(source));
+  endRange(lastTextLine(source));
   return ranges;
 }
 

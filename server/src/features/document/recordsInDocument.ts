@@ -1,6 +1,6 @@
 import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { LineSource } from './view.ts';
+import type { LineSource } from './lineSource.ts';
 
 /** A batch takes a few milliseconds, after which other requests can run. */
 const BATCH_LINES = 500;
@@ -24,14 +24,17 @@ export async function* recordsInDocument(
     signal?.throwIfAborted();
     const to = Math.min(source.lineCount, from + batchSize);
     const lines = source.lines(from, to);
-    const cut = to === source.lineCount ? lines.length : lastHead(lines, dialect);
-    if (cut === 0 && batchSize < MAX_RECORD_LINES) {
+    const completeLineCount = to === source.lineCount ? lines.length : lastRecordStart(lines, dialect);
+    if (completeLineCount === 0 && batchSize < MAX_RECORD_LINES) {
       batchSize *= 2;
       continue;
     }
-    const whole = cut === 0 ? lines : lines.slice(0, cut);
-    yield dialect.read({ firstLine: from, lines: whole, offsets: whole.map(() => 0) }, memory);
-    from += whole.length;
+    const completeLines = completeLineCount === 0 ? lines : lines.slice(0, completeLineCount);
+    yield dialect.read(
+      { firstLine: from, lines: completeLines, offsets: completeLines.map(() => 0) },
+      memory,
+    );
+    from += completeLines.length;
     batchSize = BATCH_LINES;
   }
 }
@@ -39,7 +42,7 @@ export async function* recordsInDocument(
 /**
  * Returns the first line of the last record, which may be incomplete. Returns 0 if there is only one record.
  */
-function lastHead(lines: readonly string[], dialect: Dialect): number {
+function lastRecordStart(lines: readonly string[], dialect: Dialect): number {
   const finder = dialect.headerFinder();
   let last = 0;
   lines.forEach((line, index) => {

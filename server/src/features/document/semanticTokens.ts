@@ -1,10 +1,10 @@
 import type { Range, SemanticTokens, SemanticTokensLegend } from 'vscode-languageserver-types';
 import { type Colour, COLOUR_KINDS, type ColourKind } from '../../log/colour.ts';
 import type { Dialect } from '../../log/format.ts';
-import type { LineSource } from './view.ts';
+import type { LineSource } from './lineSource.ts';
 
 /** The standard LSP token type of each kind, for editors that have no custom types. */
-const STANDARD: Readonly<Record<ColourKind, string>> = {
+const STANDARD_TYPE_BY_KIND: Readonly<Record<ColourKind, string>> = {
   timestamp: 'comment',
   quiet: 'comment',
   error: 'keyword',
@@ -37,22 +37,22 @@ const STANDARD: Readonly<Record<ColourKind, string>> = {
  * Returns the custom type, such as `logSession`. package.json maps these types to scopes that every theme
  * colours.
  */
-const ourType = (kind: ColourKind): string => `log${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
+const customType = (kind: ColourKind): string => `log${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
 
-const STANDARD_TYPES = [...new Set(Object.values(STANDARD))];
+const STANDARD_TYPES = [...new Set(Object.values(STANDARD_TYPE_BY_KIND))];
 
 /**
  * Returns the server's semantic token capabilities.
  *
- * `ours` is true for our own extension, which declares a type for each kind and requests the visible range.
+ * `isOwnClient` is true for our own extension, which declares a type for each kind and requests the visible range.
  * Some other editors request only whole documents.
  */
-export const coloursFor = (
-  ours: boolean,
+export const semanticTokenCapabilities = (
+  isOwnClient: boolean,
 ): { legend: SemanticTokensLegend; range: boolean; full: boolean } => ({
-  legend: { tokenTypes: ours ? COLOUR_KINDS.map(ourType) : STANDARD_TYPES, tokenModifiers: [] },
+  legend: { tokenTypes: isOwnClient ? COLOUR_KINDS.map(customType) : STANDARD_TYPES, tokenModifiers: [] },
   range: true,
-  full: !ours,
+  full: !isOwnClient,
 });
 
 /**
@@ -72,7 +72,7 @@ const hasGrammar = ({ length = 0, lineCount }: LineSource): boolean =>
   length <= MAX_CHARACTERS && lineCount <= MAX_TOKENISED_LINES;
 
 interface TokenOptions {
-  readonly ours: boolean;
+  readonly isOwnClient: boolean;
   readonly signal?: AbortSignal;
 }
 
@@ -85,10 +85,10 @@ const BATCH_LINES = 100;
 export async function semanticTokens(
   source: LineSource,
   dialect: Dialect,
-  { range, ours, signal }: TokenOptions & { readonly range: Range },
+  { range, isOwnClient, signal }: TokenOptions & { readonly range: Range },
 ): Promise<SemanticTokens> {
-  const tokens = new TokenList(ours);
-  const withGrammar = ours && hasGrammar(source) && !dialect.coloursLevels;
+  const tokens = new TokenList(isOwnClient);
+  const withGrammar = isOwnClient && hasGrammar(source) && !dialect.coloursLevels;
   const end = Math.min(source.lineCount, range.end.line + 1);
   for (let from = Math.max(0, range.start.line); from < end; from += BATCH_LINES) {
     await new Promise((resolve) => setImmediate(resolve));
@@ -106,18 +106,20 @@ export async function semanticTokens(
 /** Encodes tokens as LSP requires: each relative to the previous one. */
 export class TokenList {
   readonly data: number[] = [];
-  readonly #ours: boolean;
+  readonly #isOwnClient: boolean;
   #line = 0;
   #start = 0;
 
-  /** `ours` is true for our own extension, which has a type for each kind. */
-  constructor(ours: boolean) {
-    this.#ours = ours;
+  /** `isOwnClient` is true for our own extension, which has a type for each kind. */
+  constructor(isOwnClient: boolean) {
+    this.#isOwnClient = isOwnClient;
   }
 
   /** Appends a token. `shift` moves it to the right. */
   add(line: number, { start, end, kind }: Colour, shift = 0): void {
-    const type = this.#ours ? COLOUR_KINDS.indexOf(kind) : STANDARD_TYPES.indexOf(STANDARD[kind]);
+    const type = this.#isOwnClient
+      ? COLOUR_KINDS.indexOf(kind)
+      : STANDARD_TYPES.indexOf(STANDARD_TYPE_BY_KIND[kind]);
     const from = start + shift;
     const isOnNewLine = line > this.#line;
     this.data.push(line - this.#line, isOnNewLine ? from : from - this.#start, end - start, type, 0);

@@ -15,12 +15,13 @@ import { isOrderlyRestart } from './harm.ts';
 import { paragraph } from './sentences.ts';
 import { judgeChanges, type Observation } from './verdicts.ts';
 
-/** A change from notes or logs, with what the logs show to be different since. */
+/** A change from notes or logs. `logged` describes the difference that the logs show afterwards. */
 export type FoundChange = DatedChange & { readonly logged?: string };
 
 /** A note and a server start within this time of each other are one change. */
 const SAME_CHANGE_MS = 120_000;
-const SAME_STEP_MS = 30_000;
+/** Commands within this time of each other are steps of one change. */
+const MAX_STEP_GAP_MS = 30_000;
 /** The same change on several servers within this time is one rolling restart. */
 const ROLLING_MS = 1_800_000;
 
@@ -32,20 +33,20 @@ export async function findChanges(
 ): Promise<FoundChange[]> {
   const { ensemble, span } = cluster;
   if (!span) return [];
-  const noted: FoundChange[] =
+  const fromNotes: FoundChange[] =
     snapshot.notes.length > 0 ? await notedChanges(snapshot, mostCommonZone(ensemble)) : [];
   const logged: FoundChange[] = await reconfigurationChanges(cluster);
-  for (const { uri, line, at, words, servers } of rollingChanges(await loggedChanges(cluster))) {
+  for (const { uri, line, at, words, servers } of mergeRollingChanges(await loggedChanges(cluster))) {
     const text = t('{0}: {1}', capitalised(formatServerList(servers)), words);
-    const index = noted.findIndex(
+    const index = fromNotes.findIndex(
       (note) => note.logged === undefined && Math.abs(note.at - at) <= SAME_CHANGE_MS,
     );
-    const note = noted[index];
-    if (note) noted[index] = { ...note, logged: text };
+    const note = fromNotes[index];
+    if (note) fromNotes[index] = { ...note, logged: text };
     else logged.push({ uri, line, at, words: text });
   }
   const masked = (text: string): string => (snapshot.settings.masksSecrets ? maskSecrets(text) : text);
-  return [...noted, ...logged]
+  return [...fromNotes, ...logged]
     .filter(({ at }) => at >= Math.max(span.from, requestedSpan.from) && at <= requestedSpan.to)
     .sort((a, b) => a.at - b.at)
     .map((change) => ({
@@ -55,12 +56,16 @@ export async function findChanges(
     }));
 }
 
-/** Joins the same change on several servers. It dates from the first. */
-function rollingChanges(changes: readonly LoggedChange[]): (LoggedChange & { readonly servers: Server[] })[] {
+/** Merges the same change on several servers into one, which has the time of the first. */
+function mergeRollingChanges(
+  changes: readonly LoggedChange[],
+): (LoggedChange & { readonly servers: Server[] })[] {
   const rolling: (LoggedChange & { readonly servers: Server[] })[] = [];
   for (const change of changes) {
-    const same = rolling.findLast(({ words, at }) => words === change.words && change.at - at <= ROLLING_MS);
-    if (same && !same.servers.includes(change.server)) same.servers.push(change.server);
+    const existing = rolling.findLast(
+      ({ words, at }) => words === change.words && change.at - at <= ROLLING_MS,
+    );
+    if (existing && !existing.servers.includes(change.server)) existing.servers.push(change.server);
     else rolling.push({ ...change, servers: [change.server] });
   }
   return rolling;
@@ -83,9 +88,9 @@ export function withVerdicts(
   const mainRecurrence = recurrences.find((recurrence) => !occurrencesOf(recurrence).every(isOrderlyRestart));
   const subject =
     mainRecurrence && recurrences.length > 1 && t('This counts only: {0}.', mainRecurrence.title);
-  // Commands that follow each other are steps of one change.
+  // Only the first step of each change is judged.
   const firstSteps = changes
-    .filter(({ at }, index) => at - (changes[index - 1]?.at ?? -Infinity) > SAME_STEP_MS)
+    .filter(({ at }, index) => at - (changes[index - 1]?.at ?? -Infinity) > MAX_STEP_GAP_MS)
     .map(({ at }) => at);
   const analysed = {
     from: isCut ? (incidents[0]?.from ?? requestedSpan.from) : requestedSpan.from,
@@ -95,9 +100,9 @@ export function withVerdicts(
     firstSteps,
     observationOf(occurrencesOf(mainRecurrence), incidents, cluster, analysed),
   );
-  return changes.flatMap(({ at, host, words, ...place }) => {
+  return changes.flatMap(({ at, host, words, ...location }) => {
     const before = bisect(incidents.length, (other) => (incidents[other]?.from ?? Infinity) >= at);
-    const what =
+    const description =
       host === undefined
         ? { words }
         : { words: t('{change} on {host}', { change: words, host }), command: { text: words, host } };
@@ -105,9 +110,9 @@ export function withVerdicts(
       judgements[bisect(firstSteps.length, (step) => (firstSteps[step] ?? Infinity) > at) - 1];
     return judgement
       ? {
-          ...place,
+          ...location,
           instant: at,
-          ...what,
+          ...description,
           before,
           after: incidents.length - before,
           ...judgement,
@@ -127,14 +132,14 @@ function observationOf(
   cluster: Cluster,
   analysed: Span,
 ): Observation {
-  const matchingServer = cluster.servers.find(
+  const affectedServer = cluster.servers.find(
     ({ node, logs }) => node === occurrences[0]?.first.node && logs.length > 0,
   );
   const isExcerpt =
     occurrences.some(({ quorumUnknown, endUnknown }) => quorumUnknown && endUnknown) ||
-    (matchingServer ? [matchingServer] : cluster.servers).every(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
+    (affectedServer ? [affectedServer] : cluster.servers).every(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
   const spans =
-    matchingServer && !isExcerpt ? servingTimes(matchingServer) : cluster.span ? [cluster.span] : [];
+    affectedServer && !isExcerpt ? servingTimes(affectedServer) : cluster.span ? [cluster.span] : [];
   const covered = spans
     .map(({ from, to }) => ({ from: Math.max(from, analysed.from), to: Math.min(to, analysed.to) }))
     .filter(({ from, to }) => from <= to);
@@ -151,6 +156,9 @@ function observationOf(
   return { starts: startsOf(occurrences), lookalikes: startsOf(lookalikes), covered, end, isExcerpt };
 }
 
-/** A server that is down or outside the quorum cannot drop out, so that time proves nothing. */
+/**
+ * Returns the periods in which a server was available. It cannot drop out at other times, so those prove
+ * nothing.
+ */
 const servingTimes = ({ periods }: Server): Span[] =>
   periods.filter(isServing).map(({ servingFrom, from, to }) => ({ from: servingFrom ?? from, to }));

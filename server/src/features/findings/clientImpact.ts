@@ -13,7 +13,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isSmall, recordsOf } from '../sessions/disruptions.ts';
 
 /**
- * Transaction logs are searched for this many expired sessions per incident, in this many of the latest
+ * The limits on the search of transaction logs: expired sessions per incident, and the number of latest
  * incidents.
  */
 const MAX_SESSIONS = 20;
@@ -21,39 +21,45 @@ const MAX_INCIDENTS = 20;
 /** A session may expire this long after the end of an incident. */
 const MARGIN_MS = 2_000;
 
-/** Adds to incidents what they cost the clients: expired sessions, and an ephemeral znode that two clients held at once. */
+/**
+ * Adds each incident's impact on clients: expired sessions, and an ephemeral znode that two clients held at
+ * once.
+ */
 export async function withClientImpact(
   incidents: readonly Incident[],
   snapshot: Snapshot,
-  found: ClusterIncidents,
+  clusterIncidents: ClusterIncidents,
   control: TaskControl,
 ): Promise<Incident[]> {
   const searched = new Set(
     (isSmall(snapshot) ? incidents : [])
       .filter(
         ({ sessionsExpired, from, to }) =>
-          sessionsExpired > 0 && hasTransactions({ from: instant(from), to: instant(to) }, found.cluster),
+          sessionsExpired > 0 &&
+          hasTransactions({ from: instant(from), to: instant(to) }, clusterIncidents.cluster),
       )
       .slice(-MAX_INCIDENTS),
   );
   return mapConcurrently(incidents, 1, async (incident) => {
     const { sessionsExpired, kind } = incident;
     const clientImpact = [
-      sessionsExpired > 0 && kind !== 'sessions-expired' ? expiredTexts([incident]) : undefined,
-      searched.has(incident) ? await findHeldTwice(incident, snapshot, found, control) : undefined,
+      sessionsExpired > 0 && kind !== 'sessions-expired' ? expiredSessionsText([incident]) : undefined,
+      searched.has(incident)
+        ? await describeDoubleOwnership(incident, snapshot, clusterIncidents, control)
+        : undefined,
     ].filter((sentence) => sentence !== undefined);
     return clientImpact.length > 0 ? { ...incident, clientImpact } : incident;
   });
 }
 
 /** Describes the first znode that two clients held because a session expired in an incident. */
-async function findHeldTwice(
+async function describeDoubleOwnership(
   { from, to }: Incident,
   snapshot: Snapshot,
-  found: ClusterIncidents,
+  clusterIncidents: ClusterIncidents,
   control: TaskControl,
 ): Promise<string | undefined> {
-  const { cluster } = found;
+  const { cluster } = clusterIncidents;
   const span = { from: instant(from), to: instant(to + MARGIN_MS) };
   const lines = await mapConcurrently(cluster.servers, 1, (server) =>
     messagesOf(server, ['session-expired'], span),
@@ -64,16 +70,16 @@ async function findHeldTwice(
     const [owner] = (cluster.ensemble.clients ?? []).flatMap((client) =>
       client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
     );
-    const disruptions = id ? await disruptionsOf(recordsOf(id, catalogue, owner), found) : [];
+    const disruptions = id ? await disruptionsOf(recordsOf(id, catalogue, owner), clusterIncidents) : [];
     const expiry = disruptions.find(({ outcome }) => outcome === 'expired');
-    const words = expiry && (await ephemeralOverlapText(expiry, cluster));
-    if (words) return words;
+    const text = expiry && (await ephemeralOverlapText(expiry, cluster));
+    if (text) return text;
   }
   return undefined;
 }
 
 /** Says how many sessions expired during some incidents. */
-export function expiredTexts(incidents: readonly Incident[]): string {
+export function expiredSessionsText(incidents: readonly Incident[]): string {
   const count = incidents.reduce((sum, { sessionsExpired }) => sum + sessionsExpired, 0);
   if (incidents.some(({ sessionsExpiredAtLeast }) => sessionsExpiredAtLeast))
     return t('Meanwhile, {0} or more client sessions expired.', count);

@@ -8,7 +8,7 @@ import {
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Harm, Incident, Problem, ServerName } from '../../protocol/incidents.ts';
 
-/** The most serious comes first. */
+/** The kinds of harm, the most serious first. */
 export const HARMS: readonly Harm[] = ['data', 'down', 'writes', 'clients', 'recurring', 'other', 'restart'];
 
 /** A shorter time without writes is covered by a client's ordinary retry. */
@@ -34,7 +34,10 @@ export function harmOfIncident(incident: Incident): Harm {
 /** Whether writes stopped for longer than it takes to replace a leader. */
 export const isLongWriteStop = ({ noWritesMs }: Incident): boolean => noWritesMs > MAX_ELECTION_MS;
 
-/** Whether a server is down only because nobody started it again, while the others kept running. Nothing shows a fault that keeps it out. */
+/**
+ * Whether a server is down only because nobody started it again: no fault keeps it out, and the others kept
+ * running.
+ */
 export const isLeftDown = (incident: Incident): boolean =>
   harmOfIncident(incident) === 'down' &&
   isOnlyProcessEnd(incident.cause) &&
@@ -52,7 +55,7 @@ export const longestOutageMs = ({ outages }: Incident): number =>
   outages.reduce((longest, { from, to }) => Math.max(longest, to - from), 0);
 
 /** Returns the most harmful incident. The first wins a tie. `incidents` must not be empty. */
-export const worstOf = <Item extends Incident>(incidents: readonly Item[]): Item =>
+export const mostHarmful = <Item extends Incident>(incidents: readonly Item[]): Item =>
   incidents.reduce((worst, incident) =>
     (HARMS.indexOf(harmOfIncident(worst)) - HARMS.indexOf(harmOfIncident(incident)) ||
       incident.noWritesMs - worst.noWritesMs ||
@@ -72,16 +75,20 @@ export function repeatKey(incident: Incident): string {
   return [
     ensemble,
     id,
-    ...subjectsOf(incident)
+    ...recurringServersOf(incident)
       .map(({ node }) => node)
       .sort(),
   ].join('\n');
 }
 
-/** The servers on which the cause of an incident recurs. A setting of the whole ensemble hits each of them in turn. */
-export function subjectsOf({ cause, first }: Incident): readonly ServerName[] {
+/**
+ * Returns the servers on which the cause of an incident recurs. A wrong setting of the whole ensemble affects
+ * each of them in turn.
+ */
+export function recurringServersOf({ cause, first }: Incident): readonly ServerName[] {
   const { servers } = cause;
-  // The fault of a link names both ends, and the leader may change.
+  // A link fault names the servers at both ends, but the leader at the other end may change between
+  // occurrences.
   const blamesFirstServer = servers.length <= 2 && servers.some(({ node }) => node === first.node);
   return blamesFirstServer || servers.length === 0 || isUnknownCause(cause) ? [first] : servers;
 }

@@ -5,15 +5,21 @@ import { placeOf } from '../../facts/evidence.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { DatedChange } from '../../workspace/notedChanges.ts';
-import { paragraph, sentencesOf } from './sentences.ts';
+import { paragraph, splitSentences } from './sentences.ts';
 
 /** Commands that stop ZooKeeper. */
 const STOPS_SERVER =
   /^(?:reboot|shutdown)\b|^(?=.*(?:zookeeper|\bzk))(?=.*\b(?:restart|stop|down|delete|rollout)\b)/i;
-/** A prompt shows the time before the command was typed, and `date` the time after it ran. */
+/**
+ * The tolerance for a command's time. A shell prompt shows a time before it was typed, and `date` a time
+ * after it ran.
+ */
 const MAX_DISTANCE_MS = 60_000;
 
-/** Marks the restarts that notes record as planned. Each command accounts for the nearest one, unless it ran on another server's host. */
+/**
+ * Marks the restarts that notes record as planned. Each command explains the nearest restart, unless it ran
+ * on another server's host.
+ */
 export function withPlannedRestarts(
   incidents: readonly Incident[],
   changes: readonly DatedChange[],
@@ -25,8 +31,10 @@ export function withPlannedRestarts(
   const notes = new Map<Incident, DatedChange>();
   for (const change of changes.filter(({ words }) => STOPS_SERVER.test(words))) {
     const { at, host } = change;
-    const owner = ensemble.roster.nodes.find(({ name, aliases, addresses }) =>
-      [name, ...aliases, ...addresses].some((known) => known === host || known.startsWith(`${host}.`)),
+    const commandHost = ensemble.roster.nodes.find(({ name, aliases, addresses }) =>
+      [name, ...aliases, ...addresses].some(
+        (hostName) => hostName === host || hostName.startsWith(`${host}.`),
+      ),
     );
     const distanceOf = ({ from }: Incident): number => Math.abs(from - at);
     const [nearest] = restarts
@@ -35,8 +43,10 @@ export function withPlannedRestarts(
       )
       .filter(
         ({ outages, cause, kind }) =>
-          !owner ||
-          (kind === 'rolling-restart' ? outages : cause.servers).some(({ node }) => node === owner.name),
+          !commandHost ||
+          (kind === 'rolling-restart' ? outages : cause.servers).some(
+            ({ node }) => node === commandHost.name,
+          ),
       )
       .sort((a, b) => distanceOf(a) - distanceOf(b));
     if (nearest) notes.set(nearest, change);
@@ -55,7 +65,7 @@ function asPlanned(incident: Incident, note: DatedChange): Incident {
   if (kind !== 'rolling-restart' && cause.servers.length > 1) return incident;
   if (open) return { ...incident, words: paragraph([words, t('The notes record this stop.')]), planned };
   const { fix: _fix, steps: _steps, ...withoutAdvice } = cause;
-  const [lead = '', ...rest] = sentencesOf(words);
+  const [firstSentence = '', ...rest] = splitSentences(words);
   const server = capitalised(formatServerList(cause.servers.map(({ node, myid }) => ({ node, myid }))));
   const isRolling = kind === 'rolling-restart';
   return {
@@ -68,7 +78,7 @@ function asPlanned(incident: Incident, note: DatedChange): Incident {
     ].join(' · '),
     words: paragraph(
       isRolling
-        ? [lead, t('The notes record it as planned.'), ...rest]
+        ? [firstSentence, t('The notes record it as planned.'), ...rest]
         : [t('{0} was restarted as planned.', server), ...rest],
     ),
   };

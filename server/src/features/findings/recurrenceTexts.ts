@@ -5,8 +5,8 @@ import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, Recurrence } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
-import { expiredTexts } from './clientImpact.ts';
-import { longestOutageMs, subjectsOf } from './harm.ts';
+import { expiredSessionsText } from './clientImpact.ts';
+import { longestOutageMs, recurringServersOf } from './harm.ts';
 import { paragraph, formatRoughly } from './sentences.ts';
 
 /** The duration or count in a label: `Freeze 7 s (probably)`. */
@@ -31,11 +31,11 @@ export function recurrenceTexts(repeats: RepeatedIncidents): Pick<Recurrence, 't
   const { cause, kind } = example;
   const [ownLabel = ''] = example.title.split(' · ');
   const label = /^\d/.test(ownLabel) ? t('Expired sessions') : withoutAmount(ownLabel);
-  const server = formatServerList(subjectsOf(example).map(({ node, myid }) => ({ node, myid })));
+  const server = formatServerList(recurringServersOf(example).map(({ node, myid }) => ({ node, myid })));
   const areFreezes = isFreeze(cause) && pausesMs !== undefined && totalOutages === undefined;
   const arePauses = isJvmPause(cause) && pausesMs !== undefined && totalOutages === undefined;
   const [subject, count] = [capitalised(server), totalOutages ?? incidents.length];
-  const lead =
+  const opening =
     kind === 'sessions-expired'
       ? t('Many sessions expired at once on {0} occasions', count)
       : areFreezes
@@ -50,8 +50,8 @@ export function recurrenceTexts(repeats: RepeatedIncidents): Pick<Recurrence, 't
   const intervalMs = regularIntervalMs(incidents.map(({ from }) => from));
   const lengths = areFreezes || arePauses ? pausesMs : outageLengths(incidents);
   const parts = [
-    lead,
-    lengths && totalOutages === undefined && t('for {0}', rangeOf(lengths)),
+    opening,
+    lengths && totalOutages === undefined && t('for {0}', formatDurationRange(lengths)),
     intervalMs !== undefined && t('about every {0}', formatRoughly(intervalMs)),
   ];
   return {
@@ -73,8 +73,8 @@ const frozeText = (subject: string, count: number, { certainty }: IncidentCause)
       : t('{0} possibly froze {1} times', subject, count);
 
 /**
- * Returns the outage lengths if each incident is one outage with a logged start and end. A dying process logs
- * no start.
+ * Returns the outage lengths if each incident is one outage with a logged start and end. If the process died,
+ * the start is not logged.
  */
 const outageLengths = (incidents: readonly Incident[]): number[] | undefined =>
   incidents.every(
@@ -85,7 +85,7 @@ const outageLengths = (incidents: readonly Incident[]): number[] | undefined =>
     : undefined;
 
 /** Formats a range: `11 to 15 s`, `0.5 s to 3 min 2 s`. */
-function rangeOf(lengthsMs: readonly number[]): string {
+function formatDurationRange(lengthsMs: readonly number[]): string {
   const [shortest = '', longest = ''] = [Math.min(...lengthsMs), Math.max(...lengthsMs)].map((ms) =>
     formatDuration(ms < 10_000 ? ms : Math.round(ms / 1000) * 1000),
   );
@@ -103,7 +103,7 @@ const MIN_NOTICEABLE_MS = 50;
 function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
   const blocking = incidents.filter(({ noWritesMs }) => noWritesMs >= MIN_NOTICEABLE_MS);
   const noWritesMs = blocking.reduce((sum, incident) => sum + incident.noWritesMs, 0);
-  const kept = t('The quorum was kept.');
+  const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
     blocking.length > 0 &&
@@ -112,10 +112,10 @@ function impactSentences(incidents: readonly Incident[]): (string | false | unde
         blocking.length,
         formatDuration(noWritesMs),
       ),
-    incidents.every(({ words }) => words.includes(kept)) && kept,
-    incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredTexts(incidents),
+    incidents.every(({ words }) => words.includes(quorumKeptText)) && quorumKeptText,
+    incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     incidents.flatMap((incident) =>
-      (incident.clientImpact ?? []).filter((sentence) => sentence !== expiredTexts([incident])),
+      (incident.clientImpact ?? []).filter((sentence) => sentence !== expiredSessionsText([incident])),
     )[0],
   ];
 }

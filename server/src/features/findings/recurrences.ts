@@ -17,12 +17,12 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { repeatKey, worstOf } from './harm.ts';
-import { findInCommon } from './inCommon.ts';
+import { findCommonTraits } from './commonTraits.ts';
+import { repeatKey, mostHarmful } from './harm.ts';
 import { recurrenceTexts } from './recurrenceTexts.ts';
 import { findRuledOut } from './ruledOut.ts';
 
-const MAX_NAMED = 3;
+const MAX_NAMED_LOGS = 3;
 const MIN_OCCURRENCES = 3;
 const CERTAINTIES = ['possible', 'likely', 'proven'];
 
@@ -66,18 +66,18 @@ export function findRecurrences(
 const MAX_COMPARED = 3;
 
 /** Adds what the occurrences have in common and what is ruled out. `notes` says what was not compared. Rejects with the signal's reason. */
-export async function withFindings(
+export async function withComparisons(
   recurrences: readonly Recurrence[],
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
   control: TaskControl,
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const skipped = new Set<DatedLog>();
-  const found = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
-    const cause = await withRecording(recurrence.cause, cluster);
+  const enriched = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
+    const cause = await withRecordingStep(recurrence.cause, cluster);
     if (rank >= MAX_COMPARED) return { ...recurrence, cause };
     const occurrences = recurrence.incidents.map((index) => all[index] as Incident);
-    const { skipped: skippedHere, ...findings } = await compare(
+    const { skipped: skippedHere, ...findings } = await compareOccurrences(
       occurrences,
       all,
       { cluster, snapshot },
@@ -94,16 +94,19 @@ export async function withFindings(
       t(
         'These logs were too large or too many to search for what the occurrences have in common: {0}.',
         [
-          ...names.slice(0, MAX_NAMED),
-          ...(names.length > MAX_NAMED ? [t('{0} more', names.length - MAX_NAMED)] : []),
+          ...names.slice(0, MAX_NAMED_LOGS),
+          ...(names.length > MAX_NAMED_LOGS ? [t('{0} more', names.length - MAX_NAMED_LOGS)] : []),
         ].join(t(', ')),
       ),
   ];
-  return { recurrences: found, notes: notes.filter((note) => note !== false) };
+  return { recurrences: enriched, notes: notes.filter((note) => note !== false) };
 }
 
-/** Adds the recording script to a freeze, whose reason the logs do not show. The rules for unknown causes have it already. */
-async function withRecording(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
+/**
+ * Adds the step that records the next occurrence to a freeze whose reason the logs do not show. The rules for
+ * unknown causes already include it.
+ */
+async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
   if (!isUnexplainedFreeze(cause)) return cause;
   const all = [...allServers(cluster), ...cluster.excerptServers];
   const { fix, steps = [] } = await advise(
@@ -114,25 +117,34 @@ async function withRecording(cause: IncidentCause, cluster: Cluster): Promise<In
   return { ...cause, fix: sentences(cause.fix, fix), steps: [...(cause.steps ?? []), ...steps] };
 }
 
-type Compared = Pick<Recurrence, 'inCommon' | 'ruledOut'> & { readonly skipped: readonly DatedLog[] };
+type ComparisonResult = Pick<Recurrence, 'inCommon' | 'ruledOut'> & { readonly skipped: readonly DatedLog[] };
 
-/** The tree, the timeline and the report all ask for the same recurrences. */
-const comparisons = cached((_cluster: Cluster) => new Map<string, Compared>());
+/**
+ * Caches the comparisons, because the tree view, the timeline and the report all ask for the same
+ * recurrences.
+ */
+const comparisons = cached((_cluster: Cluster) => new Map<string, ComparisonResult>());
 
-async function compare(
+async function compareOccurrences(
   occurrences: readonly Incident[],
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
   control: TaskControl,
-): Promise<Compared> {
+): Promise<ComparisonResult> {
   const key = [occurrences[0]?.first.node, occurrences[0]?.from, occurrences.length, all.length].join(' ');
-  const known = comparisons(cluster).get(key);
-  if (known) return known;
+  const cachedResult = comparisons(cluster).get(key);
+  if (cachedResult) return cachedResult;
   const server = allServers(cluster).find(({ node }) =>
     occurrences.every(({ first }) => first.node === node),
   );
   const otherLogs = await snapshot.dateOtherLogs();
-  const { traits, skipped } = await findInCommon(occurrences, all, server, { cluster, otherLogs }, control);
+  const { traits, skipped } = await findCommonTraits(
+    occurrences,
+    all,
+    server,
+    { cluster, otherLogs },
+    control,
+  );
   const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : [];
   const compared = { inCommon: traits, ruledOut, skipped };
   comparisons(cluster).set(key, compared);
@@ -142,10 +154,13 @@ async function compare(
 /** Returns the worst of the least certain incidents, so that its description holds for all of them. */
 function exampleOf(incidents: readonly Incident[]): Incident {
   const certainty = CERTAINTIES.find((level) => incidents.some(({ cause }) => cause.certainty === level));
-  return worstOf(incidents.filter(({ cause }) => cause.certainty === certainty));
+  return mostHarmful(incidents.filter(({ cause }) => cause.certainty === certainty));
 }
 
-/** Counts the outages of the recurring server, those beyond the limit included. Undefined if the listed ones have other causes too. */
+/**
+ * Counts all outages of the recurring server, including those beyond the limit. Undefined if its listed
+ * outages have other causes too.
+ */
 function outageCount(
   incidents: readonly Incident[],
   all: readonly Incident[],
@@ -170,11 +185,11 @@ export function joinRecurrences(
   const indexes = new Map(all.map((incident, index) => [incident, index]));
   return parts
     .flatMap(({ incidents, recurrences }) => {
-      const moved = (index: number): number => indexes.get(incidents[index] as Incident) ?? -1;
+      const toJoinedIndex = (index: number): number => indexes.get(incidents[index] as Incident) ?? -1;
       return recurrences.map((recurrence) => ({
         ...recurrence,
-        incidents: recurrence.incidents.map(moved),
-        example: moved(recurrence.example),
+        incidents: recurrence.incidents.map(toJoinedIndex),
+        example: toJoinedIndex(recurrence.example),
       }));
     })
     .sort((a, b) => b.incidents.length - a.incidents.length);

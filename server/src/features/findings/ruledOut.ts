@@ -18,44 +18,48 @@ const MAX_CHECKED = 20;
 /** GC pauses that take less than this share of the timeout cannot have caused it. */
 const MAX_GC_SHARE = 0.1;
 
-/** Names the usual suspects that the logs of a server exclude for a cause that is not proven. Rejects with the signal's reason. */
+/**
+ * Lists the common causes (GC, slow fsync) that a server's logs rule out, if the real cause is not proven.
+ * Rejects with the signal's reason.
+ */
 export async function findRuledOut(
   occurrences: readonly Incident[],
   server: Server,
   cluster: Cluster,
   control: TaskControl,
 ): Promise<string[]> {
-  const isOpenQuestion = occurrences.every(
+  const isOriginUnknown = occurrences.every(
     ({ cause, outages }) => outages.length > 0 && lacksRootCause(cause),
   );
-  if (!isOpenQuestion) return [];
+  if (!isOriginUnknown) return [];
   // A fault may begin one timeout before it is noticed.
   const spans = occurrences.map(({ from, to }) => ({
     from: instant(from - server.timeoutMs),
     to: instant(Math.min(to, from + server.timeoutMs)),
   }));
-  return [await gcWords(spans, server, control), fsyncText(occurrences, spans, server, cluster)].filter(
-    (words) => words !== undefined,
-  );
+  return [
+    await gcRuledOutText(spans, server, control),
+    fsyncRuledOutText(occurrences, spans, server, cluster),
+  ].filter((text) => text !== undefined);
 }
 
-async function gcWords(
+async function gcRuledOutText(
   spans: readonly Interval[],
   server: Server,
   control: TaskControl,
 ): Promise<string | undefined> {
   if (server.gcLogs.length === 0) return undefined;
   const checked = await mapConcurrently(evenSample(spans, MAX_CHECKED), 1, async (window) => {
-    const [found] = await gcVerdicts(
+    const [gcVerdict] = await gcVerdicts(
       server.gcLogs,
       { pivot: window.to, window, isPeriod: true, provisional: false },
       control,
     );
-    const { verdict, pauses } = found ?? { verdict: 'unknown', pauses: [] };
-    const isQuiet = verdict === 'unknown' && (await isInQuietEnd(window, server, control));
+    const { verdict, pauses } = gcVerdict ?? { verdict: 'unknown', pauses: [] };
+    const isAfterLogEnd = verdict === 'unknown' && (await isAfterLastGc(window, server, control));
     return {
-      isQuiet,
-      isCovered: verdict === 'none' || verdict === 'paused' || isQuiet,
+      isAfterLogEnd,
+      isCovered: verdict === 'none' || verdict === 'paused' || isAfterLogEnd,
       lengths: pauses.map(({ from, to }) => to - from),
     };
   });
@@ -66,7 +70,7 @@ async function gcWords(
   if (isSuspect || covered.length < checked.length / 2) return undefined;
   const longest = formatSpan(Math.max(MIN_PAUSE_MS, ...covered.flatMap(({ lengths }) => lengths)));
   const name = serverName(server);
-  const quiet = covered.filter(({ isQuiet }) => isQuiet).length;
+  const afterLogEndCount = covered.filter(({ isAfterLogEnd }) => isAfterLogEnd).length;
   return paragraph([
     covered.length < spans.length
       ? t(
@@ -76,7 +80,7 @@ async function gcWords(
           spans.length,
           longest,
         )
-      : quiet === 0
+      : afterLogEndCount === 0
         ? t(
             'Not GC: the GC log of {0} covers all {1}, and has no pause over {2} then.',
             name,
@@ -89,10 +93,10 @@ async function gcWords(
             spans.length,
             longest,
           ),
-    quiet > 0 &&
+    afterLogEndCount > 0 &&
       t(
         'For the last {0} it shows no GC at all, which holds if it was collected with the server log.',
-        quiet,
+        afterLogEndCount,
       ),
   ]);
 }
@@ -102,10 +106,10 @@ const HEADER_BYTES = 4 << 10;
 const FEW_GCS_BYTES = 8 << 10;
 
 /**
- * Whether a time is after the end of the current GC log, and the JVM collects so rarely that this silence is
- * normal.
+ * Whether a time range extends past the end of the current GC log, and the JVM runs a GC so rarely that this
+ * is normal.
  */
-async function isInQuietEnd({ from, to }: Interval, server: Server, control: TaskControl): Promise<boolean> {
+async function isAfterLastGc({ from, to }: Interval, server: Server, control: TaskControl): Promise<boolean> {
   const ranges = await mapConcurrently(server.gcLogs, 1, async ({ log, clock }) => {
     const range =
       /local|utc/.test(log.dialect.timeBase) && !log.quoted
@@ -123,14 +127,17 @@ async function isInQuietEnd({ from, to }: Interval, server: Server, control: Tas
   );
 }
 
-/** A server warns of every fsync over a second when it ends, so its complete log rules one out once it has rejoined. */
-function fsyncText(
+/**
+ * Rules out a slow fsync. A server logs a warning after every fsync over a second, so a complete log without
+ * one is proof once the server has rejoined.
+ */
+function fsyncRuledOutText(
   occurrences: readonly Incident[],
   spans: readonly Interval[],
   server: Server,
   { excerptServers }: Cluster,
 ): string | undefined {
-  const isLogged =
+  const hasCompleteLog =
     server.logs.length > 0 &&
     !server.hasOnlyExcerpts &&
     excerptServers.length === 0 &&
@@ -140,7 +147,7 @@ function fsyncText(
       ({ category }) => category === 'disk-slow',
     ),
   );
-  return isLogged && !isSlow
+  return hasCompleteLog && !isSlow
     ? t(
         'Not a slow fsync: {0} logged no warning of one in any of the {1}.',
         serverName(server),

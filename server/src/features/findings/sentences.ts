@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 
-/** A quotation may have full stops of its own. */
+/** Matches one sentence. Full stops inside a quotation do not end it. */
 const SENTENCE = /(?:“[^”]*”?|[^“.。]|\.(?! |$))+[.。]?/g;
 
-export const sentencesOf = (text: string): string[] =>
+export const splitSentences = (text: string): string[] =>
   (text.match(SENTENCE) ?? []).map((sentence) => sentence.trim());
 
 /** Joins sentences as the display language requires, without duplicates. */

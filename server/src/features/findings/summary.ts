@@ -19,21 +19,24 @@ import {
   isLongWriteStop,
   longestOutageMs,
   repeatKey,
-  worstOf,
+  mostHarmful,
 } from './harm.ts';
-import { paragraph, sentencesOf } from './sentences.ts';
+import { paragraph, splitSentences } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
 
 interface SummaryCandidate {
   readonly entry: SummaryEntry;
-  /** The lower comes first. */
+  /** Lower ranks come first. */
   readonly rank: number;
   /** Orders entries of the same harm: the first number that differs decides, and the greater wins. */
   readonly weights: readonly number[];
 }
 
-/** Says what matters most among incidents and problems, in the order of {@link HARMS}. Repeats of a cause are one entry. */
+/**
+ * Chooses the most important incidents and problems, in the order of {@link HARMS}. Repeats of a cause are
+ * one entry.
+ */
 export function summarise({
   incidents,
   problems,
@@ -53,7 +56,10 @@ export function summarise({
 const byHarm = (a: SummaryCandidate, b: SummaryCandidate): number =>
   a.rank - b.rank || (a.weights.map((weight, index) => (b.weights[index] ?? 0) - weight).find(Boolean) ?? 0);
 
-/** A server that was merely left down affects no client, so it comes after a long stop of all writes, and before a short one. */
+/**
+ * Returns the rank of a harm. A server that was only left down affects no client, so it ranks after a long
+ * write outage and before a short one.
+ */
 function rankOf(harm: Harm, worst: Incident): number {
   const writes = HARMS.indexOf('writes');
   if (isLeftDown(worst)) return writes - 0.25;
@@ -66,7 +72,7 @@ function incidentCandidate(
   recurrences: readonly Recurrence[],
 ): SummaryCandidate {
   const incidents = indexes.map((index) => all[index] as Incident);
-  const worst = worstOf(incidents);
+  const worst = mostHarmful(incidents);
   const index = recurrences.findIndex(({ incidents: [first] }) => first === indexes[0]);
   const recurrence = recurrences[index];
   const ownHarm = harmOfIncident(worst);
@@ -107,10 +113,10 @@ const incidentText = (
 ): string =>
   paragraph([
     // The first sentence about flapping gives only a count.
-    ...sentencesOf(words).slice(0, kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
+    ...splitSentences(words).slice(0, kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
     ...impact.slice(-2),
     ...clientImpact,
-    isUnknownCause(cause) && sentencesOf(words).at(-1),
+    isUnknownCause(cause) && splitSentences(words).at(-1),
     count === 2 && t('This happened twice.'),
     count > 2 && t('This happened {0} times.', count),
   ]);
@@ -119,7 +125,7 @@ function problemCandidate(problem: Problem, index: number): SummaryCandidate {
   const { words, cause, clientImpact = [], count } = problem;
   return {
     entry: {
-      words: paragraph([...sentencesOf(words).slice(0, 2), ...clientImpact]),
+      words: paragraph([...splitSentences(words).slice(0, 2), ...clientImpact]),
       cause,
       harm: harmOfProblem(problem),
       incidents: [],

@@ -6,7 +6,7 @@ import { paragraph, formatRoughly } from './sentences.ts';
 
 type Judgement = Pick<Change, 'verdict' | 'verdictWords' | 'observedAfterMs'>;
 
-/** What the logs show of a recurrence. */
+/** The data on a recurring fault from which the effect of a change is judged. */
 export interface Observation {
   /** When the occurrences began, in order. Empty if nothing recurs. */
   readonly starts: readonly number[];
@@ -14,15 +14,15 @@ export interface Observation {
   readonly covered: readonly { readonly from: number; readonly to: number }[];
   /** The start times of incidents that have a different diagnosis but may be the same fault. */
   readonly lookalikes: readonly number[];
-  /** The end of the logs, or of the time asked about. */
+  /** The end of the logs, or of the requested time range. */
   readonly end: number;
   /** True if lines are missing in those periods, so that they cannot prove an absence. */
   readonly isExcerpt: boolean;
 }
 
 /**
- * Significance levels: a quiet time, or a different rate, is credited to a change if it is at most this
- * likely by chance.
+ * Significance levels. A time without occurrences, or a different rate, is attributed to a change only if its
+ * probability by chance is at most this.
  */
 const MAX_CHANCE_OF_QUIET = 0.1;
 const MAX_CHANCE_OF_RATE = 0.05;
@@ -41,26 +41,26 @@ interface Period {
  */
 export function judgeChanges(instants: readonly number[], observation: Observation): Judgement[] {
   const { starts, covered, isExcerpt, lookalikes, end } = observation;
-  const countUpTo = (at: number): number =>
+  const countBefore = (at: number): number =>
     bisect(starts.length, (index) => (starts[index] ?? Infinity) >= at);
   const periodOf = (from: number, to: number): Period => ({
-    count: countUpTo(to) - countUpTo(from),
+    count: countBefore(to) - countBefore(from),
     ms: covered.reduce(
       (sum, span) => sum + Math.max(0, Math.min(to, span.to) - Math.max(from, span.from)),
       0,
     ),
   });
-  let since = -Infinity;
+  let baselineStart = -Infinity;
   return instants.map((at, index) => {
     const next = instants[index + 1] ?? Infinity;
-    const [before, after] = [periodOf(since, at), periodOf(at, next)];
-    const last = starts[countUpTo(at) - 1] ?? -Infinity;
+    const [before, after] = [periodOf(baselineStart, at), periodOf(at, next)];
+    const last = starts[countBefore(at) - 1] ?? -Infinity;
     const situation = {
       before,
       after,
       isLast: next >= end,
       laterCount: periodOf(next, Infinity).count,
-      quietBefore: periodOf(Math.max(since, last + 1), at),
+      quietBefore: periodOf(Math.max(baselineStart, last + 1), at),
       lookalikeCount: lookalikes.filter((start) => start >= at && start < next).length,
       followsUntestedChange: (instants[index - 1] ?? -Infinity) > last,
     };
@@ -78,13 +78,14 @@ export function judgeChanges(instants: readonly number[], observation: Observati
           : isExcerpt
             ? judgeByExcerpts(situation)
             : judgeByRates(situation);
-    if (verdict === 'helped' || verdict === 'worse') since = at;
+    if (verdict === 'helped' || verdict === 'worse') baselineStart = at;
     return { verdict, verdictWords, observedAfterMs: Math.max(0, Math.min(end, next) - at) };
   });
 }
 
 type VerdictWithText = readonly [Change['verdict'], string];
 
+/** The occurrences before and after one change. */
 interface Situation {
   readonly before: Period;
   /** Up to the next change. */
@@ -93,7 +94,7 @@ interface Situation {
   readonly isLast: boolean;
   /** Occurrences after the next change. */
   readonly laterCount: number;
-  /** Up to the next change. */
+  /** The number of similar incidents, up to the next change. */
   readonly lookalikeCount: number;
   /** From the last occurrence to the change. */
   readonly quietBefore: Period;
@@ -139,7 +140,7 @@ function judgeByRates(situation: Situation): VerdictWithText {
     return ['unknown', t('Effect unknown: {0}, but the server also dropped out in a similar way.', counts)];
   if (after.ms === 0)
     return ['unknown', t('Effect unknown: the logs do not show the server in service after it.')];
-  if (after.count === 0) return judgeQuiet(situation);
+  if (after.count === 0) return judgeWithoutOccurrences(situation);
   if (chanceOfAtMost(after.count, total, share) <= MAX_CHANCE_OF_RATE)
     return ['helped', t('Probably helped, but did not end it: {0}.', counts)];
   return [
@@ -149,7 +150,7 @@ function judgeByRates(situation: Situation): VerdictWithText {
 }
 
 /** Judges a change after which the recurrence was not seen. */
-function judgeQuiet({
+function judgeWithoutOccurrences({
   before,
   after,
   isLast,

@@ -9,7 +9,7 @@ import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
 import { ensembleAround } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { tokenAt } from '../document/view.ts';
+import type { tokenAt } from '../document/lineSource.ts';
 import type { AcrossLogs } from './across.ts';
 import { epochIn } from './epoch.ts';
 import { gcDuringPing } from './pingDelay.ts';
@@ -26,13 +26,13 @@ export async function acrossLogs(
   snapshot: Snapshot,
   filterLink: AcrossLogs['filterLink'],
   log: { readonly uri: string; readonly clock: Clock },
-  { token, place }: TokenInPlace,
+  { token, recordContext }: TokenInPlace,
 ): Promise<AcrossLogs> {
   const base = {
     nameOf: snapshot.nameOf,
     ...(filterLink ? { filterLink } : {}),
   };
-  const stamp = place?.record.stamp;
+  const stamp = recordContext?.record.stamp;
   if (token.kind === 'endpoint' && stamp !== undefined && Number.isFinite(stamp)) {
     const { endpoint: end, peer } = token;
     const at = log.clock.toInstant(stamp);

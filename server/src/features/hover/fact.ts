@@ -3,7 +3,7 @@ import type { Instant } from '../../log/instant.ts';
 import type { Explanation } from '../../log/token.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
-import type { RecordInPlace } from '../document/view.ts';
+import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { changeSince } from './change.ts';
 import type { HoverContext } from './context.ts';
 import { explainPing } from './ping.ts';
@@ -26,7 +26,7 @@ const momentText = (moment: Instant, zone: string): string =>
 export function explainFact(
   explanation: Explanation,
   line: number,
-  place: RecordInPlace | undefined,
+  place: RecordWithNeighbours | undefined,
   context: HoverContext,
 ): string {
   const { clock, dialect } = context;

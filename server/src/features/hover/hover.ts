@@ -1,6 +1,6 @@
 import type { Hover, Position } from 'vscode-languageserver-types';
 import type { Token } from '../../log/token.ts';
-import { type RecordInPlace, tokenAt } from '../document/view.ts';
+import { type RecordWithNeighbours, tokenAt } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import { explainEndpoint } from './endpoint.ts';
 import { explainFact, explainTimeless } from './fact.ts';
@@ -20,8 +20,8 @@ export function hover(
   tokenInPlace = tokenAt(context.source, context.dialect, position),
 ): Hover | undefined {
   if (!tokenInPlace) return undefined;
-  const { token, place } = tokenInPlace;
-  return hoverOn(token, position.line, render(token, position.line, place, context));
+  const { token, recordContext } = tokenInPlace;
+  return hoverOn(token, position.line, render(token, position.line, recordContext, context));
 }
 
 /**
@@ -47,19 +47,28 @@ const hoverOn = (token: Token, line: number, value: string): Hover => ({
   range: { start: { line, character: token.start }, end: { line, character: token.end } },
 });
 
-function render(token: Token, line: number, place: RecordInPlace | undefined, context: HoverContext): string {
+function render(
+  token: Token,
+  line: number,
+  recordContext: RecordWithNeighbours | undefined,
+  context: HoverContext,
+): string {
   switch (token.kind) {
     case 'session':
-      return explainSession(token.id, { line, character: token.start, record: place?.record }, context);
+      return explainSession(
+        token.id,
+        { line, character: token.start, record: recordContext?.record },
+        context,
+      );
     case 'zxid':
       return explainZxid(token.zxid, context);
     case 'touches':
       return explainTouches(token.touches, context.popup);
     case 'timestamp':
-      return explainTimestamp(token.stamp, place, context);
+      return explainTimestamp(token.stamp, recordContext, context);
     case 'endpoint':
-      return explainEndpoint(token, place?.record.stamp, context);
+      return explainEndpoint(token, recordContext?.record.stamp, context);
     case 'fact':
-      return explainFact(token.explanation, line, place, context);
+      return explainFact(token.explanation, line, recordContext, context);
   }
 }

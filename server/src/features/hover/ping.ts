@@ -4,7 +4,7 @@ import type { Interval } from '../../log/instant.ts';
 import type { SessionTouch, TimedPing } from '../../log/token.ts';
 import type { Pause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { type RecordInPlace, recordInPlace } from '../document/view.ts';
+import { type RecordWithNeighbours, recordAtLine } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import type { PingGc } from './pingDelay.ts';
 import type { Card, PopupRow } from './popup.ts';
@@ -20,7 +20,7 @@ const SLACK_MS = 5;
 /** Answers what delayed a ping: whether a pause covers it and, unless one does, which sessions it carried. */
 export function explainPing(
   ping: TimedPing,
-  record: RecordInPlace['record'],
+  record: RecordWithNeighbours['record'],
   context: HoverContext,
 ): Pick<Card, 'title' | 'remark' | 'rows'> {
   const title = t(ping.isWriteOnly ? 'Ping write took {0} ms' : 'Ping took {0} ms', ping.durationMs);
@@ -87,7 +87,7 @@ const overlap = ({ from, to }: Pause, span: Interval): number =>
 /** Finds the payload that was logged during a ping: in its own record, or in one above. Pasted records may be wrapped. */
 function payloadOf(
   { durationMs }: TimedPing,
-  { line: head, endLine, stamp: end }: RecordInPlace['record'],
+  { line: head, endLine, stamp: end }: RecordWithNeighbours['record'],
   { source, dialect }: HoverContext,
 ): { readonly touches: readonly SessionTouch[]; readonly line: number } | undefined {
   const first = Math.max(0, head - MAX_LINES_ABOVE);
@@ -96,7 +96,7 @@ function payloadOf(
     const token = dialect.ids?.(lines[index] ?? '').find(({ kind }) => kind === 'touches');
     if (token?.kind !== 'touches') continue;
     const line = first + index;
-    const stamp = recordInPlace(source, dialect, line)?.record.stamp ?? NaN;
+    const stamp = recordAtLine(source, dialect, line)?.record.stamp ?? NaN;
     return stamp >= end - durationMs - SLACK_MS && stamp <= end
       ? { touches: token.touches, line }
       : undefined;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Clock } from '../../log/clock.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
-import type { RecordInPlace } from '../document/view.ts';
+import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
 import { endOf, fateLine } from '../sessions/sessionFate.ts';
@@ -18,7 +18,7 @@ const MAX_FATE_WIDTH = 180;
 interface IdPlace {
   readonly line: number;
   readonly character: number;
-  readonly record: RecordInPlace['record'] | undefined;
+  readonly record: RecordWithNeighbours['record'] | undefined;
 }
 
 /** The clock is undefined until the time zone of the log is known. */

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Instant, type Stamp } from '../../log/instant.ts';
 import { formatMoment, formatTime, offsetLabel, weekday } from '../../log/zone.ts';
 import { formatDelta } from '../../protocol/spans.ts';
-import type { RecordInPlace } from '../document/view.ts';
+import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { card } from '../text/markdown.ts';
 import type { HoverContext } from './context.ts';
 import { renderCard, type PopupRow } from './popup.ts';
@@ -12,7 +12,7 @@ import { renderCard, type PopupRow } from './popup.ts';
  */
 export function explainTimestamp(
   stamp: Stamp,
-  place: RecordInPlace | undefined,
+  place: RecordWithNeighbours | undefined,
   context: HoverContext,
 ): string {
   const { clock, zones, correlateLink, dialect } = context;
@@ -66,7 +66,7 @@ const formatDistance = (ms: number): string =>
 
 function neighbours(
   moment: Instant,
-  place: RecordInPlace | undefined,
+  place: RecordWithNeighbours | undefined,
   { clock }: HoverContext,
 ): string | undefined {
   const distance = (stamp: Stamp | undefined): number | undefined =>

@@ -38,7 +38,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findChanges, withVerdicts } from '../findings/changes.ts';
 import { withClientImpact } from '../findings/clientImpact.ts';
 import { withPlannedRestarts } from '../findings/plannedRestarts.ts';
-import { findRecurrences, withFindings } from '../findings/recurrences.ts';
+import { findRecurrences, withComparisons } from '../findings/recurrences.ts';
 import { summarise } from '../findings/summary.ts';
 import { unreadIn } from '../logs/unread.ts';
 import { expiryProblems } from '../sessions/expiredSessions.ts';
@@ -92,7 +92,7 @@ async function incidentsOfEnsemble(
   // A paste is too short to show the effect of a change.
   const changed = isPastedText(cluster) ? [] : await findChanges(snapshot, cluster, { from, to });
   const found = await withClientImpact(withPlannedRestarts(listed, changed, cluster), snapshot, all, control);
-  const recurring = await withFindings(
+  const recurring = await withComparisons(
     findRecurrences(found, requested, { from, to }),
     found,
     { cluster, snapshot },

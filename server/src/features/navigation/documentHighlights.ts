@@ -1,6 +1,6 @@
 import type { DocumentHighlight } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
-import type { LineSource } from '../document/view.ts';
+import type { LineSource } from '../document/lineSource.ts';
 import { type SearchTarget, mentionsOn } from './searchTarget.ts';
 
 /** The number of lines searched before yielding to other requests. */

@@ -5,7 +5,7 @@ import { hasSecret } from '../../log/secrets.ts';
 import { formatMoment, offsetMinutes } from '../../log/zone.ts';
 import { otherNotes } from '../../protocol/incidents.ts';
 import type { Report, ReportedIncident } from '../../protocol/report.ts';
-import { paragraph, sentencesOf } from '../findings/sentences.ts';
+import { paragraph, splitSentences } from '../findings/sentences.ts';
 import { type OutputBlock, type LabelledField, listSection, type Page } from '../render/blocks.ts';
 import {
   changeBlocks,
@@ -182,7 +182,7 @@ function titleOf({ summary: [first], omissions, incidents, problems }: Report): 
   if (!first)
     return omissions ? t('No incident found, but the analysis is incomplete') : t('No incident found');
   // The details of a single finding follow directly below.
-  const sentences = sentencesOf(first.words).slice(
+  const sentences = splitSentences(first.words).slice(
     0,
     incidents.length + problems.length === 1 ? 1 : undefined,
   );

@@ -30,18 +30,18 @@ const DAY_MS = 24 * HOUR_MS;
 const LAST_LINE_MS = 250;
 
 /**
- * Finds what the occurrences of a recurrence share, the strongest first. `all` are the incidents of the ensemble, and `skipped` the logs that were
- * too large or too many to compare. Rejects with the signal's reason.
+ * Finds what the occurrences of a recurrence have in common, the strongest trait first. `skipped` has the
+ * logs that were too large or too many to compare. Rejects with the signal's reason.
  */
-export async function findInCommon(
+export async function findCommonTraits(
   occurrences: readonly Incident[],
-  all: readonly Incident[],
+  ensembleIncidents: readonly Incident[],
   server: Server | undefined,
   { cluster, otherLogs }: { readonly cluster: Cluster; readonly otherLogs: readonly DatedLog[] },
   control: TaskControl,
 ): Promise<{ traits: CommonTrait[]; skipped: readonly DatedLog[] }> {
   const starts = occurrences.map(({ from }) => from);
-  const comparison = planComparison(starts, all, cluster.span ?? { from: 0, to: 0 });
+  const comparison = planComparison(starts, ensembleIncidents, cluster.span ?? { from: 0, to: 0 });
   const { messages, skipped } = await sampleMessages(
     comparableLogs([...cluster.logs, ...otherLogs], server, cluster),
     comparison,
@@ -59,16 +59,16 @@ export async function findInCommon(
       leads.length / 2;
   const precursors = findPrecursors(messages, comparison)
     .filter((precursor) => !isPartOfIncident(precursor))
-    // One job logs many lines.
+    // One job logs many lines, so keep one precursor per log, besides the known events.
     .filter(
-      ({ message }, index, found) =>
-        message.event ?? found.findIndex((other) => other.message.log === message.log) === index,
+      ({ message }, index, candidates) =>
+        message.event ?? candidates.findIndex((other) => other.message.log === message.log) === index,
     )
     .slice(0, MAX_MESSAGES);
   const traits = [
     ...precursors.map((precursor) => messageTrait(precursor, occurrences.length)),
-    server && leadersTrait(occurrences, server, cluster),
-    timeTrait(starts, mostCommonZone(cluster.ensemble)),
+    server && leaderChangeTrait(occurrences, server, cluster),
+    timeOfDayTrait(starts, mostCommonZone(cluster.ensemble)),
   ];
   return { traits: traits.filter((trait) => trait !== undefined), skipped };
 }
@@ -109,10 +109,10 @@ function messageTrait(
   const quoted = isSummarised(log.log.recognition.format.id)
     ? t('{0} (decoded)', quoteLog(template))
     : quoteLog(template);
-  const what = event ? eventName(event) : quoted;
-  const lead = formatDuration(Math.ceil(Math.max(...leads.map(({ ms }) => ms)) / 1000) * 1000);
+  const subject = event ? eventName(event) : quoted;
+  const maxLead = formatDuration(Math.ceil(Math.max(...leads.map(({ ms }) => ms)) / 1000) * 1000);
   const { hits, of } = occurrences;
-  const before =
+  const frequency =
     of < total
       ? t('{0} of {1} occurrences compared', hits, of)
       : hits === of
@@ -122,9 +122,9 @@ function messageTrait(
   return {
     words: t(
       '{0} came at most {1} before {2}, and in {3} of {4} ordinary periods of {5}. This is a correlation, not a proven cause.',
-      what,
-      lead,
-      before,
+      subject,
+      maxLead,
+      frequency,
       ordinary.hits,
       ordinary.of,
       formatDuration(windowMs),
@@ -134,17 +134,17 @@ function messageTrait(
   };
 }
 
-/** Points to a follower's own host if it lost several leaders that kept their other followers. */
-function leadersTrait(
+/** Suspects a follower's own host if it dropped out under several leaders that kept their other followers. */
+function leaderChangeTrait(
   occurrences: readonly Incident[],
   server: Server,
   cluster: Cluster,
 ): CommonTrait | undefined {
-  const alone = occurrences.filter(
+  const singleDropouts = occurrences.filter(
     ({ kind, outages, cause }) => kind === 'follower-lost' && outages.length === 1 && isLossOfContact(cause),
   );
   const leaders = new Set(
-    alone.flatMap(
+    singleDropouts.flatMap(
       ({ from }) => leaderDuring({ from: instant(from - 1), to: instant(from) }, 0, cluster) ?? [],
     ),
   );
@@ -158,21 +158,21 @@ function leadersTrait(
   };
 }
 
-function timeTrait(starts: readonly number[], zone: string): CommonTrait | undefined {
+function timeOfDayTrait(starts: readonly number[], zone: string): CommonTrait | undefined {
   const local = starts.map((start) => start + offsetMinutes(zone, start) * 60_000);
-  const clock = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
+  const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
   const daily = commonPhase(local, DAY_MS);
   if (daily)
     return {
       words: t(
         'All began between {0} and {1}, on {2} different days. Look for a daily job.',
-        clock(daily.from),
-        clock(daily.to + 60_000),
+        timeOfDay(daily.from),
+        timeOfDay(daily.to + 60_000),
         daily.periods,
       ),
     };
   const hourly = commonPhase(local, HOUR_MS);
-  const minute = (ms: number): string => clock(ms).slice(2);
+  const minute = (ms: number): string => timeOfDay(ms).slice(2);
   return (
     hourly && {
       words: t(

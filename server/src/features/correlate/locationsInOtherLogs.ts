@@ -9,23 +9,23 @@ import type { LineLocation } from '../../protocol/incidents.ts';
  * These are the incident's cause, the highlights, and the nearest record of each log that has one in the
  * window. `isText` returns false for files that an editor cannot show as text.
  */
-export function placesInOtherLogs(
+export function locationsInOtherLogs(
   { pivot, incident, highlights = [], logs }: Correlation,
   isText: (uri: string) => boolean,
 ): Location[] {
-  const important = [incident?.cause.at, ...highlights].filter((place) => place !== undefined);
+  const important = [incident?.cause.at, ...highlights].filter((location) => location !== undefined);
   const nearest = logs
     .filter(({ hits }) => hits.length > 0)
     .map(({ uri, nearest: hit }) => ({ uri, line: hit?.line }));
-  const hasLine = (place: { uri: string; line: number | undefined }): place is LineLocation =>
-    place.line !== undefined;
-  const places = new Map(
+  const hasLine = (location: { uri: string; line: number | undefined }): location is LineLocation =>
+    location.line !== undefined;
+  const locations = new Map(
     [...important, ...nearest]
       .filter(hasLine)
       .filter(({ uri, line }) => isText(uri) && !(uri === pivot.uri && line === pivot.line))
       .map(({ uri, line }) => [`${fileOf(uri)}:${line}`, { uri: fileOf(uri), line }]),
   );
-  return [...places.values()].map(({ uri, line }) => {
+  return [...locations.values()].map(({ uri, line }) => {
     const start = { line, character: 0 };
     return { uri, range: { start, end: start } };
   });

@@ -9,7 +9,7 @@ import { recordAt } from '../../reading/records/recordAt.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import { MAX_NEEDLE_BYTES } from '../../reading/search/findText.ts';
 import { toProtocolRecord } from '../logs/records.ts';
-import type { ToolContext } from './question.ts';
+import type { ToolContext } from './toolContext.ts';
 
 /** The maximum size of a search text, in bytes. */
 export const MAX_SEARCH_BYTES = MAX_NEEDLE_BYTES;
@@ -27,8 +27,8 @@ export interface FileMatches {
   /** True if counting stopped at the limit. */
   readonly isCut?: boolean;
   /**
-   * The first matches. Each has the matching line's number, and that line's text unless the message shows the
-   * match.
+   * The first matches, each with the number of the matching line. `message` is that whole line, unless the
+   * record's own message shows the match.
    */
   readonly records: readonly ProtocolRecord[];
 }
@@ -39,7 +39,7 @@ export interface FileMatches {
  * If the texts are spellings of `target`, only the blocks of a binary file that may contain it are decoded.
  * Rejects with an I/O error or the signal's reason.
  */
-export async function linesWith(
+export async function searchWholeFile(
   context: ToolContext,
   file: LogFile,
   texts: readonly string[],
@@ -48,16 +48,16 @@ export async function linesWith(
   const limit = file.decoded ? MAX_DECODED : Infinity;
   const lines: number[] = [];
   let count = 0;
-  let last = -1;
+  let lastLine = -1;
   const needles = texts.map((text) => new TextEncoder().encode(text));
   await searchLog(
     file,
     needles,
-    (found) => {
-      for (const { line } of found) {
+    (matches) => {
+      for (const { line } of matches) {
         // A long line may be reported in several parts.
-        if (line === last) continue;
-        last = line;
+        if (line === lastLine) continue;
+        lastLine = line;
         count++;
         if (lines.length < MAX_KEPT) lines.push(line);
       }
@@ -91,14 +91,14 @@ async function recordOfLine(
   const timeIndex = await log.timeIndex(control);
   const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line));
   if (!record) return undefined;
-  const found = toProtocolRecord({ file: uri, ...dated }, record);
-  if (line === record.line && showsMatch(found, texts)) return found;
+  const converted = toProtocolRecord({ file: uri, ...dated }, record);
+  if (line === record.line && showsMatch(converted, texts)) return converted;
   const message = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? record.message;
-  return { ...found, line, message };
+  return { ...converted, line, message };
 }
 
 /** Finds the matching lines within a time range. Only the blocks that overlap the range are read. */
-export async function linesBetween(
+export async function searchTimeRange(
   { snapshot, control }: ToolContext,
   file: LogFile,
   texts: readonly string[],
@@ -106,8 +106,8 @@ export async function linesBetween(
 ): Promise<FileMatches> {
   const records: ProtocolRecord[] = [];
   let count = 0;
-  const all = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
-  for (const dated of all.filter(({ log }) => fileOf(log.uri) === file.uri)) {
+  const datedLogs = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
+  for (const dated of datedLogs.filter(({ log }) => fileOf(log.uri) === file.uri)) {
     const { log, clock } = dated;
     const { dialect } = log;
     if (clock.undated !== undefined || dialect.timeBase === 'uptime' || dialect.timeBase === 'none') continue;
@@ -124,9 +124,9 @@ export async function linesBetween(
           if (!texts.some((text) => line.includes(text))) continue;
           count++;
           if (records.length >= MAX_KEPT) continue;
-          const found = toProtocolRecord({ file: log.uri, ...dated }, record);
-          const isShown = index === 0 && showsMatch(found, texts);
-          records.push(isShown ? found : { ...found, line: record.line + index, message: line });
+          const converted = toProtocolRecord({ file: log.uri, ...dated }, record);
+          const isShown = index === 0 && showsMatch(converted, texts);
+          records.push(isShown ? converted : { ...converted, line: record.line + index, message: line });
         }
   }
   return { uri: file.uri, count, records };

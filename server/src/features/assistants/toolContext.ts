@@ -18,28 +18,30 @@ export interface ToolContext {
 }
 
 /** Formats a 0-based line as `zk-8/zookeeper.log:143`. */
-export const placeOf = ({ names }: ToolContext, { uri, line }: { uri: string; line?: number }): string =>
-  visibleText(line === undefined ? names.nameOf(uri) : `${names.nameOf(uri)}:${line + 1}`);
+export const formatLocation = (
+  { names }: ToolContext,
+  { uri, line }: { uri: string; line?: number },
+): string => visibleText(line === undefined ? names.nameOf(uri) : `${names.nameOf(uri)}:${line + 1}`);
 
 /**
  * Finds the file that an assistant names among the snapshot's files.
  *
  * Throws {@link CannotAnswer} for any other file, without checking whether it exists.
  */
-export function fileNamed({ snapshot, names }: ToolContext, name: string): LogFile {
+export function findFileByName({ snapshot, names }: ToolContext, name: string): LogFile {
   const { logs, others, unreadable, foreign } = snapshot;
   const file = [...logs, ...others, ...unreadable, ...foreign].find(({ uri }) => names.isNamed(uri, name));
   // A file that holds several logs is found by their uri without the fragment.
-  const found = file && (snapshot.findAny(fileOf(file.uri)) ?? file);
-  if (found && isLog(found)) return found;
-  if (found) throw new CannotAnswer(t('{0}: {1}', name, markedReason(found.reason)));
+  const log = file && (snapshot.findAny(fileOf(file.uri)) ?? file);
+  if (log && isLog(log)) return log;
+  if (log) throw new CannotAnswer(t('{0}: {1}', name, markedReason(log.reason)));
   throw new CannotAnswer(
     t('{0} is not one of the logs under {1}. Other files cannot be read.', name, names.base),
   );
 }
 
 /** Lists each log file once, even if it holds several logs. */
-export function filesIn({ snapshot }: ToolContext): LogFile[] {
+export function listLogFiles({ snapshot }: ToolContext): LogFile[] {
   const files = new Map<string, LogFile>();
   for (const log of [...snapshot.logs, ...snapshot.others]) {
     const file = snapshot.findAny(fileOf(log.uri)) ?? log;
@@ -52,7 +54,7 @@ export function filesIn({ snapshot }: ToolContext): LogFile[] {
  * Finishes reading logs of which only the ends were read, so that the answer is final. Rejects with the
  * signal's reason.
  */
-export async function readAll({ snapshot, control }: ToolContext): Promise<void> {
+export async function finishReading({ snapshot, control }: ToolContext): Promise<void> {
   const { pending } = await snapshot.ensemble(control.signal);
   if (pending.length > 0) await readRoles(pending, control);
 }
@@ -66,14 +68,16 @@ const MAX_REASON = 120;
 export function unreadNote(context: ToolContext): string {
   const unread = unreadIn(context.snapshot);
   if (unread.length === 0) return '';
-  const named = unread
+  const listed = unread
     .slice(0, MAX_UNREAD)
     .map(
       ({ uri, reason }) =>
-        `${placeOf(context, { uri })} (${markedReason(visibleText(reason).slice(0, MAX_REASON))})`,
+        `${formatLocation(context, { uri })} (${markedReason(visibleText(reason).slice(0, MAX_REASON))})`,
     );
-  const rest = unread.length - named.length;
-  const files = named.join(t(', '));
-  if (rest === 0 && unread.some(({ partly }) => partly)) return t('Not fully read: {0}', files);
-  return rest === 0 ? t('Not read: {0}', files) : t('Not read: {0} and {1} more', files, rest);
+  const unlistedCount = unread.length - listed.length;
+  const files = listed.join(t(', '));
+  if (unlistedCount === 0 && unread.some(({ partly }) => partly)) return t('Not fully read: {0}', files);
+  return unlistedCount === 0
+    ? t('Not read: {0}', files)
+    : t('Not read: {0} and {1} more', files, unlistedCount);
 }

@@ -16,7 +16,7 @@ export interface LineSource {
 export type RecordSpan = Pick<LogRecord, 'line' | 'endLine' | 'stamp'>;
 
 /** A record with its neighbours in the file. */
-export interface RecordInPlace {
+export interface RecordWithNeighbours {
   readonly record: RecordSpan;
   readonly previous: RecordSpan | undefined;
   readonly next: RecordSpan | undefined;
@@ -33,18 +33,23 @@ const MIN_CONTEXT_LINES = 12;
 /**
  * Finds the record that contains a line of an open log. Returns undefined if no record starts at or above it.
  */
-export function recordInPlace(source: LineSource, dialect: Dialect, line: number): RecordInPlace | undefined {
+export function recordAtLine(
+  source: LineSource,
+  dialect: Dialect,
+  line: number,
+): RecordWithNeighbours | undefined {
   for (let contextLines = dialect.headerShape ? MIN_CONTEXT_LINES : CONTEXT_LINES; ; contextLines *= 8) {
     const from = Math.max(0, line - contextLines);
     const to = Math.min(source.lineCount, line + contextLines);
     const records = recordSpans(source.lines(from, to), from, dialect);
-    const at = records.findLastIndex((record) => record.line <= line && line <= record.endLine);
-    const record = records[at];
-    const ends = records[at + 1] !== undefined || to === source.lineCount || contextLines >= CONTEXT_LINES;
-    if (record && ends && (at > 0 || from === 0))
-      return { record, previous: records[at - 1], next: records[at + 1] };
+    const index = records.findLastIndex((record) => record.line <= line && line <= record.endLine);
+    const record = records[index];
+    const isEndKnown =
+      records[index + 1] !== undefined || to === source.lineCount || contextLines >= CONTEXT_LINES;
+    if (record && isEndKnown && (index > 0 || from === 0))
+      return { record, previous: records[index - 1], next: records[index + 1] };
     if (from === 0 && to === source.lineCount)
-      return record && { record, previous: undefined, next: records[at + 1] };
+      return record && { record, previous: undefined, next: records[index + 1] };
     if (from === 0 && !record) return undefined;
   }
 }
@@ -57,9 +62,9 @@ function recordSpans(lines: readonly string[], firstLine: number, dialect: Diale
     const line = firstLine + index;
     const bytes = encoder.encode(text);
     const stamp = heads.stampAt(bytes, 0, bytes.length);
-    const latest = records.at(-1);
+    const current = records.at(-1);
     if (!Number.isNaN(stamp)) records.push({ line, endLine: line, stamp });
-    else if (latest) latest.endLine = line;
+    else if (current) current.endLine = line;
   });
   return records;
 }
@@ -70,14 +75,16 @@ const encoder = new TextEncoder();
 export function tokenAt(
   source: LineSource,
   dialect: Dialect,
-  place: { readonly line: number; readonly character: number },
-): { token: Token; place: RecordInPlace | undefined } | undefined {
-  const record = recordInPlace(source, dialect, place.line);
-  const first = record?.record.line ?? place.line;
-  const lines = source.lines(first, (record?.record.endLine ?? place.line) + 1);
-  const index = place.line - first;
-  const isThere = ({ start, end }: Token): boolean => start <= place.character && place.character < end;
+  position: { readonly line: number; readonly character: number },
+): { token: Token; recordContext: RecordWithNeighbours | undefined } | undefined {
+  const recordContext = recordAtLine(source, dialect, position.line);
+  const first = recordContext?.record.line ?? position.line;
+  const lines = source.lines(first, (recordContext?.record.endLine ?? position.line) + 1);
+  const index = position.line - first;
+  const containsPosition = ({ start, end }: Token): boolean =>
+    start <= position.character && position.character < end;
   const token =
-    dialect.ids?.(lines[index] ?? '').find(isThere) ?? dialect.tokens(lines, index, first).find(isThere);
-  return token && { token, place: record };
+    dialect.ids?.(lines[index] ?? '').find(containsPosition) ??
+    dialect.tokens(lines, index, first).find(containsPosition);
+  return token && { token, recordContext };
 }
