@@ -14,7 +14,7 @@ Every incident and problem names one of these causes, with its evidence and what
 | Certainty | Reads as | Means |
 | --- | --- | --- |
 | \`proven\` | a plain statement | A line in the logs states it |
-| \`likely\` | "probably" | It is inferred, and the logs speak against the nearest other cause |
+| \`likely\` | "probably" | It is inferred, and the logs have evidence against the most similar other cause |
 | \`possible\` | "possibly", or "Cause unknown" | Other causes fit as well |
 
 ## Repaired faults
