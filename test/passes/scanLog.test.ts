@@ -7,7 +7,7 @@ import { searchTexts } from '../../server/src/formats/zookeeper/searchTexts.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
 import {
   MAX_ROWS,
-  MAX_STEADY_ROWS,
+  MAX_SAMPLED_ROWS,
   type MessageTable,
   rowsOf,
 } from '../../server/src/passes/messageTable.ts';
@@ -125,7 +125,7 @@ describe('the scan of a server log', () => {
     const count = MAX_ROWS + 100;
     for (const [kinds, kept] of [
       [3, MAX_ROWS],
-      [4, MAX_STEADY_ROWS],
+      [4, MAX_SAMPLED_ROWS],
     ] as const) {
       const second = (index: number): string =>
         repeated(kinds, (kind) => floods[kind]?.(1_000 * index) ?? '');

@@ -29,7 +29,7 @@ async function listArchive(
   const inside = await logsInside(bundles, { named: [folder.uri(name)] });
   return {
     uris: inside.uris.map((uri) => parseBundleUri(uri)?.inside.join('!/') ?? uri),
-    notes: [...inside.notes.map(({ words: note }) => note), ...inside.unusable.map(({ reason }) => reason)],
+    notes: [...inside.notes.map(({ reason: note }) => note), ...inside.unusable.map(({ reason }) => reason)],
   };
 }
 

@@ -20,7 +20,7 @@ export interface Attachment extends AttachmentType {
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
 }
 
-/** A line as it was written. */
+/** An unparsed line of an attachment, with its location. */
 export interface RawLine extends LineLocation {
   readonly text: string;
 }

@@ -15,34 +15,34 @@ export interface AttachmentLines {
 /** For a larger file, only the end is read, or only the lines that contain a needle. */
 const MAX_BYTES = 4 << 20;
 /** How many matching lines are kept. */
-const MAX_FOUND = 10_000;
+const MAX_MATCHES = 10_000;
 const MAX_LINE_LENGTH = 8_000;
 const LF = 0x0a;
 
-type Numbered = Pick<RawLine, 'line' | 'text'>;
+type NumberedLine = Pick<RawLine, 'line' | 'text'>;
 
 /** Reads the lines that an attachment's format asks for, as the program printed them. Rejects with an I/O error. */
 export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Promise<AttachmentLines> {
   const format = ATTACHMENT_FORMATS[kind];
-  const asPrinted = ({ line, text }: Numbered): RawLine => ({
+  const toRawLine = ({ line, text }: NumberedLine): RawLine => ({
     uri,
     line,
     text: withoutMargin(plainText(text.slice(0, MAX_LINE_LENGTH)), margin).trimEnd(),
   });
   return read(async (source) => {
     const isLarge = source.size > MAX_BYTES;
-    if (!('needles' in format)) return { lines: (await lastLines(source)).map(asPrinted), isCut: isLarge };
+    if (!('needles' in format)) return { lines: (await lastLines(source)).map(toRawLine), isCut: isLarge };
     const { needles } = format;
     // A byte search misses a needle that has a colour code in it, so it is used only for large files.
     const found = (isLarge ? await lastLinesWith(source, needles) : await lastLines(source))
-      .map(asPrinted)
+      .map(toRawLine)
       .filter(({ text }) => needles.some((needle) => text.includes(needle)));
-    return { lines: found.slice(-MAX_FOUND), isCut: found.length > MAX_FOUND };
+    return { lines: found.slice(-MAX_MATCHES), isCut: found.length > MAX_MATCHES };
   });
 }
 
 /** Reads the whole lines in the last {@link MAX_BYTES}. */
-async function lastLines(source: ByteSource): Promise<Numbered[]> {
+async function lastLines(source: ByteSource): Promise<NumberedLine[]> {
   const from = Math.max(0, source.size - MAX_BYTES);
   let firstLine = 0;
   for (let position = 0; position < from; position += MAX_BYTES) {
@@ -57,14 +57,14 @@ async function lastLines(source: ByteSource): Promise<Numbered[]> {
 
 /**
  * Finds the last lines that contain a needle. Returns one more than the limit, so that the caller can detect
- * the cut.
+ * that some were dropped.
  */
-async function lastLinesWith(source: ByteSource, needles: readonly string[]): Promise<Numbered[]> {
-  let lines: Numbered[] = [];
+async function lastLinesWith(source: ByteSource, needles: readonly string[]): Promise<NumberedLine[]> {
+  let lines: NumberedLine[] = [];
   const wanted = needles.map((needle) => Buffer.from(needle));
   await findText(source, wanted, (found) => {
     const more = found.flatMap(({ bytes, line }) => (bytes ? { text: decodeText(bytes), line } : []));
-    lines = [...lines, ...more].slice(-MAX_FOUND - 1);
+    lines = [...lines, ...more].slice(-MAX_MATCHES - 1);
   });
   return lines;
 }

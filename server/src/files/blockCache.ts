@@ -12,10 +12,10 @@ import type { LogFile } from './logFile.ts';
 export class CachedBlock {
   readonly block: Block;
   readonly #dialect: Dialect;
-  readonly #headsByText = new Map<string, readonly number[]>();
-  readonly #byHead = new Map<number, readonly LogRecord[]>();
+  readonly #headersByText = new Map<string, readonly number[]>();
+  readonly #byHeader = new Map<number, readonly LogRecord[]>();
   #records: readonly LogRecord[] | undefined;
-  #collections: readonly LogRecord[] | undefined;
+  #gcRecords: readonly LogRecord[] | undefined;
   #instants: { readonly clock: Clock; readonly sorted: Float64Array } | undefined;
 
   constructor(block: Block, dialect: Dialect) {
@@ -39,33 +39,33 @@ export class CachedBlock {
   /** The records of a GC log, possibly without their details. */
   collections(): readonly LogRecord[] {
     const { block } = this;
-    return (this.#collections ??= recordsOf(block, this.#dialect, 0, block.starts.length, 'collections'));
+    return (this.#gcRecords ??= recordsOf(block, this.#dialect, 0, block.starts.length, 'collections'));
   }
 
   /**
-   * Returns the records that begin at one of the block's head lines. A log collector may have put several on
-   * that line.
+   * Returns the records that begin at one of the block's header lines. A log collector may have put several
+   * on that line.
    */
-  recordsAt(head: number): readonly LogRecord[] {
-    const records = this.#byHead.get(head) ?? recordsOf(this.block, this.#dialect, head, head + 1);
-    this.#byHead.set(head, records);
+  recordsAt(header: number): readonly LogRecord[] {
+    const records = this.#byHeader.get(header) ?? recordsOf(this.block, this.#dialect, header, header + 1);
+    this.#byHeader.set(header, records);
     return records;
   }
 
-  /** Finds the heads of the records that contain an ASCII text on any of their lines. */
+  /** Finds the headers of the records that contain an ASCII text on any of their lines. */
   headsWith(text: string): readonly number[] {
-    const known = this.#headsByText.get(text);
-    if (known) return known;
+    const existing = this.#headersByText.get(text);
+    if (existing) return existing;
     const { bytes, starts } = this.block;
     const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    const heads: number[] = [];
+    const headers: number[] = [];
     for (let at = buffer.indexOf(text, 0, 'latin1'); at >= 0;) {
-      const next = bisect(starts.length, (head) => (starts[head] ?? Infinity) > at);
-      if (next > 0) heads.push(next - 1);
+      const next = bisect(starts.length, (header) => (starts[header] ?? Infinity) > at);
+      if (next > 0) headers.push(next - 1);
       at = buffer.indexOf(text, starts[next] ?? bytes.length, 'latin1');
     }
-    this.#headsByText.set(text, heads);
-    return heads;
+    this.#headersByText.set(text, headers);
+    return headers;
   }
 }
 
@@ -78,26 +78,26 @@ type BlocksOfLog = Map<number, Promise<CachedBlock>>;
 
 const blocksByLog = cached((): BlocksOfLog => new Map());
 /** The eviction function of each block, least recently used first. */
-const recent = new Map<Promise<CachedBlock>, () => void>();
+const evictors = new Map<Promise<CachedBlock>, () => void>();
 
 /** Reads a block of a server log or GC log, unless it is cached. Rejects with an I/O error. */
 export function blockAt(log: LogFile, index: number): Promise<CachedBlock> {
   const blocks = blocksByLog(log);
-  const known = blocks.get(index);
-  const block = known ?? read(log, index);
-  const forget = recent.get(block) ?? forgetter(blocks, index, block);
-  recent.delete(block);
-  recent.set(block, forget);
-  if (known) return known;
+  const existing = blocks.get(index);
+  const block = existing ?? read(log, index);
+  const evict = evictors.get(block) ?? evictorOf(blocks, index, block);
+  evictors.delete(block);
+  evictors.set(block, evict);
+  if (existing) return existing;
   blocks.set(index, block);
-  block.catch(forget);
-  if (recent.size > MAX_BLOCKS) recent.values().next().value?.();
+  block.catch(evict);
+  if (evictors.size > MAX_BLOCKS) evictors.values().next().value?.();
   return block;
 }
 
 /** A separate function, so that the closure does not keep the log alive. */
-const forgetter = (blocks: BlocksOfLog, index: number, block: Promise<CachedBlock>) => (): void => {
-  recent.delete(block);
+const evictorOf = (blocks: BlocksOfLog, index: number, block: Promise<CachedBlock>) => (): void => {
+  evictors.delete(block);
   blocks.delete(index);
 };
 
@@ -116,7 +116,7 @@ export async function recordOnLine(log: LogFile, line: number): Promise<LogRecor
   if (cached.block.starts.length === 0 && index + 1 < timeIndex.count) cached = await blockAt(log, index + 1);
   const { headerLines, firstLine } = cached.block;
   if (headerLines.length === 0) return undefined;
-  const next = bisect(headerLines.length, (head) => firstLine + (headerLines[head] ?? 0) > line);
+  const next = bisect(headerLines.length, (header) => firstLine + (headerLines[header] ?? 0) > line);
   const records = cached.recordsAt(Math.max(0, next - 1));
   return records.find(({ endLine }) => endLine >= line) ?? records.at(-1);
 }

@@ -24,7 +24,7 @@ export class LogCatalogue {
   readonly bundles = new Bundles();
   readonly #texts: OpenTexts;
   readonly reader: LogReader;
-  readonly #known = new Map<string, LogFile | Unusable>();
+  readonly #files = new Map<string, LogFile | Unusable>();
   /** When the cache grows beyond this size, deleted files are removed from it. */
   #pruneAbove = SPARE_ENTRIES;
   /** Lookups in progress, so that concurrent requests open a file only once. */
@@ -47,15 +47,15 @@ export class LogCatalogue {
     }
     const pending = this.#pending.get(uri);
     if (pending) return pending;
-    const finding = this.#find(uri, bundles).finally(() => this.#pending.delete(uri));
-    this.#pending.set(uri, finding);
-    return finding;
+    const lookup = this.#find(uri, bundles).finally(() => this.#pending.delete(uri));
+    this.#pending.set(uri, lookup);
+    return lookup;
   }
 
   async #find(uri: string, bundles: Bundles): Promise<LogFile | Unusable> {
-    const known = this.#known.get(uri);
-    const inside = parseBundleUri(uri);
-    if (inside) return this.#remember(await bundles.openLog(uri, inside, known, this.reader));
+    const known = this.#files.get(uri);
+    const bundleLocation = parseBundleUri(uri);
+    if (bundleLocation) return this.#remember(await bundles.openLog(uri, bundleLocation, known, this.reader));
     const text = this.#texts.unsaved(uri);
     if (text) {
       if (known?.fingerprint === `text:${text.version}`) return known;
@@ -70,10 +70,10 @@ export class LogCatalogue {
         fingerprint: '',
       };
     }
-    if (known?.fingerprint && (await unchanged(known))) return known;
-    const found = await openLogFile(uri, this.reader, this.bundles.store);
-    if (isLog(found) && !found.decoded && !found.compressed) await this.reader.readGrowth(found);
-    return this.#remember(found);
+    if (known?.fingerprint && (await isUnchanged(known))) return known;
+    const file = await openLogFile(uri, this.reader, this.bundles.store);
+    if (isLog(file) && !file.decoded && !file.compressed) await this.reader.readGrowth(file);
+    return this.#remember(file);
   }
 
   /**
@@ -96,31 +96,31 @@ export class LogCatalogue {
 
   /** The logs found so far. */
   known(): LogFile[] {
-    return [...this.#known.values()].filter(isLog);
+    return [...this.#files.values()].filter(isLog);
   }
 
   forget(uri: string): void {
-    this.#known.delete(uri);
+    this.#files.delete(uri);
   }
 
-  #remember(found: LogFile | Unusable): LogFile | Unusable {
-    if (found.fingerprint) this.#known.set(found.uri, found);
-    else this.#known.delete(found.uri);
-    if (this.#known.size > this.#pruneAbove) void this.#pruneDeleted();
-    return found;
+  #remember(file: LogFile | Unusable): LogFile | Unusable {
+    if (file.fingerprint) this.#files.set(file.uri, file);
+    else this.#files.delete(file.uri);
+    if (this.#files.size > this.#pruneAbove) void this.#pruneDeleted();
+    return file;
   }
 
   /** Removes the files that are no longer on disk, since names come and go as logs rotate. Never rejects. */
   async #pruneDeleted(): Promise<void> {
     this.#pruneAbove = Infinity;
-    await mapConcurrently([...this.#known.keys()], CONCURRENCY, async (uri) => {
+    await mapConcurrently([...this.#files.keys()], CONCURRENCY, async (uri) => {
       const file = parseBundleUri(uri)?.file ?? uri;
       if (!file.startsWith('file:')) return;
       await fingerprintOf(pathOfUri(file)).catch((error: unknown) => {
-        if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#known.delete(uri);
+        if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#files.delete(uri);
       });
     });
-    this.#pruneAbove = 2 * this.#known.size + SPARE_ENTRIES;
+    this.#pruneAbove = 2 * this.#files.size + SPARE_ENTRIES;
   }
 }
 
@@ -130,7 +130,7 @@ const SPARE_ENTRIES = 16;
 /** How many files are examined concurrently. */
 const CONCURRENCY = 16;
 
-async function unchanged(log: LogFile | Unusable): Promise<boolean> {
+async function isUnchanged(log: LogFile | Unusable): Promise<boolean> {
   try {
     return (await fingerprintOf(pathOf(log))) === log.fingerprint;
   } catch {
@@ -139,5 +139,5 @@ async function unchanged(log: LogFile | Unusable): Promise<boolean> {
 }
 
 /** Throws if the URI is not a file on this machine. */
-const pathOf = (found: LogFile | Unusable): string =>
-  isLog(found) && found.path !== undefined ? found.path : pathOfUri(found.uri);
+const pathOf = (file: LogFile | Unusable): string =>
+  isLog(file) && file.path !== undefined ? file.path : pathOfUri(file.uri);

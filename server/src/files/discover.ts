@@ -70,18 +70,18 @@ export interface FolderListing {
   readonly folders: readonly string[];
   readonly links: readonly string[];
   /** Set if permission to list it was denied. */
-  readonly isClosed?: true;
+  readonly isDenied?: true;
 }
 
 /** The empty listing of a folder that could not be listed. It is marked if permission was denied. */
-const unlisted = (folder: string, error: unknown): FolderListing => ({
+const emptyListing = (folder: string, error: unknown): FolderListing => ({
   folder,
   files: [],
   archives: [],
   notes: [],
   folders: [],
   links: [],
-  ...(/^E(?:ACCES|PERM)$/.test(String((error as NodeJS.ErrnoException).code)) ? { isClosed: true } : {}),
+  ...(/^E(?:ACCES|PERM)$/.test(String((error as NodeJS.ErrnoException).code)) ? { isDenied: true } : {}),
 });
 
 /** The coarsest resolution of modification times: two seconds on FAT, and less everywhere else. */
@@ -92,18 +92,18 @@ const COARSEST_TICK_MS = 2_500;
  * folder's modification time, so a log that was just added is always found.
  */
 export class Listings {
-  readonly #known = new Map<string, { readonly changedMs: number; readonly listing: FolderListing }>();
+  readonly #cache = new Map<string, { readonly changedMs: number; readonly listing: FolderListing }>();
 
   /** Returns the current contents of a folder, or an empty listing if it cannot be listed. */
   async of(folder: string): Promise<FolderListing> {
-    const found = await statOrNone(folder);
+    const found = await tryStat(folder);
     const changedMs = found?.mtimeMs;
-    const known = this.#known.get(folder);
+    const known = this.#cache.get(folder);
     if (known && known.changedMs === changedMs) return known.listing;
     const listing = await list(folder, found?.size);
-    if (changedMs === undefined) this.#known.delete(folder);
+    if (changedMs === undefined) this.#cache.delete(folder);
     // A second change within the same tick of the file system's clock would go unnoticed.
-    else if (Date.now() - changedMs > COARSEST_TICK_MS) this.#known.set(folder, { changedMs, listing });
+    else if (Date.now() - changedMs > COARSEST_TICK_MS) this.#cache.set(folder, { changedMs, listing });
     return listing;
   }
 }
@@ -145,15 +145,15 @@ const MAX_LINKS = 100;
  */
 async function linksOutside(folder: string, links: readonly string[]): Promise<UnreadFile[]> {
   if (links.length === 0) return [];
-  const home = await realpath(folder).catch(() => folder);
-  const named = await mapConcurrently(links.slice(0, MAX_LINKS), CONCURRENT_FOLDERS, async (link) => {
-    const target = await realpath(link).catch(() => home);
-    if ((target + sep).startsWith(home + sep)) return [];
-    const matters =
+  const root = await realpath(folder).catch(() => folder);
+  const unfollowed = await mapConcurrently(links.slice(0, MAX_LINKS), CONCURRENT_FOLDERS, async (link) => {
+    const target = await realpath(link).catch(() => root);
+    if ((target + sep).startsWith(root + sep)) return [];
+    const mayHoldLogs =
       /\.(?:log|out)\b/.test(basename(link)) ||
       isPacked(basename(link)) ||
-      (await statOrNone(target))?.isDirectory();
-    return matters
+      (await tryStat(target))?.isDirectory();
+    return mayHoldLogs
       ? [
           {
             uri: uriOfFile(link),
@@ -162,7 +162,7 @@ async function linksOutside(folder: string, links: readonly string[]): Promise<U
         ]
       : [];
   });
-  return named.flat();
+  return unfollowed.flat();
 }
 
 /**
@@ -188,7 +188,7 @@ function mergeListings(listings: readonly FolderListing[]): Discovery {
       .flatMap(({ notes }) => notes)
       .sort()
       .map(uriOfFile),
-    deniedFolders: listings.flatMap(({ folder, isClosed }) => (isClosed ? [uriOfFile(folder)] : [])),
+    deniedFolders: listings.flatMap(({ folder, isDenied }) => (isDenied ? [uriOfFile(folder)] : [])),
     links: [],
   };
 }
@@ -208,7 +208,7 @@ export async function expandPath(path: string, signal?: AbortSignal): Promise<Di
 }
 
 /** Undefined if `stat` fails. A folder's `mtimeMs` changes when an entry is added, renamed or removed. */
-async function statOrNone(folder: string): Promise<Stats | undefined> {
+async function tryStat(folder: string): Promise<Stats | undefined> {
   try {
     return await statOf(folder);
   } catch {
@@ -230,7 +230,7 @@ async function list(folder: string, size = Infinity): Promise<FolderListing> {
       await (size > SMALL_FOLDER_BYTES ? listAsync() : calls.run(folder, listSync, listAsync)),
     );
   } catch (error) {
-    return unlisted(folder, error);
+    return emptyListing(folder, error);
   }
 }
 

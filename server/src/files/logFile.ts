@@ -20,7 +20,7 @@ import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
 import { csvExportIn, jsonExportIn, rearrangedUri } from './packed/exports.ts';
 import { runOnce } from './runOnce.ts';
-import { keptIfSmall } from './smallLogs.ts';
+import { cacheIfSmall } from './smallLogs.ts';
 
 export { recogniseFile };
 
@@ -75,7 +75,7 @@ export interface LogFile {
    * of the file.
    */
   readonly parts?: readonly LogFile[];
-  /** For one of several logs in a file: whether a line may belong to it. Only `false` is certain. */
+  /** For one of several logs in a file: whether a line may belong to this log. Only `false` is certain. */
   readonly isOwn?: (line: string) => boolean;
   /**
    * Present for Markdown notes and each log that they quote: its own lines, by their 0-based numbers in the
@@ -84,7 +84,7 @@ export interface LogFile {
   readonly quoted?: ReadonlyMap<number, string>;
   /** For a CSV export or a newest-first log: the URI of the converted log, which is analysed instead. */
   readonly readAs?: string;
-  /** What the neighbouring files show, if the log is analysed without them. */
+  /** The time zone and myid from neighbouring files, if the log is analysed without them. */
   readonly fromNeighbours?: { readonly zone: ZoneSource | undefined; readonly myid: LocatedFact | undefined };
 }
 
@@ -183,8 +183,8 @@ export function openLogText(uri: string, version: number, text: string): Promise
 type SourceAccess = Pick<LogFile, 'read'>;
 
 /**
- * Recognises the log in `source`. `path` is undefined if the log is not a file of its own on disk. `place`
- * still identifies its server then.
+ * Recognises the log in `source`. `path` is undefined if the log is not a separate file on disk. Its server
+ * is then identified from `namingPath`.
  */
 export async function logOf(
   uri: string,
@@ -194,7 +194,7 @@ export async function logOf(
   source: ByteSource,
   access: SourceAccess,
   reader: LogReader,
-  place = path,
+  namingPath = path,
 ): Promise<LogFile | Unusable> {
   const bytes = new Uint8Array(Math.min(MAGIC_BYTES, source.size));
   await source.read(bytes, 0);
@@ -205,7 +205,7 @@ export async function logOf(
       : t('archive or compressed file ({0}); open it as a log bundle', packing);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
-  const asExport = (found: Pick<Unusable, 'reason' | 'readAs'>): Unusable => ({
+  const describeExport = (found: Pick<Unusable, 'reason' | 'readAs'>): Unusable => ({
     uri,
     problem: 'foreign',
     fingerprint,
@@ -214,14 +214,14 @@ export async function logOf(
     ...found,
   });
   const json = await jsonExportIn({ uri, name, source }, bytes);
-  if (json) return asExport(json);
+  if (json) return describeExport(json);
   const headBytes = await bytesAt(source, 0, HEAD_BYTES);
   const { head, verdict } = await recogniseFile(name, source, path, headBytes);
-  const logAs = (recognition: Recognised): LogFile => {
+  const createLog = (recognition: Recognised): LogFile => {
     const { dialect, repaired } = recognition;
     const text = repaired === undefined ? undefined : textSource(repaired);
     const isReadOften = path !== undefined && (dialect.catalogue !== undefined || dialect.hasPauses === true);
-    const fromFile = isReadOften ? keptIfSmall(access.read) : access.read;
+    const fromFile = isReadOften ? cacheIfSmall(access.read) : access.read;
     const read: SourceAccess['read'] = text ? (use) => use(text) : fromFile;
     const file = { path, fingerprint, dialect, size: (text ?? source).size, ...access, read };
     const timeIndex = runOnce((control) => reader.timeIndexOf(file, control));
@@ -231,7 +231,7 @@ export async function logOf(
       ...file,
       timeIndex,
       timeIndexIfBuilt: timeIndex.done,
-      ...partsOf(uri, file, place, partsIn(head, recognition), reader),
+      ...partsOf(uri, file, namingPath, partsIn(head, recognition), reader),
     };
     return reader.isLarge(file) ? { ...log, ...inThreads(file, reader) } : log;
   };
@@ -239,17 +239,22 @@ export async function logOf(
   // A CSV file whose lines can be read one by one stays a log, for its hovers.
   if ('found' in verdict)
     return withReadAs(
-      logAs(verdict.found),
+      createLog(verdict.found),
       csv?.readAs ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
     );
-  if (csv) return asExport(csv);
+  if (csv) return describeExport(csv);
   const dated = datedLog(head);
   return {
     uri,
     problem: 'foreign',
     fingerprint,
-    ...describeForeign({ uri, path: place, read: access.read }, head, verdict.refusals, dated !== undefined),
-    ...(dated && { dated: logAs(dated) }),
+    ...describeForeign(
+      { uri, path: namingPath, read: access.read },
+      head,
+      verdict.refusals,
+      dated !== undefined,
+    ),
+    ...(dated && { dated: createLog(dated) }),
   };
 }
 
@@ -264,7 +269,7 @@ function withReadAs(log: LogFile, readAs: string | undefined): LogFile {
 function partsOf(
   uri: string,
   file: OpenedLog,
-  place: string | undefined,
+  namingPath: string | undefined,
   parts: readonly LogPart[],
   reader: LogReader,
 ): { readonly parts?: readonly LogFile[] } {
@@ -274,7 +279,10 @@ function partsOf(
       const { dialect } = recognition;
       const withDialect = { ...file, dialect };
       const timeIndex = runOnce((control) => reader.timeIndexOf(withDialect, control));
-      const path = place === undefined || !isFromOwnServer ? place : join(`${place}!`, name, 'zookeeper.log');
+      const path =
+        namingPath === undefined || !isFromOwnServer
+          ? namingPath
+          : join(`${namingPath}!`, name, 'zookeeper.log');
       return {
         ...file,
         uri: `${uri}#${encodeURIComponent(name)}`,

@@ -47,7 +47,7 @@ export type LogOnDisk = OpenedLog & { readonly path: string };
 /** A smaller log is read on the calling thread, which is no slower than handing it over. */
 const SMALL_BYTES = 4 << 20;
 /** Likewise, fewer logs than this are grouped by server on the calling thread. */
-const FEW_LOGS = 2_000;
+const MIN_LOGS_FOR_THREAD = 2_000;
 /** How often indexing is attempted if the file is replaced meanwhile. */
 const MAX_ATTEMPTS = 3;
 
@@ -66,7 +66,7 @@ export class LogReader {
    */
   readonly #queue = new KeyedQueue();
   /** How many bytes the stored index of each log covers. */
-  readonly #saved = new Map<string, number>();
+  readonly #savedBytes = new Map<string, number>();
 
   /**
    * `script` is the script for reader threads. Without it, logs are read on the calling thread. See
@@ -100,13 +100,13 @@ export class LogReader {
 
   /** Builds the time index of a log that passes {@link isLargeExtract}. Rejects like {@link run}. */
   timeIndexOfExtract(log: FileToRead, control?: TaskControl): Promise<TimeIndex> {
-    if (!this.#threads) throw new Error(noThreads());
+    if (!this.#threads) throw new Error(noThreadsMessage());
     return indexWithScanner(threadScanner(this.#threads, log, 'index', control), log.dialect);
   }
 
   /** Runs a pass over a large log, in a thread. Rejects like {@link PassRunner.run}. */
   run<Name extends PassName>(name: Name, log: FileToRead, control?: TaskControl): Promise<PassResult<Name>> {
-    if (!this.#runner) throw new Error(noThreads());
+    if (!this.#runner) throw new Error(noThreadsMessage());
     return this.#runner.run(name, log, control);
   }
 
@@ -117,13 +117,13 @@ export class LogReader {
     onLines: OnLines,
     control?: TaskControl,
   ): Promise<void> {
-    if (!this.#threads) throw new Error(noThreads());
+    if (!this.#threads) throw new Error(noThreadsMessage());
     return findInThreads(this.#threads, log, needles, onLines, control);
   }
 
   /** Groups logs by server, in a thread if there are many. Rejects with the signal's reason. */
   async group(ungrouped: Ungrouped, control?: TaskControl): Promise<Grouped> {
-    return this.#threads && ungrouped.logs.length >= FEW_LOGS
+    return this.#threads && ungrouped.logs.length >= MIN_LOGS_FOR_THREAD
       ? this.#threads.run({ kind: 'group', ungrouped }, 'search', control)
       : groupByServer(ungrouped);
   }
@@ -163,7 +163,7 @@ export class LogReader {
       const complete = latest && !latest.ids && (await withIds(latest, index, ids, log.dialect));
       if (!complete) return;
       this.#cache.keep(complete);
-      this.#saved.delete(keyOf(complete));
+      this.#savedBytes.delete(keyOf(complete));
       await this.#save(complete);
     });
   }
@@ -206,9 +206,9 @@ export class LogReader {
       const found = await this.#find(identity);
       if (found?.fingerprint === fingerprint) return found;
       const earlier = found && wasEdited(found, log) ? undefined : found;
-      if (!earlier) this.#saved.delete(keyOf(identity));
+      if (!earlier) this.#savedBytes.delete(keyOf(identity));
       const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, control);
-      const index: KeptIndex = { ...joined(earlier, read), path, fingerprint };
+      const index: KeptIndex = { ...joinIndexes(earlier, read), path, fingerprint };
       this.#cache.keep(index);
       await this.#save(index);
       return index;
@@ -255,64 +255,67 @@ export class LogReader {
   ): Promise<Result> {
     const { path, size } = log;
     const threads = this.#threads;
-    if (!threads) throw new Error(noThreads());
+    if (!threads) throw new Error(noThreadsMessage());
     const { ino } = await statOf(path);
     return withLog(path, (source) =>
       use(threadScanner(threads, { ...log, ino }, urgency, control), { ...source, size }),
     );
   }
 
-  async #find(identity: Identity): Promise<KeptIndex | undefined> {
+  async #find(identity: IndexKey): Promise<KeptIndex | undefined> {
     return this.#cache.find(identity) ?? this.#load(identity);
   }
 
-  async #load(identity: Identity): Promise<KeptIndex | undefined> {
+  async #load(identity: IndexKey): Promise<KeptIndex | undefined> {
     if (identity.size < SMALL_BYTES) return undefined;
     const index = await this.#store?.load(identity);
     if (index?.dialect !== identity.dialect) return undefined;
     this.#cache.keep(index);
-    if (index.path === identity.path) this.#saved.set(keyOf(index), resumeAt(index.timeIndex).byte);
+    if (index.path === identity.path) this.#savedBytes.set(keyOf(index), resumeAt(index.timeIndex).byte);
     return index;
   }
 
   /** Stores an index, unless the log has gained only a few lines, which are quick to reread. */
   async #save(index: KeptIndex): Promise<void> {
     const { byte } = resumeAt(index.timeIndex);
-    const gained = byte - (this.#saved.get(keyOf(index)) ?? -Infinity);
-    if (!this.#store || byte < SMALL_BYTES || (gained >= 0 && gained < SMALL_BYTES)) return;
-    this.#saved.set(keyOf(index), byte);
+    const growthBytes = byte - (this.#savedBytes.get(keyOf(index)) ?? -Infinity);
+    if (!this.#store || byte < SMALL_BYTES || (growthBytes >= 0 && growthBytes < SMALL_BYTES)) return;
+    this.#savedBytes.set(keyOf(index), byte);
     await this.#store.save(index);
   }
 }
 
-const noThreads = (): string => t('no worker threads are available');
+const noThreadsMessage = (): string => t('no worker threads are available');
 
 /** The key under which the index of a log is found. */
-type Identity = Pick<KeptIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { readonly size: number };
+type IndexKey = Pick<KeptIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { readonly size: number };
 
-const queueKeyOf = ({ beginning, dialect }: Identity): string => `${beginning} ${dialect}`;
+const queueKeyOf = ({ beginning, dialect }: IndexKey): string => `${beginning} ${dialect}`;
 
 /** Rejects with an I/O error. */
-async function identityOf(log: LogOnDisk): Promise<Identity> {
+async function identityOf(log: LogOnDisk): Promise<IndexKey> {
   const { path, fingerprint, dialect, size } = log;
   return { path, beginning: await log.read(beginningOf), fingerprint, dialect: dialect.name, size };
 }
 
-/** Whether a file was changed or replaced without growing. A seal holds only samples, so it may miss that. */
+/**
+ * Whether a file was changed or replaced without growing. The digest covers only samples, so it may miss
+ * that.
+ */
 function wasEdited(index: KeptIndex, { path, fingerprint }: LogOnDisk): boolean {
   const [before, now] = [parseFingerprint(index.fingerprint), parseFingerprint(fingerprint)];
   return index.path === path && !(before && now?.ino === before.ino && now.size > before.size);
 }
 
 /** Appends an index that was resumed from the end of an earlier one. */
-function joined(earlier: KeptIndex | undefined, index: LogIndex): LogIndex {
+function joinIndexes(earlier: KeptIndex | undefined, index: LogIndex): LogIndex {
   if (!earlier || (index.timeIndex.offsets[0] ?? 0) === 0) return index;
   const timeIndex = joinTimeIndexes(earlier.timeIndex, index.timeIndex);
   if (!earlier.ids || !index.ids) return { ...index, timeIndex };
   return { ...index, timeIndex, ids: joinIds(earlier.timeIndex, earlier.ids, index.ids) };
 }
 
-/** Whether a log still begins with all that was indexed. */
+/** Whether the indexed part of a log is unchanged. */
 const isGrownFrom = ({ timeIndex, seal }: KeptIndex, source: ByteSource): Promise<boolean> =>
   matchesSeal(source, seal, resumeAt(timeIndex).byte);
 

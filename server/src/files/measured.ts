@@ -20,8 +20,8 @@ interface MeasuredValue {
   readonly bySession?: Map<string, number>;
 }
 
-/** The most decoded text that is read for a chart. It takes some seconds. */
-const MAX_PRINTED = 256 << 20;
+/** The size limit for decoded text that is read for a chart. Reading this much takes some seconds. */
+const MAX_DECODED_BYTES = 256 << 20;
 
 /** How many sessions' shares are kept for each second. */
 const MAX_SESSIONS = 16;
@@ -53,10 +53,10 @@ async function read(
 ): Promise<Measured | 'too-large'> {
   const { kind, unit, texts } = measure;
   const seconds = new Map<number, MeasuredValue>();
-  const before = new Map<string, number>();
+  const lastCounterValues = new Map<string, number>();
   let shares = new Map<string, number>();
-  const isRead = await log.read(async (source) => {
-    if (log.decoded && source.size > MAX_PRINTED) return false;
+  const wasRead = await log.read(async (source) => {
+    if (log.decoded && source.size > MAX_DECODED_BYTES) return false;
     await searchRecords(
       yieldingSource(source),
       log.dialect,
@@ -67,28 +67,29 @@ async function read(
         if (!measured || !Number.isFinite(record.stamp)) return;
         const { subject, value } = measured;
         const second = Math.floor(record.stamp / 1000);
-        const known = seconds.get(second);
+        const current = seconds.get(second);
         if (measure.isBySession) {
-          if (!known) keepBusiest(shares);
-          shares = known?.bySession ?? new Map<string, number>();
+          if (!current) keepBusiest(shares);
+          shares = current?.bySession ?? new Map<string, number>();
           shares.set(subject, (shares.get(subject) ?? 0) + value);
           seconds.set(second, {
             at: stamp(second * 1000),
-            value: (known?.value ?? 0) + value,
+            value: (current?.value ?? 0) + value,
             bySession: shares,
           });
         } else if (kind !== 'level') {
           // A counter that fell was reset.
-          const rise = kind === 'events' ? value : value - (before.get(subject) ?? value);
-          if (kind === 'counter') before.set(subject, value);
-          if (rise > 0) seconds.set(second, { at: stamp(second * 1000), value: (known?.value ?? 0) + rise });
-        } else if (!known || value > known.value) seconds.set(second, { at: record.stamp, value });
+          const increase = kind === 'events' ? value : value - (lastCounterValues.get(subject) ?? value);
+          if (kind === 'counter') lastCounterValues.set(subject, value);
+          if (increase > 0)
+            seconds.set(second, { at: stamp(second * 1000), value: (current?.value ?? 0) + increase });
+        } else if (!current || value > current.value) seconds.set(second, { at: record.stamp, value });
       },
       control,
     );
     return true;
   });
-  if (!isRead) return 'too-large';
+  if (!wasRead) return 'too-large';
   return { kind, unit, values: [...seconds.values()].sort((a, b) => a.at - b.at) };
 }
 

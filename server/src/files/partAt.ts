@@ -14,14 +14,14 @@ export async function partAt(log: LogFile, line: number, control?: TaskControl):
   const text = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? '';
   let nearest: { readonly part: LogFile; readonly line: number } | undefined;
   for (const part of log.parts.filter(({ isOwn }) => isOwn?.(text) !== false)) {
-    const head = await headLine(part, line, control);
-    if (!nearest || head > nearest.line) nearest = { part, line: head };
+    const header = await headerLine(part, line, control);
+    if (!nearest || header > nearest.line) nearest = { part, line: header };
   }
   return nearest?.part ?? log.parts[0] ?? log;
 }
 
 /** Returns the first line of the last record that begins at or before `line`, or -1 if there is none. */
-async function headLine(log: LogFile, line: number, control?: TaskControl): Promise<number> {
+async function headerLine(log: LogFile, line: number, control?: TaskControl): Promise<number> {
   const timeIndex = await log.timeIndex(control);
   const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line));
   return record && record.line <= line ? record.line : -1;

@@ -48,14 +48,14 @@ async function searchRanges(
   onLines: OnLines,
   { signal }: TaskControl,
 ): Promise<void> {
-  const wants = { more: true };
+  const state = { wantsMore: true };
   for (const { block, from, to } of ranges) {
     const first = timeIndex.lines[block] ?? 0;
     const onPart = async (lines: readonly FoundLine[]): Promise<boolean> =>
-      (wants.more =
+      (state.wantsMore =
         (await onLines(lines.map((found) => ({ ...found, line: found.line + first })))) !== false);
     await findText(source, needles, onPart, { signal }, { from, to, beginsLine: true });
-    if (!wants.more) return;
+    if (!state.wantsMore) return;
   }
 }
 

@@ -5,7 +5,7 @@ type Read = <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Re
 /** The largest log that is kept in memory. */
 const MAX_LOG_BYTES = 2 << 20;
 /** Bytes of all kept logs together. The oldest are dropped first. */
-const MAX_KEPT_BYTES = 16 << 20;
+const MAX_CACHED_BYTES = 16 << 20;
 
 interface CachedBytes {
   whole: Promise<ByteSource> | undefined;
@@ -14,14 +14,14 @@ interface CachedBytes {
   size: number;
 }
 
-const kept = new Set<CachedBytes>();
-let keptBytes = 0;
+const cachedLogs = new Set<CachedBytes>();
+let cachedBytes = 0;
 
 /**
  * Serves a small log from memory once half of it has been requested. Its index, scan and blocks then share
  * one read of the file, while a small read from one of thousands of logs stays small.
  */
-export function keptIfSmall(read: Read): Read {
+export function cacheIfSmall(read: Read): Read {
   const entry: CachedBytes = { whole: undefined, read: 0, size: 0 };
   return (use) =>
     read(async (source) => {
@@ -31,29 +31,29 @@ export function keptIfSmall(read: Read): Read {
         entry.whole &&
         (source.size !== entry.size || (await bytesAt(source, entry.size - 1, 1)).length === 0)
       )
-        drop(entry);
+        evict(entry);
       return use({
         ...source,
         read: async (into, position) => {
           entry.read += into.length;
-          if (!entry.whole && source.size > 0 && 2 * entry.read >= source.size) keep(entry, source);
+          if (!entry.whole && source.size > 0 && 2 * entry.read >= source.size) load(entry, source);
           return ((await entry.whole) ?? source).read(into, position);
         },
       });
     });
 }
 
-function keep(log: CachedBytes, source: ByteSource): void {
-  log.whole = bytesAt(source, 0, source.size).then(bytesSource);
-  log.whole.catch(() => drop(log));
-  log.size = source.size;
-  kept.add(log);
-  keptBytes += log.size;
-  for (const oldest of kept) if (keptBytes > MAX_KEPT_BYTES) drop(oldest);
+function load(entry: CachedBytes, source: ByteSource): void {
+  entry.whole = bytesAt(source, 0, source.size).then(bytesSource);
+  entry.whole.catch(() => evict(entry));
+  entry.size = source.size;
+  cachedLogs.add(entry);
+  cachedBytes += entry.size;
+  for (const oldest of cachedLogs) if (cachedBytes > MAX_CACHED_BYTES) evict(oldest);
 }
 
-function drop(log: CachedBytes): void {
-  if (kept.delete(log)) keptBytes -= log.size;
-  log.whole = undefined;
-  log.read = 0;
+function evict(entry: CachedBytes): void {
+  if (cachedLogs.delete(entry)) cachedBytes -= entry.size;
+  entry.whole = undefined;
+  entry.read = 0;
 }

@@ -33,8 +33,8 @@ export async function warningsWithin(
       yieldingSource(source),
       dialect,
       wanted,
-      (head) => {
-        const record = head.record();
+      (header) => {
+        const record = header.record();
         if (record && weightOf(record.level) >= weightOf(minLevel)) found.push(record);
       },
       control,

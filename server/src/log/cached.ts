@@ -1,29 +1,30 @@
 /**
- * Caches the result of `find` for each subject, for as long as the subject exists. Only the first argument is the key. Logs, snapshots and
- * ensembles are replaced when a file changes, so a result for one of them is never stale.
+ * Caches the result of `compute` for each subject, for as long as the subject exists. Only the first argument
+ * is the key. Logs, snapshots and ensembles are replaced when a file changes, so a result for one of them is
+ * never stale.
  */
-export function cached<Subject extends object, Rest extends unknown[], Answer>(
-  find: (subject: Subject, ...rest: Rest) => Answer,
-): (subject: Subject, ...rest: Rest) => Answer {
-  const answers = new WeakMap<Subject, Answer>();
+export function cached<Subject extends object, Rest extends unknown[], Result>(
+  compute: (subject: Subject, ...rest: Rest) => Result,
+): (subject: Subject, ...rest: Rest) => Result {
+  const results = new WeakMap<Subject, Result>();
   return (subject, ...rest) => {
-    if (!answers.has(subject)) answers.set(subject, find(subject, ...rest));
-    return answers.get(subject) as Answer;
+    if (!results.has(subject)) results.set(subject, compute(subject, ...rest));
+    return results.get(subject) as Result;
   };
 }
 
 /** Like {@link cached}, but forgets a promise that rejects, so that the next call tries again. */
-export function cachedAsync<Subject extends object, Rest extends unknown[], Answer>(
-  find: (subject: Subject, ...rest: Rest) => Promise<Answer>,
-): (subject: Subject, ...rest: Rest) => Promise<Answer> {
-  const slotOf = cached((): { answer?: Promise<Answer> } => ({}));
+export function cachedAsync<Subject extends object, Rest extends unknown[], Result>(
+  compute: (subject: Subject, ...rest: Rest) => Promise<Result>,
+): (subject: Subject, ...rest: Rest) => Promise<Result> {
+  const slotOf = cached((): { result?: Promise<Result> } => ({}));
   return (subject, ...rest) => {
     const slot = slotOf(subject);
-    if (!slot.answer) {
-      slot.answer = find(subject, ...rest);
-      slot.answer.catch(() => delete slot.answer);
+    if (!slot.result) {
+      slot.result = compute(subject, ...rest);
+      slot.result.catch(() => delete slot.result);
     }
-    return slot.answer;
+    return slot.result;
   };
 }
 
@@ -31,40 +32,40 @@ export function cachedAsync<Subject extends object, Rest extends unknown[], Answ
 const MAX_KEYS = 12;
 
 /** Creates a cache like {@link cachedAsync} that keeps a result for each of a subject's most recent keys. */
-export function cachedByKey<Answer>(): (
+export function cachedByKey<Result>(): (
   subject: object,
   key: string,
-  find: () => Promise<Answer>,
-) => Promise<Answer> {
-  const answersOf = cached(() => new Map<string, Promise<Answer>>());
-  return (subject, key, find) => {
-    const answers = answersOf(subject);
-    const known = answers.get(key);
-    if (known) return known;
-    const answer = find();
-    answers.set(key, answer);
-    answer.catch(() => answers.delete(key));
-    for (const oldest of answers.keys()) {
-      if (answers.size <= MAX_KEYS) break;
-      answers.delete(oldest);
+  compute: () => Promise<Result>,
+) => Promise<Result> {
+  const resultsOf = cached(() => new Map<string, Promise<Result>>());
+  return (subject, key, compute) => {
+    const results = resultsOf(subject);
+    const existing = results.get(key);
+    if (existing) return existing;
+    const result = compute();
+    results.set(key, result);
+    result.catch(() => results.delete(key));
+    for (const oldest of results.keys()) {
+      if (results.size <= MAX_KEYS) break;
+      results.delete(oldest);
     }
-    return answer;
+    return result;
   };
 }
 
 /** How many texts {@link cachedByText} keeps: more than there are files in a workspace. */
 const MAX_TEXTS = 50_000;
 
-/** Caches the result of `find` for each text, such as a file name. */
-export function cachedByText<Answer>(find: (text: string) => Answer): (text: string) => Answer {
-  const answers = new Map<string, Answer>();
+/** Caches the result of `compute` for each text, such as a file name. */
+export function cachedByText<Result>(compute: (text: string) => Result): (text: string) => Result {
+  const results = new Map<string, Result>();
   return (text) => {
-    const known = answers.get(text);
-    if (known !== undefined) return known;
-    if (answers.size >= MAX_TEXTS) answers.clear();
-    const answer = find(text);
-    answers.set(text, answer);
-    return answer;
+    const existing = results.get(text);
+    if (existing !== undefined) return existing;
+    if (results.size >= MAX_TEXTS) results.clear();
+    const result = compute(text);
+    results.set(text, result);
+    return result;
   };
 }
 
@@ -72,20 +73,21 @@ export function cachedByText<Answer>(find: (text: string) => Answer): (text: str
 const MAX_CALLS = 4;
 
 /**
- * Caches the last few results of `work` by all of its arguments. Arrays are compared by their elements, and everything else by identity.
- * `work` must depend on nothing else, and callers must not change a result. Errors are not cached.
+ * Caches the last few results of `compute` by all of its arguments. Arrays are compared by their elements,
+ * and everything else by identity. `compute` must depend on nothing else, and callers must not change a
+ * result. Errors are not cached.
  */
-export function cachedByArguments<Args extends readonly unknown[], Answer>(
-  work: (...args: Args) => Answer,
-): (...args: Args) => Answer {
-  const kept: { readonly args: Args; readonly answer: Answer }[] = [];
+export function cachedByArguments<Args extends readonly unknown[], Result>(
+  compute: (...args: Args) => Result,
+): (...args: Args) => Result {
+  const calls: { readonly args: Args; readonly result: Result }[] = [];
   return (...args) => {
-    const at = kept.findIndex((call) => areSame(call.args, args));
-    const [before] = at < 0 ? [] : kept.splice(at, 1);
-    const current = before ?? { args: args.map(copyIfArray) as unknown as Args, answer: work(...args) };
-    kept.unshift(current);
-    kept.length = Math.min(kept.length, MAX_CALLS);
-    return current.answer;
+    const at = calls.findIndex((call) => areSame(call.args, args));
+    const [hit] = at < 0 ? [] : calls.splice(at, 1);
+    const current = hit ?? { args: args.map(copyIfArray) as unknown as Args, result: compute(...args) };
+    calls.unshift(current);
+    calls.length = Math.min(calls.length, MAX_CALLS);
+    return current.result;
   };
 }
 

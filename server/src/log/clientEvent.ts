@@ -52,7 +52,7 @@ export type ClientEventKind =
 /** How many failed requests with the same error code are kept from the start of a log. */
 export const MAX_FAILED_REQUESTS = 1_000;
 
-/** What one line of an application's log says about its ZooKeeper client. */
+/** An event of a ZooKeeper client, from one line of an application's log. */
 export interface ClientLine {
   readonly kind: ClientEventKind;
   /** Absent on the application's own lines. */

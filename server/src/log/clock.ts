@@ -124,13 +124,13 @@ const QUARTER = 15 * MINUTE;
 /** The size of the cache of offsets by quarter hour. Quarters that share a slot replace each other. */
 const CACHE_SLOTS = 1024;
 
-const offsetsOfZones = new Map<string, (ms: number) => number>();
+const offsetFunctions = new Map<string, (ms: number) => number>();
 
 /** Returns the offset function of a time zone. All logs in that zone share one cache. */
 function cachedOffset(zone: string): (ms: number) => number {
-  const known = offsetsOfZones.get(zone) ?? offsetTable(zone);
-  offsetsOfZones.set(zone, known);
-  return known;
+  const offsetAt = offsetFunctions.get(zone) ?? offsetTable(zone);
+  offsetFunctions.set(zone, offsetAt);
+  return offsetAt;
 }
 
 /** Offsets only change on quarter hours, so one lookup serves all stamps in a quarter. */

@@ -72,10 +72,10 @@ export const isSameEndpoint = (endpoint: Endpoint, other: Endpoint): boolean =>
 
 /** `10.255.0.141:42652` or `[fe80::1]:5354`. */
 export const showEndpoint = ({ host, port }: Endpoint): string =>
-  host.includes(':') ? `[${shortened(host)}]:${port}` : `${host}:${port}`;
+  host.includes(':') ? `[${compressIpv6(host)}]:${port}` : `${host}:${port}`;
 
 /** Compresses an IPv6 address by replacing the first longest run of zeros: `fe80::1`. */
-function shortened(host: string): string {
+function compressIpv6(host: string): string {
   const runs = [...host.matchAll(/(?<=^|:)0(?::0)+(?=:|$)/g)];
   const longest = runs.reduce<RegExpExecArray | undefined>(
     (best, run) => (best && best[0].length >= run[0].length ? best : run),
@@ -91,7 +91,7 @@ function shortened(host: string): string {
  * colons of IPv6.
  */
 export const printedHost = (host: string): string[] =>
-  host.includes(':') ? [...new Set([host, shortened(host)])] : [host];
+  host.includes(':') ? [...new Set([host, compressIpv6(host)])] : [host];
 
 /**
  * Lists the forms in which logs print an endpoint: with or without brackets, after `::ffff:` or a name, with
@@ -120,8 +120,8 @@ const MAX_SEARCHED_LENGTH = 16_384;
 
 /** Finds the endpoints in a text, in order. IPv6 addresses must be in brackets or have all their groups. */
 export function endpointsIn(text: string): NamedEndpoint[] {
-  return [...text.slice(0, MAX_SEARCHED_LENGTH).matchAll(ENDPOINT)].flatMap(({ 0: written, index }) => {
-    const endpoint = parseEndpoint(written);
-    return endpoint ? [{ start: index, end: index + written.length, endpoint }] : [];
+  return [...text.slice(0, MAX_SEARCHED_LENGTH).matchAll(ENDPOINT)].flatMap(({ 0: match, index }) => {
+    const endpoint = parseEndpoint(match);
+    return endpoint ? [{ start: index, end: index + match.length, endpoint }] : [];
   });
 }

@@ -12,9 +12,9 @@ export interface Fold {
 }
 
 const MINUTE = 60_000;
-const STEP = 7 * 86_400_000;
+const WEEK = 7 * 86_400_000;
 /** Limits the search to about 50 years, which no real log exceeds. */
-const MAX_STEPS = 53 * 50;
+const MAX_WEEKS = 53 * 50;
 
 /** Whether a time zone can have folds. A fixed offset cannot. */
 export const mayFold = (zone: string): boolean => !/^(?:UTC|[+-]\d\d:\d\d)$/.test(zone);
@@ -24,11 +24,11 @@ export function foldsBetween(zone: string, from: Stamp, to: Stamp): Fold[] {
   if (!mayFold(zone) || !(from <= to)) return [];
   const folds: Fold[] = [];
   const offsetAt = (ms: number): number => offsetMinutes(zone, ms) * MINUTE;
-  const end = to + STEP;
-  let at = from - STEP;
+  const end = to + WEEK;
+  let at = from - WEEK;
   let offset = offsetAt(at);
-  for (let steps = 0; at < end && steps < MAX_STEPS; steps++) {
-    const next = at + STEP;
+  for (let weeks = 0; at < end && weeks < MAX_WEEKS; weeks++) {
+    const next = at + WEEK;
     const nextOffset = offsetAt(next);
     if (nextOffset < offset) {
       const moment = changeBetween(at, next, offset, offsetAt);

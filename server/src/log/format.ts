@@ -12,7 +12,7 @@ import type { SharedMomentReader } from './sharedMoment.ts';
 import type { Token } from './token.ts';
 
 /**
- * What the stamps of a file measure:
+ * The meaning of a file's timestamps:
  * - `local`: wall-clock time without a time zone.
  * - `utc`: true time, because the stamp has an offset or is Unix time.
  * - `uptime`: time since a process started.
@@ -44,7 +44,7 @@ export interface Section {
 }
 
 /**
- * What records are read for, so that a dialect can skip work:
+ * The reason for reading records, so that a dialect can skip work:
  * - `row`: no kind, landmark, period, explanation or timeout, and no field but the exception.
  * - `table`: no landmark, period, explanation or timeout.
  * - `servers`: only what {@link ServerReader} reads.
@@ -55,9 +55,9 @@ export type Purpose = 'row' | 'table' | 'servers' | 'collections';
 /**
  * The parser for one recognised file. It is chosen once, from the file's head.
  *
- * A new format needs six members: `name`, `timeBase`, `resolution`, `heads`, `read` and `tokens`. The others are
- * optional. They add capabilities, such as identifying servers or sessions, or make large files faster to
- * read.
+ * A new format needs six members: `name`, `timeBase`, `resolution`, `headerFinder`, `read` and `tokens`. The
+ * others are optional. They add capabilities, such as identifying servers or sessions, or make large files
+ * faster to read.
  */
 export interface Dialect {
   /** The display name: `log4j 2 layout, [myid:]`. */
@@ -70,13 +70,13 @@ export interface Dialect {
   /** The placeholder year in its stamps, if the log writes none. See workspace/clocks/dateOtherLogs.ts. */
   readonly placeholderYear?: number;
   /**
-   * Creates a head finder for one pass that begins at the 0-based line `firstLine` (default 0). A stateless
+   * Creates a header finder for one pass that begins at the 0-based line `firstLine` (default 0). A stateless
    * format may return the same one each time.
    */
   headerFinder(firstLine?: number): HeaderFinder;
   /**
-   * Parses the records whose heads are in the section. Lines before the first head are ignored. `memory` is
-   * the result of {@link memory} for this pass. With a `purpose`, records may have only what that needs.
+   * Parses the records whose headers are in the section. Lines before the first header are ignored. `memory`
+   * is the result of {@link memory} for this pass. With a `purpose`, records may have only what that needs.
    */
   read(section: Section, memory?: object, purpose?: Purpose): LogRecord[];
   /**
@@ -126,12 +126,12 @@ export interface Dialect {
   /** True if the server's own process writes the log, so that both have the same time zone. */
   readonly isFromServerProcess?: true;
 
-  // Optimisations for large files. Each must agree with `heads` and `read`.
+  // Optimisations for large files. Each must agree with `headerFinder` and `read`.
 
   /** True if records are in time order, to within some seconds. A time is then found by bisection. */
   readonly isInOrder?: true;
   /**
-   * True if any line that begins like a head, up to the seconds of its date, is also a head whose stamp
+   * True if any line that begins like a header, up to the seconds of its date, is also a header whose stamp
    * differs by those seconds. {@link headerFinder} is then not called for each line. Do not combine with
    * {@link headerShape}.
    */
@@ -141,13 +141,13 @@ export interface Dialect {
   /** The shape of the lines that {@link headerFinder} finds, if all of them have it and no other line does. */
   readonly headerShape?: HeaderShape;
   /**
-   * Reads a record's level from the bytes of its head, so that the most severe records can be chosen before
+   * Reads a record's level from the bytes of its header, so that the most severe records can be chosen before
    * parsing. With a {@link headerShape}, `at` is the start of the level, and otherwise the start of the line.
    * The record ends at `end`. Only for logs in which no record is a detail or has an `eventPeriod`.
    */
   levelAt?(bytes: Uint8Array, at: number, end: number): Level | undefined;
   /**
-   * Whether the record of a head line may be more than a detail, alone or together with others. `false` is
+   * Whether the record of a header line may be more than a detail, alone or together with others. `false` is
    * certain, and such lines are never parsed. On a line with one `name=value` before its stamp, only the name
    * decides. Absent if every record may matter. Must not allocate.
    */
@@ -197,9 +197,9 @@ export interface HeaderFinder {
 }
 
 /**
- * The shape of all head lines, so that a scan of gigabytes can match it directly. A byte order mark and NULs
- * may come first. Then follow `yyyy-MM-dd[T ]HH:mm:ss[,.]SSS`, optionally `bracket`…`]`, the text `then`, and
- * capital letters. All texts are ASCII, and at most 60 bytes each.
+ * The shape of all header lines, so that a scan of gigabytes can match it directly. A byte order mark and
+ * NULs may come first. Then follow `yyyy-MM-dd[T ]HH:mm:ss[,.]SSS`, optionally `bracket`…`]`, the text
+ * `then`, and capital letters. All texts are ASCII, and at most 60 bytes each.
  */
 export interface HeaderShape {
   /** The beginning of the optional bracket: ` [myid:`. */
@@ -214,7 +214,7 @@ export interface HeaderShape {
 /** Selects the lines that one request needs. See {@link Dialect.sieve}. */
 export interface ChangeFilter {
   /**
-   * Takes the next head line `bytes[start, end)` in file order, with its stamp. The bytes must not change
+   * Takes the next header line `bytes[start, end)` in file order, with its stamp. The bytes must not change
    * afterwards.
    */
   see(bytes: Uint8Array, start: number, end: number, stamp: number): void;
@@ -286,7 +286,10 @@ export interface Recognition {
 export interface StandIn {
   readonly text: string;
   readonly recognition: Recognition & { readonly dialect: Dialect };
-  /** For each line of the text, the line of the log. `written` is its text, if missing words were restored. */
+  /**
+   * For each line of the text, the line of the log. `written` is its original text, if missing words were
+   * restored.
+   */
   readonly lines: readonly {
     readonly line: number;
     readonly isUndated: boolean;

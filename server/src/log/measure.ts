@@ -8,7 +8,7 @@ export interface Measure {
    * `events`.
    */
   readonly kind: 'level' | 'counter' | 'events';
-  /** True if it counts what sessions did, so that the share of each is kept. */
+  /** True if it counts the activity of sessions, so that the share of each is kept. */
   readonly isBySession?: true;
   /** ASCII texts to search for. Each line with the value contains one. */
   readonly texts: readonly string[];

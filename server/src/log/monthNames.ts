@@ -7,8 +7,8 @@ const LANGUAGES = ['en', 'de', 'fr', 'es', 'pt', 'it', 'nl', 'sv', 'da', 'pl', '
 const namesByLanguage = new Map<string, readonly string[]>();
 
 function namesIn(language: string): readonly string[] {
-  const known = namesByLanguage.get(language);
-  if (known) return known;
+  const existing = namesByLanguage.get(language);
+  if (existing) return existing;
   const format = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' });
   const names = Array.from({ length: 12 }, (_, month) => format.format(Date.UTC(2000, month)).toLowerCase());
   namesByLanguage.set(language, names);

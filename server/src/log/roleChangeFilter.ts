@@ -11,41 +11,41 @@ const SERVING: ReadonlySet<Role> = new Set<Role>(['following', 'leading', 'obser
 export class RoleChangeFilter {
   /** Undefined until a change has shown it. */
   #role: Role | undefined;
-  #isShown = false;
-  #serves = false;
+  #hasInferredRole = false;
+  #isServing = false;
   #hasEpoch = false;
   #hasSynced = false;
   #isTerse = false;
 
-  /** Whether a dated change adds information. */
+  /** Whether a role change with a timestamp adds information. */
   isNew(change: RoleChange): boolean {
     switch (change.kind) {
       case 'start':
-        return this.#becomes('starting');
+        return this.#setRole('starting');
       case 'mode':
-        return this.#role !== 'starting' && this.#becomes('starting');
+        return this.#role !== 'starting' && this.#setRole('starting');
       case 'end':
-        return this.#role !== 'down' && this.#becomes('down');
+        return this.#role !== 'down' && this.#setRole('down');
       case 'role':
-        return (this.#role !== 'looking' || change.role !== 'looking') && this.#becomes(change.role);
+        return (this.#role !== 'looking' || change.role !== 'looking') && this.#setRole(change.role);
       case 'has-role':
         this.#isTerse = change.isTerse === true;
-        return (this.#role !== change.role || change.isTerse === true) && this.#becomes(change.role);
+        return (this.#role !== change.role || change.isTerse === true) && this.#setRole(change.role);
       case 'syncs':
         return this.awaitsSync && (this.#hasSynced = true);
       case 'has-served':
         return this.#isTerse && this.#role === 'looking';
       case 'lost':
-        return this.#role !== 'looking' && this.#becomes('looking');
+        return this.#role !== 'looking' && this.#setRole('looking');
       case 'shows':
-        if (this.#isShown || this.#role !== undefined) return false;
-        [this.#serves, this.#hasEpoch] = [false, false];
-        return (this.#isShown = true);
+        if (this.#hasInferredRole || this.#role !== undefined) return false;
+        [this.#isServing, this.#hasEpoch] = [false, false];
+        return (this.#hasInferredRole = true);
       case 'serves':
-        return !this.#serves && this.#mayServe && (this.#serves = true);
+        return !this.#isServing && this.#mayServe && (this.#isServing = true);
       case 'epoch':
         return (
-          (!this.#hasEpoch || (change.hasQuorum === true && !this.#serves)) &&
+          (!this.#hasEpoch || (change.hasQuorum === true && !this.#isServing)) &&
           this.#mayServe &&
           (this.#hasEpoch = true)
         );
@@ -63,7 +63,7 @@ export class RoleChangeFilter {
 
   /** Whether the next `syncs` would be new. */
   get awaitsSync(): boolean {
-    return !this.#serves && !this.#hasSynced && this.#isLearner;
+    return !this.#isServing && !this.#hasSynced && this.#isLearner;
   }
 
   get #isLearner(): boolean {
@@ -74,10 +74,10 @@ export class RoleChangeFilter {
     return this.#role === undefined || SERVING.has(this.#role);
   }
 
-  #becomes(role: Role): true {
+  #setRole(role: Role): true {
     this.#role = role;
     this.#hasSynced = false;
-    [this.#serves, this.#hasEpoch] = [false, false];
+    [this.#isServing, this.#hasEpoch] = [false, false];
     return true;
   }
 }

@@ -8,7 +8,7 @@ interface SecretForm {
   readonly before: RegExp;
   /** Matches the secret, which starts where `before` ends. */
   readonly value: RegExp;
-  readonly when?: (before: RegExpExecArray) => boolean;
+  readonly condition?: (before: RegExpExecArray) => boolean;
 }
 
 // A value never crosses a line end, or the ” that ends a quotation in one of our sentences. Its closing quote is optional,
@@ -25,7 +25,7 @@ const VALUE = new RegExp(`${BYTES}|${QUOTED}|${LIST}|(?:Bearer |Basic )?${BARE}`
 /**
  * A value that cannot be an ordinary word: it is quoted, or contains a digit, a symbol or an inner capital.
  */
-const ODD_VALUE = new RegExp(
+const PASSWORD_LIKE_VALUE = new RegExp(
   String.raw`${QUOTED}|(?=[A-Za-z]{0,80}(?:[a-z][A-Z]|[\d!@#%^&*+=_]))(?![a-z]{0,40}=|[a-z]{1,40}\.[a-z])${BARE}`,
   'y',
 );
@@ -47,7 +47,7 @@ const NAME = String.raw`(?<![\w.$-])([\w.$-]{2,200})`;
 const QUOTE = String.raw`(?:\\{0,3}["']|&quot;)`;
 const USER = String.raw`(?!\d+:|sha\d+:)[\w.@/-]{1,100}:`;
 
-const isNamed = ([, name = '']: RegExpExecArray): boolean => isSecretName(name);
+const hasSecretName = ([, name = '']: RegExpExecArray): boolean => isSecretName(name);
 
 const isNamedProperty = ([, name = '']: RegExpExecArray): boolean =>
   name.includes('.') && isSecretName(name) && !isClassName(name);
@@ -69,10 +69,10 @@ function isAssignment({ 0: before, 1: name = '', index, input }: RegExpExecArray
   return !isColon || !isClassName(name);
 }
 
-const form = (before: string, value = VALUE, when?: SecretForm['when']): SecretForm => ({
+const form = (before: string, value = VALUE, condition?: SecretForm['condition']): SecretForm => ({
   before: new RegExp(before, 'gi'),
   value,
-  ...(when && { when }),
+  ...(condition && { condition }),
 });
 
 /** A flag that means a password only to some programs. */
@@ -90,13 +90,13 @@ const FORMS: readonly SecretForm[] = [
   form(
     String.raw`\bname["']?[:=>] ?["']?([\w.-]{2,200})(?:["']|</name>)?[, ]{0,40}["'<]?value["']?[:=>] ?`,
     VALUE,
-    isNamed,
+    hasSecretName,
   ),
-  form(String.raw`<([\w.:-]{2,200})(?: [^<>\n]{1,200})?>(?! )`, /[^<\n”]+(?=<\/|…|$)/my, isNamed),
-  form(String.raw`<\w{1,40} (?:key|name)="([\w.-]{2,200})">`, /[^<\n”]+/y, isNamed),
-  form(String.raw`${NAME}\((?=["'])`, VALUE, isNamed),
+  form(String.raw`<([\w.:-]{2,200})(?: [^<>\n]{1,200})?>(?! )`, /[^<\n”]+(?=<\/|…|$)/my, hasSecretName),
+  form(String.raw`<\w{1,40} (?:key|name)="([\w.-]{2,200})">`, /[^<\n”]+/y, hasSecretName),
+  form(String.raw`${NAME}\((?=["'])`, VALUE, hasSecretName),
   // --password …, -storepass …
-  form(String.raw`(?<![\w-])--?(?!no-|ask-)([a-z][\w.-]{1,80}) {1,8}(?![ -])`, VALUE, isNamed),
+  form(String.raw`(?<![\w-])--?(?!no-|ask-)([a-z][\w.-]{1,80}) {1,8}(?![ -])`, VALUE, hasSecretName),
   form(String.raw`-pass(?:in|out) pass:`),
   form(
     String.raw`${flagOf('curl', '(?:-[a-z]{0,6}u ?|--(?:proxy-)?user[ =])')}["']?[^\s:"']{0,100}:`,
@@ -115,7 +115,7 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`\bauthorization["']?[:=] ?["']?(?:basic|bearer|negotiate|token|apikey) `),
   form(
     String.raw`\bauthorization["']?[:=] ?(?!["']?[a-z]{1,20} )|\b(?:bearer|basic) (?=[\w+/=.-]{8})`,
-    ODD_VALUE,
+    PASSWORD_LIKE_VALUE,
   ),
   form(String.raw`\bauthorization: digest (?=\w{1,20}=)`, /[^\n”']+/y),
   form(String.raw`\bcookie: (?=[\w.-]{1,80}=)`, /[^\n”"']+/y),
@@ -163,7 +163,7 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`\bnew pass(?:word|phrase) is:? (?!(?:in|the|now|too|set) )`),
   form(
     String.raw`pass(?:word|wd|phrase)(?: (?:is|was|now|set|changed|reset|to)){0,3}:? (?!["']\W)`,
-    ODD_VALUE,
+    PASSWORD_LIKE_VALUE,
   ),
   form(String.raw`(?:密码|口令)(?:[是为：:=]|改为|改成){1,2} ?`, /[!-~]+/y),
   // Recognisable without a name: private keys in the Base64 of Kubernetes, Jetty's passwords and JSON web tokens.
@@ -175,15 +175,15 @@ const FORMS: readonly SecretForm[] = [
 ];
 
 /** Masks a text form by form, and counts its secrets. */
-function masked(original: string): { readonly text: string; readonly count: number } {
+function maskAndCount(original: string): { readonly text: string; readonly count: number } {
   let [text, count] = [original, 0];
-  for (const { before, value, when } of FORMS) {
+  for (const { before, value, condition } of FORMS) {
     let [result, copied] = ['', 0];
     before.lastIndex = 0;
     for (let match; (match = before.exec(text));) {
       const start = before.lastIndex;
       NO_SECRET.lastIndex = value.lastIndex = start;
-      if (when?.(match) === false || NO_SECRET.test(text) || !value.test(text)) continue;
+      if (condition?.(match) === false || NO_SECRET.test(text) || !value.test(text)) continue;
       result += text.slice(copied, start) + MASK;
       copied = before.lastIndex = value.lastIndex;
       count++;
@@ -194,10 +194,11 @@ function masked(original: string): { readonly text: string; readonly count: numb
 }
 
 /** Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Call it before names are changed or removed. */
-export const maskSecrets = (text: string): string => masked(text).text;
+export const maskSecrets = (text: string): string => maskAndCount(text).text;
 
 /** A secret in a message template, in which `…` has replaced its name. */
 const MASKED_IN_TEMPLATE = /…[=:] ?\*{3}(?!\*)/;
 
 /** Also true if the secret is already masked. */
-export const hasSecret = (text: string): boolean => masked(text).count > 0 || MASKED_IN_TEMPLATE.test(text);
+export const hasSecret = (text: string): boolean =>
+  maskAndCount(text).count > 0 || MASKED_IN_TEMPLATE.test(text);

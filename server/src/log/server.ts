@@ -63,7 +63,10 @@ export type RoleChange =
    * this version does not log when it begins to serve.
    */
   | { readonly kind: 'has-role'; readonly role: Role; readonly isTerse?: true }
-  /** A learner syncs with its leader. This is the last thing that a terse one logs before it serves. */
+  /**
+   * A learner syncs with its leader. This is the last thing that a version with `isTerse` logs before it
+   * serves.
+   */
   | { readonly kind: 'syncs' }
   /** The role that was just lost had been serving, because its request processors are shut down. */
   | { readonly kind: 'has-served' }
@@ -93,8 +96,8 @@ export type RoleChange =
   | { readonly kind: 'epoch'; readonly epoch: number; readonly hasQuorum?: true };
 
 /**
- * What a log says about another server: it `joined` this one as a learner, its connection `ended`, or the
- * state in its vote. A server also receives its own votes.
+ * An observation of another server: it `joined` this one as a learner, its connection `ended`, or it voted in
+ * some state. A server also receives its own votes.
  */
 export interface PeerSign {
   readonly kind: 'joined' | 'ended' | 'looking' | 'following' | 'leading';
@@ -104,7 +107,7 @@ export interface PeerSign {
   readonly round?: number;
 }
 
-/** What one record says about the connection between a leader and one of its learners. */
+/** An event on the connection between a leader and one of its learners. */
 export interface LinkEvent {
   /** Which end wrote the record. */
   readonly side: 'leader' | 'learner';

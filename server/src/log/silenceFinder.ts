@@ -37,7 +37,7 @@ const IN_FLIGHT_MS = 500;
 /** How many intervals show that a leader has begun to ping. It does not ping while a learner synchronises. */
 const MIN_INTERVALS = 3;
 /** How many times its usual interval a side must be silent. */
-const TIMES_USUAL = 2.5;
+const MIN_INTERVAL_FACTOR = 2.5;
 /** The shortest retransmission timeout of Linux. */
 const MIN_RTO_MS = 200;
 /**
@@ -58,8 +58,8 @@ export class SilenceFinder<Segment extends TimedSegment> {
 
   add(segment: Segment): void {
     const { from, to } = segment;
-    this.#side(from, to).sends(segment);
-    this.#side(to, from).receives(segment);
+    this.#side(from, to).addSent(segment);
+    this.#side(to, from).addReceived(segment);
   }
 
   /** Ends the search, and returns the silences in time order. */
@@ -69,8 +69,8 @@ export class SilenceFinder<Segment extends TimedSegment> {
 
   #side(from: string, to: string): Side<Segment> {
     const key = `${from} ${to}`;
-    const known = this.#sides.get(key);
-    if (known) return known;
+    const existing = this.#sides.get(key);
+    if (existing) return existing;
     const side = new Side<Segment>(isQuorumPort(portOf(from), this.#ports));
     this.#sides.set(key, side);
     return side;
@@ -86,8 +86,8 @@ interface Gap<Segment> {
   retryingSince?: Map<string, number>;
   stuck?: Set<string>;
   /** When the other side first sent data that needs a reply, and when it was last seen. */
-  askedAt?: number;
-  heardAt?: number;
+  replyDueSince?: number;
+  otherSeenAt?: number;
   closedAt?: number;
   /** Set if the other side had a zero window, so that this one could not send. */
   isBlocked?: true;
@@ -112,7 +112,7 @@ class Side<Segment extends TimedSegment> {
     this.#isLeader = isLeader;
   }
 
-  sends(segment: Segment): void {
+  addSent(segment: Segment): void {
     const { at, bytes, isRetransmission, ends, isFull } = segment;
     const gap = this.#gap;
     if (bytes > 0 && !isRetransmission) {
@@ -124,38 +124,49 @@ class Side<Segment extends TimedSegment> {
     else {
       gap.acks.push(segment);
       // A zero window shows data that the process has not read.
-      if (isFull) gap.askedAt ??= at;
+      if (isFull) gap.replyDueSince ??= at;
     }
   }
 
-  receives(segment: Segment): void {
+  addReceived(segment: Segment): void {
     const { at, bytes, isRetransmission, ends, isFull } = segment;
     const gap = this.#gap;
     if (!gap) return;
-    gap.heardAt = at;
+    gap.otherSeenAt = at;
     if (isFull) gap.isBlocked = true;
     if (bytes > 0 && isRetransmission) addRetransmission(gap, segment);
     else if (bytes > 0) gap.retryingSince?.delete(segment.from);
-    if (bytes > 0 && gap.closedAt === undefined && at - gap.last.at >= IN_FLIGHT_MS) gap.askedAt ??= at;
+    if (bytes > 0 && gap.closedAt === undefined && at - gap.last.at >= IN_FLIGHT_MS) gap.replyDueSince ??= at;
     if (ends) gap.closedAt ??= at;
   }
 
   finish(): Silence<Segment>[] {
     this.#endGap(undefined);
-    const usual = this.#intervals.sort((a, b) => a - b)[this.#intervals.length >> 1] ?? 0;
-    const hasRhythm = this.#intervals.length >= MIN_INTERVALS;
-    return this.#silences.filter(({ last, to }) => !hasRhythm || to - last.at >= TIMES_USUAL * usual);
+    const medianInterval = this.#intervals.sort((a, b) => a - b)[this.#intervals.length >> 1] ?? 0;
+    const hasRegularPings = this.#intervals.length >= MIN_INTERVALS;
+    return this.#silences.filter(
+      ({ last, to }) => !hasRegularPings || to - last.at >= MIN_INTERVAL_FACTOR * medianInterval,
+    );
   }
 
   #endGap(next: Segment | undefined): void {
     if (!this.#gap) return;
-    const { last, acks, retransmissions, askedAt = Infinity, heardAt, closedAt, isBlocked } = this.#gap;
-    const to = next?.at ?? heardAt ?? last.at;
+    const {
+      last,
+      acks,
+      retransmissions,
+      replyDueSince = Infinity,
+      otherSeenAt,
+      closedAt,
+      isBlocked,
+    } = this.#gap;
+    const to = next?.at ?? otherSeenAt ?? last.at;
     const isPinging = this.#isLeader && this.#intervals.length >= MIN_INTERVALS;
     if (next && to - last.at >= MIN_INTERVAL_MS) this.#intervals.push(to - last.at);
     if (to - last.at < MIN_SILENCE_MS || isBlocked) return;
     // A learner only replies, so it is not at fault while its leader is silent.
-    const isAwaited = to - askedAt >= (this.#isLeader ? IN_FLIGHT_MS : MIN_SILENCE_MS - 2 * IN_FLIGHT_MS);
+    const isAwaited =
+      to - replyDueSince >= (this.#isLeader ? IN_FLIGHT_MS : MIN_SILENCE_MS - 2 * IN_FLIGHT_MS);
     const isSyncing = last.bytes === ACKEPOCH_BYTES;
     const isOpen = (closedAt ?? to) - last.at >= MIN_SILENCE_MS;
     if (!(isAwaited || isPinging) || isSyncing || !isOpen) return;

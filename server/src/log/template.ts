@@ -15,8 +15,8 @@ export function translated(text: string, templates: readonly string[]): string |
 const patterns = new Map<string, RegExp>();
 
 function patternOf(template: string): RegExp {
-  const known = patterns.get(template);
-  if (known) return known;
+  const existing = patterns.get(template);
+  if (existing) return existing;
   const literals = template.split(/\{\d\}/).map((text) => text.replace(/[.*+?^$()[\]\\|]/g, '\\$&'));
   const pattern = new RegExp(`^${literals.join('(.+?)')}$`);
   patterns.set(template, pattern);

@@ -1,5 +1,5 @@
 /** The UTC offsets that each abbreviation may mean, in minutes. */
-const ABBREVIATED: Readonly<Record<string, readonly number[]>> = {
+const OFFSETS_BY_ABBREVIATION: Readonly<Record<string, readonly number[]>> = {
   UTC: [0],
   GMT: [0],
   CST: [480, -360],
@@ -23,16 +23,19 @@ const ABBREVIATED: Readonly<Record<string, readonly number[]>> = {
   KST: [540],
 };
 
-/** Returns the UTC offsets that a written time zone may mean, in minutes. Empty if it is unknown. */
+/**
+ * Returns the UTC offsets that a time zone such as `CST` or `+08` may mean, in minutes. Empty if it is
+ * unknown.
+ */
 export function meaningsOfZone(zone = ''): readonly number[] {
   const [, sign, hours, minutes = '0'] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
   if (sign !== undefined) return [(sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))];
-  return ABBREVIATED[zone] ?? [];
+  return OFFSETS_BY_ABBREVIATION[zone] ?? [];
 }
 
 /**
- * Returns the UTC offset of a written time zone, in minutes. The logs' offset decides if it is ambiguous or
- * unknown.
+ * Returns the UTC offset of a time zone abbreviation or offset, in minutes. The logs' offset decides if it is
+ * ambiguous or unknown.
  */
 export function minutesOf(zone: string | undefined, logsOffset: number): number {
   const meanings = meaningsOfZone(zone);

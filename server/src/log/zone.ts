@@ -42,8 +42,8 @@ export function offsetMinutes(zone: string, ms: number): number {
 /** `+08:00` for 480. */
 export function formatOffset(minutes: number): string {
   const absolute = Math.abs(minutes);
-  const two = (n: number): string => String(n).padStart(2, '0');
-  return `${minutes < 0 ? '-' : '+'}${two(Math.floor(absolute / 60))}:${two(Math.round(absolute % 60))}`;
+  const twoDigits = (n: number): string => String(n).padStart(2, '0');
+  return `${minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(absolute / 60))}:${twoDigits(Math.round(absolute % 60))}`;
 }
 
 /**
@@ -61,21 +61,23 @@ function isAlwaysUtc(): boolean {
 
 /** `2023-10-24T10:32:31.666+08:00`; fractions of a millisecond are rounded. */
 export function formatIso(moment: Instant, zone: string): string {
-  return at(moment, zone).toISO({ includeOffset: true, suppressMilliseconds: false }) ?? String(moment);
+  return (
+    toDateTime(moment, zone).toISO({ includeOffset: true, suppressMilliseconds: false }) ?? String(moment)
+  );
 }
 
 /** Formats an instant for display: `2023-10-24 10:32:31.666 +08:00`. */
 export function formatMoment(moment: Instant, zone: string): string {
-  return `${at(moment, zone).toFormat('yyyy-MM-dd HH:mm:ss.SSS')} ${offsetLabel(moment, zone)}`;
+  return `${toDateTime(moment, zone).toFormat('yyyy-MM-dd HH:mm:ss.SSS')} ${offsetLabel(moment, zone)}`;
 }
 
 /** `10:32:31.666 +08:00`. */
 export function formatTime(moment: Instant, zone: string): string {
-  return `${at(moment, zone).toFormat('HH:mm:ss.SSS')} ${offsetLabel(moment, zone)}`;
+  return `${toDateTime(moment, zone).toFormat('HH:mm:ss.SSS')} ${offsetLabel(moment, zone)}`;
 }
 
 /** `Tuesday`. */
-export const weekday = (moment: Instant, zone: string): string => at(moment, zone).toFormat('cccc');
+export const weekday = (moment: Instant, zone: string): string => toDateTime(moment, zone).toFormat('cccc');
 
 /** Formats the offset of `zone` at an instant: `+08:00`, or `UTC` for no offset. */
 export function offsetLabel(moment: Instant, zone: string): string {
@@ -88,15 +90,15 @@ export function offsetLabel(moment: Instant, zone: string): string {
  * {@link formatMoment}. Undefined for anything else.
  */
 export function parseIso(text: string): Instant | undefined {
-  const written = text
+  const normalised = text
     .trim()
     .replace(' ', 'T')
     .replace(',', '.')
     .replace(/ ?utc$/i, 'Z')
     .replace(/ (?=[z+-])/i, '');
-  if (!/^\d{4}-\d\d-\d\dT.*(?:z|[+-]\d\d(?::?\d\d)?)$/i.test(written)) return undefined;
-  if (PLAIN_ISO.test(written)) return instant(Date.parse(written));
-  const parsed = DateTime.fromISO(written, { setZone: true, locale: LOCALE });
+  if (!/^\d{4}-\d\d-\d\dT.*(?:z|[+-]\d\d(?::?\d\d)?)$/i.test(normalised)) return undefined;
+  if (PLAIN_ISO.test(normalised)) return instant(Date.parse(normalised));
+  const parsed = DateTime.fromISO(normalised, { setZone: true, locale: LOCALE });
   return parsed.isValid ? instant(parsed.toMillis()) : undefined;
 }
 
@@ -112,9 +114,9 @@ const PLAIN_ISO =
  * a date with an offset or a time alone.
  */
 export function parseLocalIso(text: string): number | undefined {
-  const written = text.trim().replace(' ', 'T').replace(',', '.');
-  if (!/^\d{4}-\d\d-\d\d(?:T\d\d(?::\d\d){0,2}(?:\.\d+)?)?$/.test(written)) return undefined;
-  const parsed = DateTime.fromISO(written, { zone: 'utc', locale: LOCALE });
+  const normalised = text.trim().replace(' ', 'T').replace(',', '.');
+  if (!/^\d{4}-\d\d-\d\d(?:T\d\d(?::\d\d){0,2}(?:\.\d+)?)?$/.test(normalised)) return undefined;
+  const parsed = DateTime.fromISO(normalised, { zone: 'utc', locale: LOCALE });
   return parsed.isValid ? parsed.toMillis() : undefined;
 }
 
@@ -124,7 +126,7 @@ export function parseLocalIso(text: string): number | undefined {
  */
 const LOCALE = 'en';
 
-function at(moment: Instant, zone: string): DateTime {
+function toDateTime(moment: Instant, zone: string): DateTime {
   return DateTime.fromMillis(Math.round(moment), { zone: parseZone(zone) ?? 'utc', locale: LOCALE });
 }
 

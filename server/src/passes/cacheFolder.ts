@@ -8,16 +8,16 @@ import { makeFolder } from './makeFolder.ts';
 export const MAX_CACHE_BYTES = 256 << 20;
 /** A folder with up to this many entries is pruned after every write. */
 const FEW_ENTRIES = 32;
-/** Bytes after which a fuller folder is pruned at the latest, since other processes write to it too. */
+/** A fuller folder is pruned after at most this many written bytes, since other processes write to it too. */
 const MAX_UNPRUNED_BYTES = 8 << 20;
 /** An entry that was not used for this long is deleted, in ms. */
 const MAX_AGE_MS = 30 * 86_400_000;
-/** An older draft was left by a process that exited while writing it. */
+/** An older temporary file was left by a process that exited while writing it. */
 const MAX_WRITE_MS = 3_600_000;
 
 /** The folder may hold other files, which are left alone. */
 const ENTRY = /\.(?:fences|result)$/;
-const DRAFT = /\.(?:fences|result)\.[\d-]+$/;
+const TEMP_FILE = /\.(?:fences|result)\.[\d-]+$/;
 
 export type EntryName = `${string}.fences` | `${string}.result`;
 
@@ -31,7 +31,7 @@ const checksumOf = (bytes: Uint8Array): Buffer => createHash('sha1').update(byte
 export class CacheFolder {
   readonly #path: string;
   /** Bytes that may be written before the folder is pruned again. Pruning looks at every entry. */
-  #room = 0;
+  #bytesUntilPrune = 0;
 
   /** The folder is created when the first entry is written. */
   constructor(path: string) {
@@ -56,20 +56,20 @@ export class CacheFolder {
   async write(name: EntryName, content: Uint8Array): Promise<void> {
     const entry = join(this.#path, name);
     // Another window or thread may read the entry while it is written.
-    const draft = `${entry}.${process.pid}-${threadId}`;
+    const tempPath = `${entry}.${process.pid}-${threadId}`;
     try {
       await makeFolder(this.#path);
-      await writeFile(draft, [checksumOf(content), content], { mode: 0o600, flag: 'wx' });
-      await rename(draft, entry);
-      this.#room -= CHECKSUM_BYTES + content.length;
-      if (this.#room < 0) await this.#prune();
+      await writeFile(tempPath, [checksumOf(content), content], { mode: 0o600, flag: 'wx' });
+      await rename(tempPath, entry);
+      this.#bytesUntilPrune -= CHECKSUM_BYTES + content.length;
+      if (this.#bytesUntilPrune < 0) await this.#prune();
     } catch {
-      await rm(draft, { force: true }).catch(() => undefined);
+      await rm(tempPath, { force: true }).catch(() => undefined);
     }
   }
 
   async #prune(): Promise<void> {
-    const names = (await this.names()).filter((name) => ENTRY.test(name) || DRAFT.test(name));
+    const names = (await this.names()).filter((name) => ENTRY.test(name) || TEMP_FILE.test(name));
     const files = await Promise.all(
       names.map(async (name) => {
         // Another process may have deleted it meanwhile.
@@ -80,10 +80,11 @@ export class CacheFolder {
     let total = 0;
     for (const { name, size, ageMs } of files.sort((a, b) => a.ageMs - b.ageMs)) {
       total += size;
-      if (total > MAX_CACHE_BYTES || ageMs > (DRAFT.test(name) ? MAX_WRITE_MS : MAX_AGE_MS))
+      if (total > MAX_CACHE_BYTES || ageMs > (TEMP_FILE.test(name) ? MAX_WRITE_MS : MAX_AGE_MS))
         await rm(join(this.#path, name), { force: true });
     }
-    this.#room = files.length <= FEW_ENTRIES ? 0 : Math.min(MAX_UNPRUNED_BYTES, MAX_CACHE_BYTES - total);
+    this.#bytesUntilPrune =
+      files.length <= FEW_ENTRIES ? 0 : Math.min(MAX_UNPRUNED_BYTES, MAX_CACHE_BYTES - total);
   }
 }
 

@@ -8,6 +8,7 @@ import { byteOrderMark } from '../reading/text/lines.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 
+/** A client line with its position and time. */
 export interface PlacedClientLine extends ParsedClientLine {
   /** 0-based. */
   readonly line: number;
@@ -25,7 +26,7 @@ export interface ClientLines {
   readonly lastStamp?: Stamp | undefined;
 }
 
-/** Finds the lines of a ZooKeeper client by a few texts. */
+/** The pass that finds the lines of a ZooKeeper client, by searching for a few fixed texts. */
 export const clientLines: Pass<ClientLines> = { urgency: 'soon', read: readClientLines };
 
 const MAX_LINES = 50_000;
@@ -33,7 +34,7 @@ const MAX_LINES = 50_000;
 const MAX_AMBIGUOUS = 2_000;
 /** How many bytes are read for a line and those below it. */
 const MAX_BYTES = 4_096;
-const OWN_TIME = /^.{0,40}\d\d:\d\d:\d\d/;
+const LEADING_TIME = /^.{0,40}\d\d:\d\d:\d\d/;
 const LF = 0x0a;
 const decoder = new TextDecoder();
 
@@ -47,9 +48,9 @@ async function readClientLines(
   const lines: PlacedClientLine[] = [];
   const yielder = new Yielder(control);
   const failedRequests = new Map<string, number>();
-  let [lastLine, ambiguous] = [-1, 0];
+  let [lastLine, ambiguousCount] = [-1, 0];
   let droppedUntil: Stamp | undefined;
-  const take = async (found: readonly FoundLine[], around: BufferedBytes): Promise<void> => {
+  const addLines = async (found: readonly FoundLine[], around: BufferedBytes): Promise<void> => {
     for (const { line, offset } of found) {
       // A line longer than a chunk comes in parts, and an exception is read with the line above it.
       if (line <= lastLine) continue;
@@ -70,22 +71,23 @@ async function readClientLines(
         failedRequests.set(parsed.code, count);
         if (count > MAX_FAILED_REQUESTS) continue;
       }
-      const headStamp = dialect.headerFinder(line).stampAt(bytes, byteOrderMark(bytes, 0, end), end);
+      const headerStamp = dialect.headerFinder(line).stampAt(bytes, byteOrderMark(bytes, 0, end), end);
       // A line with a time in another layout does not belong to the record above it.
-      if (!Number.isFinite(headStamp) && OWN_TIME.test(text)) continue;
+      if (!Number.isFinite(headerStamp) && LEADING_TIME.test(text)) continue;
       // An exception has no timestamp, and java.util.logging puts the date on the line above.
-      const stamp = Number.isFinite(headStamp) ? headStamp : await stampBefore(source, dialect, offset);
+      const stamp = Number.isFinite(headerStamp) ? headerStamp : await stampBefore(source, dialect, offset);
       if (stamp === undefined) continue;
-      ambiguous = parsed.isAmbiguous ? ambiguous + 1 : 0;
-      if (ambiguous > 2 * MAX_AMBIGUOUS) ambiguous -= lines.splice(-2 * MAX_AMBIGUOUS, MAX_AMBIGUOUS).length;
+      ambiguousCount = parsed.isAmbiguous ? ambiguousCount + 1 : 0;
+      if (ambiguousCount > 2 * MAX_AMBIGUOUS)
+        ambiguousCount -= lines.splice(-2 * MAX_AMBIGUOUS, MAX_AMBIGUOUS).length;
       if (lines.push({ ...parsed, line, stamp }) > 2 * MAX_LINES)
         droppedUntil = lines.splice(0, MAX_LINES).at(-1)?.stamp;
       await yielder.yieldIfDue();
     }
   };
   const needles = clients.texts.map((text) => Buffer.from(text));
-  await findText(source, needles, take, control, { from: 0, to: source.size, omitsBytes: true });
-  const ownLines = withoutForeign(lines);
+  await findText(source, needles, addLines, control, { from: 0, to: source.size, omitsBytes: true });
+  const ownLines = withoutUnrelated(lines);
   return ownLines.length === 0
     ? { lines: ownLines }
     : {
@@ -103,7 +105,7 @@ function lineEnd(bytes: Uint8Array, from: number): number {
 const portOf = (address: string): string => address.slice(address.lastIndexOf(':'));
 
 /** Keeps an ambiguous line only if its library is in the log, and its port is one that led to a session. */
-function withoutForeign(lines: readonly PlacedClientLine[]): PlacedClientLine[] {
+function withoutUnrelated(lines: readonly PlacedClientLine[]): PlacedClientLine[] {
   const libraries = new Set(lines.flatMap(({ isAmbiguous, library }) => (isAmbiguous ? [] : [library])));
   if (libraries.size > 0) libraries.add(undefined);
   if (libraries.has('Java')) libraries.add('Curator');

@@ -1,6 +1,6 @@
 import { type Stamp, stamp } from '../log/instant.ts';
 
-/** A backward clock step: a record from which on the timestamps of a file stay behind the earlier ones. */
+/** A backward clock step: from this record on, the timestamps of a file stay behind the earlier ones. */
 export interface StepBack {
   /** 0-based line of the record. */
   readonly line: number;
@@ -28,66 +28,67 @@ export class StepSearch {
   readonly #steps: StepBack[] = [];
   #max = -Infinity;
   /** The timestamp of a drop that is not yet confirmed as a step. NaN if there is none. */
-  #to = NaN;
+  #dropTo = NaN;
   #line = 0;
   #byteOffset = 0;
   #count = 0;
   #highest = 0;
 
   see(at: number, line: number, byteOffset: number): void {
-    if (this.#to !== this.#to) {
-      if (at < this.#max - MIN_SETBACK_MS) this.#begin(at, line, byteOffset);
+    // Only NaN differs from itself.
+    if (this.#dropTo !== this.#dropTo) {
+      if (at < this.#max - MIN_SETBACK_MS) this.#beginDrop(at, line, byteOffset);
       else if (at > this.#max) this.#max = at;
       return;
     }
-    if (at < this.#to - MIN_SETBACK_MS) {
-      if (!this.#take(MIN_SPREAD_MS)) this.#to = NaN;
+    if (at < this.#dropTo - MIN_SETBACK_MS) {
+      if (!this.#confirmStep(MIN_SPREAD_MS)) this.#dropTo = NaN;
       this.see(at, line, byteOffset);
       return;
     }
     if (at > this.#max - CAUGHT_UP_MS) {
-      if (!this.#take(Math.max(MIN_SPREAD_MS, (this.#max - this.#to) / 4))) this.#to = NaN;
+      if (!this.#confirmStep(Math.max(MIN_SPREAD_MS, (this.#max - this.#dropTo) / 4))) this.#dropTo = NaN;
       this.see(at, line, byteOffset);
       return;
     }
     this.#count++;
     if (at > this.#highest) this.#highest = at;
-    this.#take(ENOUGH_SPREAD_MS);
+    this.#confirmStep(ENOUGH_SPREAD_MS);
   }
 
   /**
    * Skips a range of timestamps that are in order. Returns false if they must be examined one by one instead.
    */
   skips(min: number, max: number): boolean {
-    if (!Number.isNaN(this.#to) || min < this.#max - MIN_SETBACK_MS) return false;
+    if (!Number.isNaN(this.#dropTo) || min < this.#max - MIN_SETBACK_MS) return false;
     this.#max = Math.max(this.#max, max);
     return true;
   }
 
   finish(): readonly StepBack[] {
-    if (this.#to === this.#to) this.#take(MIN_SPREAD_MS);
+    if (this.#dropTo === this.#dropTo) this.#confirmStep(MIN_SPREAD_MS);
     return this.#steps;
   }
 
-  #begin(at: number, line: number, byteOffset: number): void {
-    this.#to = this.#highest = at;
+  #beginDrop(at: number, line: number, byteOffset: number): void {
+    this.#dropTo = this.#highest = at;
     this.#line = line;
     this.#byteOffset = byteOffset;
     this.#count = 1;
   }
 
   /** Accepts the drop as a step if enough records follow it, over enough time. */
-  #take(spread: number): boolean {
-    if (this.#count < MIN_RECORDS || this.#highest - this.#to < spread) return false;
+  #confirmStep(spread: number): boolean {
+    if (this.#count < MIN_RECORDS || this.#highest - this.#dropTo < spread) return false;
     this.#steps.push({
       line: this.#line,
       byteOffset: this.#byteOffset,
       from: stamp(this.#max),
-      to: stamp(this.#to),
+      to: stamp(this.#dropTo),
     });
     if (this.#steps.length > MAX_STEPS) this.#steps.shift();
     this.#max = this.#highest;
-    this.#to = NaN;
+    this.#dropTo = NaN;
     return true;
   }
 }

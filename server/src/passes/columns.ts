@@ -1,16 +1,16 @@
 /** A growable typed array. */
 export class NumberColumn<Numbers extends Uint8Array | Uint32Array | Float64Array> {
   #numbers: Numbers;
-  readonly #grow: (length: number) => Numbers;
+  readonly #allocate: (length: number) => Numbers;
 
-  constructor(grow: (length: number) => Numbers) {
-    this.#grow = grow;
-    this.#numbers = grow(64);
+  constructor(allocate: (length: number) => Numbers) {
+    this.#allocate = allocate;
+    this.#numbers = allocate(64);
   }
 
   set(at: number, value: number): void {
     if (at >= this.#numbers.length) {
-      const larger = this.#grow(2 * this.#numbers.length);
+      const larger = this.#allocate(2 * this.#numbers.length);
       larger.set(this.#numbers);
       this.#numbers = larger;
     }
@@ -22,14 +22,16 @@ export class NumberColumn<Numbers extends Uint8Array | Uint32Array | Float64Arra
   }
 
   /** Returns the values of `rows`, in that order. */
-  taken(rows: Uint32Array): Numbers {
-    const taken = this.#grow(rows.length);
-    rows.forEach((row, at) => (taken[at] = this.get(row)));
-    return taken;
+  select(rows: Uint32Array): Numbers {
+    const select = this.#allocate(rows.length);
+    rows.forEach((row, at) => (select[at] = this.get(row)));
+    return select;
   }
 }
 
-export const bytes = (): NumberColumn<Uint8Array> => new NumberColumn((length) => new Uint8Array(length));
-export const words = (): NumberColumn<Uint32Array> => new NumberColumn((length) => new Uint32Array(length));
-export const doubles = (): NumberColumn<Float64Array> =>
+export const uint8Column = (): NumberColumn<Uint8Array> =>
+  new NumberColumn((length) => new Uint8Array(length));
+export const uint32Column = (): NumberColumn<Uint32Array> =>
+  new NumberColumn((length) => new Uint32Array(length));
+export const float64Column = (): NumberColumn<Float64Array> =>
   new NumberColumn((length) => new Float64Array(length));

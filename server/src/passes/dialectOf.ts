@@ -15,8 +15,8 @@ interface CachedDialects {
  * The most recently recognised files, newest first. Large logs are read in many parts, alternating between
  * files.
  */
-let last: readonly CachedDialects[] = [];
-const MAX_KEPT = 16;
+let recentFiles: readonly CachedDialects[] = [];
+const MAX_RECENT_FILES = 16;
 
 /**
  * Finds the dialect of a file, or with a `name`, that of one of the logs in it. Undefined if there is none.
@@ -30,9 +30,11 @@ export async function dialectOf(
   const { size } = source;
   const bytes = Buffer.alloc(Math.min(HEAD_BYTES, size));
   const head = bytes.subarray(0, await source.read(bytes, 0));
-  const known = last.find((entry) => entry.path === path && entry.size === size && entry.head.equals(head));
-  const found = known ?? { path, head, size, dialects: await dialectsIn(path, source, head) };
-  last = [found, ...last.filter((entry) => entry !== found)].slice(0, MAX_KEPT);
+  const cachedEntry = recentFiles.find(
+    (entry) => entry.path === path && entry.size === size && entry.head.equals(head),
+  );
+  const found = cachedEntry ?? { path, head, size, dialects: await dialectsIn(path, source, head) };
+  recentFiles = [found, ...recentFiles.filter((entry) => entry !== found)].slice(0, MAX_RECENT_FILES);
   return found.dialects.find((dialect) => name === undefined || dialect.name === name);
 }
 

@@ -9,31 +9,34 @@ export interface BlockStart {
 
 /** Finds the block from which a grown log must be read again. Earlier blocks do not change. */
 export function resumeAt({ offsets, lines, recordCounts, count }: TimeIndex): BlockStart {
-  const last = lastFinalBlock({ recordCounts, count });
+  const last = countFinalBlocks({ recordCounts, count });
   return { byte: offsets[last] ?? 0, line: lines[last] ?? 0 };
 }
 
-/** A last block with only one head is not final, because the file may have ended within that line. */
-const lastFinalBlock = ({ recordCounts, count }: Pick<TimeIndex, 'recordCounts' | 'count'>): number =>
+/**
+ * Counts the blocks that cannot change. That excludes the last one, and also the one before it if the last
+ * has only one header, because the file may have ended within that line.
+ */
+const countFinalBlocks = ({ recordCounts, count }: Pick<TimeIndex, 'recordCounts' | 'count'>): number =>
   Math.max(0, (recordCounts[count - 1] ?? 0) < 2 ? count - 2 : count - 1);
 
 /** Joins the time index of a log up to {@link resumeAt} with the one read from there on. */
 export function joinTimeIndexes(earlier: TimeIndex, rest: TimeIndex): TimeIndex {
-  const kept = lastFinalBlock(earlier);
-  const joined = (column: Exclude<keyof TimeIndex, 'count' | 'range'>): Float64Array => {
-    const values = new Float64Array(kept + (rest[column]?.length ?? rest.count));
-    values.set(earlier[column]?.subarray(0, kept) ?? []);
-    values.set(rest[column] ?? [], kept);
+  const finalCount = countFinalBlocks(earlier);
+  const joinColumn = (column: Exclude<keyof TimeIndex, 'count' | 'range'>): Float64Array => {
+    const values = new Float64Array(finalCount + (rest[column]?.length ?? rest.count));
+    values.set(earlier[column]?.subarray(0, finalCount) ?? []);
+    values.set(rest[column] ?? [], finalCount);
     return values;
   };
   return withRange({
-    count: kept + rest.count,
-    offsets: joined('offsets'),
-    lines: joined('lines'),
-    min: joined('min'),
-    max: joined('max'),
-    recordCounts: joined('recordCounts'),
-    setbacks: joined('setbacks'),
+    count: finalCount + rest.count,
+    offsets: joinColumn('offsets'),
+    lines: joinColumn('lines'),
+    min: joinColumn('min'),
+    max: joinColumn('max'),
+    recordCounts: joinColumn('recordCounts'),
+    setbacks: joinColumn('setbacks'),
   });
 }
 

@@ -17,14 +17,14 @@ export async function inOrder<Result extends object>(
   { begin, take }: OrderedWork<Result>,
 ): Promise<void> {
   const stop = new AbortController();
-  const stopped = signal ? AbortSignal.any([signal, stop.signal]) : stop.signal;
-  const read = parts.map(() => 0);
+  const combinedSignal = signal ? AbortSignal.any([signal, stop.signal]) : stop.signal;
+  const bytesRead = parts.map(() => 0);
   const report = (at: number, bytes: number): void => {
-    read[at] = bytes;
-    progress?.(read.reduce((sum, bytes) => sum + bytes, 0));
+    bytesRead[at] = bytes;
+    progress?.(bytesRead.reduce((sum, bytes) => sum + bytes, 0));
   };
   const results = parts.map(async (part, at) => {
-    const result = await begin(part, { signal: stopped, progress: (bytes) => report(at, bytes) });
+    const result = await begin(part, { signal: combinedSignal, progress: (bytes) => report(at, bytes) });
     report(at, part.to - part.from);
     return result;
   });

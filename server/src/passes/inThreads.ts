@@ -4,7 +4,7 @@ import type { Scanner } from './indexLog.ts';
 import { inOrder } from './inOrder.ts';
 import type { FileToRead, Urgency } from './pass.ts';
 import type { Threads } from './threads.ts';
-import type { Answers } from './worker.ts';
+import type { JobResults } from './worker.ts';
 
 /**
  * How many bytes a thread reads per job: few enough that the threads finish together. A multiple of 256 KiB.
@@ -25,7 +25,7 @@ export function threadScanner(
   const { headerShape: shape, hasUniformHeaders } = dialect;
   return {
     scan: async ({ from, line }, wanted) => {
-      const units: Answers['scan'][] = [];
+      const units: JobResults['scan'][] = [];
       await inOrder(partsOf(from, size, partBytes), control, {
         begin: (part, partControl) => {
           const isFirst = part.from === from;
@@ -63,8 +63,8 @@ export async function findInThreads(
   control: TaskControl = {},
   partBytes = PART_BYTES,
 ): Promise<void> {
-  const begin = (stretch: SearchRange, partControl: TaskControl): Promise<Answers['find']> =>
-    threads.run({ kind: 'find', path, needles, stretch }, 'search', partControl);
+  const begin = (searchRange: SearchRange, partControl: TaskControl): Promise<JobResults['find']> =>
+    threads.run({ kind: 'find', path, needles, searchRange }, 'search', partControl);
   let line = 0;
   const numbered = (lines: readonly FoundLine[]): FoundLine[] => {
     const first = line;

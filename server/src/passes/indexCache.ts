@@ -15,12 +15,12 @@ export const keyOf = ({ path, dialect }: Pick<KeptIndex, 'path' | 'dialect'>): s
 /** The total size of all indexes. The least recently used are dropped first. */
 const MAX_BYTES = 128 << 20;
 /** The estimated size of one block, and an index's fixed overhead. */
-const BLOCK_BYTES = 40;
-const INDEX_BYTES = 1000;
+const BYTES_PER_BLOCK = 40;
+const OVERHEAD_BYTES = 1000;
 
 /**
  * Caches indexes in memory, keyed by how a file begins. A log that was rotated, copied or moved thus finds
- * its index from under another name. The seal then verifies that index.
+ * its index from under another name. A digest (see seal.ts) then verifies that index.
  */
 export class IndexCache {
   /** By beginning, then by {@link keyOf}; the least recently used beginnings first. */
@@ -68,5 +68,5 @@ function bytesOf(index: KeptIndex | undefined): number {
   if (!index) return 0;
   const { timeIndex, ids } = index;
   const bytesOfIds = ids ? ids.starts.byteLength + ids.bits.byteLength : 0;
-  return INDEX_BYTES + timeIndex.count * BLOCK_BYTES + bytesOfIds;
+  return OVERHEAD_BYTES + timeIndex.count * BYTES_PER_BLOCK + bytesOfIds;
 }

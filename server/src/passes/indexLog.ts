@@ -14,7 +14,7 @@ import { type BlockStart, cellOf, resumeAt } from './growth.ts';
 import { Rewritten } from './rewritten.ts';
 import { beginningOf, matchesSeal, type ResumePoint, sealOf } from './seal.ts';
 
-/** The index with which a log's blocks are found by time and by id. */
+/** The index that finds a log's blocks by time and by id. */
 export interface LogIndex {
   /** The time index of the whole file, or from the block at which the pass resumed. */
   readonly timeIndex: TimeIndex;
@@ -23,8 +23,9 @@ export interface LogIndex {
    * ids.
    */
   readonly ids?: IdFilters;
-  /** The seal of the bytes before {@link resumeAt}. See seal.ts. */
+  /** A digest of the bytes before {@link resumeAt}, to verify that they are unchanged. See seal.ts. */
   readonly seal: string;
+  /** A digest of the file's first bytes, by which the index is looked up. */
   readonly beginning: string;
   /** The dialect's name. */
   readonly dialect: string;
@@ -37,7 +38,7 @@ export interface Scanner {
     from: Pick<ScanUnit, 'from' | 'line'>,
     wanted: Pick<ScanUnit, 'lines' | 'ids'>,
   ): Promise<readonly ScannedUnit[]>;
-  /** Builds a time index line by line, for heads that have no fixed shape. */
+  /** Builds a time index line by line, for headers that have no fixed shape. */
   buildTimeIndex(from: BlockStart): Promise<TimeIndex>;
 }
 
@@ -66,7 +67,7 @@ export async function indexLog(
   const start = isGrown ? resume : { byte: 0, line: 0 };
   const index = await readIndex(scanner, dialect, start, ids && dialect.ids !== undefined);
   const seal = await sealOf(source, resumeAt(index.timeIndex).byte);
-  if ((await isCutOff(source)) || (await beginningOf(source)) !== beginning) throw new Rewritten();
+  if ((await wasTruncated(source)) || (await beginningOf(source)) !== beginning) throw new Rewritten();
   return { ...index, seal, beginning, dialect: dialect.name };
 }
 
@@ -80,7 +81,7 @@ export const indexSource = (
   control?: TaskControl,
 ): Promise<TimeIndex> => indexWithScanner(scannerOf(source, dialect, control), dialect);
 
-/** The same with a given scanner. */
+/** Like {@link indexSource}, with a given scanner. */
 export const indexWithScanner = async (scanner: Scanner, dialect: Dialect): Promise<TimeIndex> =>
   (await readIndex(scanner, dialect, { byte: 0, line: 0 }, false)).timeIndex;
 
@@ -109,5 +110,5 @@ export const idsFrom = async (scanner: Scanner, byte: number): Promise<IdFilters
 const idsOf = (units: readonly ScannedUnit[]): IdFilters => filtersOf(units.map(({ filters }) => filters));
 
 /** Whether a file is shorter than when its source was made. Rejects with an I/O error. */
-const isCutOff = async (source: ByteSource): Promise<boolean> =>
+const wasTruncated = async (source: ByteSource): Promise<boolean> =>
   source.size > 0 && (await source.read(new Uint8Array(1), source.size - 1)) === 0;

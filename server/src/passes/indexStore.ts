@@ -19,16 +19,16 @@ export class IndexStore {
    * rotation.
    */
   async load(log: IndexEntry): Promise<KeptIndex | undefined> {
-    return (await this.#read(entryName(log))) ?? this.#readAlike(log.beginning);
+    return (await this.#read(entryName(log))) ?? this.#readByBeginning(log.beginning);
   }
 
   save(index: KeptIndex): Promise<void> {
     return this.#folder.write(entryName(index), encode(index));
   }
 
-  async #readAlike(beginning: string): Promise<KeptIndex | undefined> {
+  async #readByBeginning(beginning: string): Promise<KeptIndex | undefined> {
     const similar = (await this.#folder.names()).find(
-      (name): name is EntryName => name.startsWith(beginning) && name.endsWith(ENDING),
+      (name): name is EntryName => name.startsWith(beginning) && name.endsWith(EXTENSION),
     );
     return similar && this.#read(similar);
   }
@@ -39,18 +39,19 @@ export class IndexStore {
   }
 }
 
-const ENDING = '.fences';
+/** Earlier versions wrote entries with this extension too, so the cache folder prunes them as well. */
+const EXTENSION = '.fences';
 
 type IndexEntry = Pick<KeptIndex, 'path' | 'beginning' | 'dialect'>;
 
 const entryName = (log: IndexEntry): EntryName =>
-  `${log.beginning}-${createHash('sha1').update(keyOf(log)).digest('hex')}${ENDING}`;
+  `${log.beginning}-${createHash('sha1').update(keyOf(log)).digest('hex')}${EXTENSION}`;
 
 /** Increase this whenever the file format changes. */
 const VERSION = 7;
-const ROW = 6;
+const ROW_LENGTH = 6;
 
-interface Heading extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
+interface EntryHeader extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
   readonly version: number;
   readonly size: number;
   readonly lineCount: number;
@@ -61,7 +62,7 @@ interface Heading extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
 
 function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
   const { count, offsets, lines, min, max, recordCounts, setbacks } = timeIndex;
-  const heading: Heading = {
+  const header: EntryHeader = {
     ...rest,
     version: VERSION,
     count,
@@ -69,13 +70,13 @@ function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
     lineCount: lines[count] ?? 0,
     ...(ids && { ids: { cells: ids.starts.length - 1, bytes: ids.bits.length } }),
   };
-  const rows = new Float64Array(count * ROW);
+  const rows = new Float64Array(count * ROW_LENGTH);
   for (let block = 0; block < count; block++) {
     [offsets, lines, min, max, recordCounts, setbacks].forEach((column, position) => {
-      rows[block * ROW + position] = column?.[block] ?? 0;
+      rows[block * ROW_LENGTH + position] = column?.[block] ?? 0;
     });
   }
-  const text = Buffer.from(JSON.stringify(heading));
+  const text = Buffer.from(JSON.stringify(header));
   const length = Buffer.alloc(4);
   length.writeUInt32LE(text.length);
   const filters = ids ? [bytesOf(ids.starts), ids.bits] : [];
@@ -87,20 +88,24 @@ const bytesOf = ({ buffer, byteOffset, byteLength }: Float64Array | Uint32Array)
 
 function decode(bytes: Buffer): KeptIndex | undefined {
   const start = 4 + bytes.readUInt32LE(0);
-  const heading = JSON.parse(bytes.toString('utf8', 4, start)) as Heading;
-  const { version, count, size, lineCount, ids, ...rest } = heading;
+  const header = JSON.parse(bytes.toString('utf8', 4, start)) as EntryHeader;
+  const { version, count, size, lineCount, ids, ...rest } = header;
   if (version !== VERSION) return undefined;
-  const [startsAt, startsBytes] = [start + count * ROW * 8, ids ? (ids.cells + 1) * 4 : 0];
+  const [startsAt, startsBytes] = [start + count * ROW_LENGTH * 8, ids ? (ids.cells + 1) * 4 : 0];
   const bitsAt = startsAt + startsBytes;
   if (bytes.length !== bitsAt + (ids?.bytes ?? 0)) return undefined;
-  const rows = new Float64Array(ownBytes(bytes, start, startsAt));
+  const rows = new Float64Array(copyBytes(bytes, start, startsAt));
   const timeIndex: TimeIndex = timeIndexOf(rows, size, lineCount);
   if (!ids) return { ...rest, timeIndex };
-  const starts = new Uint32Array(ownBytes(bytes, startsAt, bitsAt));
-  return { ...rest, timeIndex, ids: { starts, bits: new Uint8Array(ownBytes(bytes, bitsAt, bytes.length)) } };
+  const starts = new Uint32Array(copyBytes(bytes, startsAt, bitsAt));
+  return {
+    ...rest,
+    timeIndex,
+    ids: { starts, bits: new Uint8Array(copyBytes(bytes, bitsAt, bytes.length)) },
+  };
 }
 
 /** Copies bytes to a new buffer, because typed arrays must be aligned. */
-function ownBytes(bytes: Buffer, from: number, to: number): ArrayBuffer {
+function copyBytes(bytes: Buffer, from: number, to: number): ArrayBuffer {
   return bytes.buffer.slice(bytes.byteOffset + from, bytes.byteOffset + to) as ArrayBuffer;
 }

@@ -2,7 +2,7 @@ import type { ScanMode } from '../log/catalogue.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 
-/** A record in a table, without what only an editor shows. */
+/** A record in a table, without the fields that only the editor needs. */
 export interface TableRow extends Pick<
   LogRecord,
   'line' | 'endLine' | 'byteOffset' | 'stamp' | 'level' | 'kind' | 'message' | 'fields' | 'causes'
@@ -31,23 +31,23 @@ export interface KindColumn {
  */
 export type MessageTable = ReadonlyMap<string, KindColumn>;
 
-/** The newest records of one kind that a table keeps. */
+/** How many of the newest records of one kind a table keeps. */
 export const MAX_ROWS = 5_000;
 /**
- * It keeps older ones too, without their bursts, until it has this many that are not in a burst. So a short
- * flood hides no older incident.
+ * A table also keeps older records that are not part of a burst, until it has this many of them. A short
+ * flood thus hides no older incident.
  */
-export const MAX_STEADY_ROWS = 2_000;
-/** Kinds that may exceed {@link MAX_ROWS} before the limit of all kinds is lowered. */
+export const MAX_SAMPLED_ROWS = 2_000;
+/** How many kinds may exceed {@link MAX_ROWS} before the limit of all kinds is lowered. */
 const MAX_FLOODS = 3;
 
 /**
- * The newest records of each kind that a table keeps, given how many kinds exceed their limit. This bounds
+ * Returns how many records of each kind a table keeps, given how many kinds exceed their limit. This bounds
  * the memory for one log.
  */
-export const rowLimit = (floods: number): number => (floods > MAX_FLOODS ? MAX_STEADY_ROWS : MAX_ROWS);
+export const rowLimit = (floods: number): number => (floods > MAX_FLOODS ? MAX_SAMPLED_ROWS : MAX_ROWS);
 
-/** Records of one kind in one second that are not yet a burst. */
+/** More records of one kind in one second than this are a burst. */
 const MAX_PER_SECOND = 2;
 
 /** Detects the records beyond the first few of each second. */
@@ -64,8 +64,10 @@ export class BurstDetector {
   }
 }
 
-export const laterCut = (a: Truncation | undefined, b: Truncation | undefined): Truncation | undefined =>
-  a && b && a.byte > b.byte ? a : (b ?? a);
+export const laterTruncation = (
+  a: Truncation | undefined,
+  b: Truncation | undefined,
+): Truncation | undefined => (a && b && a.byte > b.byte ? a : (b ?? a));
 
 /** Joins the tables of consecutive parts of a log, given in file order, and applies the limit. */
 export function joinTables(tables: readonly MessageTable[]): MessageTable {
@@ -73,16 +75,16 @@ export function joinTables(tables: readonly MessageTable[]): MessageTable {
   const joined = [...names].sort().map((name): [string, KindColumn] => {
     const columns = tables.flatMap((table) => table.get(name) ?? []);
     const rows = ([] as TableRow[]).concat(...columns.map((column) => column.rows));
-    const truncation = columns.map((column) => column.truncation).reduce(laterCut);
+    const truncation = columns.map((column) => column.truncation).reduce(laterTruncation);
     return [name, { mode: columns[0]?.mode ?? true, rows, truncation }];
   });
   const limit = rowLimit(joined.filter(([, column]) => isFlood(column)).length);
   return new Map(joined.map(([name, column]) => [name, withinLimit(column, limit)]));
 }
 
-/** Kinds that share a search text are cut together, so a cut alone does not show a flood. */
+/** Kinds that share a search text are truncated together, so a truncation alone does not show a flood. */
 const isFlood = ({ mode, rows, truncation }: KindColumn): boolean =>
-  mode !== 'unlimited' && rows.length > (truncation ? MAX_STEADY_ROWS - 1 : MAX_ROWS);
+  mode !== 'unlimited' && rows.length > (truncation ? MAX_SAMPLED_ROWS - 1 : MAX_ROWS);
 
 function withinLimit(column: KindColumn, limit: number): KindColumn {
   const { mode, rows } = column;
@@ -90,10 +92,10 @@ function withinLimit(column: KindColumn, limit: number): KindColumn {
   const detector = new BurstDetector();
   const inBurst = rows.map(({ stamp }) => detector.isBurst(stamp));
   const kept: TableRow[] = [];
-  let [{ truncation }, steady] = [column, 0];
+  let [{ truncation }, sampledCount] = [column, 0];
   for (let index = rows.length - 1; index >= 0; index--) {
     const row = rows[index] as TableRow;
-    const isSampled = !inBurst[index] && steady++ < MAX_STEADY_ROWS;
+    const isSampled = !inBurst[index] && sampledCount++ < MAX_SAMPLED_ROWS;
     if (isSampled || rows.length - index <= limit) kept.push(row);
     else if (row.byteOffset >= (truncation?.byte ?? 0))
       truncation = { byte: row.byteOffset + 1, stamp: row.stamp };
@@ -125,4 +127,4 @@ export function rowsOf(table: MessageTable, kinds: Iterable<string> = table.keys
  * start.
  */
 export const truncationOf = (table: MessageTable, kinds: Iterable<string>): Truncation | undefined =>
-  [...kinds].map((kind) => table.get(kind)?.truncation).reduce(laterCut, undefined);
+  [...kinds].map((kind) => table.get(kind)?.truncation).reduce(laterTruncation, undefined);

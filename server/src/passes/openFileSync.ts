@@ -2,15 +2,15 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { countBytes } from '../log/timings.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import { withoutHole } from '../reading/source/hole.ts';
-import type { FilePlace } from './pass.ts';
+import type { LogLocation } from './pass.ts';
 
 /**
- * Calls `use` with a synchronously read source for a log, and its file's inode. `check` runs before each
- * read, and may throw to cancel the work. Rejects with an I/O error.
+ * Calls `use` with a synchronously read source for a log, and its file's inode. `throwIfCancelled` runs
+ * before each read, and may throw to cancel the work. Rejects with an I/O error.
  */
 export async function withLogSync<Result>(
-  { path, range }: FilePlace,
-  check: () => void,
+  { path, range }: LogLocation,
+  throwIfCancelled: () => void,
   use: (source: ByteSource, ino: number) => Promise<Result>,
 ): Promise<Result> {
   const file = range?.descriptor ?? openSync(path, 'r');
@@ -20,7 +20,7 @@ export async function withLogSync<Result>(
       size,
       read: (into, position) =>
         new Promise((resolve) => {
-          check();
+          throwIfCancelled();
           resolve(readFully(file, into, position));
         }),
     };

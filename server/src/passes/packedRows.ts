@@ -3,14 +3,14 @@ import type { FieldValue, Fields, Level } from '../log/record.ts';
 import type { KindColumn, MessageTable, TableRow } from './messageTable.ts';
 
 /**
- * A table in the form that is sent between threads and cached: much smaller than its objects, and unpacked
- * only kind by kind.
+ * A table in the form that is sent between threads and cached: much smaller than its objects, and each kind
+ * is expanded only when it is used.
  */
 export type PackedTable = ReadonlyMap<string, Omit<KindColumn, 'rows'> & { readonly rows: PackedRows }>;
 
 interface PackedRows {
   /** For each row: its line, last line, byte offset, timestamp, count, and the index of its content. */
-  readonly places: Float64Array;
+  readonly numbers: Float64Array;
   /** The JSON of {@link Contents}, in UTF-8. */
   readonly json: Uint8Array;
 }
@@ -24,7 +24,7 @@ interface Contents {
   readonly contents: number[][];
 }
 
-const PLACE_NUMBERS = 6;
+const NUMBERS_PER_ROW = 6;
 
 export const packTable = (table: MessageTable): PackedTable =>
   new Map(
@@ -59,28 +59,28 @@ function packRows(rows: readonly TableRow[]): PackedRows {
   /** Records that repeat each other share their fields. */
   const byFields = new Map<Fields, { readonly message: string; readonly index: number }>();
   const contents: number[][] = [];
-  const places = new Float64Array(rows.length * PLACE_NUMBERS);
+  const numbers = new Float64Array(rows.length * NUMBERS_PER_ROW);
   for (const [at, row] of rows.entries()) {
     const { level, kind, message, causes, fields } = row;
-    let known = byFields.get(fields);
-    if (known?.message !== message) {
+    let entry = byFields.get(fields);
+    if (entry?.message !== message) {
       const content = [indexOf(level), indexOf(kind), indexOf(message), indexOf(causes?.join('\n'))];
       for (const name of Object.keys(fields)) content.push(indexOf(name), indexOf(fields[name]));
-      known = { message, index: contents.push(content) - 1 };
-      byFields.set(fields, known);
+      entry = { message, index: contents.push(content) - 1 };
+      byFields.set(fields, entry);
     }
-    places.set(
-      [row.line, row.endLine, row.byteOffset, row.stamp, row.count, known.index],
-      at * PLACE_NUMBERS,
+    numbers.set(
+      [row.line, row.endLine, row.byteOffset, row.stamp, row.count, entry.index],
+      at * NUMBERS_PER_ROW,
     );
   }
   const all: Contents = { values: [...indexes.keys()], contents };
-  return { places, json: Buffer.from(JSON.stringify(all)) };
+  return { numbers, json: Buffer.from(JSON.stringify(all)) };
 }
 
 type MutableRow = { -readonly [Key in keyof TableRow]: TableRow[Key] };
 
-function unpackRows({ places, json }: PackedRows): TableRow[] {
+function unpackRows({ numbers, json }: PackedRows): TableRow[] {
   const { values, contents } = JSON.parse(new TextDecoder().decode(json)) as Contents;
   const textAt = (index = -1): string | undefined => (values[index] ?? undefined) as string | undefined;
   const fieldsByContent = contents.map((content) => {
@@ -90,17 +90,17 @@ function unpackRows({ places, json }: PackedRows): TableRow[] {
     return fields;
   });
   const rows: TableRow[] = [];
-  for (let at = 0; at < places.length; at += PLACE_NUMBERS) {
-    const index = places[at + 5] ?? 0;
+  for (let at = 0; at < numbers.length; at += NUMBERS_PER_ROW) {
+    const index = numbers[at + 5] ?? 0;
     const content = contents[index] ?? [];
     const row: MutableRow = {
-      line: places[at] ?? 0,
-      endLine: places[at + 1] ?? 0,
-      byteOffset: places[at + 2] ?? 0,
-      stamp: stamp(places[at + 3] ?? NaN),
+      line: numbers[at] ?? 0,
+      endLine: numbers[at + 1] ?? 0,
+      byteOffset: numbers[at + 2] ?? 0,
+      stamp: stamp(numbers[at + 3] ?? NaN),
       message: textAt(content[2]) ?? '',
       fields: fieldsByContent[index] ?? {},
-      count: places[at + 4] ?? 1,
+      count: numbers[at + 4] ?? 1,
     };
     const [level, kind, causes] = [textAt(content[0]), textAt(content[1]), textAt(content[3])];
     if (level) row.level = level as Level;

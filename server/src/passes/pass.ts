@@ -14,14 +14,14 @@ import type { TaskControl } from '../reading/yielder.ts';
 export type Urgency = 'search' | 'index' | 'soon' | 'later' | 'background';
 
 /** Where a thread finds the bytes of a log. */
-export interface FilePlace {
+export interface LogLocation {
   readonly path: string;
   /** Set for an extracted log, whose path leads through an archive. */
   readonly range?: FileRange | undefined;
 }
 
 /** A log on disk, as it was when it was opened. */
-export interface FileToRead extends FilePlace {
+export interface FileToRead extends LogLocation {
   readonly dialect: Dialect;
   readonly size: number;
   /** Equal as long as the file is the same. */
@@ -45,7 +45,7 @@ export interface Pass<Result> {
    * For a cached pass: true if {@link read} can resume from its last result for the same log, which it gets
    * as `before`.
    */
-  readonly continues?: true;
+  readonly canResume?: true;
   /**
    * Reads the log, yielding every few milliseconds. `before` may be from another log with the same beginning.
    * Rejects with the signal's reason or an I/O error.

@@ -22,9 +22,9 @@ interface CachedResult {
 }
 
 /** Bytes of the entries that stay in memory. The least recently used are dropped first. */
-const MAX_KEPT_BYTES = 64 << 20;
+const MAX_MEMORY_BYTES = 64 << 20;
 /** A growing log's result is saved again after this many new bytes. Fewer are quick to reread. */
-const MIN_GAINED_BYTES = 4 << 20;
+const MIN_GROWTH_BYTES = 4 << 20;
 
 /**
  * Runs passes in worker threads. It caches their results, and lets them continue when a log has grown or was
@@ -55,20 +55,20 @@ export class PassRunner {
   ): Promise<PassResult<Name>> {
     const { path, range, dialect, size, fingerprint } = log;
     const pass: Pass<PassResult<Name>> = passes[name];
-    const { urgency, continues, isCached } = pass;
+    const { urgency, canResume, isCached } = pass;
     const job = { kind: 'pass', pass: name, path, range, dialect: dialect.name, size } as const;
     if (!isCached) return (await this.#threads.run(job, urgency, control)) as PassResult<Name>;
     const key = await entryName(name, log);
     const earlier = this.#entries.get(key) ?? (await this.#load(key));
     const change = earlier ? changeSince(earlier, log) : 'other';
     if (earlier && change === 'none') return fromBytes(pass, earlier.result);
-    const before = continues && change !== 'other' ? earlier?.result : undefined;
+    const before = canResume && change !== 'other' ? earlier?.result : undefined;
     const result = (await this.#threads.run({ ...job, before }, urgency, control)) as Uint8Array;
-    const isSaved = earlier && change === 'grown' && size - earlier.savedSize < MIN_GAINED_BYTES;
+    const isSaved = earlier && change === 'grown' && size - earlier.savedSize < MIN_GROWTH_BYTES;
     const { build } = this.#threads;
     const entry = { path, fingerprint, build, result, savedSize: isSaved ? earlier.savedSize : size };
     // An extracted log never grows.
-    if (continues && !range) this.#keep(key, entry);
+    if (canResume && !range) this.#keep(key, entry);
     if (!isSaved) await this.#folder?.write(key, serialize(entry));
     return fromBytes(pass, result);
   }
@@ -89,7 +89,7 @@ export class PassRunner {
     this.#entries.set(key, entry);
     let total = 0;
     for (const [name, { result }] of [...this.#entries].reverse())
-      if ((total += result.length) > MAX_KEPT_BYTES && name !== key) this.#entries.delete(name);
+      if ((total += result.length) > MAX_MEMORY_BYTES && name !== key) this.#entries.delete(name);
   }
 }
 
@@ -103,7 +103,7 @@ async function entryName(
 }
 
 /**
- * How a file differs from the one of an entry with the same name. The pass checks by a seal that it has
+ * Determines how a file has changed since its entry was cached. The pass verifies with a digest that it has
  * really only grown.
  */
 function changeSince(earlier: CachedResult, log: FileToRead): 'none' | 'grown' | 'renamed' | 'other' {
@@ -111,6 +111,6 @@ function changeSince(earlier: CachedResult, log: FileToRead): 'none' | 'grown' |
   const [before, now] = [parseFingerprint(earlier.fingerprint), parseFingerprint(log.fingerprint)];
   if (!before || !now || log.range) return 'other';
   if (now.size > before.size) return 'grown';
-  const isUnwritten = now.size === before.size && now.mtimeMs === before.mtimeMs;
-  return isUnwritten && earlier.path !== log.path ? 'renamed' : 'other';
+  const isUnmodified = now.size === before.size && now.mtimeMs === before.mtimeMs;
+  return isUnmodified && earlier.path !== log.path ? 'renamed' : 'other';
 }

@@ -26,16 +26,18 @@ export interface RecognisedFile {
   readonly verdict: FormatVerdict;
 }
 
-/** Up to this size, all lines are searched for further logs. In a larger file only some windows are. */
+/**
+ * Up to this size, all lines are searched for further logs. In a larger file, only some windows are searched.
+ */
 const SMALL_BYTES = 4 << 20;
-/** A compressed file that names sources is decompressed to find all of them, up to this size. */
-const MAX_UNPACKED = 256 << 20;
+/** Up to this size, a compressed file from a log collector is decompressed to find all of its sources. */
+const MAX_DECOMPRESSED_BYTES = 256 << 20;
 const WINDOW_BYTES = 16 << 10;
 const WINDOWS = 8;
 /** The total number of windows that are read, if they show different sources. */
 const MAX_WINDOWS = 256;
 /** How many lines of another format are enough to recognise it. */
-const MAX_MARKED = 30;
+const MAX_MARKED_LINES = 30;
 
 /**
  * Recognises a file by its head, and searches the rest for logs that start later. A logging configuration is
@@ -50,32 +52,34 @@ export async function recogniseFile(
 ): Promise<RecognisedFile> {
   const bytes = headBytes ?? (await bytesAt(source, 0, HEAD_BYTES));
   const isWhole = bytes.length === source.size;
-  const first = await withConfiguration(await judgeInTurn(headOf(name, bytes, isWhole)), path);
-  const found = foundIn(first);
-  if (!isWhole && !found && hasKafkaLayout(first.head) && !source.unpack) {
-    const marked = await markedLines(source, [SERVER_MARK]);
-    return marked.length > 0 ? judge({ ...first.head, lines: [...first.head.lines, ...marked] }) : first;
+  const first = await withConfiguration(await recogniseQueued(headOf(name, bytes, isWhole)), path);
+  const recognition = recognitionOf(first);
+  if (!isWhole && !recognition && hasKafkaLayout(first.head) && !source.unpack) {
+    const marked = await findMarkedLines(source, [SERVER_MARK]);
+    return marked.length > 0
+      ? recogniseHead({ ...first.head, lines: [...first.head.lines, ...marked] })
+      : first;
   }
-  if (isWhole || (found ? !found.format.marks : bytes.includes(0) || hasSingleLogger(first.head)))
+  if (isWhole || (recognition ? !recognition.format.marks : bytes.includes(0) || hasSingleLogger(first.head)))
     return first;
-  if (!source.unpack) return lookAfterHead(first, source);
-  const maxUnpacked = found?.sourceOf ? MAX_UNPACKED : found ? 0 : SMALL_BYTES;
-  return source.size <= maxUnpacked ? source.unpack((whole) => lookAfterHead(first, whole)) : first;
+  if (!source.unpack) return searchAfterHead(first, source);
+  const maxBytes = recognition?.sourceOf ? MAX_DECOMPRESSED_BYTES : recognition ? 0 : SMALL_BYTES;
+  return source.size <= maxBytes ? source.unpack((whole) => searchAfterHead(first, whole)) : first;
 }
 
-const judge = (head: FileHead): RecognisedFile => ({ head, verdict: verdictOn(head) });
+const recogniseHead = (head: FileHead): RecognisedFile => ({ head, verdict: verdictOn(head) });
 
-const betweenFiles = new Yielder();
-let lastTurn: Promise<unknown> = Promise.resolve();
+const queueYielder = new Yielder();
+let queueTail: Promise<unknown> = Promise.resolve();
 
 /** Recognises one file after the other. Many are opened at once, and together they would delay a hover. */
-function judgeInTurn(head: FileHead): Promise<RecognisedFile> {
-  const file = lastTurn.then(() => betweenFiles.yieldIfDue()).then(() => judge(head));
-  lastTurn = file.catch(() => undefined);
+function recogniseQueued(head: FileHead): Promise<RecognisedFile> {
+  const file = queueTail.then(() => queueYielder.yieldIfDue()).then(() => recogniseHead(head));
+  queueTail = file.catch(() => undefined);
   return file;
 }
 
-const foundIn = ({ verdict }: RecognisedFile): Recognised | undefined =>
+const recognitionOf = ({ verdict }: RecognisedFile): Recognised | undefined =>
   'found' in verdict ? verdict.found : undefined;
 
 /**
@@ -88,13 +92,13 @@ async function withConfiguration(file: RecognisedFile, path: string | undefined)
       ? verdict.found.isInferred
       : verdict.refusals.some(({ isPartialMatch }) => isPartialMatch);
   if (path === undefined || !mayHelp) return file;
-  const texts = await Promise.all(CONFIGURATION_FILES.map((name) => textOf(join(dirname(path), name))));
+  const texts = await Promise.all(CONFIGURATION_FILES.map((name) => tryReadHead(join(dirname(path), name))));
   const configurations = texts.filter((text) => text !== undefined);
-  return configurations.length > 0 ? judge({ ...head, configurations }) : file;
+  return configurations.length > 0 ? recogniseHead({ ...head, configurations }) : file;
 }
 
 /** Reads a file's head. Undefined if there is no such readable file. */
-async function textOf(path: string): Promise<string | undefined> {
+async function tryReadHead(path: string): Promise<string | undefined> {
   try {
     if (!(await statOf(path)).isFile()) return undefined;
     return await readTextHead(path, HEAD_BYTES);
@@ -103,19 +107,19 @@ async function textOf(path: string): Promise<string | undefined> {
   }
 }
 
-async function lookAfterHead(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
-  const file = foundIn(first) ? first : await findLaterLog(first.head, source);
-  const found = file && foundIn(file);
-  if (!found) return first;
+async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
+  const file = recognitionOf(first) ? first : await findLaterLog(first.head, source);
+  const recognition = file && recognitionOf(file);
+  if (!recognition) return first;
   const { head, verdict } = file;
-  if (!found.sourceOf) {
-    if (found.format.ownFiles?.test(head.name)) return file;
-    const marked = await markedLines(source, marksOf(found.format));
+  if (!recognition.sourceOf) {
+    if (recognition.format.ownFiles?.test(head.name)) return file;
+    const marked = await findMarkedLines(source, marksOf(recognition.format));
     return { head: { ...head, lines: [...head.lines, ...marked] }, verdict };
   }
-  const lines = await linesOfSources(source, new SourceSampler(found.format, found.sourceOf));
-  const all = judge({ ...head, lines });
-  return foundIn(all) ? all : file;
+  const lines = await linesOfSources(source, new SourceSampler(recognition.format, recognition.sourceOf));
+  const all = recogniseHead({ ...head, lines });
+  return recognitionOf(all) ? all : file;
 }
 
 /** Finds a supported log after a script's output, or after the lines of other sources. */
@@ -125,11 +129,11 @@ async function findLaterLog(head: FileHead, source: ByteSource): Promise<Recogni
   for (const from of windowsIn(source).reverse()) {
     const bytes = await wholeLinesAt(source, from, WINDOW_BYTES);
     if (!marks.some((mark) => bytes.includes(mark))) continue;
-    const file = judge({ ...head, lines: linesOf(bytes) });
-    const found = foundIn(file);
+    const file = recogniseHead({ ...head, lines: linesOf(bytes) });
+    const recognition = recognitionOf(file);
     // Without sources, a log that does not extend to the end is only quoted.
     const isLast = from + WINDOW_BYTES >= source.size;
-    if (found?.sourceOf ?? (found && isLast && isChatter(head))) return file;
+    if (recognition?.sourceOf ?? (recognition && isLast && isChatter(head))) return file;
     if (++tries === MAX_TRIES) break;
   }
   return undefined;
@@ -138,15 +142,18 @@ async function findLaterLog(head: FileHead, source: ByteSource): Promise<Recogni
 /** How many windows may fail recognition. Another program may mention ZooKeeper's classes all the time. */
 const MAX_TRIES = 2;
 
-/** Finds some lines with one of the marks. A JVM's first GC may come long after its server started. */
-async function markedLines(source: ByteSource, marks: readonly string[]): Promise<string[]> {
+/**
+ * Finds some lines that contain one of the formats' characteristic texts. A JVM's first GC may come long
+ * after its server started.
+ */
+async function findMarkedLines(source: ByteSource, marks: readonly string[]): Promise<string[]> {
   const needles = marks.map((mark) => Buffer.from(mark));
   const isSmall = source.size <= SMALL_BYTES;
   const lines: string[] = [];
   for (const from of isSmall ? [0] : windowsIn(source)) {
     const bytes = await wholeLinesAt(source, from, isSmall ? source.size : WINDOW_BYTES);
     for (const { start, end } of linesWith(bytes, needles))
-      if (from + end >= HEAD_BYTES && lines.length < MAX_MARKED)
+      if (from + end >= HEAD_BYTES && lines.length < MAX_MARKED_LINES)
         lines.push(bytes.toString('utf8', start, end));
   }
   return lines;
@@ -158,23 +165,23 @@ async function markedLines(source: ByteSource, marks: readonly string[]): Promis
  */
 async function linesOfSources(source: ByteSource, sample: SourceSampler): Promise<string[]> {
   const yielder = new Yielder();
-  const look = async (from: number, count = WINDOW_BYTES): Promise<LineSample> => {
+  const sampleAt = async (from: number, count = WINDOW_BYTES): Promise<LineSample> => {
     await yielder.yieldIfDue();
     const named = sample.add(linesOf(await wholeLinesAt(source, from, count)));
     return { from, sources: [...named].sort().join('\n') };
   };
-  let before = await look(0, HEAD_BYTES);
+  let before = await sampleAt(0, HEAD_BYTES);
   if (source.size <= SMALL_BYTES) {
-    for (let from = HEAD_BYTES; from < source.size; from += HEAD_BYTES) await look(from, HEAD_BYTES);
+    for (let from = HEAD_BYTES; from < source.size; from += HEAD_BYTES) await sampleAt(from, HEAD_BYTES);
     return sample.lines;
   }
   const gaps: (readonly [LineSample, LineSample])[] = [];
-  for (const from of windowsIn(source)) gaps.push([before, (before = await look(from))]);
+  for (const from of windowsIn(source)) gaps.push([before, (before = await sampleAt(from))]);
   let windows = gaps.length;
   for (const [left, right] of gaps) {
     if (left.sources === right.sources || right.from - left.from <= WINDOW_BYTES) continue;
     if (++windows > MAX_WINDOWS) break;
-    const middle = await look(Math.floor((left.from + right.from) / 2));
+    const middle = await sampleAt(Math.floor((left.from + right.from) / 2));
     gaps.push([left, middle], [middle, right]);
   }
   return sample.lines;

@@ -38,9 +38,9 @@ export interface CollectedRoleChanges {
 }
 
 /** How many connections of other servers are kept per log. Each has an address to store. */
-const MAX_MET = 20_000;
+const MAX_PEER_ADDRESSES = 20_000;
 /** How many of the latest connections are searched to find a learner by its address. */
-const MAX_SEARCHED = 100;
+const MAX_SEARCHED_ADDRESSES = 100;
 
 /** Collects role changes in file order, and drops those that add nothing new. */
 export class RoleChangeCollector {
@@ -54,12 +54,12 @@ export class RoleChangeCollector {
     if (change.kind === 'lost-peer') this.#addLostPeer(change.serverId, stamp, line);
     else if (change.kind === 'lost-learner') {
       const of = this.#peerAddresses
-        .slice(-MAX_SEARCHED)
+        .slice(-MAX_SEARCHED_ADDRESSES)
         .findLast((peer) => peer.address === change.address && peer.of !== undefined)?.of;
       if (of !== undefined) this.#addLostPeer(of, stamp, line);
     } else if (change.kind === 'met-peer') {
       const { serverId: of, address, shows } = change;
-      if (this.#peerAddresses.length < MAX_MET) this.#peerAddresses.push({ of, address, line });
+      if (this.#peerAddresses.length < MAX_PEER_ADDRESSES) this.#peerAddresses.push({ of, address, line });
       if (shows) this.add({ ...found, change: { kind: 'shows', role: shows } });
     } else if (!Number.isFinite(stamp) || this.#filter.isNew(change)) this.#changes.push(found);
   }

@@ -9,7 +9,7 @@ import type { Pass } from './pass.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
 import { matchesSeal, type ResumePoint, sealOf } from './seal.ts';
 import { searchMessages } from './searchMessages.ts';
-import { factsIn, type FoundFact, isReadInFull, readStretches } from './serverFacts.ts';
+import { factsIn, type FoundFact, isReadInFull, readFactsInRanges } from './serverFacts.ts';
 
 /**
  * The result of scanning a whole server log. A small log gets only the table, since `serverFacts` sees
@@ -32,7 +32,7 @@ interface StartDetails {
   readonly bannerFacts: readonly FoundFact[];
 }
 
-type Packed = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
+type PackedScan = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
 
 /**
  * Searches a log of any size for the scanned messages of the catalogue. When the log has grown, it searches
@@ -41,9 +41,9 @@ type Packed = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
 export const scanLog: Pass<ScannedLog> = {
   urgency: 'background',
   isCached: true,
-  continues: true,
-  pack: (scanned): Packed => ({ ...scanned, table: packTable(scanned.table) }),
-  unpack: (packed) => ({ ...(packed as Packed), table: unpackTable((packed as Packed).table) }),
+  canResume: true,
+  pack: (scanned): PackedScan => ({ ...scanned, table: packTable(scanned.table) }),
+  unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
   read: async (source, dialect, control = {}, earlier) => {
     const { size } = source;
     const texts = dialect.catalogue?.scanTexts() ?? [];
@@ -58,9 +58,11 @@ export const scanLog: Pass<ScannedLog> = {
       body.table,
       tail.table,
     ]);
-    const known = isGrown ? earlier.stampsBefore : NO_STARTS.stampsBefore;
+    const knownStamps = isGrown ? earlier.stampsBefore : NO_STARTS.stampsBefore;
     const rows = isReadInFull(size) ? [] : rowsOf(table);
-    const starts = isReadInFull(size) ? NO_STARTS : await readStarts(source, dialect, table, known, control);
+    const starts = isReadInFull(size)
+      ? NO_STARTS
+      : await readStarts(source, dialect, table, knownStamps, control);
     return {
       table,
       roles: rolesInTable(rows, starts.stampsBefore, dialect),
@@ -81,7 +83,7 @@ async function readStarts(
   source: ByteSource,
   dialect: Dialect,
   table: MessageTable,
-  known: StartDetails['stampsBefore'],
+  knownStamps: StartDetails['stampsBefore'],
   control: TaskControl,
 ): Promise<StartDetails> {
   const stampsBefore = new Map<number, Stamp | undefined>();
@@ -89,11 +91,11 @@ async function readStarts(
   const unlimited = [...table].flatMap(([kind, { mode }]) => (mode === 'unlimited' ? kind : []));
   for (const row of rowsOf(table, unlimited)) {
     const { byteOffset: from, line } = row;
-    const is = dialect.servers?.roleChange(row)?.kind;
-    if (is !== 'start' && is !== 'mode') continue;
-    stampsBefore.set(from, known.get(from) ?? (await stampBefore(source, dialect, from)));
-    if (is === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });
+    const kind = dialect.servers?.roleChange(row)?.kind;
+    if (kind !== 'start' && kind !== 'mode') continue;
+    stampsBefore.set(from, knownStamps.get(from) ?? (await stampBefore(source, dialect, from)));
+    if (kind === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });
   }
-  const { facts } = await readStretches(source, dialect, banners.slice(-MAX_BANNERS), control);
+  const { facts } = await readFactsInRanges(source, dialect, banners.slice(-MAX_BANNERS), control);
   return { stampsBefore, bannerFacts: facts };
 }

@@ -10,9 +10,9 @@ import {
   BurstDetector,
   type Truncation,
   joinTables,
-  laterCut,
+  laterTruncation,
   MAX_ROWS,
-  MAX_STEADY_ROWS,
+  MAX_SAMPLED_ROWS,
   type MessageTable,
   rowLimit,
   type TableRow,
@@ -35,30 +35,30 @@ const PART_BYTES = 4 << 20;
 const MAX_TRACE_LINES = 200;
 
 /**
- * Finds the records with some texts in a stretch of a log. It works from the end to the start, so that it
- * keeps the newest records of a flood and need not parse the older ones. Also returns the line at the end.
- * Rejects with the signal's reason or an I/O error.
+ * Finds the records that contain any of the texts, in a byte range of a log. It works from the end to the
+ * start, so that it keeps the newest records of a flood and need not parse the older ones. Also returns the
+ * line at the end. Rejects with the signal's reason or an I/O error.
  */
 export async function searchMessages(
   source: ByteSource,
   dialect: Dialect,
   texts: readonly SearchText[],
-  stretch: RecordRange,
+  range: RecordRange,
   { signal, progress }: TaskControl = {},
 ): Promise<{ readonly table: MessageTable; readonly line: number }> {
-  const before = dialect.catalogue?.beforeMessage ?? '';
+  const messagePrefix = dialect.catalogue?.beforeMessage ?? '';
   // Among texts with the same start, only the first is found, so the longest comes first.
   let searches = texts
-    .map((text) => new TextSearch(text, text.beginsMessage ? before + text.text : text.text))
+    .map((text) => new TextSearch(text, text.beginsMessage ? messagePrefix + text.text : text.text))
     .sort((a, b) => b.needle.length - a.needle.length);
   const modes = new Map(texts.flatMap(({ names, mode }) => names.map((name) => [name, mode] as const)));
-  const parts = await partsOf(source, dialect, stretch, { signal });
-  const found: { readonly table: PartTable; readonly lineCount: number }[] = [];
-  const all = searches;
+  const parts = await partsOf(source, dialect, range, { signal });
+  const partResults: { readonly table: PartTable; readonly lineCount: number }[] = [];
+  const allSearches = searches;
   let needles = searches.map(({ needle }) => needle);
   let limit = MAX_ROWS;
   for (const { from, to, line } of parts.toReversed()) {
-    if (searches.length === 0 && stretch.endLine !== undefined) break;
+    if (searches.length === 0 && range.endLine !== undefined) break;
     const table = new PartTable(modes, line);
     const active = searches;
     const wanted = {
@@ -69,17 +69,19 @@ export async function searchMessages(
       isInTrace: (index: number) => active[index]?.isInTrace === true,
     };
     for (const search of active) search.beginPart(limit);
-    const end = await searchRecords(source, dialect, wanted, (head) => table.take(head, active), { signal });
-    limit = rowLimit(all.filter(({ count }) => count > MAX_ROWS).length);
+    const end = await searchRecords(source, dialect, wanted, (header) => table.take(header, active), {
+      signal,
+    });
+    limit = rowLimit(allSearches.filter(({ count }) => count > MAX_ROWS).length);
     searches =
-      from === stretch.from ? [] : active.filter((search) => search.shouldContinue(from, table, limit));
+      from === range.from ? [] : active.filter((search) => search.shouldContinue(from, table, limit));
     if (searches.length < active.length) needles = searches.map(({ needle }) => needle);
-    found.unshift({ table, lineCount: end.line - line });
-    progress?.(stretch.to - from);
+    partResults.unshift({ table, lineCount: end.line - line });
+    progress?.(range.to - from);
   }
-  const counted = found.reduce((sum, { lineCount }) => sum + lineCount, 0);
-  let line = found.length < parts.length ? (stretch.endLine ?? NaN) - counted : stretch.line;
-  const tables = found.map(({ table, lineCount }) => {
+  const counted = partResults.reduce((sum, { lineCount }) => sum + lineCount, 0);
+  let line = partResults.length < parts.length ? (range.endLine ?? NaN) - counted : range.line;
+  const tables = partResults.map(({ table, lineCount }) => {
     const columns = table.finish(line);
     line += lineCount;
     return columns;
@@ -87,7 +89,9 @@ export async function searchMessages(
   return { table: joinTables(tables), line };
 }
 
-/** Cuts a stretch at head lines. The lines of the parts are counted only if their timestamps depend on them. */
+/**
+ * Splits a range at header lines. The lines of the parts are counted only if their timestamps depend on them.
+ */
 async function partsOf(
   source: ByteSource,
   dialect: Dialect,
@@ -97,8 +101,9 @@ async function partsOf(
   const parts: RecordRange[] = [];
   for (let { from, line } = whole; from < whole.to;) {
     const near = from + PART_BYTES;
-    const head = near + PART_BYTES / 4 < whole.to ? await findHeaderBefore(source, dialect, near) : whole.to;
-    const to = head === near ? await lineAfter(source, near) : head;
+    const header =
+      near + PART_BYTES / 4 < whole.to ? await findHeaderBefore(source, dialect, near) : whole.to;
+    const to = header === near ? await lineAfter(source, near) : header;
     parts.push({ from, to, line });
     if (dialect.restamp && to < whole.to)
       line += (await findText(source, [], () => true, control, { from, to, beginsLine: true })).lineEnds;
@@ -107,15 +112,15 @@ async function partsOf(
   return parts;
 }
 
-/** Counts the lines with one text against the limit. */
+/** The state of the search for one text: it counts the matching lines against the row limit. */
 class TextSearch {
   readonly text: SearchText;
   readonly needle: string;
   /** Whether the text may be on a later line of a record. */
   readonly isInTrace: boolean;
   #detector = new BurstDetector();
-  #steady = 0;
-  #bursts = 0;
+  #outsideBursts = 0;
+  #inBursts = 0;
   #skipsBursts = false;
   /** The first timestamp in the current part. */
   #first: Stamp | undefined;
@@ -128,7 +133,7 @@ class TextSearch {
 
   /** The records that counted against the limit so far. */
   get count(): number {
-    return this.#steady + this.#bursts;
+    return this.#outsideBursts + this.#inBursts;
   }
 
   beginPart(limit: number): void {
@@ -138,17 +143,17 @@ class TextSearch {
   }
 
   /** Whether the record on a line has to be parsed. Otherwise it is counted, or noted as left out. */
-  needs(head: FoundHeader, table: PartTable): boolean {
+  needs(header: FoundHeader, table: PartTable): boolean {
     const { mode, names } = this.text;
     if (mode === 'unlimited') return true;
-    const stamp = head.stamp();
+    const stamp = header.stamp();
     if (!Number.isFinite(stamp)) return !Number.isNaN(stamp);
     this.#first ??= stamp;
     if (mode === 'counted' && table.addToLast(names, stamp)) return false;
-    if (!this.#detector.isBurst(stamp)) this.#steady++;
-    else if (!this.#skipsBursts) this.#bursts++;
+    if (!this.#detector.isBurst(stamp)) this.#outsideBursts++;
+    else if (!this.#skipsBursts) this.#inBursts++;
     else {
-      table.cut(names, { byte: head.offset + 1, stamp });
+      table.truncate(names, { byte: header.offset + 1, stamp });
       return false;
     }
     return true;
@@ -156,9 +161,9 @@ class TextSearch {
 
   /** Whether to search before the part that begins at `byte`. If not, the table notes that. */
   shouldContinue(byte: number, table: PartTable, limit: number): boolean {
-    const isFull = this.count > limit && this.#steady >= MAX_STEADY_ROWS;
+    const isFull = this.count > limit && this.#outsideBursts >= MAX_SAMPLED_ROWS;
     if (!isFull || this.#first === undefined) return true;
-    table.cut(this.text.names, { byte, stamp: this.#first });
+    table.truncate(this.text.names, { byte, stamp: this.#first });
     return false;
   }
 }
@@ -180,12 +185,12 @@ class PartTable {
     this.#firstLine = firstLine;
   }
 
-  take(head: FoundHeader, searches: readonly TextSearch[]): void {
+  take(header: FoundHeader, searches: readonly TextSearch[]): void {
     let record: LogRecord | undefined;
-    for (const index of head.texts) {
+    for (const index of header.texts) {
       const search = searches[index];
-      if (!search?.needs(head, this)) continue;
-      record ??= head.record();
+      if (!search?.needs(header, this)) continue;
+      record ??= header.record();
       if (!record) return;
       const { text, names, finds } = search.text;
       if (!finds) this.#add(record.kind, record);
@@ -202,10 +207,10 @@ class PartTable {
     return true;
   }
 
-  cut(names: readonly string[], truncation: Truncation): void {
+  truncate(names: readonly string[], truncation: Truncation): void {
     for (const name of names) {
       const column = this.#columnOf(name);
-      column.truncation = laterCut(column.truncation, truncation);
+      column.truncation = laterTruncation(column.truncation, truncation);
     }
   }
 

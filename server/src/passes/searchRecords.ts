@@ -12,7 +12,7 @@ import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
 export interface WantedLines {
   /** ASCII texts. Each wanted line contains one. */
   readonly texts: readonly string[];
-  /** How many lines after the head line its record also needs. */
+  /** How many lines after the header line its record also needs. */
   readonly linesBehind: number;
   /**
    * Where to start, and the 0-based line that starts there. Without a line, the byte may be within a line,
@@ -22,7 +22,7 @@ export interface WantedLines {
   /** Where to stop. No text that starts there or later is found. */
   readonly to?: number;
   /**
-   * Whether a text, by its index, may also be on a later line of a record. Its head line is then visited in
+   * Whether a text, by its index, may also be on a later line of a record. Its header line is then visited in
    * place of that line.
    */
   readonly isInTrace?: (index: number) => boolean;
@@ -60,7 +60,7 @@ export async function searchRecords(
           isInTrace &&
           hit.needles.some(isInTrace) &&
           Number.isNaN(found.stamp()) &&
-          !(await found.moveToHead(byte))
+          !(await found.moveToHeader(byte))
         )
           continue;
         if (visit(found) === false) isWanted = false;
@@ -88,7 +88,7 @@ const LINES_PER_YIELD = 200;
  * How many records per text are cached to recognise repeats. A message has only a few kinds of exceptions.
  */
 const MAX_CACHED = 4;
-/** The length of the timestamp, if heads have a fixed shape. */
+/** The length of the timestamp, if headers have a fixed shape. */
 const STAMP_BYTES = 23;
 
 /** A cached record, with the bytes of its lines after the timestamp. */
@@ -96,10 +96,10 @@ interface CachedRecord {
   readonly record: LogRecord;
   readonly bytes: Uint8Array;
   /** Whether another record starts directly after them. */
-  readonly isCut: boolean;
+  readonly endsAtNextRecord: boolean;
 }
 
-/** A line with some of the texts. */
+/** A cursor on a line that contains one or more of the search texts. */
 export class FoundHeader {
   /** 0-based. */
   line = 0;
@@ -113,7 +113,7 @@ export class FoundHeader {
   /** The last few records for each text. Logs repeat many messages. */
   readonly #recent = new Map<number, CachedRecord[]>();
   #bytes: Uint8Array = new Uint8Array(0);
-  #from = 0;
+  #bufferOffset = 0;
   #loaded: BufferedBytes | undefined;
 
   constructor(source: ByteSource, dialect: Dialect, linesBehind: number) {
@@ -130,27 +130,29 @@ export class FoundHeader {
     this.offset = offset;
     this.texts = needles;
     const loaded = this.#loaded;
-    return this.#use(bytes, from) || (loaded !== undefined && this.#use(loaded.bytes, loaded.offset));
+    return (
+      this.#setBuffer(bytes, from) || (loaded !== undefined && this.#setBuffer(loaded.bytes, loaded.offset))
+    );
   }
 
-  #use(bytes: Uint8Array, from: number): boolean {
+  #setBuffer(bytes: Uint8Array, from: number): boolean {
     const { offset } = this;
     this.#bytes = bytes;
-    this.#from = from;
+    this.#bufferOffset = from;
     return offset >= from && Math.min(this.#source.size, offset + MAX_RECORD_BYTES) <= from + bytes.length;
   }
 
   /**
-   * Moves from a later line of a record to its head line. Returns false if none is near, at or after the byte
-   * `first`.
+   * Moves from a later line of a record to its header line. Returns false if none is near, at or after the
+   * byte `first`.
    */
-  async moveToHead(first: number): Promise<boolean> {
+  async moveToHeader(first: number): Promise<boolean> {
     const limit = Math.max(first, this.offset - MAX_RECORD_BYTES);
-    if (this.#from > limit) await this.load(limit);
+    if (this.#bufferOffset > limit) await this.load(limit);
     while (this.offset > limit) {
-      const end = this.offset - this.#from - 1;
+      const end = this.offset - this.#bufferOffset - 1;
       const lineFeed = end > 0 ? this.#bytes.lastIndexOf(LF, end - 1) : -1;
-      this.offset = this.#from + lineFeed + 1;
+      this.offset = this.#bufferOffset + lineFeed + 1;
       this.line--;
       if (this.offset >= limit && !Number.isNaN(this.stamp())) return true;
     }
@@ -161,13 +163,13 @@ export class FoundHeader {
   async load(from = this.offset): Promise<void> {
     const bytes = new Uint8Array(Math.min(this.#source.size, this.offset + 2 * MAX_RECORD_BYTES) - from);
     this.#bytes = bytes.subarray(0, await this.#source.read(bytes, from));
-    this.#from = from;
+    this.#bufferOffset = from;
     this.#loaded = { bytes: this.#bytes, offset: from };
   }
 
   /** Returns the line's timestamp. NaN if it does not start a record. */
   stamp(): Stamp {
-    const start = this.offset - this.#from;
+    const start = this.offset - this.#bufferOffset;
     const lineFeed = this.#bytes.indexOf(LF, start);
     const end = lineFeed < 0 ? this.#bytes.length : lineFeed;
     const text = start + byteOrderMark(this.#bytes, start, end);
@@ -176,20 +178,20 @@ export class FoundHeader {
 
   /** Decodes the record that starts on this line, if there is one. */
   record(): LogRecord | undefined {
-    const place = this.offset - this.#from;
+    const position = this.offset - this.#bufferOffset;
     const [text = -1] = this.texts;
     const recent = this.#recent.get(text) ?? [];
     for (const cachedRecord of recent)
-      if (this.#repeats(cachedRecord, place)) return this.#again(cachedRecord.record);
-    const section = this.#linesAt(place, this.line);
+      if (this.#isRepeatOf(cachedRecord, position)) return this.#copyToThisLine(cachedRecord.record);
+    const section = this.#linesAt(position, this.line);
     const [record] = this.#dialect.read(section, undefined, 'table');
     if (record?.line !== this.line) return undefined;
     if (this.#dialect.headerShape && !this.#dialect.restamp)
       this.#recent.set(text, [
         {
           record,
-          bytes: this.#bytes.slice(place + STAMP_BYTES, section.end),
-          isCut: section.lines.length <= this.#linesBehind,
+          bytes: this.#bytes.slice(position + STAMP_BYTES, section.end),
+          endsAtNextRecord: section.lines.length <= this.#linesBehind,
         },
         ...recent.slice(0, MAX_CACHED - 1),
       ]);
@@ -197,23 +199,24 @@ export class FoundHeader {
   }
 
   /** Copies a cached record to this line. */
-  #again(record: LogRecord): LogRecord {
+  #copyToThisLine(record: LogRecord): LogRecord {
     // Assigning to a copy is faster than overriding in the object literal.
-    const again: { -readonly [Key in keyof LogRecord]: LogRecord[Key] } = { ...record };
-    again.line = this.line;
-    again.endLine += this.line - record.line;
-    again.byteOffset = this.offset;
-    again.stamp = this.stamp();
-    return again;
+    const copy: { -readonly [Key in keyof LogRecord]: LogRecord[Key] } = { ...record };
+    copy.line = this.line;
+    copy.endLine += this.line - record.line;
+    copy.byteOffset = this.offset;
+    copy.stamp = this.stamp();
+    return copy;
   }
 
   /** Whether the lines at `position` equal a cached record's, apart from the timestamp. */
-  #repeats({ bytes, isCut }: CachedRecord, position: number): boolean {
+  #isRepeatOf({ bytes, endsAtNextRecord }: CachedRecord, position: number): boolean {
     const end = position + STAMP_BYTES + bytes.length;
     if (this.#bytes[end - 2] !== bytes[bytes.length - 2]) return false;
     if (Buffer.compare(this.#bytes.subarray(position + STAMP_BYTES, end), bytes) !== 0) return false;
     return (
-      !isCut || !Number.isNaN(this.#dialect.headerFinder().stampAt(this.#bytes, end, this.#bytes.length))
+      !endsAtNextRecord ||
+      !Number.isNaN(this.#dialect.headerFinder().stampAt(this.#bytes, end, this.#bytes.length))
     );
   }
 
@@ -222,7 +225,7 @@ export class FoundHeader {
     const bytes = this.#bytes;
     const lines: string[] = [];
     const offsets: number[] = [];
-    const heads = this.#dialect.headerFinder(line);
+    const finder = this.#dialect.headerFinder(line);
     const stamps: number[] = [];
     const limit = Math.min(bytes.length, position + MAX_RECORD_BYTES);
     let start = position;
@@ -231,19 +234,19 @@ export class FoundHeader {
       const next = lineFeed < 0 || lineFeed > limit ? limit : lineFeed;
       const end = next > start && bytes[next - 1] === CR ? next - 1 : next;
       // Servers that lose their leader all log at once, so their lines are interleaved.
-      if (heads.isFromOtherLog?.(bytes, start, end) !== true) lineCount++;
+      if (finder.isFromOtherLog?.(bytes, start, end) !== true) lineCount++;
       else if (lineCount === 0) break;
       // Stack frames are not needed.
       const isFrame = lineCount > 1 && bytes[start] === TAB && this.#dialect.headerShape;
-      const at = isFrame ? NaN : heads.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
+      const at = isFrame ? NaN : finder.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
       const isNextRecord = stamps.length > 0 && !Number.isNaN(at);
       if (isNextRecord) break;
       stamps.push(at);
       lines.push(isFrame ? '' : decoder.decode(bytes.subarray(start, end)));
-      offsets.push(this.#from + start);
+      offsets.push(this.#bufferOffset + start);
       start = next + 1;
     }
-    // With the timestamps, a dialect whose heads have a fixed shape need not parse them again.
+    // With the timestamps, a dialect whose headers have a fixed shape need not parse them again.
     return { firstLine: line, lines, offsets, end: start, ...(this.#dialect.headerShape && { stamps }) };
   }
 }

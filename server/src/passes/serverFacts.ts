@@ -13,7 +13,7 @@ import { MissingLineDetector } from './missingLines.ts';
 import type { Pass } from './pass.ts';
 import { type CollectedRoleChanges, RoleChangeCollector } from './roleChangeCollector.ts';
 
-/** A fact, the first line that states it, and how many do. */
+/** A fact, with the first line that states it and the number of such lines. */
 export interface FoundFact extends ServerFact {
   /** 0-based. NaN if the lines before it were not counted. */
   readonly line: number;
@@ -61,15 +61,15 @@ const FIRST_BYTES = 64 << 10;
 /** Whether the two ends of a log of this size cover all of it. */
 export const isReadInFull = (size: number): boolean => size <= 2 * END_BYTES;
 
-/** Reads which servers a log is about, and what it says about them. */
+/** The pass that reads which servers a log mentions, and the facts about them. */
 export const serverFacts: Pass<ServerFacts> = {
   urgency: 'soon',
   isCached: true,
-  isShort: (dialect) => !statesRoles(dialect),
+  isShort: (dialect) => !logsRoles(dialect),
   read: async (source, dialect, control = {}) => {
     const { size } = source;
     if (!dialect.servers) return { ...NO_FACTS, facts: await versionsIn(source, dialect) };
-    const all = { from: 0, to: statesRoles(dialect) ? size : Math.min(size, FIRST_BYTES), line: 0 };
+    const all = { from: 0, to: logsRoles(dialect) ? size : Math.min(size, FIRST_BYTES), line: 0 };
     const facts = await readEnds(source, dialect, all, control);
     if (isReadInFull(all.to) || facts.unread) return facts;
     // One end of the file holds something else: another server's log, or a script's output.
@@ -85,20 +85,20 @@ export const serverFacts: Pass<ServerFacts> = {
 async function readEnds(
   source: ByteSource,
   dialect: Dialect,
-  part: WholeLines,
+  part: LineRange,
   control: TaskControl,
 ): Promise<ServerFacts> {
   if (isReadInFull(part.to - part.from)) {
-    const { spans, ...facts } = await readStretches(source, dialect, [part], control);
+    const { spans, ...facts } = await readFactsInRanges(source, dialect, [part], control);
     return { ...facts, first: spans[0]?.first, last: spans[0]?.last, unread: undefined };
   }
-  const head = await findHeaderBefore(source, dialect, part.from + END_BYTES);
-  const tail = await lineAfter(source, part.to - END_BYTES);
+  const headEnd = await findHeaderBefore(source, dialect, part.from + END_BYTES);
+  const tailStart = await lineAfter(source, part.to - END_BYTES);
   const ends = [
-    { ...part, to: head },
-    { from: tail, to: part.to, line: undefined },
+    { ...part, to: headEnd },
+    { from: tailStart, to: part.to, line: undefined },
   ];
-  const { spans, ...facts } = await readStretches(source, dialect, ends, control);
+  const { spans, ...facts } = await readFactsInRanges(source, dialect, ends, control);
   const [start, end] = spans;
   const [from, to] = [start?.last, end?.first];
   return {
@@ -106,11 +106,13 @@ async function readEnds(
     first: start?.first ?? end?.first,
     last: end?.last ?? start?.last,
     unread:
-      from === undefined || to === undefined ? undefined : { from, to, offset: head, bytes: tail - head },
+      from === undefined || to === undefined
+        ? undefined
+        : { from, to, offset: headEnd, bytes: tailStart - headEnd },
   };
 }
 
-const statesRoles = ({ catalogue }: Dialect): boolean => catalogue !== undefined;
+const logsRoles = ({ catalogue }: Dialect): boolean => catalogue !== undefined;
 
 const NO_FACTS: ServerFacts = {
   ...new RoleChangeCollector().finish(),
@@ -139,21 +141,21 @@ async function versionsIn(source: ByteSource, dialect: Dialect): Promise<FoundFa
 }
 
 /** A part of a log that consists of whole lines. */
-interface WholeLines {
+interface LineRange {
   readonly from: number;
   readonly to: number;
   /** Its first line, 0-based. Undefined if the lines before it were not counted. */
   readonly line: number | undefined;
 }
 
-interface StretchFacts
+interface RangeFacts
   extends
     CollectedRoleChanges,
     Pick<
       ServerFacts,
       'facts' | 'commits' | 'hasOnlyWarnings' | 'hasMissingLines' | 'hasOnlyRoleLines' | 'isInterleaved'
     > {
-  /** The first and last timestamp of each stretch, if it has any. */
+  /** The first and last timestamp of each range, if it has any. */
   readonly spans: readonly { readonly first: Stamp | undefined; readonly last: Stamp | undefined }[];
 }
 
@@ -164,24 +166,24 @@ const forServers = (dialect: Dialect): Dialect => ({
 });
 
 /** How many bytes of records are decoded between yields. */
-const BYTES_AT_ONCE = 16 << 10;
+const BYTES_PER_YIELD = 16 << 10;
 
 /**
  * Reads all records of some parts of a log for facts and role changes. Rejects with the signal's reason or
  * an I/O error.
  */
-export async function readStretches(
+export async function readFactsInRanges(
   source: ByteSource,
   dialect: Dialect,
-  stretches: readonly WholeLines[],
+  ranges: readonly LineRange[],
   { signal }: TaskControl = {},
-): Promise<StretchFacts> {
+): Promise<RangeFacts> {
   const collector = new FactCollector(dialect);
-  for (const { from, to, line } of stretches) {
+  for (const { from, to, line } of ranges) {
     collector.begin();
-    const read = chunksOf(subSource(source, from, to - from), BYTES_AT_ONCE);
-    const chunks = from === 0 && statesRoles(dialect) ? collector.missingLines.watchHead(read) : read;
-    for await (const batch of eachRecord(chunks, forServers(dialect), signal, line ?? 0, BYTES_AT_ONCE)) {
+    const read = chunksOf(subSource(source, from, to - from), BYTES_PER_YIELD);
+    const chunks = from === 0 && logsRoles(dialect) ? collector.missingLines.watchHead(read) : read;
+    for await (const batch of eachRecord(chunks, forServers(dialect), signal, line ?? 0, BYTES_PER_YIELD)) {
       for (const record of batch)
         collector.add(record, line === undefined ? NaN : record.line, from + record.byteOffset);
       await yieldToOthers();
@@ -203,7 +205,7 @@ export const MAX_FACTS = 5_000;
 /** Changes of the myid that one server's log may have without a logged start. */
 const MAX_MYID_CHANGES = 3;
 
-const COMMIT = sharedMoment.sessionBegan('');
+const COMMIT_KEY_PREFIX = sharedMoment.sessionBegan('');
 
 class FactCollector {
   readonly #servers: Dialect['servers'];
@@ -222,7 +224,7 @@ class FactCollector {
     this.#moments = sharedMoments;
   }
 
-  /** Begins another stretch. */
+  /** Begins another range. */
   begin(): void {
     this.#changes.skip();
     this.missingLines.skip();
@@ -245,7 +247,7 @@ class FactCollector {
     if (change) this.#changes.add({ change, stamp, line, offset, after: span?.last });
     if (!span || !Number.isFinite(stamp)) return;
     const session = this.#moments?.on(record.message, false);
-    if (session?.startsWith(COMMIT)) this.#commits.push({ session, stamp, byteOffset: offset });
+    if (session?.startsWith(COMMIT_KEY_PREFIX)) this.#commits.push({ session, stamp, byteOffset: offset });
     span.first ??= stamp;
     span.last = stamp;
   }
@@ -261,7 +263,7 @@ class FactCollector {
     else if (this.#facts.size < MAX_FACTS) this.#facts.set(key, merged(fact, { line, offset, count: 1 }));
   }
 
-  finish(): StretchFacts {
+  finish(): RangeFacts {
     return {
       ...this.#changes.finish(),
       facts: [...this.#facts.values()],

@@ -17,7 +17,7 @@ export interface ServerMessages {
 /** How many lines with a frequent text are read per log. Each takes a few microseconds. */
 const MAX_FREQUENT = 50_000;
 
-/** Finds messages between servers by a few texts. */
+/** The pass that finds messages between servers, by searching for a few fixed texts. */
 export const serverMessages: Pass<ServerMessages> = { urgency: 'background', read: readMessages };
 
 async function readMessages(

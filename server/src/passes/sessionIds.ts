@@ -27,7 +27,7 @@ export class SessionIds {
   sharing(id: bigint): bigint[] {
     const hash = Number(BigInt.asUintN(32, (id >> 32n) ^ id));
     const others: bigint[] = [];
-    for (let at = countBelow(this.#hashes, hash * PLACES); this.#hashAt(at) === hash; at++) {
+    for (let at = countBelow(this.#hashes, hash * INDEX_RANGE); this.#hashAt(at) === hash; at++) {
       const other = this.#idAt(at);
       if (other !== id) others.push(other);
     }
@@ -48,11 +48,11 @@ export class SessionIds {
   }
 
   #hashAt(at: number): number {
-    return Math.floor((this.#hashes[at] ?? NaN) / PLACES);
+    return Math.floor((this.#hashes[at] ?? NaN) / INDEX_RANGE);
   }
 
   #idAt(at: number): bigint {
-    return this.all[(this.#hashes[at] ?? 0) % PLACES] ?? 0n;
+    return this.all[(this.#hashes[at] ?? 0) % INDEX_RANGE] ?? 0n;
   }
 
   /** Finds up to `limit` sessions whose id starts with some digits, in hex or decimal. */
@@ -62,7 +62,7 @@ export class SessionIds {
     const hex = /^(?:0x)?([0-9a-f]{1,16})$/.exec(query)?.[1];
     const take = (low: bigint, high: bigint): void => {
       for (
-        let position = lowerPlace(this.all, low);
+        let position = lowerBound(this.all, low);
         position < this.all.length && matches.size < limit;
         position++
       ) {
@@ -73,16 +73,16 @@ export class SessionIds {
     };
     if (hex !== undefined) {
       const digits = hex.replace(/^0+(?=.)/, '');
-      for (let more = 0; digits.length + more <= 16; more++) {
-        const low = BigInt(`0x${digits}`) << BigInt(4 * more);
-        take(low, low + (1n << BigInt(4 * more)) - 1n);
+      for (let missingDigits = 0; digits.length + missingDigits <= 16; missingDigits++) {
+        const low = BigInt(`0x${digits}`) << BigInt(4 * missingDigits);
+        take(low, low + (1n << BigInt(4 * missingDigits)) - 1n);
       }
     }
     if (/^-?\d{1,20}$/.test(query)) {
       const isNegative = query.startsWith('-');
       const decimal = query.slice(isNegative ? 1 : 0);
-      for (let more = 0; decimal.length + more <= 20; more++) {
-        const scale = 10n ** BigInt(more);
+      for (let missingDigits = 0; decimal.length + missingDigits <= 20; missingDigits++) {
+        const scale = 10n ** BigInt(missingDigits);
         const low = BigInt(decimal) * scale;
         const high = low + scale - 1n;
         if (!isNegative) {
@@ -96,13 +96,13 @@ export class SessionIds {
 }
 
 /** How many ids are sorted between yields. */
-const RUN = 1 << 14;
+const IDS_PER_YIELD = 1 << 14;
 
 /** Sorts ids in ascending order, part by part, and yields between. */
 export async function sorted(ids: BigUint64Array): Promise<BigUint64Array> {
   const runs: BigUint64Array[] = [];
-  for (let from = 0; from < ids.length; from += RUN) {
-    runs.push(ids.slice(from, from + RUN).sort());
+  for (let from = 0; from < ids.length; from += IDS_PER_YIELD) {
+    runs.push(ids.slice(from, from + IDS_PER_YIELD).sort());
     await yieldToOthers();
   }
   return unionOfAll(runs);
@@ -125,13 +125,13 @@ async function unionOfAll(lists: readonly BigUint64Array[]): Promise<BigUint64Ar
 }
 
 /** More than the number of ids in any logs. A hash times this is still a safe integer. */
-const PLACES = 2 ** 21;
+const INDEX_RANGE = 2 ** 21;
 const BUCKETS = 64;
 const BUCKET_BITS = 26;
 
 /** Packs each id's hash and index into one number, and sorts these part by part, yielding in between. */
 export async function hashesOf(ids: BigUint64Array): Promise<Float64Array> {
-  const count = Math.min(ids.length, PLACES);
+  const count = Math.min(ids.length, INDEX_RANGE);
   const halves = halvesOf(ids);
   const hashAt = (position: number): number =>
     ((halves[2 * position] ?? 0) ^ (halves[2 * position + 1] ?? 0)) >>> 0;
@@ -149,11 +149,11 @@ export async function hashesOf(ids: BigUint64Array): Promise<Float64Array> {
     const bucket = hash >>> BUCKET_BITS;
     const at = (next[bucket] ?? 0) - 1;
     next[bucket] = at;
-    keys[at] = hash * PLACES + position;
+    keys[at] = hash * INDEX_RANGE + position;
   }
   for (let bucket = 0; bucket < BUCKETS; bucket++) {
     keys.subarray(ends[bucket - 1] ?? 0, ends[bucket]).sort();
-    if (count > RUN && bucket % 8 === 7) await yieldToOthers();
+    if (count > IDS_PER_YIELD && bucket % 8 === 7) await yieldToOthers();
   }
   return keys;
 }
@@ -175,25 +175,25 @@ function union(ids: BigUint64Array, others: BigUint64Array): BigUint64Array {
         : b >= right.length
           ? -1
           : (left[a + 1] ?? 0) - (right[b + 1] ?? 0) || (left[a] ?? 0) - (right[b] ?? 0);
-    const [from, place] = order <= 0 ? [left, a] : [right, b];
-    out[at] = from[place] ?? 0;
-    out[at + 1] = from[place + 1] ?? 0;
+    const [from, index] = order <= 0 ? [left, a] : [right, b];
+    out[at] = from[index] ?? 0;
+    out[at + 1] = from[index + 1] ?? 0;
     if (order <= 0) a += 2;
     if (order >= 0) b += 2;
   }
   return all.slice(0, at / 2);
 }
 
-function lowerPlace(ids: BigUint64Array, id: bigint): number {
-  const place = placeOf(ids, id);
-  return place < 0 ? -1 - place : place;
+function lowerBound(ids: BigUint64Array, id: bigint): number {
+  const index = binarySearch(ids, id);
+  return index < 0 ? -1 - index : index;
 }
 
 /**
  * Returns the index of an id in an ascending list. If it is absent, returns -1 minus the index where it would
  * be inserted.
  */
-export function placeOf(ids: BigUint64Array, id: bigint): number {
+export function binarySearch(ids: BigUint64Array, id: bigint): number {
   let [low, high] = [0, ids.length];
   while (low < high) {
     const middle = (low + high) >>> 1;

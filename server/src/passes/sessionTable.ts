@@ -1,6 +1,6 @@
 import { type Stamp, stamp } from '../log/instant.ts';
 import type { SessionStepKind, TenureMark } from '../log/session.ts';
-import { placeOf, SessionIds } from './sessionIds.ts';
+import { binarySearch, SessionIds } from './sessionIds.ts';
 
 /** A line of a log with its time. */
 export interface DatedLine {
@@ -85,7 +85,7 @@ export interface StepColumns extends LineColumns {
   readonly timeout: Uint32Array;
 }
 
-/** The same in columns, which one thread can hand to another without a copy. */
+/** A {@link SessionTable} as typed arrays, which can be transferred between threads without a copy. */
 export interface SessionColumns extends Pick<SessionTable, 'marks' | 'isCut'> {
   /** Ids in ascending order, and their `hashesOf` (sessionIds.ts). */
   readonly ids: BigUint64Array;
@@ -98,9 +98,9 @@ export interface SessionColumns extends Pick<SessionTable, 'marks' | 'isCut'> {
 }
 
 /** Creates a table from the columns that the pass returns. */
-export const sessionTable = (columns: SessionColumns): SessionTable => new TableColumns(columns);
+export const sessionTable = (columns: SessionColumns): SessionTable => new ColumnarSessionTable(columns);
 
-class TableColumns implements SessionTable {
+class ColumnarSessionTable implements SessionTable {
   readonly ids: SessionIds;
   readonly marks: readonly DatedMark[];
   readonly isCut: boolean;
@@ -123,10 +123,10 @@ class TableColumns implements SessionTable {
   }
 
   of(id: bigint): SessionInLog | undefined {
-    const place = placeOf(this.ids.all, id);
-    if (place < 0) return undefined;
+    const index = binarySearch(this.ids.all, id);
+    if (index < 0) return undefined;
     const steps: DatedStep[] = [];
-    const [from = 0, to = 0] = [this.#steps.starts[place], this.#steps.starts[place + 1]];
+    const [from = 0, to = 0] = [this.#steps.starts[index], this.#steps.starts[index + 1]];
     for (let at = from; at < to; at++) {
       const kind = STEP_KINDS[this.#steps.kind[at] ?? 0];
       const timeout = this.#steps.timeout[at];
@@ -134,9 +134,9 @@ class TableColumns implements SessionTable {
         steps.push({ kind, timeoutMs: timeout === 0 ? undefined : timeout, ...lineAt(this.#steps, at) });
     }
     return {
-      lines: this.#counts[place] ?? 0,
-      first: lineAt(this.#first, place),
-      last: lineAt(this.#last, place),
+      lines: this.#counts[index] ?? 0,
+      first: lineAt(this.#first, index),
+      last: lineAt(this.#last, index),
       steps,
     };
   }

@@ -1,6 +1,6 @@
 import type { SessionsOnLine, SessionStepKind } from '../log/session.ts';
 import { yieldToOthers } from '../reading/yielder.ts';
-import { bytes, type NumberColumn, doubles, words } from './columns.ts';
+import { uint8Column, type NumberColumn, float64Column, uint32Column } from './columns.ts';
 import { hashesOf, sorted } from './sessionIds.ts';
 import {
   type DatedLine,
@@ -19,7 +19,7 @@ const MAX_MARKS = 20_000;
 /** How many sessions are sorted between yields. */
 const SESSIONS_PER_YIELD = 4_000;
 
-interface MarkColumns {
+interface GrowingLineColumns {
   readonly line: NumberColumn<Uint32Array>;
   readonly byteOffset: NumberColumn<Float64Array>;
   readonly stamp: NumberColumn<Float64Array>;
@@ -28,16 +28,16 @@ interface MarkColumns {
 /** Collects the sessions on the lines of one log, in file order. At a limit, it forgets the older half. */
 export class SessionTableBuilder {
   readonly #rows = new Map<bigint, number>();
-  readonly #lines = words();
-  readonly #first = { line: words(), byteOffset: doubles(), stamp: doubles() };
-  readonly #last = { line: words(), byteOffset: doubles(), stamp: doubles() };
+  readonly #lineCounts = uint32Column();
+  readonly #first = { line: uint32Column(), byteOffset: float64Column(), stamp: float64Column() };
+  readonly #last = { line: uint32Column(), byteOffset: float64Column(), stamp: float64Column() };
   readonly #steps = {
-    row: words(),
-    kind: bytes(),
-    timeout: words(),
-    line: words(),
-    byteOffset: doubles(),
-    stamp: doubles(),
+    row: uint32Column(),
+    kind: uint8Column(),
+    timeout: uint32Column(),
+    line: uint32Column(),
+    byteOffset: float64Column(),
+    stamp: float64Column(),
   };
   readonly #marks: DatedMark[] = [];
   #stepCount = 0;
@@ -55,8 +55,8 @@ export class SessionTableBuilder {
     if (this.#stepCount >= MAX_STEPS) this.#forgetUntil(this.#steps.line.get(this.#stepCount >> 1));
     for (const id of ids) {
       const row = this.#rowOf(id, at);
-      this.#lines.set(row, this.#lines.get(row) + 1);
-      this.#put(this.#last, row, at);
+      this.#lineCounts.set(row, this.#lineCounts.get(row) + 1);
+      this.#setLine(this.#last, row, at);
       if (step !== undefined) this.#addStep(row, step, timeoutMs, at);
     }
   }
@@ -66,8 +66,8 @@ export class SessionTableBuilder {
     if (existing !== undefined) return existing;
     const row = this.#rows.size;
     this.#rows.set(id, row);
-    this.#lines.set(row, 0);
-    this.#put(this.#first, row, at);
+    this.#lineCounts.set(row, 0);
+    this.#setLine(this.#first, row, at);
     return row;
   }
 
@@ -76,13 +76,13 @@ export class SessionTableBuilder {
     this.#steps.row.set(step, row);
     this.#steps.kind.set(step, STEP_NUMBERS[kind]);
     this.#steps.timeout.set(step, timeoutMs ?? 0);
-    this.#put(this.#steps, step, at);
+    this.#setLine(this.#steps, step, at);
   }
 
   /** Forgets the steps up to a line, and the sessions that no later line names. */
   #forgetUntil(line: number): void {
     this.#isCut = true;
-    const rowColumns = [this.#lines, ...Object.values(this.#first), ...Object.values(this.#last)];
+    const rowColumns = [this.#lineCounts, ...Object.values(this.#first), ...Object.values(this.#last)];
     const newRows = new Uint32Array(this.#rows.size);
     let rows = 0;
     for (const [id, row] of this.#rows) {
@@ -105,7 +105,7 @@ export class SessionTableBuilder {
     this.#stepCount = steps;
   }
 
-  #put(columns: MarkColumns, row: number, { line, byteOffset, stamp: when }: DatedLine): void {
+  #setLine(columns: GrowingLineColumns, row: number, { line, byteOffset, stamp: when }: DatedLine): void {
     columns.line.set(row, line);
     columns.byteOffset.set(row, byteOffset);
     columns.stamp.set(row, when);
@@ -113,52 +113,52 @@ export class SessionTableBuilder {
 
   /** Sorts what was collected by id. Yields on the way. */
   async finish(): Promise<SessionColumns> {
-    const named = new BigUint64Array(this.#rows.size);
+    const unsortedIds = new BigUint64Array(this.#rows.size);
     let count = 0;
     for (const id of this.#rows.keys()) {
-      named[count++] = id;
+      unsortedIds[count++] = id;
       if (count % SESSIONS_PER_YIELD === 0) await yieldToOthers();
     }
-    const ids = await sorted(named);
+    const ids = await sorted(unsortedIds);
     const rows = new Uint32Array(ids.length);
-    const places = new Uint32Array(ids.length);
+    const positionOfRow = new Uint32Array(ids.length);
     for (let position = 0; position < ids.length; position++) {
       const row = this.#rows.get(ids[position] ?? 0n) ?? 0;
       rows[position] = row;
-      places[row] = position;
+      positionOfRow[row] = position;
       if (position % SESSIONS_PER_YIELD === 0) await yieldToOthers();
     }
-    const taken = (columns: MarkColumns): LineColumns => ({
-      line: columns.line.taken(rows),
-      byteOffset: columns.byteOffset.taken(rows),
-      stamp: columns.stamp.taken(rows),
+    const select = (columns: GrowingLineColumns): LineColumns => ({
+      line: columns.line.select(rows),
+      byteOffset: columns.byteOffset.select(rows),
+      stamp: columns.stamp.select(rows),
     });
-    const ends = [taken(this.#first), taken(this.#last)] as const;
+    const ends = [select(this.#first), select(this.#last)] as const;
     await yieldToOthers();
     // Steps by session, in file order within one.
     const starts = new Uint32Array(ids.length + 1);
     for (let step = 0; step < this.#stepCount; step++) {
-      const place = places[this.#steps.row.get(step)] ?? 0;
-      starts[place + 1] = (starts[place + 1] ?? 0) + 1;
+      const position = positionOfRow[this.#steps.row.get(step)] ?? 0;
+      starts[position + 1] = (starts[position + 1] ?? 0) + 1;
     }
     for (let position = 0; position < ids.length; position++)
       starts[position + 1] = (starts[position + 1] ?? 0) + (starts[position] ?? 0);
     const next = starts.slice();
     const order = new Uint32Array(this.#stepCount);
     for (let step = 0; step < this.#stepCount; step++) {
-      const place = places[this.#steps.row.get(step)] ?? 0;
-      const at = next[place] ?? 0;
+      const position = positionOfRow[this.#steps.row.get(step)] ?? 0;
+      const at = next[position] ?? 0;
       order[at] = step;
-      next[place] = at + 1;
+      next[position] = at + 1;
     }
     await yieldToOthers();
     const steps = {
       starts,
-      kind: this.#steps.kind.taken(order),
-      timeout: this.#steps.timeout.taken(order),
-      line: this.#steps.line.taken(order),
-      byteOffset: this.#steps.byteOffset.taken(order),
-      stamp: this.#steps.stamp.taken(order),
+      kind: this.#steps.kind.select(order),
+      timeout: this.#steps.timeout.select(order),
+      line: this.#steps.line.select(order),
+      byteOffset: this.#steps.byteOffset.select(order),
+      stamp: this.#steps.stamp.select(order),
     };
     const [first, last] = ends;
     return {
@@ -166,7 +166,7 @@ export class SessionTableBuilder {
       hashes: await hashesOf(ids),
       marks: this.#marks,
       isCut: this.#isCut,
-      counts: this.#lines.taken(rows),
+      counts: this.#lineCounts.select(rows),
       first,
       last,
       steps,

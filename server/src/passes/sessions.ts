@@ -8,7 +8,7 @@ import type { Pass } from './pass.ts';
 import type { SessionColumns } from './sessionTable.ts';
 import { SessionTableBuilder } from './sessionTableBuilder.ts';
 
-/** Finds the sessions that a log names, by a few texts. */
+/** The pass that finds the sessions in a log, by searching for a few fixed texts. */
 export const sessions: Pass<SessionColumns> = { urgency: 'background', read: readSessions };
 
 async function readSessions(
@@ -26,13 +26,15 @@ async function readSessions(
   const finder = dialect.headerFinder();
   const visit = (found: LineInChunk): void | Promise<void> => {
     const { bytes, start, end, offset, line } = found;
-    const named = reader.on(decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_LINE_BYTES))));
-    if (!named) return undefined;
-    const add = (stamp = NO_STAMP): void => builder.add(named, { line, byteOffset: offset, stamp });
-    const headStamp = finder.stampAt(bytes, start, end);
-    const stamp = Number.isNaN(headStamp)
+    const sessionsOnLine = reader.on(
+      decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_LINE_BYTES))),
+    );
+    if (!sessionsOnLine) return undefined;
+    const add = (stamp = NO_STAMP): void => builder.add(sessionsOnLine, { line, byteOffset: offset, stamp });
+    const headerStamp = finder.stampAt(bytes, start, end);
+    const stamp = Number.isNaN(headerStamp)
       ? stampAbove(found, (from, to) => finder.stampAt(bytes, from, to))
-      : headStamp;
+      : headerStamp;
     // Return a promise only if the record starts in an earlier chunk, which few lines need.
     if (stamp === undefined) return stampBefore(source, dialect, offset).then(add);
     add(stamp);
@@ -43,8 +45,8 @@ async function readSessions(
 
 const MAX_LINE_BYTES = 64 << 10;
 const LF = 0x0a;
-/** How many lines above are searched for the record's head: more than a stack trace has. */
-const MAX_ABOVE = 200;
+/** How many lines above are searched for the record's header: more than a stack trace has. */
+const MAX_LINES_ABOVE = 200;
 
 /** Finds the timestamp of a line's record, if the record starts in the same chunk. */
 function stampAbove(
@@ -52,7 +54,7 @@ function stampAbove(
   stampAt: (start: number, end: number) => Stamp,
 ): Stamp | undefined {
   let end = start === 0 ? -1 : bytes.lastIndexOf(LF, start - 1);
-  for (let count = 0; end > 0 && count < MAX_ABOVE; count++) {
+  for (let count = 0; end > 0 && count < MAX_LINES_ABOVE; count++) {
     const lineFeed = bytes.lastIndexOf(LF, end - 1);
     const stamp = stampAt(lineFeed + 1, end);
     if (Number.isFinite(stamp)) return stamp;

@@ -6,7 +6,7 @@ import { countBytes, timed } from '../log/timings.ts';
 import { kernelCode } from '../reading/kernel/kernelCode.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { Urgency } from './pass.ts';
-import type { Answers, Job, Order, WorkerMessage, WorkerData } from './worker.ts';
+import type { JobResults, Job, JobRequest, WorkerMessage, WorkerData } from './worker.ts';
 
 /**
  * The number of concurrent threads. A disk gains little from more. In an editor, urgent jobs do not wait for
@@ -22,9 +22,9 @@ const IDLE_MS = 2_000;
 /**
  * A thread's young generation size. A pass keeps few new objects, and V8's default is four times as large.
  */
-const YOUNG_MB = 12;
+const YOUNG_GENERATION_MB = 12;
 
-const ORDER: readonly Urgency[] = ['search', 'index', 'soon', 'later', 'background'];
+const URGENCIES: readonly Urgency[] = ['search', 'index', 'soon', 'later', 'background'];
 
 /** Creates threads that run a bundle of worker.ts. Undefined if the bundle does not exist. */
 export const threadsFor = (script?: string, options?: { readonly givesWay?: boolean }): Threads | undefined =>
@@ -41,7 +41,7 @@ const nameOf = (job: Job): string =>
 /** Runs jobs in worker threads, the most urgent first. */
 export class Threads {
   readonly #script: string;
-  readonly #queues = new Map<Urgency, (() => void)[]>(ORDER.map((urgency) => [urgency, []]));
+  readonly #queues = new Map<Urgency, (() => void)[]>(URGENCIES.map((urgency) => [urgency, []]));
   /** Idle threads with the timers that will end them; the one used last is last. */
   readonly #idle = new Map<Worker, NodeJS.Timeout>();
   #busy = 0;
@@ -50,15 +50,18 @@ export class Threads {
   #build: string | undefined;
 
   /**
-   * `script` is the bundle of worker.ts. The threads run at a lower priority than the one that answers,
-   * unless that only waits for them.
+   * `script` is the bundle of worker.ts. With `isLowPriority`, the threads run at a lower priority than the
+   * one that answers requests. Turn it off if that thread only waits for them.
    */
   constructor(script: string, { givesWay = true }: { readonly givesWay?: boolean } = {}) {
     this.#script = script;
     this.#givesWay = givesWay;
   }
 
-  /** Identifies the code that the threads run. The bundle names its shared parts by their hashes. */
+  /**
+   * Identifies the code that the threads run. One file is enough, because it imports its chunks by their
+   * hashes.
+   */
   get build(): string {
     return (this.#build ??= createHash('sha1').update(readFileSync(this.#script)).digest('hex'));
   }
@@ -67,9 +70,13 @@ export class Threads {
    * Runs a job as soon as a thread is free, and retries once if the thread exits early. Rejects with the
    * signal's reason or the job's own error.
    */
-  async run<J extends Job>(job: J, urgency: Urgency, control: TaskControl = {}): Promise<Answers[J['kind']]> {
+  async run<J extends Job>(
+    job: J,
+    urgency: Urgency,
+    control: TaskControl = {},
+  ): Promise<JobResults[J['kind']]> {
     control.signal?.throwIfAborted();
-    await this.#untilFree(urgency);
+    await this.#waitForThread(urgency);
     try {
       control.signal?.throwIfAborted();
       const attempt = (): Promise<unknown> =>
@@ -78,7 +85,7 @@ export class Threads {
         if (error instanceof ThreadEnded) return attempt();
         throw error;
       });
-      return answer as Answers[J['kind']];
+      return answer as JobResults[J['kind']];
     } finally {
       if (urgency === 'background') this.#inBackground--;
       this.#busy--;
@@ -91,7 +98,7 @@ export class Threads {
     for (const worker of [...this.#idle.keys()]) this.#end(worker);
   }
 
-  async #untilFree(urgency: Urgency): Promise<void> {
+  async #waitForThread(urgency: Urgency): Promise<void> {
     const free = new Promise<void>((resolve) => this.#queues.get(urgency)?.push(resolve));
     this.#startNext();
     await free;
@@ -99,7 +106,7 @@ export class Threads {
 
   /** Lets waiting jobs start, as many as there are free threads. */
   #startNext(): void {
-    for (const urgency of ORDER) {
+    for (const urgency of URGENCIES) {
       const queue = this.#queues.get(urgency);
       while (this.#hasFreeThread(urgency)) {
         const start = queue?.shift();
@@ -112,8 +119,8 @@ export class Threads {
   }
 
   #hasFreeThread(urgency: Urgency): boolean {
-    const overtakes = this.#givesWay && urgency !== 'background';
-    return this.#busy - (overtakes ? this.#inBackground : 0) < MAX_THREADS;
+    const ignoresBackgroundJobs = this.#givesWay && urgency !== 'background';
+    return this.#busy - (ignoresBackgroundJobs ? this.#inBackground : 0) < MAX_THREADS;
   }
 
   async #inThread(job: Job, { signal, progress }: TaskControl): Promise<unknown> {
@@ -138,8 +145,8 @@ export class Threads {
           const fail = ({ message }: Error): void => reject(new ThreadEnded(message));
           worker.on('message', receive).on('error', fail).on('exit', end);
           stopListening = () => void worker.off('message', receive).off('error', fail).off('exit', end);
-          const order: Order = { job, cancelled };
-          worker.postMessage(order);
+          const request: JobRequest = { job, cancelled };
+          worker.postMessage(request);
         },
       );
       countBytes(bytesRead);
@@ -160,7 +167,7 @@ export class Threads {
     const worker = new Worker(this.#script, {
       execArgv: [],
       workerData: shared,
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
     return worker.on('error', () => this.#end(worker)).on('exit', () => this.#end(worker));
   }

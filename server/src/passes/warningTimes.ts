@@ -12,7 +12,7 @@ export interface WarningTimes {
   readonly isCut: boolean;
 }
 
-/** Words that a record of these levels has on its head line, whatever its layout. */
+/** Words that a record of these levels has on its header line, whatever its layout. */
 const LEVELS = ['WARN', 'ERROR', 'FATAL', 'SEVERE'];
 const MAX_TIMES = 1_000_000;
 

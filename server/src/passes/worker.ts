@@ -10,7 +10,7 @@ import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { BlockStart } from './growth.ts';
 import { withLogSync } from './openFileSync.ts';
-import { type FilePlace, fromBytes, type Pass, toBytes } from './pass.ts';
+import { type LogLocation, fromBytes, type Pass, toBytes } from './pass.ts';
 import { setLowPriority } from './priority.ts';
 import { type PassName, passes } from './registry.ts';
 import { Rewritten } from './rewritten.ts';
@@ -18,30 +18,30 @@ import { Rewritten } from './rewritten.ts';
 /** A job for a worker thread. */
 export type Job = FileJob | { readonly kind: 'group'; readonly ungrouped: Ungrouped };
 
-type FileJob = FilePlace &
+type FileJob = LogLocation &
   /** Scans a part of the file, if it still has this inode and has not shrunk. */
   (
     | {
         readonly kind: 'scan';
         readonly ino: number | undefined;
         readonly shape: HeaderShape | undefined;
-        /** The dialect whose head finder is used if the heads have no fixed shape. */
+        /** The dialect whose header finder is used if the headers have no fixed shape. */
         readonly dialect: string | undefined;
         readonly unit: ScanUnit;
       }
-    | ({ readonly kind: 'buildTimeIndex'; readonly from: BlockStart } & AsLog)
-    | { readonly kind: 'find'; readonly needles: readonly Uint8Array[]; readonly stretch: SearchRange }
-    | ({ readonly kind: 'pass'; readonly pass: PassName; readonly before?: Uint8Array | undefined } & AsLog)
+    | ({ readonly kind: 'buildTimeIndex'; readonly from: BlockStart } & LogJob)
+    | { readonly kind: 'find'; readonly needles: readonly Uint8Array[]; readonly searchRange: SearchRange }
+    | ({ readonly kind: 'pass'; readonly pass: PassName; readonly before?: Uint8Array | undefined } & LogJob)
   );
 
 /** The first `size` bytes of a file, if it is still read by the dialect with this name. */
-interface AsLog {
+interface LogJob {
   readonly dialect: string;
   readonly size: number;
 }
 
 /** The result of each kind of job. */
-export interface Answers {
+export interface JobResults {
   readonly scan: ScannedUnit;
   readonly buildTimeIndex: TimeIndex;
   readonly find: SearchEnd & { readonly lines: readonly FoundLine[] };
@@ -51,7 +51,7 @@ export interface Answers {
 }
 
 /** A job as it is sent to a thread. */
-export interface Order {
+export interface JobRequest {
   readonly job: Job;
   /**
    * Non-zero once the job is cancelled. It is shared memory, because a busy thread does not check its
@@ -67,7 +67,7 @@ export type WorkerMessage =
   | { readonly failed: { readonly message: string; readonly code?: string } };
 
 /** Bytes between two reports of progress. */
-const REPORT_EVERY = 16 << 20;
+const PROGRESS_INTERVAL_BYTES = 16 << 20;
 /**
  * The maximum number of lines in one search result, which is held in memory. The caller asks for the rest.
  */
@@ -85,20 +85,20 @@ export interface WorkerData {
 
 const { kernel, givesWay } = (workerData ?? {}) as Partial<WorkerData>;
 if (kernel) shareKernel(kernel);
-parentPort?.on('message', (order: Order) => void work(order));
+parentPort?.on('message', (request: JobRequest) => void runJob(request));
 
-async function work({ job, cancelled }: Order): Promise<void> {
+async function runJob({ job, cancelled }: JobRequest): Promise<void> {
   setLowPriority(givesWay === true && job.kind !== 'find');
-  const send = (message: WorkerMessage, moved: ArrayBuffer[] = []): void =>
-    parentPort?.postMessage(message, moved);
+  const send = (message: WorkerMessage, transferred: ArrayBuffer[] = []): void =>
+    parentPort?.postMessage(message, transferred);
   let reported = 0;
-  const check = (): void => {
+  const throwIfCancelled = (): void => {
     if (Atomics.load(cancelled, 0) !== 0) throw new Error('cancelled');
   };
   const control: TaskControl = {
     progress: (bytes) => {
-      check();
-      if (bytes - reported < REPORT_EVERY) return;
+      throwIfCancelled();
+      if (bytes - reported < PROGRESS_INTERVAL_BYTES) return;
       reported = bytes;
       send({ bytes });
     },
@@ -106,7 +106,7 @@ async function work({ job, cancelled }: Order): Promise<void> {
   let bytesRead = 0;
   useTimer({ time: (_step, run) => run(), countBytes: (bytes) => (bytesRead += bytes) });
   try {
-    const answer = await answerTo(job, control, check);
+    const answer = await resultOf(job, control, throwIfCancelled);
     send({ answer, bytesRead }, buffersOf(answer));
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
@@ -114,28 +114,35 @@ async function work({ job, cancelled }: Order): Promise<void> {
   }
 }
 
-async function answerTo(job: Job, control: TaskControl, check: () => void): Promise<Answers[Job['kind']]> {
+async function resultOf(
+  job: Job,
+  control: TaskControl,
+  throwIfCancelled: () => void,
+): Promise<JobResults[Job['kind']]> {
   switch (job.kind) {
     case 'scan':
-      return withLogSync(job, check, async (source, ino) => {
+      return withLogSync(job, throwIfCancelled, async (source, ino) => {
         if (ino !== (job.ino ?? ino) || source.size < job.unit.to) throw new Rewritten();
-        const heads = job.dialect === undefined ? job.shape : await headsOf(job.path, source, job.dialect);
-        const scanned = await scanUnit(source, heads, job.unit, control);
+        const matcher =
+          job.dialect === undefined ? job.shape : await headerFinderOf(job.path, source, job.dialect);
+        const scanned = await scanUnit(source, matcher, job.unit, control);
         if (scanned.to < job.unit.to) throw new Rewritten();
         return scanned;
       });
     case 'buildTimeIndex':
-      return readLog(job, check, (source, dialect) =>
+      return readLog(job, throwIfCancelled, (source, dialect) =>
         buildTimeIndex(source, dialect.headerFinder(job.from.line), control, job.from),
       );
     case 'find':
-      return withLogSync(job, check, (source) => find(source, job.needles, job.stretch, control));
+      return withLogSync(job, throwIfCancelled, (source) =>
+        find(source, job.needles, job.searchRange, control),
+      );
     case 'group':
       return groupByServer(job.ungrouped);
     case 'pass': {
       const pass: Pass<unknown> = passes[job.pass];
       const before: unknown = job.before && fromBytes(pass, job.before);
-      const result = await readLog(job, check, (source, dialect) =>
+      const result = await readLog(job, throwIfCancelled, (source, dialect) =>
         pass.read(source, dialect, control, before),
       );
       return pass.isCached ? toBytes(pass, result) : result;
@@ -144,17 +151,17 @@ async function answerTo(job: Job, control: TaskControl, check: () => void): Prom
 }
 
 const readLog = <Result>(
-  job: AsLog & FilePlace,
-  check: () => void,
+  job: LogJob & LogLocation,
+  throwIfCancelled: () => void,
   read: (source: ByteSource, dialect: Dialect) => Promise<Result>,
 ): Promise<Result> =>
-  withLogSync(job, check, async (source) => {
+  withLogSync(job, throwIfCancelled, async (source) => {
     const { path, dialect: name, size } = job;
     if (source.size < size) throw new Rewritten();
     return read({ ...source, size }, await dialectNamed(name, path, source));
   });
 
-const headsOf = async (path: string, source: ByteSource, name: string): Promise<HeaderFinder> =>
+const headerFinderOf = async (path: string, source: ByteSource, name: string): Promise<HeaderFinder> =>
   (await dialectNamed(name, path, source)).headerFinder();
 
 /** Recognises a log again. Rejects with {@link Rewritten} if it no longer has the dialect of this name. */
@@ -170,15 +177,15 @@ async function dialectNamed(name: string, path: string, source: ByteSource): Pro
 async function find(
   source: ByteSource,
   needles: readonly Uint8Array[],
-  stretch: SearchRange,
+  searchRange: SearchRange,
   control: TaskControl,
-): Promise<Answers['find']> {
+): Promise<JobResults['find']> {
   const lines: FoundLine[] = [];
   const onLines = (batch: readonly FoundLine[]): boolean => {
     for (const line of batch) lines.push(line);
     return lines.length < MAX_LINES;
   };
-  return { ...(await findText(source, needles, onLines, control, stretch)), lines };
+  return { ...(await findText(source, needles, onLines, control, searchRange)), lines };
 }
 
 /**

@@ -70,7 +70,7 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     bundles,
     isNamedArchive ? { named: uris } : { named: [], others: archives },
   );
-  for (const { uri: archive, words } of inside.notes) warn(t('{0}: {1}', displayPath(archive), words));
+  for (const { uri: archive, reason } of inside.notes) warn(t('{0}: {1}', displayPath(archive), reason));
   if (inside.notOpened.length > 0) warn(t('{0}: {1}', path, notOpenedText(inside.notOpened.length)));
   return {
     uris: [...(isNamedArchive ? [] : uris), ...inside.uris],

@@ -145,7 +145,7 @@ export class Workspace {
 
   /** Describes what was skipped in archives. */
   #describeSkipped({ notOpened, notes }: LogsInside): string {
-    const descriptions = notes.map((note) => `${this.shownPath(note.uri)}: ${note.words}`);
+    const descriptions = notes.map((note) => `${this.shownPath(note.uri)}: ${note.reason}`);
     return [notOpenedText(notOpened.length), ...descriptions].filter(Boolean).join('; ');
   }
 

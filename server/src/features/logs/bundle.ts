@@ -47,7 +47,7 @@ export async function openBundle(
       files: files.size,
       logs: withoutReplaced(logs).length,
       notes: [
-        ...inside.notes.map(({ uri, words }) => note(uri, words)),
+        ...inside.notes.map(({ uri, reason }) => note(uri, reason)),
         ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),
       ],
     };

@@ -96,7 +96,10 @@ export interface JoinsRecords {
   end(): LogRecord[];
 }
 
-/** A binary file decoded to text, either in memory (`textInMemory.ts`), or printed block by block (`reading/source/printedText.ts`). */
+/**
+ * A binary file decoded to text, either in memory (`textInMemory.ts`), or generated block by block
+ * (`reading/source/printedText.ts`).
+ */
 export interface DecodedFile extends Decoded {
   readonly recognition: Recognised;
   /** Gives access to the text. */

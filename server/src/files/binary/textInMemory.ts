@@ -19,7 +19,7 @@ export type Decode = (
 /** Wraps a binary file whose text is decoded in full on first use, and kept in memory. */
 export function textInMemory(file: BinaryFile, recognition: Recognised, decode: Decode): DecodedFile {
   const text = (control: TaskControl = {}): Promise<UnpackedFile> =>
-    unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => keep(decode(source, control))));
+    unpackedCache.get(`${file.key}\ntext`, () => file.read((source) => collect(decode(source, control))));
   const timeIndex = runOnce(async (control) =>
     buildTimeIndex((await text(control)).source, recognition.dialect.headerFinder(), control),
   );
@@ -39,7 +39,7 @@ export function textInMemory(file: BinaryFile, recognition: Recognised, decode: 
   };
 }
 
-async function keep(pieces: AsyncGenerator<Uint8Array, string | undefined>): Promise<UnpackedFile> {
+async function collect(pieces: AsyncGenerator<Uint8Array, string | undefined>): Promise<UnpackedFile> {
   const source = new CompressedBytes();
   for (;;) {
     const { done, value } = await pieces.next();

@@ -15,10 +15,16 @@ import { unpackHead } from '../../unpack/unpackFile.ts';
 import type { BinaryFile, BinaryKind, DecodedFile, NothingToRead } from '../binary/binaryKind.ts';
 import { runOnce } from '../runOnce.ts';
 import { captureHost } from './captureHost.ts';
-import { type CaptureMember, isDataFileName, membersOf, rawBytesOf, soleMember } from './captureMembers.ts';
+import {
+  type CaptureMember,
+  isDataFileName,
+  membersOf,
+  rawBytesOf,
+  wholeFileMember,
+} from './captureMembers.ts';
 
 /**
- * tcpmon's raw data, decoded to the text that tcpmon exports. It is a data file, a sealed (compressed) one,
+ * tcpmon's raw data, decoded to the text that tcpmon exports. It is a data file, a compressed one,
  * or a tar of them. Any tar or zstd file is therefore a candidate.
  */
 export const tcpmonData: BinaryKind = {
@@ -104,15 +110,15 @@ async function recogniseTar(
   return undefined;
 }
 
-/** How many bytes of a sealed file are decompressed to recognise it. */
-const SEALED_HEAD_BYTES = 64 << 10;
+/** How many bytes of a compressed file are decompressed to recognise it. */
+const ZSTD_HEAD_BYTES = 64 << 10;
 
 async function recogniseZstd(source: ByteSource, name: string): Promise<RawData | NothingToRead | undefined> {
   const isNamed = isDataFileName(name);
-  const { bytes, problem } = await unpackHead(source, 'zstd', SEALED_HEAD_BYTES);
+  const { bytes, problem } = await unpackHead(source, 'zstd', ZSTD_HEAD_BYTES);
   const evidence = await recogniseDataFile(
     bytesSource(bytes),
-    problem === undefined && bytes.length < SEALED_HEAD_BYTES,
+    problem === undefined && bytes.length < ZSTD_HEAD_BYTES,
   );
   if (evidence === 'certain' || (isNamed && bytes.length > 0))
     return {
@@ -143,7 +149,7 @@ function decodedFile(
     withFileSource(async (file) => {
       const { members, notes } = isArchive
         ? await membersOf(file, control)
-        : { members: [{ ...(await soleMember(file)), name: basename(path) }], notes: [] };
+        : { members: [{ ...(await wholeFileMember(file)), name: basename(path) }], notes: [] };
       const damage = [...notes];
       const files = [];
       for (const [position, member] of members.entries()) {
@@ -185,7 +191,7 @@ function boundedNotes(notes: readonly string[]): string[] {
   return more > 0 ? [...shown, t('{0} more problems in this file', more)] : shown;
 }
 
-/** A line of the printed text, by which its dialect is detected. */
+/** A sample line of the decoded text, from which its dialect is detected. */
 const SAMPLE_LINE = 'net,Hostname=host TcpRetransSegs=0 1698114690\n';
 
 function recognitionOf({ confidence, reason }: RawData): Recognised | undefined {

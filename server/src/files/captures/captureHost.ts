@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { basename, dirname } from 'node:path';
 import { isGeneric } from '../genericFolder.ts';
 
-/** The host of raw data, which the data itself does not name. */
+/** The host that recorded a tcpmon data file. The data itself does not name it. */
 export interface CaptureHost {
   readonly name: string;
   /** Where the name comes from: `from the name of the backup`. */

@@ -14,23 +14,23 @@ export interface CaptureMember {
   readonly name: string;
   readonly offset: number;
   readonly size: number;
-  readonly isPacked: boolean;
+  readonly isCompressed: boolean;
 }
 
 /** Matches the name of a data file. The number increases with every file, also across restarts. */
 const DATA_FILE = /^tcpmon-dataf-(\d+)(\.zst)?$/;
 
-/** Whether a path has the name of a data file, sealed or not. */
+/** Whether a path has the name of a data file, compressed or not. */
 export const isDataFileName = (path: string): boolean => DATA_FILE.test(basename(path));
 
 /** Describes a file that is itself a data file. */
-export async function soleMember(source: ByteSource): Promise<CaptureMember> {
-  return { name: '', offset: 0, size: source.size, isPacked: await isZstd(source) };
+export async function wholeFileMember(source: ByteSource): Promise<CaptureMember> {
+  return { name: '', offset: 0, size: source.size, isCompressed: await isZstd(source) };
 }
 
 /**
- * Lists the data files in an archive, with notes about damage. If a file is there both sealed and unsealed,
- * sealing was interrupted, so the unsealed one is used. Rejects with the signal's reason or an I/O
+ * Lists the data files in an archive, with notes about damage. If a file is there in both forms, its
+ * compression was interrupted, so the uncompressed one is used. Rejects with the signal's reason or an I/O
  * error.
  */
 export async function membersOf(
@@ -52,7 +52,7 @@ export async function membersOf(
             key,
           ),
         );
-      if (!other?.name || other.isPacked) members.set(key, member);
+      if (!other?.name || other.isCompressed) members.set(key, member);
     }
   } catch (error) {
     if (!(error instanceof Damaged || error instanceof LimitReached)) throw error;
@@ -65,7 +65,7 @@ const memberOf = async ({ name, source, offset }: TarEntry): Promise<CaptureMemb
   name,
   offset,
   size: source.size,
-  isPacked: await isZstd(source),
+  isCompressed: await isZstd(source),
 });
 
 async function isZstd(source: ByteSource): Promise<boolean> {
@@ -85,6 +85,6 @@ export async function rawBytesOf(
   control?: TaskControl,
 ): Promise<{ readonly source: ByteSource; readonly problem?: string | undefined }> {
   const bytes = subSource(file, member.offset, member.size);
-  if (!member.isPacked) return { source: bytes };
+  if (!member.isCompressed) return { source: bytes };
   return unpackedCache.get(`${key}\n${member.name}`, () => unpackFile(bytes, 'zstd', LIMITS, control));
 }

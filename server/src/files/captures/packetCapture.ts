@@ -75,9 +75,9 @@ async function decodedFile(
       const part = await read((source) => probePackets(source, first, span, control));
       return part && textPart(part, read);
     },
-    byteAt: async (place, control) => {
+    byteAt: async (position, control) => {
       const { index, printer } = await indexed(control);
-      return packetForKey(index, place) * printer.lineBytes;
+      return packetForKey(index, position) * printer.lineBytes;
     },
     blocksWith: async (wanted, control) => {
       const { index } = await indexed(control);
@@ -110,6 +110,6 @@ function textPart({ index, layout }: ProbedPart, read: WithSource): TextPart {
   };
 }
 
-/** A line of the printed text, by which its dialect is detected. */
+/** A sample line of the decoded text, from which its dialect is detected. */
 const SAMPLE_LINE =
   '2026-12-18T00:50:09.109123Z 10.0.0.5:2888 > 10.0.0.3:43002 [P.] length 20 win 501 PING zxid 0x1\n';

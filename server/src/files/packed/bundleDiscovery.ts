@@ -22,7 +22,7 @@ export interface LogsInside {
   /** Archives that cannot be listed. */
   readonly unusable: readonly Unusable[];
   /** What was skipped in each archive, and why. */
-  readonly notes: readonly { readonly uri: string; readonly words: string; readonly partly?: true }[];
+  readonly notes: readonly { readonly uri: string; readonly reason: string; readonly partly?: true }[];
   /**
    * URIs of archives that were not opened, because the user did not name them and they are too many or too
    * large.
@@ -30,12 +30,12 @@ export interface LogsInside {
   readonly notOpened: readonly string[];
 }
 
-/** The most bytes of archives that are extracted without the user naming them. */
+/** The maximum total size of archives that are extracted without the user naming them. */
 export const MAX_AUTO_BYTES = 256 * 2 ** 20;
-/** The most archives that are opened without the user naming them. */
+/** The maximum number of archives that are opened without the user naming them. */
 const MAX_AUTO_FILES = 2_000;
 const CONCURRENT_LISTINGS = 4;
-const CONCURRENT_HEADS = 16;
+const CONCURRENT_ESTIMATES = 16;
 
 /**
  * Finds the logs in archives: in all that the user named, and in the `others` within the limits. Rejects with
@@ -47,9 +47,9 @@ export async function logsInside(
   control: TaskControl = {},
 ): Promise<LogsInside> {
   const requested = new Set(named.map(normalised));
-  const unasked = others.map(normalised).filter((uri) => !requested.has(uri));
-  const candidates = unasked.slice(0, MAX_AUTO_FILES);
-  const costs = await mapConcurrently(candidates, CONCURRENT_HEADS, (uri) =>
+  const unrequested = others.map(normalised).filter((uri) => !requested.has(uri));
+  const candidates = unrequested.slice(0, MAX_AUTO_FILES);
+  const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
     BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
   );
   let bytesLeft = MAX_AUTO_BYTES;
@@ -62,14 +62,14 @@ export async function logsInside(
   const opened = new Set(chosen);
   control.signal?.throwIfAborted();
   const parts = await mapConcurrently([...requested, ...chosen], CONCURRENT_LISTINGS, (uri) =>
-    logsIn(bundles, { file: uri, inside: [] }, control),
+    findLogsIn(bundles, { file: uri, inside: [] }, control),
   );
   control.signal?.throwIfAborted();
   return {
     uris: parts.flatMap(({ uris }) => uris),
     unusable: parts.flatMap(({ unusable }) => unusable),
     notes: parts.flatMap(({ notes }) => notes),
-    notOpened: unasked.filter((uri) => !opened.has(uri)),
+    notOpened: unrequested.filter((uri) => !opened.has(uri)),
   };
 }
 
@@ -78,7 +78,7 @@ const normalised = (file: string): string => parseBundleUri(bundleUri({ file, in
 
 /** Describes each archive that was skipped, in whole or in part. */
 export const leftOut = ({ notes, notOpened }: LogsInside): UnreadFile[] => [
-  ...notes.map(({ words, ...file }) => ({ ...file, reason: words })),
+  ...notes,
   ...notOpened.map((uri) => ({
     uri,
     reason: t(
@@ -105,23 +105,23 @@ export function notOpenedText(count: number): string {
       );
 }
 
-type PartialDiscovery = Omit<LogsInside, 'notOpened'>;
+type ArchiveDiscovery = Omit<LogsInside, 'notOpened'>;
 
-async function logsIn(
+async function findLogsIn(
   bundles: Bundles,
-  place: BundleLocation,
+  location: BundleLocation,
   control: TaskControl,
-): Promise<PartialDiscovery> {
-  const uri = place.inside.length === 0 ? place.file : bundleUri(place);
-  const none: PartialDiscovery = { uris: [], unusable: [], notes: [] };
+): Promise<ArchiveDiscovery> {
+  const uri = location.inside.length === 0 ? location.file : bundleUri(location);
+  const none: ArchiveDiscovery = { uris: [], unusable: [], notes: [] };
   try {
-    const { files, notes } = await bundles.list(place, control);
-    const parts: PartialDiscovery[] = [
-      { ...none, notes: notes.map((words) => ({ uri, words, ...(files.size > 0 && { partly: true }) })) },
+    const { files, notes } = await bundles.list(location, control);
+    const parts: ArchiveDiscovery[] = [
+      { ...none, notes: notes.map((reason) => ({ uri, ...(files.size > 0 && { partly: true }), reason })) },
     ];
     const uris: string[] = [];
     for (const path of [...files.keys()].sort()) {
-      const inside = { file: place.file, inside: [...place.inside, path] };
+      const inside = { file: location.file, inside: [...location.inside, path] };
       if (mayBeLog(basename(path))) uris.push(bundleUri(inside));
       else if (BUNDLE_EXTENSION.test(path)) parts.push(await logsInNested(bundles, inside, control));
     }
@@ -134,7 +134,7 @@ async function logsIn(
   } catch (error) {
     control.signal?.throwIfAborted();
     if (error instanceof CannotList && error.isPlain)
-      return { ...none, uris: [place.inside.length === 0 ? uri : bundleUri(place)] };
+      return { ...none, uris: [location.inside.length === 0 ? uri : bundleUri(location)] };
     return {
       ...none,
       unusable: [{ uri, problem: 'unreadable', reason: readingProblem(error), fingerprint: '' }],
@@ -144,10 +144,10 @@ async function logsIn(
 
 async function logsInNested(
   bundles: Bundles,
-  place: BundleLocation,
+  location: BundleLocation,
   control: TaskControl,
-): Promise<PartialDiscovery> {
-  if (place.inside.length < MAX_NESTED) return logsIn(bundles, place, control);
-  const words = nestedText();
-  return { uris: [], unusable: [], notes: [{ uri: bundleUri(place), words }] };
+): Promise<ArchiveDiscovery> {
+  if (location.inside.length < MAX_NESTED) return findLogsIn(bundles, location, control);
+  const reason = nestedText();
+  return { uris: [], unusable: [], notes: [{ uri: bundleUri(location), reason }] };
 }

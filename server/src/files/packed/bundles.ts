@@ -9,7 +9,7 @@ import { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
 import { BUNDLE_MARK } from './bundleName.ts';
 import { fileContent, type Content } from './packedContent.ts';
-import { isPackedArchive, type ArchiveListing, listPacked, CannotList } from './packedListing.ts';
+import { needsFullDecompression, type ArchiveListing, listArchive, CannotList } from './packedListing.ts';
 import { openPackedLog } from './packedLog.ts';
 import { UnpackedStore } from './unpackedStore.ts';
 
@@ -90,7 +90,8 @@ export class Bundles {
       const content = await this.#contentOf(fileURLToPath(file));
       const { costs } = this.#cache;
       const cost =
-        costs.get(content.key) ?? isPackedArchive(content, this.store).then((is) => (is ? content.size : 0));
+        costs.get(content.key) ??
+        needsFullDecompression(content, this.store).then((isNeeded) => (isNeeded ? content.size : 0));
       costs.set(content.key, cost);
       return await cost;
     } catch {
@@ -116,12 +117,12 @@ export class Bundles {
    */
   async openLog(
     uri: string,
-    place: BundleLocation,
+    location: BundleLocation,
     previous: LogFile | Unusable | undefined,
     reader = new LogReader(),
   ): Promise<LogFile | Unusable> {
     try {
-      const content = await this.contentOf(place);
+      const content = await this.contentOf(location);
       return previous?.fingerprint === content.key
         ? previous
         : await openPackedLog(uri, content.path, content, this.store, reader);
@@ -136,7 +137,7 @@ export class Bundles {
     listings.delete(content.key);
     const list =
       cached ??
-      runOnce((listingControl) => listPacked(content, name, this.store, listingControl, this.#limits));
+      runOnce((listingControl) => listArchive(content, name, this.store, listingControl, this.#limits));
     listings.set(content.key, list);
     for (const oldest of listings.keys()) {
       if (listings.size <= MAX_LISTINGS) break;

@@ -10,7 +10,7 @@ import {
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { jsonEntries, MAX_ENTRIES } from '../../unpack/jsonEntries.ts';
 import { Damaged } from '../../unpack/limits.ts';
-import { headIn } from './rearrangedLog.ts';
+import { fileHeadOf } from './rearrangedLog.ts';
 
 /** The messages of an export. `problem` says why some are missing, worded to follow the file name. */
 interface ExportedMessages {
@@ -79,7 +79,7 @@ export const unknownJsonText = (): string =>
   );
 
 async function readCsv(bytes: Buffer, control: TaskControl): Promise<ExportedMessages> {
-  const table = csvTableIn(headIn(bytes));
+  const table = csvTableIn(fileHeadOf(bytes));
   if (!table) return { messages: [], problem: undefined };
   const rows = new CsvMessages(table);
   const yielder = new Yielder(control);

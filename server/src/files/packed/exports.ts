@@ -15,7 +15,7 @@ import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { LimitReached, mebibytes } from '../../unpack/limits.ts';
 import { csvLineOrder, csvLog, jsonLog, unknownJsonText } from './exportedLog.ts';
-import { headIn, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
+import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
 
 // An export is presented as an archive that holds one log, oldest line first: `export.json!/export.log`.
 
@@ -51,7 +51,7 @@ const REARRANGED: ExportKind = {
 
 /** Recognises the kind of export from its first bytes. Undefined for any other file. */
 export function exportKindOf(bytes: Uint8Array): ExportKind | undefined {
-  const head = headIn(bytes);
+  const head = fileHeadOf(bytes);
   return [JSON_TEXT, CSV, REARRANGED].find(({ matches }) => matches(head));
 }
 
@@ -71,7 +71,7 @@ interface Export {
 /** Recognises a JSON export. `first` holds some of its first bytes. Rejects with an I/O error. */
 export async function jsonExportIn(file: ExportCandidate, first: Uint8Array): Promise<Export | undefined> {
   if (!beginsAsJson(decoder.decode(first))) return undefined;
-  const head = headIn(await bytesAt(file.source, 0, HEAD_BYTES));
+  const head = fileHeadOf(await bytesAt(file.source, 0, HEAD_BYTES));
   if (!isJsonExport(head)) return isJsonWithLogLines(head) ? { reason: unknownJsonText() } : undefined;
   return exportIn(file, JSON_TEXT, (log) =>
     t('this is a JSON export, and its messages are read as the log {0}', log),
@@ -80,7 +80,7 @@ export async function jsonExportIn(file: ExportCandidate, first: Uint8Array): Pr
 
 /** Recognises a CSV export. `head` holds its first {@link HEAD_BYTES}. Rejects with an I/O error. */
 export async function csvExportIn(file: ExportCandidate, head: Uint8Array): Promise<Export | undefined> {
-  if (!CSV.matches(headIn(head))) return undefined;
+  if (!CSV.matches(fileHeadOf(head))) return undefined;
   return exportIn(file, CSV, (log) =>
     t('this is a CSV export, and its messages are read as the log {0}', log),
   );
@@ -125,9 +125,9 @@ async function uriOfLogIn(
   { uri, name, source }: ExportCandidate,
   kind: ExportKind,
 ): Promise<string | undefined> {
-  const place = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
-  if (!place || exportKindOf(await bytesAt(source, 0, HEAD_BYTES)) !== kind) return undefined;
-  return bundleUri({ ...place, inside: [...place.inside, kind.logName(name)] });
+  const location = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
+  if (!location || exportKindOf(await bytesAt(source, 0, HEAD_BYTES)) !== kind) return undefined;
+  return bundleUri({ ...location, inside: [...location.inside, kind.logName(name)] });
 }
 
 /** Reads all of an export. Rejects with LimitReached or an I/O error. */

@@ -27,7 +27,7 @@ export interface Content {
    * Calls `use` with the bytes. Rejects with an I/O error, the signal's reason, or {@link Damaged} if
    * nothing is intact.
    */
-  withSource<Result>(use: (held: UnpackedBytes) => Promise<Result>, control?: TaskControl): Promise<Result>;
+  withSource<Result>(use: (bytes: UnpackedBytes) => Promise<Result>, control?: TaskControl): Promise<Result>;
   /** Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`. */
   head(count: number): Promise<Uint8Array>;
 }
@@ -44,14 +44,17 @@ export async function fileContent(path: string): Promise<Content & { readonly ch
 }
 
 /** Returns the content of a tar entry. */
-export function partContent(of: Content, entry: TarEntry): Content {
+export function tarEntryContent(parent: Content, entry: TarEntry): Content {
   const { offset, size, sparse } = entry;
   return {
-    ...plainContent(`${of.key}\n${offset}+${size}`, sparse?.size ?? size, (use, control) =>
-      of.withSource(({ source }) => use({ source: entrySource(source, entry), problem: undefined }), control),
+    ...plainContent(`${parent.key}\n${offset}+${size}`, sparse?.size ?? size, (use, control) =>
+      parent.withSource(
+        ({ source }) => use({ source: entrySource(source, entry), problem: undefined }),
+        control,
+      ),
     ),
-    packedSize: of.packedSize,
-    isUnpacked: () => of.isUnpacked(),
+    packedSize: parent.packedSize,
+    isUnpacked: () => parent.isUnpacked(),
   };
 }
 
@@ -73,15 +76,15 @@ function plainContent(key: string, size: number, withSource: Content['withSource
 type Unpacker = (source: ByteSource, limits: Limits, control: TaskControl) => AsyncIterable<Uint8Array>;
 
 /** Returns the decompressed content of a compressed file. `size` is the expected decompressed size. */
-export function unpackedContent(
-  of: Content,
+export function decompressedContent(
+  parent: Content,
   packing: StreamPacking,
   store: UnpackedStore,
   size: number,
   limits = BUNDLE_LIMITS,
 ): Content {
   const options = { store, size, limits };
-  return storedContent(`${of.key}\n${packing}`, of, identity, unpackStream(packing), options);
+  return storedContent(`${parent.key}\n${packing}`, parent, identity, unpackStream(packing), options);
 }
 
 const identity = (source: ByteSource): ByteSource => source;
@@ -91,16 +94,16 @@ const identity = (source: ByteSource): ByteSource => source;
  * conversion. Rejects like `withSource`.
  */
 export async function textContent(
-  of: Content,
+  parent: Content,
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
 ): Promise<Content> {
-  const head = await of.head(UTF16_HEAD_BYTES);
+  const head = await parent.head(UTF16_HEAD_BYTES);
   const encoding = utf16In(head);
   if (encoding) {
     const decode: Unpacker = (source) => utf8Of(chunksOf(source), encoding);
-    const options = { store, size: Math.ceil(of.size / 2), limits };
-    return storedContent(`${of.key}\n${encoding}`, of, identity, decode, options);
+    const options = { store, size: Math.ceil(parent.size / 2), limits };
+    return storedContent(`${parent.key}\n${encoding}`, parent, identity, decode, options);
   }
   const asText =
     head[0] === 0
@@ -108,10 +111,14 @@ export async function textContent(
       : hasCrLineEnds(head)
         ? (source: ByteSource) => withLineFeeds(source)
         : identity;
-  if (asText === identity) return of;
+  if (asText === identity) return parent;
   const withSource: Content['withSource'] = (use, control) =>
-    of.withSource(async ({ source, problem }) => use({ source: await asText(source), problem }), control);
-  return { ...of, withSource, head: (count) => plainContent(of.key, of.size, withSource).head(count) };
+    parent.withSource(async ({ source, problem }) => use({ source: await asText(source), problem }), control);
+  return {
+    ...parent,
+    withSource,
+    head: (count) => plainContent(parent.key, parent.size, withSource).head(count),
+  };
 }
 
 /**
@@ -119,7 +126,7 @@ export async function textContent(
  * is stored.
  */
 export function exportedContent(
-  of: Content,
+  parent: Content,
   kind: ExportKind,
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
@@ -127,48 +134,56 @@ export function exportedContent(
   const unpack = withinLimits(async function* (source, control) {
     yield* kind.write(await wholeExport(source), control);
   });
-  const content = storedContent(`${of.key}\nexport`, of, identity, unpack, { store, size: of.size, limits });
+  const content = storedContent(`${parent.key}\nexport`, parent, identity, unpack, {
+    store,
+    size: parent.size,
+    limits,
+  });
   const withSource: Content['withSource'] = (use, control) => content.withSource(use, control);
-  return { ...content, head: (count) => plainContent(content.key, of.size, withSource).head(count) };
+  return { ...content, head: (count) => plainContent(content.key, parent.size, withSource).head(count) };
 }
 
 /** Returns the content of a zip entry. */
 export function zipContent(
-  of: Content,
+  parent: Content,
   entry: ZipEntry,
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
 ): Content {
   const { name, offset, size } = entry;
-  const packed = (source: ByteSource): Promise<ByteSource> => compressedBytesOf(source, entry);
-  const unpack: Unpacker = (source, within, control) =>
-    checkedBytes(entry.isDeflated ? unpackDeflate(source, within, control) : chunksOf(source), entry);
-  return storedContent(`${of.key}\n${offset} ${name}`, of, packed, unpack, { store, size, limits });
+  const locateCompressed = (source: ByteSource): Promise<ByteSource> => compressedBytesOf(source, entry);
+  const unpack: Unpacker = (source, sizeLimits, control) =>
+    checkedBytes(entry.isDeflated ? unpackDeflate(source, sizeLimits, control) : chunksOf(source), entry);
+  return storedContent(`${parent.key}\n${offset} ${name}`, parent, locateCompressed, unpack, {
+    store,
+    size,
+    limits,
+  });
 }
 
 function storedContent(
   key: string,
-  of: Content,
-  packed: (source: ByteSource) => ByteSource | Promise<ByteSource>,
+  parent: Content,
+  locateCompressed: (source: ByteSource) => ByteSource | Promise<ByteSource>,
   unpack: Unpacker,
   { store, size, limits }: { store: UnpackedStore; size: number; limits: Limits },
 ): Content {
   const unpackInto: UnpackInto = (add, control) =>
-    of.withSource(async ({ source, problem }) => {
-      for await (const chunk of unpack(await packed(source), limits, control)) await add(chunk);
+    parent.withSource(async ({ source, problem }) => {
+      for await (const chunk of unpack(await locateCompressed(source), limits, control)) await add(chunk);
       if (problem !== undefined) throw new Damaged(problem);
     }, control);
   const withSource: Content['withSource'] = (use, control) =>
     store.withSource(
       key,
       unpackInto,
-      (held) => use({ ...held, source: yieldingSource(held.source, control) }),
+      (bytes) => use({ ...bytes, source: yieldingSource(bytes.source, control) }),
       control,
     );
   return {
     key,
     size,
-    packedSize: of.packedSize ?? of.size,
+    packedSize: parent.packedSize ?? parent.size,
     isUnpacked: () => store.has(key),
     withSource,
     async head(count) {
@@ -178,11 +193,11 @@ function storedContent(
       await unpackInto((chunk) => {
         chunks.push(chunk.slice(0, remaining));
         remaining -= chunk.length;
-        if (remaining <= 0) throw new Enough();
+        if (remaining <= 0) throw new HeadComplete();
         return Promise.resolve();
       }, {}).catch((error: unknown) => {
         const isPartial = error instanceof Damaged || error instanceof LimitReached;
-        if (!(error instanceof Enough) && !(isPartial && chunks.length > 0)) throw error;
+        if (!(error instanceof HeadComplete) && !(isPartial && chunks.length > 0)) throw error;
       });
       return Buffer.concat(chunks);
     },
@@ -190,13 +205,13 @@ function storedContent(
 }
 
 /** Thrown to stop decompressing once the first bytes are available. */
-class Enough extends Error {}
+class HeadComplete extends Error {}
 
-const CHUNK = 256 << 10;
+const CHUNK_BYTES = 256 << 10;
 
 async function* chunksOf(source: ByteSource): AsyncGenerator<Uint8Array> {
-  for (let position = 0; position < source.size; position += CHUNK) {
-    const chunk = new Uint8Array(Math.min(CHUNK, source.size - position));
+  for (let position = 0; position < source.size; position += CHUNK_BYTES) {
+    const chunk = new Uint8Array(Math.min(CHUNK_BYTES, source.size - position));
     yield chunk.subarray(0, await source.read(chunk, position));
   }
 }

@@ -16,9 +16,9 @@ import { unpackedName } from './bundleName.ts';
 import { exportKindOf } from './exports.ts';
 import {
   exportedContent,
-  partContent,
+  tarEntryContent,
   textContent,
-  unpackedContent,
+  decompressedContent,
   type Content,
   zipContent,
 } from './packedContent.ts';
@@ -51,7 +51,7 @@ export class CannotList extends Error {
  * for this, and a single compressed file only at its start. Rejects with {@link CannotList}, an I/O
  * error or the signal's reason.
  */
-export async function listPacked(
+export async function listArchive(
   content: Content,
   name: string,
   store: UnpackedStore,
@@ -64,7 +64,13 @@ export async function listPacked(
   if (packing === undefined)
     return listExport(await textContent(content, store, limits), name, store, limits);
   if (!isStream(packing)) throw new CannotList(unpackByProgram(packing));
-  const inner = unpackedContent(content, packing, store, await unpackedSizeOf(content, packing), limits);
+  const inner = decompressedContent(
+    content,
+    packing,
+    store,
+    await estimateDecompressedSize(content, packing),
+    limits,
+  );
   const head = await inner.head(MAGIC_BYTES).catch((error: unknown) => {
     if (error instanceof Damaged || error instanceof LimitReached) throw new CannotList(error.message);
     throw error;
@@ -73,11 +79,11 @@ export async function listPacked(
   return { files: new Map([[unpackedName(name) || 'unpacked', inner]]), isSingle: true, notes: [] };
 }
 
-/** Whether {@link listPacked} has to decompress the whole file. */
-export async function isPackedArchive(content: Content, store: UnpackedStore): Promise<boolean> {
+/** Whether {@link listArchive} has to decompress the whole file. */
+export async function needsFullDecompression(content: Content, store: UnpackedStore): Promise<boolean> {
   const packing = packingOf(await content.head(MAGIC_BYTES));
   if (!isStream(packing)) return false;
-  const inner = unpackedContent(content, packing, store, 0);
+  const inner = decompressedContent(content, packing, store, 0);
   return (
     !inner.isUnpacked() && packingOf(await inner.head(MAGIC_BYTES).catch(() => new Uint8Array())) === 'tar'
   );
@@ -87,7 +93,7 @@ export async function isPackedArchive(content: Content, store: UnpackedStore): P
  * Estimates the decompressed size. gzip data ends with it, modulo 4 GiB (RFC 1952, 2.3.1), but zstd data need
  * not have it.
  */
-async function unpackedSizeOf(content: Content, packing: StreamPacking): Promise<number> {
+async function estimateDecompressedSize(content: Content, packing: StreamPacking): Promise<number> {
   if (packing !== 'gzip' || !content.isUnpacked() || content.size < 4) return content.size;
   return content.withSource(async ({ source }) => {
     const end = new Uint8Array(4);
@@ -112,7 +118,7 @@ async function listTar(content: Content, control: TaskControl, limits: Limits): 
   const builder = new ListingBuilder();
   await content.withSource(async ({ source, problem }) => {
     const entries = tarEntries(source, limits, control, builder.skip);
-    await builder.addAll(entries, problem, (entry) => partContent(content, entry));
+    await builder.addAll(entries, problem, (entry) => tarEntryContent(content, entry));
   }, control);
   return builder.build();
 }
@@ -134,13 +140,13 @@ async function listZip(
 type ListingOmission = SkipReason | 'name';
 
 /** Describes skipped entries: `skipped 2 links (a.log, …)`. */
-function omittedText(why: ListingOmission, count: number, first: string): string {
+function omittedText(reason: ListingOmission, count: number, first: string): string {
   const name = shortened(first);
   const isOne = count === 1;
-  if (why === 'link')
+  if (reason === 'link')
     return isOne ? t('skipped 1 link ({0})', name) : t('skipped {0} links ({1}, …)', count, name);
   const files = isOne ? t('1 file ({0})', name) : t('{0} files ({1}, …)', count, name);
-  switch (why) {
+  switch (reason) {
     case 'device':
       return isOne
         ? t('skipped {0} that is not a regular file', files)
@@ -197,7 +203,7 @@ class ListingBuilder {
     const [repeated] = this.#repeated;
     const notes = [
       ...(this.#problem === undefined ? [] : [this.#problem]),
-      ...[...this.#omitted].map(([why, { count, first }]) => omittedText(why, count, first)),
+      ...[...this.#omitted].map(([reason, { count, first }]) => omittedText(reason, count, first)),
       ...(repeated === undefined ? [] : [repeatedText(this.#repeated.size, shortened(repeated))]),
     ];
     return { files: this.#files, isSingle: false, notes };

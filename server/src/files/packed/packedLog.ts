@@ -26,15 +26,15 @@ import type { UnpackedStore } from './unpackedStore.ts';
 export async function openPackedLog(
   uri: string,
   path: string,
-  packed: Content,
+  entry: Content,
   store: UnpackedStore,
   reader: LogReader,
 ): Promise<LogFile | Unusable> {
-  if (kindsOf(path, await packed.head(MAGIC_BYTES)).length > 0) {
-    const binary = await openPackedBinary(uri, path, packed);
+  if (kindsOf(path, await entry.head(MAGIC_BYTES)).length > 0) {
+    const binary = await openArchivedBinary(uri, path, entry);
     if (binary) return binary;
   }
-  const content = await textContent(packed, store);
+  const content = await textContent(entry, store);
   const bytes = await content.head(HEAD_BYTES);
   const { key: fingerprint } = content;
   let problem: string | undefined;
@@ -58,7 +58,14 @@ export async function openPackedLog(
         : undefined,
     );
   // Leaves out `timeIndexIfBuilt`, because a probe would have to decompress the log as well.
-  const unpacked = ({ uri: logUri, recognition, dialect, isOwn, readAs, ...original }: LogFile): LogFile => ({
+  const asCompressed = ({
+    uri: logUri,
+    recognition,
+    dialect,
+    isOwn,
+    readAs,
+    ...original
+  }: LogFile): LogFile => ({
     uri: logUri,
     recognition,
     dialect,
@@ -88,50 +95,50 @@ export async function openPackedLog(
     await read(() => Promise.resolve());
     if (problem !== undefined) return { ...log, reason: problem, looksLikeLog: true };
   }
-  if (!isLog(log)) return { ...log, ...(log.dated && { dated: unpacked(log.dated) }) };
-  return { ...unpacked(log), ...(log.parts && { parts: log.parts.map(unpacked) }) };
+  if (!isLog(log)) return { ...log, ...(log.dated && { dated: asCompressed(log.dated) }) };
+  return { ...asCompressed(log), ...(log.parts && { parts: log.parts.map(asCompressed) }) };
 }
 
 /**
  * Opens a binary file in an archive, or returns undefined if it is not one. It is decompressed only if its
  * first bytes are not enough.
  */
-async function openPackedBinary(
+async function openArchivedBinary(
   uri: string,
   path: string,
-  packed: Content,
+  entry: Content,
 ): Promise<LogFile | Unusable | undefined> {
   let problem: string | undefined;
   const withSource: WithSource = (use) =>
-    packed.withSource((unpacked) => {
+    entry.withSource((unpacked) => {
       ({ problem } = unpacked);
       return use(unpacked.source);
     });
-  const head = bytesSource(await packed.head(HEAD_BYTES));
+  const head = bytesSource(await entry.head(HEAD_BYTES));
   const source: ByteSource = {
-    size: packed.size,
+    size: entry.size,
     read: (into, position) =>
       position + into.length <= head.size
         ? head.read(into, position)
         : withSource((unpacked) => unpacked.read(into, position)),
   };
-  const binary = await binaryLog(uri, path, source, packed.key, withSource);
+  const binary = await binaryLog(uri, path, source, entry.key, withSource);
   if (!binary || !isLog(binary) || binary.decoded?.firstStamp === undefined) return binary;
   const { firstStamp } = binary.decoded;
   return {
     ...binary,
-    compressed: { isUnpacked: () => packed.isUnpacked(), firstStamp, problem: () => problem },
+    compressed: { isUnpacked: () => entry.isUnpacked(), firstStamp, problem: () => problem },
   };
 }
 
-/** The most bytes that are decompressed only to date another log. */
-const MAX_UNPACKED_FOR_OTHERS = 256 * 2 ** 20;
+/** The maximum number of bytes that are decompressed only to date another log. */
+const MAX_BYTES_FOR_DATING = 256 * 2 ** 20;
 
 /** Explains why these logs are too large to decompress for dating another log. Undefined if they are not. */
 export function whyTooLargeToExtract(logs: readonly LogFile[]): string | undefined {
-  const packed = logs.filter((log) => log.compressed && !log.compressed.isUnpacked());
-  const bytes = packed.reduce((sum, { size }) => sum + size, 0);
-  if (bytes <= MAX_UNPACKED_FOR_OTHERS) return undefined;
+  const pending = logs.filter((log) => log.compressed && !log.compressed.isUnpacked());
+  const bytes = pending.reduce((sum, { size }) => sum + size, 0);
+  if (bytes <= MAX_BYTES_FOR_DATING) return undefined;
   return t(
     "the server's compressed logs ({0}) are too large to search for the JVM's start time. Extract them manually",
     mebibytes(bytes),
@@ -152,22 +159,22 @@ const cachedFirstStamp = cachedAsync((log: LogFile) =>
   log.read((source) => readFirstStamp(source, log.dialect.headerFinder())),
 );
 
-async function readFirstStamp(source: ByteSource, heads: HeaderFinder): Promise<Stamp | undefined> {
+async function readFirstStamp(source: ByteSource, finder: HeaderFinder): Promise<Stamp | undefined> {
   const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
-  return firstStamp(bytes.subarray(0, await source.read(bytes, 0)), heads);
+  return firstStamp(bytes.subarray(0, await source.read(bytes, 0)), finder);
 }
 
 const LF = 0x0a;
 
-/** Finds the stamp of the first dated head among whole lines. */
-function firstStamp(bytes: Uint8Array, heads: HeaderFinder): Stamp | undefined {
+/** Finds the stamp of the first dated header among whole lines. */
+function firstStamp(bytes: Uint8Array, finder: HeaderFinder): Stamp | undefined {
   for (
     let start = 0, lineFeed = bytes.indexOf(LF);
     lineFeed >= 0;
     start = lineFeed + 1, lineFeed = bytes.indexOf(LF, start)
   ) {
     const end = lineFeed > start && bytes[lineFeed - 1] === 0x0d ? lineFeed - 1 : lineFeed;
-    const value = heads.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
+    const value = finder.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
     if (Number.isFinite(value)) return stamp(value);
   }
   return undefined;

@@ -38,7 +38,7 @@ export async function linesInOrder(
     starts.push((start = end));
     if (kinds.length % LINES_PER_BATCH === 0) await yielder.yieldIfDue();
   }
-  const head = headIn(bytes);
+  const head = fileHeadOf(bytes);
   const isInOrder = !isNewestFirst(head) && needsServerPrefixes(head.lines);
   return { order: isInOrder ? [...kinds.keys()] : oldestFirstOrder(kinds), starts };
 }
@@ -54,7 +54,7 @@ export async function* rearrangedLog(bytes: Buffer, control: TaskControl): Async
   const lineAt = (line: number): Buffer => bytes.subarray(starts[line], starts[line + 1]);
   const servers = new ServerOfLines();
   const yielder = new Yielder(control);
-  for (const [index, line] of needsServerPrefixes(headIn(bytes).lines) ? order.entries() : []) {
+  for (const [index, line] of needsServerPrefixes(fileHeadOf(bytes).lines) ? order.entries() : []) {
     servers.add(lineAt(line).toString('utf8', 0, LINE_PREFIX_BYTES));
     if (index % LINES_PER_BATCH === 0) await yielder.yieldIfDue();
   }
@@ -70,5 +70,5 @@ export async function* rearrangedLog(bytes: Buffer, control: TaskControl): Async
 }
 
 /** Returns the head of a file, given all its bytes or its first ones. */
-export const headIn = (bytes: Uint8Array): FileHead =>
+export const fileHeadOf = (bytes: Uint8Array): FileHead =>
   headOf('', bytes.subarray(0, HEAD_BYTES), bytes.length < HEAD_BYTES);

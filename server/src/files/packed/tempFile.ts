@@ -5,7 +5,7 @@ import type { ByteSource, FileRange } from '../../reading/source/byteSource.ts';
 import { isZeros } from '../../unpack/limits.ts';
 
 /** Closes the files of a store that has been garbage-collected. */
-const abandoned = new FinalizationRegistry((file: FileHandle) => void file.close().catch(() => undefined));
+const finalizer = new FinalizationRegistry((file: FileHandle) => void file.close().catch(() => undefined));
 
 /**
  * A temporary file that is deleted as soon as it is open. No one else can then open it, and it uses no disk
@@ -20,7 +20,7 @@ export class TempFile implements ByteSource {
   private constructor(file: FileHandle, folder: string) {
     this.#file = file;
     this.#folder = folder;
-    abandoned.register(this, file, this);
+    finalizer.register(this, file, this);
   }
 
   /**
@@ -70,7 +70,7 @@ export class TempFile implements ByteSource {
   }
 
   async close(): Promise<void> {
-    abandoned.unregister(this);
+    finalizer.unregister(this);
     await this.#file.close();
     await this.#unlink();
   }

@@ -119,7 +119,7 @@ export class UnpackedStore {
   #begin(key: string, unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
     const unpacking = this.#store(unpack, control)
       .then((file) => {
-        for (const other of this.#files.keys()) if (isOtherState(other, key)) this.#drop(other);
+        for (const other of this.#files.keys()) if (isOtherVersionOfFile(other, key)) this.#drop(other);
         this.#files.set(key, file);
         this.#evict();
         return file;
@@ -177,9 +177,9 @@ export class UnpackedStore {
     let { memory, disk } = this.usage;
     for (const [key, file] of this.#files) {
       if (this.#files.size === 1 || (memory <= this.#limits.memory && disk <= this.#limits.disk)) return;
-      const helps =
+      const freesSpace =
         (file.memory > 0 && memory > this.#limits.memory) || (file.disk > 0 && disk > this.#limits.disk);
-      if (!helps) continue;
+      if (!freesSpace) continue;
       memory -= file.memory;
       disk -= file.disk;
       this.#drop(key);
@@ -199,7 +199,7 @@ export class UnpackedStore {
  * Whether two keys refer to different states of one file on disk. A key begins with the file's path and
  * state.
  */
-function isOtherState(key: string, other: string): boolean {
+function isOtherVersionOfFile(key: string, other: string): boolean {
   const [path, state] = key.split('\n', 2);
   const [otherPath, otherState] = other.split('\n', 2);
   return path === otherPath && state !== otherState;
@@ -219,6 +219,6 @@ const WRITE_ERRORS = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM']);
 function writeProblem(error: unknown, folder: string | undefined): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
   if (folder === undefined || !WRITE_ERRORS.has(code) || syscall === 'open') return error;
-  const why = code === 'ENOSPC' || code === 'EDQUOT' ? t('the disk is full') : code;
-  return Object.assign(new Error(t('cannot extract into {0}: {1}', folder, why)), { code: 'ENOROOM' });
+  const reason = code === 'ENOSPC' || code === 'EDQUOT' ? t('the disk is full') : code;
+  return Object.assign(new Error(t('cannot extract into {0}: {1}', folder, reason)), { code: 'ENOROOM' });
 }

@@ -23,7 +23,7 @@ export interface SliceCut {
 const MAX_BLOCK_FACTOR = 2;
 
 /**
- * Returns a range of whole blocks around a line. Blocks begin at head lines, so no record is split. Only a
+ * Returns a range of whole blocks around a line. Blocks begin at header lines, so no record is split. Only a
  * record that is far longer than the slice is cut between lines, and a line that long between characters.
  * Rejects with an I/O error.
  */
@@ -37,10 +37,10 @@ export async function cutAround(
   const { offsets } = timeIndex;
   const [start, end] = [offsets[block] ?? 0, offsets[block + 1] ?? 0];
   if (end - start > MAX_BLOCK_FACTOR * cut.bytes) return cutInside(source, timeIndex, block, cut, signal);
-  const spare = Math.max(0, cut.bytes - (end - start));
+  const spareBytes = Math.max(0, cut.bytes - (end - start));
   const size = offsets[timeIndex.count] ?? 0;
-  const before = Math.min(start, Math.max(spare * cut.lead, spare - (size - end)));
-  const after = Math.min(size - end, spare - before);
+  const before = Math.min(start, Math.max(spareBytes * cut.lead, spareBytes - (size - end)));
+  const after = Math.min(size - end, spareBytes - before);
   let [from, to] = [block, block + 1];
   while (from > 0 && (offsets[from - 1] ?? 0) >= start - before) from--;
   while (to < timeIndex.count && (offsets[to + 1] ?? Infinity) <= end + after) to++;
@@ -91,13 +91,13 @@ async function cutInside(
   if (wantedTo - wantedFrom > bytes) {
     return {
       fromByte: wantedFrom,
-      toByte: await characterEnd(source, wantedFrom + bytes),
+      toByte: await characterBoundary(source, wantedFrom + bytes),
       fromLine: wanted,
       toLine: wanted + 1,
     };
   }
-  const spare = bytes - (wantedTo - wantedFrom);
-  const earliest = Math.max(from, wantedFrom - Math.max(spare * lead, spare - (to - wantedTo)));
+  const spareBytes = bytes - (wantedTo - wantedFrom);
+  const earliest = Math.max(from, wantedFrom - Math.max(spareBytes * lead, spareBytes - (to - wantedTo)));
   let found: { fromByte: number; fromLine: number } | undefined;
   let [toByte, toLine] = [wantedTo, wanted + 1];
   line = firstLine;
@@ -116,7 +116,7 @@ async function cutInside(
 }
 
 /** The byte at or shortly before `position` at which a UTF-8 character begins. */
-async function characterEnd(source: ByteSource, position: number): Promise<number> {
+async function characterBoundary(source: ByteSource, position: number): Promise<number> {
   const bytes = new Uint8Array(4);
   const read = await source.read(bytes, position - 3);
   let back = 0;

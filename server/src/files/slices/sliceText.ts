@@ -6,13 +6,13 @@ import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { LogFile } from '../logFile.ts';
 
-const CHUNK = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 
 /**
  * Replaces a carriage return that does not end a line. Editors would start a new line there, which would
  * shift the line numbers.
  */
-const SHOWN_RETURN = '␍';
+const CR_SYMBOL = '␍';
 
 /** The text of a slice, and its checksum. */
 export interface SliceText {
@@ -32,8 +32,8 @@ export async function readSliceText(
   const parts: string[] = [];
   let sum = FNV_OFFSET_BASIS;
   let returns = 0;
-  let held = '';
-  const show = (piece: string): void => {
+  let pendingCr = '';
+  const append = (piece: string): void => {
     if (!piece.includes('\r')) {
       parts.push(piece);
       return;
@@ -41,18 +41,18 @@ export async function readSliceText(
     parts.push(
       piece.replace(/\r(?!\n)/g, () => {
         returns++;
-        return SHOWN_RETURN;
+        return CR_SYMBOL;
       }),
     );
   };
   for await (const chunk of chunksIn(source, range, signal)) {
-    sum = addToSum(sum, chunk);
-    const piece = held + decoder.decode(chunk, { stream: true });
+    sum = updateChecksum(sum, chunk);
+    const piece = pendingCr + decoder.decode(chunk, { stream: true });
     // A trailing carriage return may be followed by a line feed in the next chunk.
-    held = piece.endsWith('\r') ? '\r' : '';
-    show(held ? piece.slice(0, -1) : piece);
+    pendingCr = piece.endsWith('\r') ? '\r' : '';
+    append(pendingCr ? piece.slice(0, -1) : piece);
   }
-  show(held + decoder.decode());
+  append(pendingCr + decoder.decode());
   return { text: parts.join(''), sum, returns };
 }
 
@@ -66,20 +66,20 @@ const verified = cached(() => new Set<string>());
  * Whether a log still has the content that it had when the slice was cut. Rejects with an I/O error.
  */
 export async function isSliceCurrent(log: LogFile, slice: Slice, signal?: AbortSignal): Promise<boolean> {
-  const known = verified(log);
+  const verifiedKeys = verified(log);
   const key = `${slice.fromByte}:${slice.toByte}:${slice.fromLine}:${slice.sum}`;
-  if (known.has(key)) return true;
+  if (verifiedKeys.has(key)) return true;
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   if (slice.toByte > sizeOf(timeIndex)) return false;
   const sum = await log.read(async (source) => {
     let total = FNV_OFFSET_BASIS;
-    for await (const chunk of chunksIn(source, slice, signal)) total = addToSum(total, chunk);
+    for await (const chunk of chunksIn(source, slice, signal)) total = updateChecksum(total, chunk);
     return total;
   });
   if (sum !== slice.sum) return false;
   // The same bytes at the same offset but on another line mean that the file was rewritten.
   if ((await lineAt(log, timeIndex, slice.fromByte, signal)) !== slice.fromLine) return false;
-  known.add(key);
+  verifiedKeys.add(key);
   return true;
 }
 
@@ -117,10 +117,10 @@ async function* chunksIn(
   { fromByte, toByte }: Pick<Slice, 'fromByte' | 'toByte'>,
   signal?: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  const buffer = new Uint8Array(Math.min(CHUNK, toByte - fromByte));
+  const buffer = new Uint8Array(Math.min(CHUNK_BYTES, toByte - fromByte));
   for (let position = fromByte; position < toByte;) {
     signal?.throwIfAborted();
-    const read = await source.read(buffer.subarray(0, Math.min(CHUNK, toByte - position)), position);
+    const read = await source.read(buffer.subarray(0, Math.min(CHUNK_BYTES, toByte - position)), position);
     if (read === 0) return;
     position += read;
     yield buffer.subarray(0, read);
@@ -134,7 +134,7 @@ const FNV_OFFSET_BASIS = 0x811c9dc5;
  * FNV-1a over four-byte words, then over the remaining bytes. It detects accidental changes, not deliberate
  * ones.
  */
-function addToSum(sum: number, bytes: Uint8Array): number {
+function updateChecksum(sum: number, bytes: Uint8Array): number {
   let total = sum;
   const words = new Uint32Array(bytes.buffer, 0, bytes.length >> 2);
   for (let index = 0; index < words.length; index++)

@@ -7,14 +7,14 @@ import type { LogFile } from '../logFile.ts';
  * URI are the log's own.
  */
 export function viewThrough(log: LogFile, { fromLine }: Pick<Slice, 'fromLine'>): LogFile {
-  return { ...log, dialect: fromLineOn(log.dialect, fromLine) };
+  return { ...log, dialect: withLineOffset(log.dialect, fromLine) };
 }
 
 /**
  * Wraps a dialect for line numbers that are relative to line `first` of the file. Some dialects parse a
  * record differently depending on its line.
  */
-function fromLineOn(dialect: Dialect, first: number): Dialect {
+function withLineOffset(dialect: Dialect, first: number): Dialect {
   return {
     ...dialect,
     headerFinder: (firstLine = 0) => dialect.headerFinder(firstLine + first),

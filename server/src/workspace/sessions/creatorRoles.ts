@@ -1,6 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
-import { placeOf } from '../../passes/sessionIds.ts';
+import { binarySearch } from '../../passes/sessionIds.ts';
 import type { DatedMark, SessionTable } from '../../passes/sessionTable.ts';
 import type { Member } from '../nodes/ensemble.ts';
 import { type HostBoot, hostBoots, type RoleEntry, type TenureSeen } from './hostBoots.ts';
@@ -105,7 +105,7 @@ function tenuresOf(
 /** Returns the index range of the ids whose highest byte is `byte`. */
 function rangeOf(ids: BigUint64Array, serverByte: number): [from: number, to: number] {
   const edge = (id: bigint): number => {
-    const position = placeOf(ids, id);
+    const position = binarySearch(ids, id);
     return position < 0 ? -1 - position : position;
   };
   return [
