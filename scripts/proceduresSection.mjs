@@ -1,9 +1,9 @@
 // The "Procedures" section of docs/causes.md: the steps that advice gives for one example ensemble.
-import { gcLogging, pauseMonitor, recordNextTime } from '../server/src/advice/collect.ts';
+import { enableGcLog, enablePauseMonitor, recordNextTime } from '../server/src/advice/collect.ts';
 import { moveLogs, purge, resync } from '../server/src/advice/data.ts';
-import { inspect } from '../server/src/advice/inspect.ts';
+import { queryServer } from '../server/src/advice/inspect.ts';
 import { addMember, editServerLines } from '../server/src/advice/members.ts';
-import { NAMES } from '../server/src/advice/names.ts';
+import { ZOOKEEPER_NAMES } from '../server/src/advice/names.ts';
 import { restart } from '../server/src/advice/restart.ts';
 import { flatSteps } from '../server/src/advice/step.ts';
 import { stepText } from '../server/src/protocol/steps.ts';
@@ -42,7 +42,7 @@ const list = (steps) =>
     .join('\n');
 
 const newerNames = () =>
-  Object.entries(NAMES)
+  Object.entries(ZOOKEEPER_NAMES)
     .filter(([, row]) => row.length > 1)
     .map(([name, [, ...since]]) => `| \`${name}\` | ${since.join(', ')} |`)
     .join('\n');
@@ -97,11 +97,11 @@ ${list(addMember(oneOut, first, '1'))}
 
 From 3.5.3, \`cons\` and \`mntr\` work only if \`4lw.commands.whitelist\` allows them. Otherwise:
 
-${list(inspect(healthy, first, 'mntr', 'Find out whether znodes or watches fill the heap.'))}
+${list(queryServer(healthy, first, 'mntr', 'Find out whether znodes or watches fill the heap.'))}
 
 ### Collect evidence
 
-${list([gcLogging(healthy, first), pauseMonitor(healthy, first), recordNextTime(healthy, first)])}
+${list([enableGcLog(healthy, first), enablePauseMonitor(healthy, first), recordNextTime(healthy, first)])}
 
 ### Versions
 

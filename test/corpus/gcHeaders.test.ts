@@ -10,7 +10,7 @@ import { dataPath } from './dataFolder.ts';
 
 const corpus = dataPath('corpus');
 
-describe('head finder and reader', () => {
+describe('the timestamp scanner and the record parser of GC logs', () => {
   it('agree on every log of the corpus', () => {
     let files = 0;
     for (const path of filesUnder(corpus)) {

@@ -18,12 +18,12 @@ import { dataPath } from './dataFolder.ts';
 const CORPUS = dataPath('corpus/tcpmon');
 
 function checkRetransmissions(answer: Correlation): void {
-  const found = retransmissions(answer);
+  const lines = retransmissions(answer);
   assert.deepEqual(
-    found.map(({ instant }) => instant / 1000),
+    lines.map(({ instant }) => instant / 1000),
     RETRANSMITTED.map(second),
   );
-  assert.ok(found.every(({ text }) => text.includes(`RetransTotal +1`) && text.includes(SOCKET)));
+  assert.ok(lines.every(({ text }) => text.includes(`RetransTotal +1`) && text.includes(SOCKET)));
 }
 
 describe("the incident in an operator's real notes, from the timeout at 10:32:31.666", () => {

@@ -29,9 +29,9 @@ describe('the references to ids in real logs', () => {
     for (let round = 0; round < 16; round++) {
       const id = BigInt(oneOf(random, ids));
       for (const target of [session(id), zxid(id)]) {
-        const found = ranges(await findReferences([log], target));
-        assert.deepEqual(found, plainSearch(lines, log, target), target.spellings[0]);
-        if (found.length > 0) idsFound.add(id.toString(16));
+        const references = ranges(await findReferences([log], target));
+        assert.deepEqual(references, plainSearch(lines, log, target), target.spellings[0]);
+        if (references.length > 0) idsFound.add(id.toString(16));
       }
     }
     assert.ok(idsFound.size > 8, `${idsFound.size} named`);

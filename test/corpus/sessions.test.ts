@@ -152,13 +152,14 @@ describe('sessions of real servers', () => {
       const id = BigInt(sessions[index]?.sid ?? '');
       const target = searchTargetOf({ kind: 'session', id, start: 0, end: 0 });
       assert.ok(target);
-      const found = await findReferences(logs, target);
+      const references = await findReferences(logs, target);
       const countsByLog = texts.map((lines) => lines.filter((line) => hasHex(line, id.toString(16))).length);
       assert.deepEqual(
         logs.map(
           ({ uri }) =>
-            new Set(found.filter((location) => location.uri === uri).map(({ range }) => range.start.line))
-              .size,
+            new Set(
+              references.filter((location) => location.uri === uri).map(({ range }) => range.start.line),
+            ).size,
         ),
         countsByLog,
       );

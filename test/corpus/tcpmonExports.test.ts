@@ -45,7 +45,7 @@ describe('tcpmon sample exports', () => {
         const names = Object.keys(fields).filter((name) => knownFields.has(name));
         assert.ok(names.length === 1 || names.length === 3, JSON.stringify(fields));
       }
-      const found = records
+      const retransmissions = records
         .filter((record) => record.kind === 'retransmission')
         .map(({ stamp, fields }) => ({
           conn: `${fields['LocalAddr']}>${fields['PeerAddr']}`,
@@ -54,19 +54,21 @@ describe('tcpmon sample exports', () => {
         }))
         .sort((a, b) => a.to - b.to);
       assert.deepEqual(
-        found,
+        retransmissions,
         host.retrans.map(({ conn, to, by }) => ({ conn, to, by })),
       );
     }
   });
 
-  it('have the same heads for head finder and records', () => {
+  it('give the same lines and timestamps in the timestamp scanner and the record parser', () => {
     for (const file of [...files('exports-concurrent/'), ...files('edge/text/')]) {
       const text = readFileSync(file, 'utf8');
       const dialect = dialectOf(tcpmon, text.slice(0, HEAD_BYTES));
-      const heads = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
+      const scanned = stampsOf(dialect, text).flatMap((stamp, i) =>
+        Number.isNaN(stamp) ? [] : [[i, stamp]],
+      );
       const records = dialect.read(sectionOf(text)).map(({ line, stamp }) => [line, stamp]);
-      assert.deepEqual(records, heads, file.pathname);
+      assert.deepEqual(records, scanned, file.pathname);
     }
   });
 
@@ -128,15 +130,15 @@ describe('tcpmon sample exports', () => {
 /** Returns every value and tag of a file, keyed by owner, second and name. */
 function valuesIn(file: URL): Map<string, FieldValue> {
   const text = readFileSync(file, 'utf8');
-  const found = new Map<string, FieldValue>();
+  const values = new Map<string, FieldValue>();
   for (const { stamp, fields } of dialectOf(tcpmon, text.slice(0, HEAD_BYTES)).read(sectionOf(text))) {
     const { measurement, Hostname, LocalAddr = '', PeerAddr = '', Name = '', ...rest } = fields;
     for (const [name, value] of Object.entries(rest)) {
       if (/^(?:retransmitted|rise|previousState)$/.test(name)) continue;
-      found.set(`${measurement} ${Hostname} ${LocalAddr}>${PeerAddr}${Name} ${stamp} ${name}`, value);
+      values.set(`${measurement} ${Hostname} ${LocalAddr}>${PeerAddr}${Name} ${stamp} ${name}`, value);
     }
   }
-  return found;
+  return values;
 }
 
 describe('tcpmon fields', () => {

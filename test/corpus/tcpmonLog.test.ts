@@ -10,9 +10,9 @@ import { dataUrl } from './dataFolder.ts';
 const read = (text: string): LogRecord[] => dialectOf(tcpmonLog, text).read(sectionOf(text));
 
 function assertSameTimestamps(dialect: Dialect, text: string): void {
-  const heads = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
+  const scanned = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
   const records = dialect.read(sectionOf(text)).map(({ line, stamp }) => [line, stamp]);
-  assert.deepEqual(records, heads);
+  assert.deepEqual(records, scanned);
 }
 
 const CORPUS = dataUrl('corpus/');
@@ -48,8 +48,8 @@ describe('tcpmon log samples', () => {
     ]) {
       for (const file of files(folder)) {
         if (!/\.(?:txt|log|lp)$/.test(file.pathname)) continue;
-        const head = readFileSync(file).subarray(0, 65_536).toString();
-        assert.equal(tcpmonLog.recognise(headOf(head)).confidence, 0, file.pathname);
+        const beginning = readFileSync(file).subarray(0, 65_536).toString();
+        assert.equal(tcpmonLog.recognise(headOf(beginning)).confidence, 0, file.pathname);
       }
     }
   });

@@ -91,8 +91,8 @@ describe('tcpmon samples against their ground truth', () => {
         exported.set(kind, (exported.get(kind) ?? new Set()).add(second));
       }
       let missing = 0;
-      for (const found of exported.values()) {
-        for (let second = start; second < start + seconds; second++) if (!found.has(second)) missing++;
+      for (const actual of exported.values()) {
+        for (let second = start; second < start + seconds; second++) if (!actual.has(second)) missing++;
       }
       const records = await streamed(file, 65_536);
       const reported = records.reduce((sum, { fields }) => sum + Number(fields['gapS'] ?? 0), 0);
@@ -128,9 +128,9 @@ describe('tcpmon samples against their ground truth', () => {
       }
       let confirmed = 0;
       for (const [key, value] of raw) {
-        const found = parsed.get(key);
-        const same = typeof value === 'number' ? Math.abs(Number(found) - value) < 1e-6 : found === value;
-        assert.ok(same, `${key}: ${String(found)}, in the data file ${value}`);
+        const actual = parsed.get(key);
+        const same = typeof value === 'number' ? Math.abs(Number(actual) - value) < 1e-6 : actual === value;
+        assert.ok(same, `${key}: ${String(actual)}, in the data file ${value}`);
         confirmed++;
       }
       t.diagnostic(`${confirmed} of ${raw.size} values of the data file`);
@@ -173,7 +173,7 @@ type Schema = Record<string, readonly (readonly [name: string, number, type: str
 /** Returns the non-zero values of a data file, keyed by owner, second and current name. */
 function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
   const { messages } = JSON.parse(readFileSync(SCHEMA, 'utf8')) as { messages: Schema };
-  const found = new Map<string, FieldValue>();
+  const values = new Map<string, FieldValue>();
   const camel = (name: string): string =>
     name.replace(/(?:^|_)([a-z0-9])/g, (_, c: string) => c.toUpperCase());
   const kinds = [
@@ -187,12 +187,12 @@ function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
       if (!field || /^(?:timestamp|type|local_addr|peer_addr|name|state|processes|timers)$/.test(field[0]))
         continue;
       if (Buffer.isBuffer(value)) addValues(owner, field[2], messageOf(value));
-      else if (typeof value === 'number') found.set(`${owner} ${camel(field[0])}`, value);
+      else if (typeof value === 'number') values.set(`${owner} ${camel(field[0])}`, value);
       else {
         const text = BigInt.asUintN(field[2] === 'int64' ? 63 : 64, value).toString();
         const shown =
           field[2] === 'int64' ? Number(value) : Number.isSafeInteger(Number(text)) ? Number(text) : text;
-        found.set(`${owner} ${camel(field[0])}`, shown);
+        values.set(`${owner} ${camel(field[0])}`, shown);
       }
     }
   };
@@ -216,6 +216,6 @@ function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
       addValues(`${measurement} ${owner} ${second}`, type, inner);
     }
   }
-  assert.ok(found.size > 0, host);
-  return found;
+  assert.ok(values.size > 0, host);
+  return values;
 }

@@ -33,8 +33,8 @@ const catalogue = new LogCatalogue();
 async function recordsOf(run: string, name: string): Promise<LogRecord[]> {
   const [path = '', inside] = name.split('!');
   const file = pathToFileURL(join(CORPUS, run, path)).href;
-  const packed = /([^/]+)\.(?:gz|snappy)$/.exec(path)?.[1] ?? '';
-  const uri = packed === '' ? file : bundleUri({ file, inside: [inside ?? packed] });
+  const uncompressedName = /([^/]+)\.(?:gz|snappy)$/.exec(path)?.[1] ?? '';
+  const uri = uncompressedName === '' ? file : bundleUri({ file, inside: [inside ?? uncompressedName] });
   const log = await catalogue.find(uri);
   assert.ok(isLog(log), `${uri}: ${isLog(log) ? '' : log.reason}`);
   assert.deepEqual(await log.decoded?.notes(), []);

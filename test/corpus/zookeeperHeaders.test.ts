@@ -15,20 +15,20 @@ describe('the logs of two real ensembles', () => {
     ...[2, 9].map((node) => `ensemble-t-layout/node${node}/zookeeper.log`),
   ];
   for (const log of logs) {
-    it(`${log}: every head is parsed, and nothing else taken for one`, () => {
+    it(`${log}: every record header is parsed, and no other line is mistaken for one`, () => {
       const text = readFileSync(new URL(log, CORPUS), 'utf8');
       const lines = text.split('\n');
-      const heads = assertAgree(dialectOf(zookeeper, text.slice(0, 65_536)), text);
-      assert.ok(heads.length > 1_000, `${heads.length} heads`);
+      const headerLines = assertAgree(dialectOf(zookeeper, text.slice(0, 65_536)), text);
+      assert.ok(headerLines.length > 1_000, `${headerLines.length} headers`);
       assert.deepEqual(
-        heads.filter((line) => parseHeader(lines[line]!) === undefined),
+        headerLines.filter((line) => parseHeader(lines[line]!) === undefined),
         [],
-        'heads that the layout does not explain',
+        'headers that do not fit the layout',
       );
-      const dated = lines.flatMap((line, index) =>
+      const linesWithTimestamp = lines.flatMap((line, index) =>
         /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d,\d{3} .*\] - /.test(line) ? [index] : [],
       );
-      assert.deepEqual(heads, dated);
+      assert.deepEqual(headerLines, linesWithTimestamp);
     });
   }
 });

@@ -122,10 +122,10 @@ java.lang.IllegalArgumentException: myid file is missing
     [`zk-${id}/zookeeper.log`, failing(id)],
     [`zk-${id}/myid`, String(id)],
   ]);
-  const found = await incidentsIn(new LogFolder(Object.fromEntries(files)).path);
-  assert.equal(found.length, 1);
+  const incidents = await incidentsIn(new LogFolder(Object.fromEntries(files)).path);
+  assert.equal(incidents.length, 1);
   assert.match(
-    found[0]?.words ?? '',
+    incidents[0]?.words ?? '',
     /^Servers 1, 2 and 3 could not start without a myid file.* when the logs end\. There was no leader/,
   );
 });

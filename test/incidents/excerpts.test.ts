@@ -86,7 +86,7 @@ describe('a dropout in an excerpt', () => {
     );
   });
 
-  it("blames nobody for a follower's exception alone", async () => {
+  it("blames no server for a follower's exception alone", async () => {
     const { incidents } = await answerForText(followerError('04 10:00:00,000', 2, TIMED_OUT));
     assert.match(
       incidents[0]?.words ?? '',

@@ -16,10 +16,10 @@ async function incidentsFrom(path: string, zone = 'UTC'): Promise<string> {
     zones: [{ pattern: '*', value: zone }],
   });
   const answer = await incidents(snapshot);
-  const found = answer.incidents.map(
+  const rows = answer.incidents.map(
     ({ from, words }) => `${new Date(from).toISOString().slice(11, 19)} ${words}\n`,
   );
-  return `\n${found.join('')}${answer.notes.join('\n')}\n`;
+  return `\n${rows.join('')}${answer.notes.join('\n')}\n`;
 }
 
 const vote = (ownState: string, sid: number, state: string, leader: number, round: number): string =>

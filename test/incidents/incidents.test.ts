@@ -16,11 +16,11 @@ const SAMPLE = join(import.meta.dirname, '..', '..', 'samples', 'incident');
 async function checkIncidents(folder: string, expected: string): Promise<void> {
   const { snapshot } = await openPaths([folder], DEFAULT_SETTINGS);
   const answer = await incidents(snapshot);
-  const found = answer.incidents.map(
+  const rows = answer.incidents.map(
     ({ kind, cause, first, words }) => `${kind}, ${cause.kind}, first ${first.myid}: ${words}\n`,
   );
   const notes = answer.notes.filter((note) => note.startsWith('The clock of')).map((note) => `${note}\n`);
-  assert.equal(`\n${found.join('')}${notes.join('')}`, expected);
+  assert.equal(`\n${rows.join('')}${notes.join('')}`, expected);
 }
 
 describe('a log that is not read', () => {

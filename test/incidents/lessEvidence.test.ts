@@ -63,7 +63,7 @@ function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): st
   const [from = NaN, to = NaN] = (allClear?.match(/\d{4}-\S+ \S+ (?:UTC|[+-]\d\d:\d\d)/g) ?? []).map(
     Date.parse,
   );
-  // A server notices only after a timeout that it is out, and a cut log may end before that.
+  // A server notices an outage only after a timeout, and a cut log may end before that.
   const hidden = complete.incidents
     .flatMap(({ outages }) => outages)
     .filter((outage) => outage.from >= from && outage.to <= to)
@@ -78,11 +78,13 @@ describe('with less evidence, no proven cause changes, and no outage is reported
       const random = randomFrom(SEED * 100 + index);
       const complete = await incidents(await snapshotOf(files));
       assert.ok(complete.servers > 1);
-      const found: string[] = [];
+      const violations: string[] = [];
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
         const reduced = await incidents(await snapshotOf(mutate(files, random)));
-        found.push(...contradictions(complete, reduced).map((contradiction) => `${name}: ${contradiction}`));
+        violations.push(
+          ...contradictions(complete, reduced).map((contradiction) => `${name}: ${contradiction}`),
+        );
       }
-      assert.deepEqual(found, []);
+      assert.deepEqual(violations, []);
     });
 });

@@ -35,10 +35,10 @@ const LAYOUTS: Record<string, (line: string) => string> = {
 /** Returns the incidents in a folder, and each server's roles. */
 async function incidentsIn(folder: string): Promise<unknown> {
   const { snapshot } = await openPaths([folder], DEFAULT_SETTINGS);
-  const found = await incidents(snapshot);
+  const answer = await incidents(snapshot);
   const servers = await nodes(snapshot);
   return [
-    found.incidents.map(({ words }) => words),
+    answer.incidents.map(({ words }) => words),
     servers.nodes.map(({ myid, roles }) => [
       myid,
       ...roles.map(({ role, from, at }) => [role, from, at?.line]),

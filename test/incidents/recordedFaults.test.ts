@@ -11,9 +11,9 @@ it('a server without a log is not blamed when the leader resumes or is cut off',
     ['first', '17:01', 5, 1],
   ] as const) {
     const around = between(instantOf(time) - 4_000, instantOf(time) + 35_000);
-    const found = await incidentsIn(run, [around, (records, myid) => (myid === missing ? [] : records)]);
+    const incidents = await incidentsIn(run, [around, (records, myid) => (myid === missing ? [] : records)]);
     assert.deepEqual(
-      found.map(({ first }) => first.myid),
+      incidents.map(({ first }) => first.myid),
       [leader],
       `${time} without ${missing}`,
     );
@@ -58,9 +58,9 @@ describe('the history of leaders', () => {
 });
 
 it('a 3.4 follower is unavailable while it receives its snapshot, and between failed attempts', async () => {
-  const found = await incidentsIn('slow-links', []);
+  const incidents = await incidentsIn('slow-links', []);
   assert.deepEqual(
-    found.map(({ first, from, to }) => [first.myid, Math.round((to - from) / 1000)]),
+    incidents.map(({ first, from, to }) => [first.myid, Math.round((to - from) / 1000)]),
     [
       [4, 43],
       [2, 29],
@@ -76,13 +76,13 @@ it('a write that runs out of memory is the cause, not the damaged file that it l
 });
 
 it('overlapping crashes are not a rolling restart', async () => {
-  const found = await incidentsIn('first', []);
-  assert.notEqual(found.length, 0);
-  assert.ok(found.every(({ kind }) => kind !== 'rolling-restart'));
+  const incidents = await incidentsIn('first', []);
+  assert.notEqual(incidents.length, 0);
+  assert.ok(incidents.every(({ kind }) => kind !== 'rolling-restart'));
 });
 
 it('stopping all servers in turn at the end of the logs is not an incident', async () => {
-  const found = await incidentsIn('second', []);
-  assert.notEqual(found.length, 0);
-  assert.ok(found.every(({ from }) => from < instantOf('33:20')));
+  const incidents = await incidentsIn('second', []);
+  assert.notEqual(incidents.length, 0);
+  assert.ok(incidents.every(({ from }) => from < instantOf('33:20')));
 });

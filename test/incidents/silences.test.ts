@@ -30,12 +30,12 @@ async function logWithSilences(): Promise<ReturnType<typeof countedLog>> {
 describe('the silences of a log', () => {
   it('are listed longest first, and the surrounding blocks are read only once', async () => {
     const { log, read } = await logWithSilences();
-    const found = await silencesIn(
+    const silences = await silencesIn(
       { log, clock, node: undefined },
       { from: at('10:00:15'), to: at('10:00:35') },
     );
     assert.deepEqual(
-      found.map(({ from, to, isUnusual }) => [from - at('10:00:00'), to - at('10:00:00'), isUnusual]),
+      silences.map(({ from, to, isUnusual }) => [from - at('10:00:00'), to - at('10:00:00'), isUnusual]),
       [
         [20_000, 23_000, false],
         [27_000, 29_000, false],

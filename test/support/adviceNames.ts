@@ -1,4 +1,4 @@
-import { type Name, NAMES, firstReleasesOf } from '../../server/src/advice/names.ts';
+import { type ZooKeeperName, ZOOKEEPER_NAMES, firstReleasesOf } from '../../server/src/advice/names.ts';
 import { hasChange, parseVersion } from '../../server/src/cluster/version.ts';
 import type { Step } from '../../server/src/protocol/incidents.ts';
 
@@ -22,7 +22,7 @@ const OTHER_WORDS = new Set(
 const nameLikeWords = (text: string): string[] =>
   [...text.replaceAll(/“[^”]*”|\]\([^)]*\)/g, '').matchAll(NAME_LIKE)].map(([, word = '']) => word);
 
-const isListedName = (word: string): word is Name => Object.hasOwn(NAMES, word);
+const isListedName = (word: string): word is ZooKeeperName => Object.hasOwn(ZOOKEEPER_NAMES, word);
 
 /** Returns the names in one of our texts that are missing from advice/names.ts. */
 export const unlistedNames = (text: string): string[] =>
@@ -32,7 +32,7 @@ export const unlistedNames = (text: string): string[] =>
  * Returns the settings, scripts and metrics that the steps name but the version lacks. Steps after an upgrade
  * are ignored.
  */
-export function namesMissingIn(version: string, steps: readonly Step[]): Name[] {
+export function namesMissingIn(version: string, steps: readonly Step[]): ZooKeeperName[] {
   const upgrade = steps.findIndex(({ words }) => /\bupgrade (?:the servers )?to\b/i.test(words));
   const parsed = parseVersion(version) ?? [0, 0, 0];
   return steps

@@ -4,7 +4,7 @@ import { hostArg, shell } from './shell.ts';
 import type { AdviceStep } from './step.ts';
 
 /** Asks a server for its role from the client's host. Every version allows `srvr` by default. */
-export function askFromClient(address: string | undefined): AdviceStep {
+export function sendSrvrFromClient(address: string | undefined): AdviceStep {
   const { host, port } = splitAddress(address ?? '');
   return {
     text: t(

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import { commonValue, membersIn, namesOf, serversOf, type Deployment } from './deployment.ts';
-import { setting } from './settings.ts';
+import { commonValue, membersIn, formatTargets, serversOf, type Deployment } from './deployment.ts';
+import { changeSetting } from './settings.ts';
 import { hostArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
@@ -21,7 +21,7 @@ function tcpdump({ members }: Deployment, output: string): string {
 export const capturePackets = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
   text: t(
     'To see packet loss next time, capture the quorum ports on {0}. The capture keeps its last 500 MB.',
-    namesOf(deployment, servers),
+    formatTargets(deployment, servers),
   ),
   command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
   servers,
@@ -53,7 +53,7 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
   return {
     text: t(
       'Until it happens again, record the quorum traffic on {0}, as root. Stop right afterwards with Ctrl+C, because only the last 500 MB are kept. Add the files to the logs of each server.',
-      namesOf(deployment, servers),
+      formatTargets(deployment, servers),
     ),
     command: `(${commands.filter(Boolean).join('; ')})`,
     forNextTime: true,
@@ -62,7 +62,7 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
 }
 
 /** Turns on a rotating GC log. The options must fit the server's JDK, or the JVM refuses to start. */
-export function gcLogging(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
+export function enableGcLog(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
   const withoutGcLog = servers.filter(({ gcLogs }) => gcLogs.length === 0);
   if (withoutGcLog.length === 0) return undefined;
   const jdk = commonValue(deployment, withoutGcLog, (member) => member.jdk);
@@ -74,7 +74,7 @@ export function gcLogging(deployment: Deployment, servers: readonly Server[]): A
     text: sentences(
       t(
         'If {0} has no GC log, add {1} to its JVM options for the next restart, with a path that it may write.',
-        namesOf(deployment, withoutGcLog),
+        formatTargets(deployment, withoutGcLog),
         options,
       ),
       jdk === undefined && t('That option needs JDK 9 or later.'),
@@ -84,18 +84,21 @@ export function gcLogging(deployment: Deployment, servers: readonly Server[]): A
 }
 
 /** Turns on ZooKeeper's JVM pause monitor, on servers whose version has it. */
-export function pauseMonitor(deployment: Deployment, servers: readonly Server[]): AdviceStep | undefined {
+export function enablePauseMonitor(
+  deployment: Deployment,
+  servers: readonly Server[],
+): AdviceStep | undefined {
   const withoutMonitor = membersIn(deployment, servers).filter(
     ({ settings }) => settings?.values.get('jvm.pause.monitor')?.value !== 'true',
   );
   return withoutMonitor.length === 0
     ? undefined
-    : setting(deployment, serversOf(withoutMonitor), 'jvm.pause.monitor', true, {
+    : changeSetting(deployment, serversOf(withoutMonitor), 'jvm.pause.monitor', true, {
         note: t('From the next restart on, it logs every freeze.'),
       });
 }
 
-export const threadDump = (text: string, servers: readonly Server[]): AdviceStep => ({
+export const takeThreadDump = (text: string, servers: readonly Server[]): AdviceStep => ({
   text,
   command: 'jstack PID',
   powershell: 'jstack PID',

@@ -5,7 +5,7 @@ import { quoteLog } from '../protocol/quoteLog.ts';
 import {
   commonValue,
   isStandalone,
-  namesOf,
+  formatTargets,
   unavailableAmong,
   type Deployment,
   type DeployedServer,
@@ -65,7 +65,7 @@ export const backUp = (deployment: Deployment, servers: readonly Server[]): Advi
   text: t(
     'Copy version-2 in {0} on {1} as a backup.',
     directoryNames(deployment, servers),
-    namesOf(deployment, servers),
+    formatTargets(deployment, servers),
   ),
   ...dataFolderCommands(
     deployment,
@@ -80,7 +80,7 @@ export const moveAside = (deployment: Deployment, servers: readonly Server[]): A
   text: t(
     'Move version-2 in {0} on {1} aside, and keep it as a copy. Leave the myid file in place.',
     directoryNames(deployment, servers),
-    namesOf(deployment, servers),
+    formatTargets(deployment, servers),
   ),
   ...dataFolderCommands(
     deployment,
@@ -115,7 +115,7 @@ export function resync(
   options: ResyncOptions = {},
 ): Steps {
   const broken = options.isRunning ? servers : unavailableAmong(deployment, servers);
-  if (servers.length > 0 && broken.length === 0) return leaveData(deployment, servers);
+  if (servers.length > 0 && broken.length === 0) return keepDataAdvice(deployment, servers);
   if (deployment.hasQuorumWithout(broken) === false) return repairSteps(deployment, broken, options.repair);
   return resyncSteps(deployment, broken, options.whileStopped);
 }
@@ -135,14 +135,14 @@ export const resyncSteps = (
 ];
 
 /** Advice for servers that were repaired before the logs were collected. */
-export const leaveData = (deployment: Deployment, servers: readonly Server[]): string =>
-  t('The logs show {0} available again, so leave the data as it is.', namesOf(deployment, servers));
+export const keepDataAdvice = (deployment: Deployment, servers: readonly Server[]): string =>
+  t('The logs show {0} available again, so leave the data as it is.', formatTargets(deployment, servers));
 
-/** Repairs the files of servers that are still out, after a backup. */
+/** Repairs the files of servers that are still unavailable, after a backup. */
 export function repairInPlace(deployment: Deployment, servers: readonly Server[], repair: Steps): Steps {
   const broken = unavailableAmong(deployment, servers);
   return servers.length > 0 && broken.length === 0
-    ? leaveData(deployment, servers)
+    ? keepDataAdvice(deployment, servers)
     : repairSteps(deployment, broken, repair);
 }
 
@@ -217,7 +217,7 @@ export function purge(deployment: Deployment, servers: readonly Server[]): Steps
   const freeSpaceText = t(
     'Free space for {0} on {1}: enlarge the volume, or delete old log files and dumps. Leave version-2 and myid alone.',
     directoryNames(deployment, servers),
-    namesOf(deployment, servers),
+    formatTargets(deployment, servers),
   );
   if (!isSafe)
     return {

@@ -8,7 +8,7 @@ import { allServers } from '../facts/roles/leaders.ts';
 import { type Installation, installationOf } from '../facts/setup/installation.ts';
 import { cached } from '../log/cached.ts';
 
-/** `out` is down, or running outside the quorum. */
+/** A server's state at the end of the logs. `out` means down, or running outside the quorum. */
 export type ServerState = 'leader' | 'up' | 'out' | 'unknown';
 
 /** A server with its installation and state at the end of the logs. */
@@ -53,7 +53,10 @@ function stateOf(server: Server, cluster: Cluster): ServerState {
   return server.periods.some(({ role }) => role === 'looking' || role === 'down') ? 'out' : 'unknown';
 }
 
-/** Describes an ensemble. `stillOut` are servers that the caller knows to be out. */
+/**
+ * Describes an ensemble at the end of the logs. `stillOut` are servers that the caller knows to be
+ * unavailable.
+ */
 export async function deploymentOf(cluster: Cluster, stillOut: readonly Server[] = []): Promise<Deployment> {
   const members = (await membersOf(cluster)).map((member): DeployedServer =>
     stillOut.some((out) => isSameServer(out, member.server)) ? { ...member, state: 'out' } : member,
@@ -105,7 +108,7 @@ export const isStandalone = ({ members }: Deployment): boolean =>
   members.length === 1 && members[0]?.isStandalone === true;
 
 /** Names the targets for use in a sentence: `server 1`, `servers 1 and 2`, `all servers`. */
-export function namesOf(deployment: Deployment, targets: Targets): string {
+export function formatTargets(deployment: Deployment, targets: Targets): string {
   if (targets === 'all') return isStandalone(deployment) ? t('the server') : t('all servers');
   return targets.length === 0 ? t('the server') : formatServerList(targets);
 }

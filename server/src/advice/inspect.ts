@@ -3,8 +3,8 @@ import { hasChange } from '../cluster/version.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import { type PeerAddress, showAddress } from '../facts/peers/addresses.ts';
-import { commonValue, namesOf, type Deployment, type DeployedServer } from './deployment.ts';
-import { type Name, supports } from './names.ts';
+import { commonValue, formatTargets, type Deployment, type DeployedServer } from './deployment.ts';
+import { type ZooKeeperName, supports } from './names.ts';
 import { hostArg, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
 import { type AdviceStep, sentences, type Steps } from './step.ts';
 
@@ -23,7 +23,7 @@ function allows({ settings, version }: DeployedServer, word: FourLetterWord): bo
 }
 
 /** Asks running servers for their connections or metrics, in a way that their version and settings allow. `task` says what to look for. */
-export function inspect(
+export function queryServer(
   deployment: Deployment,
   servers: readonly Server[],
   word: FourLetterWord,
@@ -67,7 +67,7 @@ export function listConnections(deployment: Deployment, servers: readonly Server
   return {
     text: t(
       'List the connections of {0}, and look for a client host that leaks them.',
-      namesOf(deployment, servers),
+      formatTargets(deployment, servers),
     ),
     command: port === undefined ? 'ss -tn' : `ss -tn 'sport = :${port}'`,
     powershell: port === undefined ? 'netstat -an' : `Get-NetTCPConnection -LocalPort ${port}`,
@@ -103,7 +103,7 @@ export function checkPort(from: Server, address: PeerAddress): AdviceStep {
 }
 
 /** Looks up host names as the operating system does, /etc/hosts included. */
-export function lookUp(text: string, hosts: readonly string[], servers: readonly Server[]): AdviceStep {
+export function lookUpHosts(text: string, hosts: readonly string[], servers: readonly Server[]): AdviceStep {
   const valid = hosts.flatMap((host) => hostArg(host) ?? []);
   return {
     text,
@@ -114,7 +114,7 @@ export function lookUp(text: string, hosts: readonly string[], servers: readonly
 }
 
 /** Reads the kernel's messages, where hung disks, I/O errors and the OOM killer appear. */
-export const kernelLog = (text: string, servers: readonly Server[]): AdviceStep => ({
+export const checkKernelLog = (text: string, servers: readonly Server[]): AdviceStep => ({
   text,
   command: 'dmesg -T',
   powershell: 'Get-WinEvent -LogName System -MaxEvents 200',
@@ -122,7 +122,7 @@ export const kernelLog = (text: string, servers: readonly Server[]): AdviceStep 
 });
 
 /** Shows why a process ended, from systemd or Kubernetes. */
-export const launcherLog = (
+export const checkLauncherLog = (
   deployment: Deployment,
   servers: readonly Server[],
   text: string,
@@ -141,7 +141,7 @@ export const launcherLog = (
 export function listCertificates(
   deployment: Deployment,
   servers: readonly Server[],
-  key: Name,
+  key: ZooKeeperName,
   text: string,
 ): AdviceStep {
   const path = commonValue(deployment, servers, ({ settings }) => settings?.values.get(key)?.value);

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { fileIn } from './data.ts';
-import { commonValue, membersIn, namesOf, type Deployment, type Targets } from './deployment.ts';
+import { commonValue, membersIn, formatTargets, type Deployment, type Targets } from './deployment.ts';
 import { supports } from './names.ts';
 import { restartIfStillOut, restartChangedServers } from './restart.ts';
 import { configName } from './settings.ts';
@@ -63,7 +63,7 @@ export function addMember(deployment: Deployment, servers: readonly Server[], id
 /** Writes the myid file. The Docker image's ZOO_MY_ID only creates a file that is missing. */
 export function writeMyid(deployment: Deployment, servers: readonly Server[], id?: number): AdviceStep {
   const file = commonValue(deployment, servers, ({ dataDir }) => fileIn(dataDir, 'myid'));
-  const names = namesOf(deployment, servers);
+  const names = formatTargets(deployment, servers);
   const isKnown = id !== undefined && servers.length === 1;
   return {
     text: isKnown

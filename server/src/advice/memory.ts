@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import { commonValue, membersIn, namesOf, type Deployment } from './deployment.ts';
-import { inspect } from './inspect.ts';
+import { commonValue, membersIn, formatTargets, type Deployment } from './deployment.ts';
+import { queryServer } from './inspect.ts';
 import { checkServing, restart } from './restart.ts';
 import { type Advice, sentences, type Steps } from './step.ts';
 
@@ -9,7 +9,7 @@ import { type Advice, sentences, type Steps } from './step.ts';
 const ZNODE_BYTES = 400;
 const WATCH_BYTES = 150;
 /** Znodes or watches explain a full heap only if they take at least this share of it. */
-const MIN_SHARE = 0.1;
+const MIN_HEAP_SHARE = 0.1;
 
 /** Raises the heap size, and then finds out what fills the heap. `why` is an optional opening sentence. */
 export function growHeap(
@@ -18,7 +18,7 @@ export function growHeap(
   heapMb?: number,
   why?: string,
 ): Steps {
-  const names = namesOf(deployment, servers);
+  const names = formatTargets(deployment, servers);
   const mb = heapMb ?? commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb);
   const raise =
     mb === undefined
@@ -39,10 +39,10 @@ export function heapContents(
   const { znodes, watches, dataBytes } =
     membersIn(deployment, servers).find(({ metrics }) => metrics?.znodes)?.metrics ?? {};
   if (!znodes || !watches)
-    return inspect(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
+    return queryServer(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
   const znodeBytes = znodes.value * ZNODE_BYTES + (dataBytes?.value ?? 0);
   const watchBytes = watches.value * WATCH_BYTES;
-  if (Math.max(znodeBytes, watchBytes) < MIN_SHARE * (heapMb ?? 0) * 2 ** 20)
+  if (Math.max(znodeBytes, watchBytes) < MIN_HEAP_SHARE * (heapMb ?? 0) * 2 ** 20)
     return {
       text: t(
         'Its {0} znodes and {1} watches do not explain the full heap. When it fills again, list its largest classes. That pauses the server briefly.',
@@ -68,7 +68,7 @@ export function heapContents(
 export const raiseThreadLimit: Advice = (deployment, servers) => [
   t(
     'Raise the limit of threads for {0}: ulimit -u, TasksMax in systemd, or the pids limit of the container. A larger heap does not help.',
-    namesOf(deployment, servers),
+    formatTargets(deployment, servers),
   ),
   restart(deployment, servers),
 ];

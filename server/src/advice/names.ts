@@ -15,7 +15,7 @@ type NameInfo = readonly [kind: NameKind, ...since: string[]];
  * Every setting, script, metric and command of ZooKeeper that advice or a hover may name. The versions are from the source at each release tag.
  * A key of zoo.cfg is listed without `zookeeper.`, which the server adds itself.
  */
-export const NAMES = {
+export const ZOOKEEPER_NAMES = {
   tickTime: ['zoo.cfg'],
   initLimit: ['zoo.cfg'],
   syncLimit: ['zoo.cfg'],
@@ -97,13 +97,17 @@ export const NAMES = {
   reconfig: ['command', '3.5.0'],
 } as const satisfies Record<string, NameInfo>;
 
-export type Name = keyof typeof NAMES;
+export type ZooKeeperName = keyof typeof ZOOKEEPER_NAMES;
 
 /** Returns the first release that has a name on each branch; empty if every version has it. */
-export const firstReleasesOf = (name: Name): readonly string[] => NAMES[name].slice(1);
+export const firstReleasesOf = (name: ZooKeeperName): readonly string[] => ZOOKEEPER_NAMES[name].slice(1);
 
 /** Whether the targets support a setting or command. Undefined if neither their version nor that of a peer is known. */
-export function supports(deployment: Deployment, name: Name, targets: Targets = 'all'): boolean | undefined {
+export function supports(
+  deployment: Deployment,
+  name: ZooKeeperName,
+  targets: Targets = 'all',
+): boolean | undefined {
   const since = firstReleasesOf(name);
   if (since.length === 0) return true;
   const [forTargets = [], all = []] = [targets, 'all' as const].map((scope) =>
@@ -116,7 +120,7 @@ export function supports(deployment: Deployment, name: Name, targets: Targets = 
 /** Says which version a name needs, if the logs do not show that the targets have it. */
 export const versionNote = (
   deployment: Deployment,
-  name: Name,
+  name: ZooKeeperName,
   targets: Targets = 'all',
 ): string | undefined =>
   supports(deployment, name, targets) === true

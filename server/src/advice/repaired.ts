@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import { namesOf } from './deployment.ts';
+import { formatTargets } from './deployment.ts';
 import { checkServing } from './restart.ts';
 import type { Advice } from './step.ts';
 
@@ -16,7 +16,7 @@ export const afterRepair =
       : [
           t(
             'Do not repeat that repair. Check whether {0} joined after the logs were collected. If not, collect the newest lines from all servers.',
-            namesOf(deployment, stillOut),
+            formatTargets(deployment, stillOut),
           ),
           checkServing(deployment, stillOut),
         ],
@@ -33,7 +33,7 @@ export const afterNewStart =
       ...checkServing(deployment, [server]),
       text: t(
         'The logs end before they show whether the start of {0} at {1} succeeded. Check that first. Go on only if it does not join, and logs the same fault again.',
-        namesOf(deployment, [server]),
+        formatTargets(deployment, [server]),
         startTime,
       ),
     },

@@ -6,7 +6,7 @@ import {
   isStandalone,
   isUp,
   membersIn,
-  namesOf,
+  formatTargets,
   unavailableAmong,
   serversOf,
   type Deployment,
@@ -18,7 +18,7 @@ import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /**
  * Restarts servers one at a time, unavailable ones first and the leader last. Warns if that stops writes, and
- * ends with `check`.
+ * ends with `check` (`false` for none).
  */
 export const restart = (
   deployment: Deployment,
@@ -42,7 +42,7 @@ export function restartIfStillOut(
     return restart(deployment, targets, check);
   return [
     {
-      text: t('Restart {0}, if still out.', namesOf(deployment, targets)),
+      text: t('Restart {0}, if still out.', formatTargets(deployment, targets)),
       command: launchCommand(deployment, targets, 'restart'),
       servers: targets,
     },
@@ -56,7 +56,7 @@ export function stop(deployment: Deployment, servers: readonly Server[]): Advice
   const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.is === 'pod');
   return {
     text: sentences(
-      t('Stop {0}, and prevent automatic restarts.', namesOf(deployment, servers)),
+      t('Stop {0}, and prevent automatic restarts.', formatTargets(deployment, servers)),
       isPod && t('In Kubernetes, do the next steps from a pod that mounts its volume.'),
       warning,
     ),
@@ -68,7 +68,7 @@ export function stop(deployment: Deployment, servers: readonly Server[]): Advice
 
 /** Starts servers that an earlier step stopped. */
 export const start = (deployment: Deployment, servers: readonly Server[], note?: string): AdviceStep => ({
-  text: sentences(t('Start {0}.', namesOf(deployment, servers)), note),
+  text: sentences(t('Start {0}.', formatTargets(deployment, servers)), note),
   command: launchCommand(deployment, servers, 'start'),
   servers,
 });
@@ -82,7 +82,7 @@ export function checkServing(deployment: Deployment, targets: Targets): AdviceSt
     ({ client }) => shell`echo srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
   );
   return {
-    text: t('It worked if srvr reports a Mode on {0}.', namesOf(deployment, targets)),
+    text: t('It worked if srvr reports a Mode on {0}.', formatTargets(deployment, targets)),
     command: srvr ?? 'zkServer.sh status',
     servers: serversOf(membersIn(deployment, targets)),
   };
@@ -113,11 +113,11 @@ function orderText(deployment: Deployment, targets: Targets, members: readonly D
   const areAllNamed = targets !== 'all' || members.length > 1 || isStandalone(deployment);
   const areAllOut = members.every(({ state }) => state === 'out');
   if (areAllNamed && (members.length < 2 || areAllOut))
-    return t('Restart {0}.', namesOf(deployment, targets));
+    return t('Restart {0}.', formatTargets(deployment, targets));
   if (!areAllNamed || members.some(({ state }) => state === 'unknown'))
     return t(
       'Restart {0} one at a time, those that are out first and the leader last. Wait for each running one to rejoin.',
-      namesOf(deployment, targets),
+      formatTargets(deployment, targets),
     );
   return t(
     'Restart {0}. Wait for each running one to rejoin.',
@@ -177,13 +177,13 @@ export function startUnlessStopIntended(deployment: Deployment, servers: readonl
   const out = serversOf(membersIn(deployment, servers).filter(({ state }) => state === 'out'));
   const starting = out.filter(({ periods }) => periods.at(-1)?.role === 'starting');
   const down = out.filter((server) => !starting.includes(server));
-  const text = t('Unless the stop was intended, start {0}.', namesOf(deployment, down));
+  const text = t('Unless the stop was intended, start {0}.', formatTargets(deployment, down));
   return [
     starting.map((server) => ({
       ...checkServing(deployment, [server]),
       text: t(
         'The logs end before {0} has joined again. Check whether it has joined since.',
-        namesOf(deployment, [server]),
+        formatTargets(deployment, [server]),
       ),
     })),
     down.length > 0 && [{ ...start(deployment, down), text }, checkServing(deployment, down)],

@@ -4,8 +4,8 @@ import type { Message, Messages } from '../facts/messages/messages.ts';
 import { listsBy } from '../log/listsBy.ts';
 import type { ProblemFinding } from './rule.ts';
 
-/** Repeated messages, from any servers, that are reported as one problem. */
-export interface Repeats {
+/** Messages, from any servers, that are reported together as one problem. */
+export interface MessageGroup {
   /** In time order; never empty. */
   readonly all: readonly Message[];
   readonly first: Message;
@@ -16,11 +16,11 @@ export interface Repeats {
 }
 
 /** Collects the relevant messages from all servers; undefined if there are none. */
-export async function findRepeats(
+export async function collectMessages(
   { servers, excerptServers }: Cluster,
   find: (server: Server) => Promise<Messages>,
   isRelevant: (message: Message) => boolean = () => true,
-): Promise<Repeats | undefined> {
+): Promise<MessageGroup | undefined> {
   const all: Message[] = [];
   let isSample = false;
   for (const server of [...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts), ...excerptServers]) {
@@ -28,13 +28,13 @@ export async function findRepeats(
     isSample ||= messages.isSample === true;
     for (const message of messages) if (isRelevant(message)) all.push(message);
   }
-  return repeatsOf(
+  return messageGroupOf(
     all.sort((a, b) => a.at - b.at),
     isSample,
   );
 }
 
-export function repeatsOf(all: readonly Message[], isSample: boolean): Repeats | undefined {
+export function messageGroupOf(all: readonly Message[], isSample: boolean): MessageGroup | undefined {
   const [first, last] = [all[0], all.at(-1)];
   return (
     first && last && { all, first, last, servers: [...new Set(all.map(({ server }) => server))], isSample }
@@ -43,7 +43,7 @@ export function repeatsOf(all: readonly Message[], isSample: boolean): Repeats |
 
 /** Returns the fields of a problem that follow from its messages: span, count, servers and first line. */
 export const problemFields = (
-  { all, first, last, servers, isSample }: Repeats,
+  { all, first, last, servers, isSample }: MessageGroup,
   title: string,
 ): Pick<ProblemFinding, 'from' | 'to' | 'count' | 'atLeast' | 'servers' | 'evidence'> => ({
   from: first.at,
@@ -55,7 +55,7 @@ export const problemFields = (
 });
 
 /** The values that some messages have, most frequent first. */
-export const byFrequency = (
+export const valuesByFrequency = (
   messages: readonly Message[],
   valueOf: (message: Message) => string | undefined,
 ): string[] =>

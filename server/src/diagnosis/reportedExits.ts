@@ -47,7 +47,7 @@ export function fromEndReports(
         ...texts,
         certainty: end.certainty,
         servers: [server],
-        restart: 'no',
+        plannedRestart: 'no',
         evidence: reportEvidence(end.reports, title),
       };
     },
@@ -99,7 +99,7 @@ export function fromEndReports(
 }
 
 /** Says how often Kubernetes restarted a container, if that was more than once. */
-export const restartTexts = ({ pod }: EndReport): Pick<Finding, 'detail'> =>
+export const restartCountDetail = ({ pod }: EndReport): Pick<Finding, 'detail'> =>
   pod?.restarts !== undefined && pod.restarts > 1
     ? { detail: t('The container has been restarted {0} times.', pod.restarts) }
     : {};

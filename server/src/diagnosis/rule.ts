@@ -16,13 +16,13 @@ export interface Rule {
   readonly id: `${CauseCategory}/${string}`;
   /** The coarser category that the JSON has had since its first release. */
   readonly kind: IncidentCause['kind'];
-  /** Its section of docs/causes.md, in Markdown. */
+  /** The rule's section of docs/causes.md, in Markdown. */
   readonly doc: {
     readonly title: string;
     readonly evidence: string;
     /**
-     * The nearest other cause that leaves the same lines, and how to distinguish them. A rule that can answer
-     * `likely` must have it.
+     * The most similar other cause that produces the same lines, and how to distinguish the two. Required if
+     * the rule can answer `likely`.
      */
     readonly lookalike?: string;
     readonly fix: string;
@@ -31,7 +31,7 @@ export interface Rule {
   whyDown?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
   /** Why did it not join, or not come back? */
   whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
-  /** Which cause do outages that began together share? It is asked once their own causes are known. */
+  /** Which cause do simultaneous outages share? Called once each has its own cause. */
   sharedCause?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
   /** Why did many sessions expire although no server dropped out? */
   whySessionsExpired?(burst: ExpiryBurst, cluster: Cluster): RuleResult<Finding>;
@@ -43,7 +43,7 @@ export interface Rule {
 
 type RuleResult<Result> = Promise<Result | undefined> | Result | undefined;
 
-/** The fields of every finding. Texts are translated, and quote log text only through `fromLog`. */
+/** The fields of every finding. Texts are translated, and quote log text only through `quoteLog`. */
 interface BaseFinding {
   /** `proven` if a line states it, `likely` if it is the only reasonable inference, `possible` if others remain. */
   readonly certainty: Certainty;
@@ -68,7 +68,7 @@ interface BaseFinding {
 
 /** Evidence that a fault was fixed. */
 export interface Repair {
-  /** The fault was gone by then. */
+  /** The time by which the fault was gone. */
   readonly at: Instant;
   /** A sentence that reports the repair and its time. */
   readonly text: string;
@@ -76,7 +76,7 @@ export interface Repair {
 
 /** The cause of one outage. */
 export interface Finding extends BaseFinding {
-  /** What the server did, to follow its name: `ran out of disk space`. */
+  /** What the server did, as the words that follow its name: `ran out of disk space`. */
   readonly verbPhrase: string;
   /** The verb phrase for several servers, given all their findings. Defaults to `verbPhrase`. */
   readonly verbPhraseForAll?: (findings: readonly Finding[]) => string;
@@ -96,8 +96,8 @@ export interface Finding extends BaseFinding {
   readonly isSymptom?: true;
   /** The pause or freeze that is the cause. */
   readonly pause?: ServerPause;
-  /** Set if the process ended: whether that may be a step of a rolling restart. */
-  readonly restart?: 'yes' | 'maybe' | 'no';
+  /** Set if the process ended. Says whether that can have been a step of a rolling restart. */
+  readonly plannedRestart?: 'yes' | 'maybe' | 'no';
 }
 
 /** The cause of a session's disruption. Its `fix` has no steps if nothing is wrong. */
@@ -114,7 +114,7 @@ export interface SharedFinding extends Finding {
   readonly effects?: readonly DiagnosedOutage[];
 }
 
-/** Harm or misconfiguration without an outage. Repeats are one problem with a count. */
+/** Harm or misconfiguration without an outage. Repeated occurrences are one problem with a count. */
 export interface ProblemFinding extends BaseFinding, Interval {
   /** What is wrong, in whole sentences. */
   readonly text: string;

@@ -58,10 +58,10 @@ export const mayBeNetworkFault = ({ kind }: Cause): boolean => kind === 'network
 export const isLossOfContact = (cause: Cause): boolean =>
   mayBeNetworkFault(cause) || cause.kind === 'stood-still';
 
-/** Whether the fault can damage data, and would do so again after a repair of the data. */
+/** Whether the fault can damage data, and would damage it again after a repair. */
 export const mayDamageData = ({ kind }: Cause): boolean => kind === 'crashed' || kind === 'disk';
 
-/** Damaged or missing files keep one server from starting, but the ensemble still has the data. */
+/** Causes that keep one server from starting, but lose nothing, because the ensemble still has the data. */
 const ONLY_PREVENTS_START = new Set([
   'data-damaged/missing-acl',
   'data-damaged/no-snapshot',

@@ -25,7 +25,7 @@ export interface DiagnosedIncident extends Interval {
   /** How long the ensemble could not write. */
   readonly noWritesMs: number;
   /** How often a flapping server dropped out. */
-  readonly times?: number;
+  readonly dropoutCount?: number;
   /** The steps of a rolling restart. */
   readonly restarts?: readonly DiagnosedIncident[];
   /** True if it is unknown whether the other servers could write: their logs are missing, and all servers with logs were unavailable. */
@@ -33,25 +33,27 @@ export interface DiagnosedIncident extends Interval {
   /** True if there was no leader from the start of the incident until the logs end. */
   readonly isLeaderless?: true;
   /** True if a later incident cost the quorum before this one was over. */
-  readonly isWorsened?: true;
+  readonly isQuorumLostLater?: true;
   /** The session that caused most of the write load just before. */
-  readonly writer?: Writer;
+  readonly busiestWriter?: Writer;
 }
 
 /** Turns groups of outages into incidents, in time order. */
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): DiagnosedIncident[] {
   const reportable = groups.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);
-  // There may be thousands of outages, but few last until another group begins.
+  // Keeps only the outages that may last until another group begins. Of thousands, few do.
   const outages = reportable
     .flatMap((group) => group.outages)
     .filter(
       (outage) => hasExited(outage) || countBelow(starts, outage.to) > countBelow(starts, outage.from + 1),
     );
   const all = reportable.map((group) => incidentFrom(group, stillOutAt(group, outages), cluster));
-  const worsened = new Set(all.filter(hadNoQuorum).flatMap(({ stillOut }) => stillOut));
+  const openDuringQuorumLoss = new Set(all.filter(hadNoQuorum).flatMap(({ stillOut }) => stillOut));
   return mergeFlapping(all, cluster).map((incident) =>
-    incident.outages.some((outage) => worsened.has(outage)) ? { ...incident, isWorsened: true } : incident,
+    incident.outages.some((outage) => openDuringQuorumLoss.has(outage))
+      ? { ...incident, isQuorumLostLater: true }
+      : incident,
   );
 }
 
@@ -95,11 +97,11 @@ const hasExited = ({ isOpen, server }: DiagnosedOutage): boolean =>
   isOpen === true && server.periods.at(-1)?.role === 'down';
 
 function incidentFrom(
-  { outages, from, to, suspect }: OutageGroup,
+  { outages, from, to, suspectedLeader }: OutageGroup,
   stillOut: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): DiagnosedIncident {
-  const primary = suspect ?? firstAtFault(outages);
+  const primary = suspectedLeader ?? firstAtFault(outages);
   const faults = [...outages, ...stillOut].filter(({ isOwnFault }) => isOwnFault);
   const lacksQuorum = !primary.dropout && cluster.servers.length > 0 && causedQuorumLoss(faults, cluster);
   // Two servers, one of them without a log, are rarely the whole ensemble.
@@ -217,7 +219,7 @@ function mergeFlapping(all: readonly DiagnosedIncident[], cluster: Cluster): Dia
 
 const continuesFlapping = (incident: DiagnosedIncident, next: DiagnosedIncident): boolean =>
   incident.primary.server === next.primary.server &&
-  // In an excerpt, the first of several learners or their leader is only a suspect.
+  // In an excerpt, the server at fault is only a guess if several learners dropped out together.
   ![...incident.outages, ...next.outages].some(({ dropout }) => dropout?.isOneOfSeveral) &&
   next.primary.cause.kind === incident.primary.cause.kind &&
   next.from - incident.to <= MAX_FLAP_GAP_MS &&
@@ -239,7 +241,7 @@ function flappingIncident(parts: readonly DiagnosedIncident[], cluster: Cluster)
     noWritesMs: isQuorumUnknown
       ? 0
       : timeWithoutWrites({ from: start.from, to }, [...outages, ...start.stillOut], cluster),
-    times: serverOutages.reduce(
+    dropoutCount: serverOutages.reduce(
       (sum, { dropout }) => sum + (dropout && !dropout.isOneOfSeveral ? dropout.simultaneous.length : 1),
       0,
     ),

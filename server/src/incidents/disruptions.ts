@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../advice/restart.ts';
-import { setting } from '../advice/settings.ts';
+import { changeSetting } from '../advice/settings.ts';
 import type { Advice } from '../advice/step.ts';
 import { diagnoseDisruption } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, SessionFinding } from '../diagnosis/rule.ts';
@@ -74,7 +74,8 @@ export async function describeDisruption(
   const clientSideExpiry = events.find(({ kind }) => kind === 'expiry-injected');
   const expired = events.find(({ kind }) => kind === 'expired');
   const wasTimeoutCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
-  // The client was back by the end of the disruption, and had last been heard at its start.
+  // The disruption spans from the client's last contact to its return, so a longer timeout than that would
+  // have kept the session.
   const wouldHaveSurvived =
     wasTimeoutCapped &&
     expired !== undefined &&
@@ -96,7 +97,7 @@ export async function describeDisruption(
   const fix: Advice = (deployment, servers) => [
     cause.fix(deployment, servers),
     wouldHaveSurvived && [
-      setting(deployment, 'all', 'maxSessionTimeout', requestedMs),
+      changeSetting(deployment, 'all', 'maxSessionTimeout', requestedMs),
       restart(deployment, 'all', t('It worked if the client logs the timeout that it asked for.')),
     ],
     leadershipLoss &&
@@ -142,7 +143,8 @@ function outcomeSentence(
   const [loss] = events;
   const isFirstAttempt = !loss?.wasConnected && (id === undefined || loss?.isSessionless === true);
   if (outcome === 'expired') {
-    // The sentence follows the time at which the disruption began.
+    // The output shows this sentence after the start time of the disruption, so the expiry is given relative
+    // to that.
     const afterMs = (end?.at ?? from) - from;
     return afterMs < 1_000
       ? t('The session expired: {0}.', cause.text)

@@ -106,7 +106,7 @@ async function dropoutLines(
 }
 
 async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
-  const { primary, outages, writer } = incident;
+  const { primary, outages, busiestWriter } = incident;
   const { cause, outage: explained, otherFaults } = mainCauseOf(incident);
   const otherFaultLines = otherFaults.slice(0, MAX_FAULTS).map(({ joinFailure }) => joinFailure?.evidence[0]);
   // How the outage began matters less than why it lasted.
@@ -126,7 +126,7 @@ async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Pro
     ...outages
       .slice(0, MAX_LINES)
       .map((outage) => asEvidence(failureMeanwhile(outage), t('{0} exited', serverName(outage.server)))),
-    writer && asEvidence(writer.first, wroteText(writer)),
+    busiestWriter && asEvidence(busiestWriter.first, wroteText(busiestWriter)),
     ...cluster.servers.map((server) => leaderDetectionLine(server, incident, cluster)),
     ...(await otherServerLines(incident, cluster)),
   ]).slice(0, MAX_LINES - MAX_ROLE_LINES);
@@ -186,7 +186,8 @@ function leaderDetectionLine(
 ): Evidence | undefined {
   const { primary, outages } = incident;
   const unavailableIds = new Set(outages.map((outage) => outage.server.myid));
-  // A running server learns a moment later that the leader dropped it.
+  // The search starts a little early, because a server notices only a moment later that the leader dropped
+  // it.
   const span = { from: shift(incident.from, -server.pingMs), to: incident.to };
   const troublesAboutOutages = troublesBetween(server, span).filter(
     ({ learnerId }) => learnerId !== undefined && unavailableIds.has(learnerId),
@@ -194,10 +195,10 @@ function leaderDetectionLine(
   const isAboutPrimary = ({ learnerId }: TroubleMessage): boolean => learnerId === primary.server.myid;
   const silences = troublesAboutOutages.filter(({ category }) => category === 'learner-silence');
   const silence = silences.find(isAboutPrimary);
-  // The connection of a process that ended shows when it did.
-  const trouble = silence ?? (primary.cause.restart && troublesAboutOutages.find(isAboutPrimary));
+  // If the process ended, the line about its closed connection shows when.
+  const trouble = silence ?? (primary.cause.plannedRestart && troublesAboutOutages.find(isAboutPrimary));
   if (!trouble) return undefined;
-  const troubles = (silence ? silences : [trouble]).map((sign) => ({ server, trouble: sign }));
+  const troubles = (silence ? silences : [trouble]).map((message) => ({ server, trouble: message }));
   return asEvidence(trouble, troubleText(troubles, cluster));
 }
 

@@ -15,7 +15,7 @@ import { withoutPlanned } from './plannedChanges.ts';
 export interface OutageGroup extends Interval {
   readonly outages: readonly DiagnosedOutage[];
   /** The leader that excerpts suggest was lost. It is not among `outages`, because no line shows that. */
-  readonly suspect?: DiagnosedOutage;
+  readonly suspectedLeader?: DiagnosedOutage;
 }
 
 /** The time that other servers need, on top of their timeout, to notice a lost server and react. */
@@ -27,6 +27,7 @@ const REACTION_MS = 1_500;
  * outages into its group.
  */
 export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Cluster): OutageGroup[] {
+  // `noticeDeadline` is the time by which the other servers must have noticed the faults of a group.
   const groups: { outages: DiagnosedOutage[]; from: Instant; to: Instant; noticeDeadline: number }[] = [];
   const sorted = withoutPlanned(outages, cluster).sort((a, b) => a.from - b.from);
   const graceMs = 2 * sorted.reduce((longest, { server }) => Math.max(longest, server.pingMs), 0);
@@ -67,7 +68,7 @@ function belongsTo(
   cluster: Cluster,
 ): boolean {
   const { from, isOwnFault, server, lostRole, cause, dropout } = outage;
-  // Without an end, only outages that began together are known to overlap.
+  // Outages in an excerpt have no known end, so only those that began together are known to overlap.
   if (dropout) return group.outages[0]?.dropout?.simultaneous === dropout.simultaneous;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;
   // A leader may notice that its followers left only after they have a new leader.

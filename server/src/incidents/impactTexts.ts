@@ -55,7 +55,7 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
         };
   }
   if (voters <= 1) return undefined;
-  return incident.isWorsened
+  return incident.isQuorumLostLater
     ? { short: t('quorum kept at first'), sentence: t('The quorum was kept at first.') }
     : { short: t('quorum kept'), sentence: t('The quorum was kept.') };
 }

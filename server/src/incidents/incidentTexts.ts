@@ -24,7 +24,7 @@ export type IncidentTexts = Pick<Incident, 'words' | 'impact' | 'title' | 'effec
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
   if (incident.restarts) return rollingRestartText(incident, incident.restarts, cluster);
-  const { primary, outages, stillOut, writer } = incident;
+  const { primary, outages, stillOut, busiestWriter } = incident;
   const outageServers = distinctServers(outages);
   const similar = similarOutagesOf(incident);
   const { causes, effects } = otherServerSentences(incident, similar);
@@ -53,7 +53,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       ...otherFaults,
       primary.isStartUnknown && t('The outage began before the logs start.'),
       ...impact,
-      writer && writerText(writer),
+      busiestWriter && writerText(busiestWriter),
       unknownText(isCauseUnknown, isEndUnknown),
     ]),
     impact: [...effects, ...impact],
@@ -82,7 +82,7 @@ function openingSentences(
   incident: DiagnosedIncident,
   similar: readonly DiagnosedOutage[],
 ): (string | undefined)[] {
-  const { primary, kind, times = 0, to } = incident;
+  const { primary, kind, dropoutCount = 0, to } = incident;
   const { cause, outage } = mainCauseOf(incident);
   const subjectText = formatSubject(primary, distinctServers(similar));
   const verbPhrase = verbPhraseOf(primary, similar);
@@ -91,7 +91,7 @@ function openingSentences(
     return [
       t('{0} {1}.', capitalised(formatServerList(stuck.servers)), stuck.verbPhrase),
       cause.detail,
-      // A link that stays broken needs one sentence.
+      // A network fault that both began and prolonged the outage is stated only once.
       primary.cause.isEffect || (outage === primary && isNetworkFault(cause) && isNetworkFault(primary.cause))
         ? undefined
         : outage === primary &&
@@ -108,7 +108,7 @@ function openingSentences(
       t(
         '{0} dropped out {1} times in {2}. The first time, it {3}.',
         subjectText,
-        times,
+        dropoutCount,
         formatDuration(to - primary.from),
         verbPhrase,
       ),

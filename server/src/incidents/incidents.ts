@@ -192,8 +192,8 @@ async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promis
   const simultaneous = group.outages[0]?.dropout?.simultaneous;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
   if (!simultaneous || unexplained < 2 || unexplained * 2 < cluster.voters) return group;
-  const suspect = await diagnoseOutage(leaderOutageOf(simultaneous, cluster), cluster);
-  return { ...group, from: instant(Math.min(group.from, suspect.from)), suspect };
+  const suspectedLeader = await diagnoseOutage(leaderOutageOf(simultaneous, cluster), cluster);
+  return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };
 }
 
 /** The write load is counted only for this many of the latest incidents. */
@@ -211,8 +211,8 @@ const withWriters = (
         t('The write load was counted for only {0} incidents.', MAX_INCIDENTS_WITH_WRITER),
         incident,
       );
-    const writer = isCounted ? await writerBefore(incident.from, cluster) : undefined;
-    return withoutDisprovedQuorumLoss(writer ? { ...incident, writer } : incident, cluster);
+    const busiestWriter = isCounted ? await writerBefore(incident.from, cluster) : undefined;
+    return withoutDisprovedQuorumLoss(busiestWriter ? { ...incident, busiestWriter } : incident, cluster);
   });
 
 /** Returns the servers of a snapshot, with the trouble that they logged. */

@@ -23,9 +23,10 @@ export function mainCauseOf({ primary, outages }: DiagnosedIncident): MainCause 
   const withJoinCause = all.filter(({ joinFailure }) => joinFailure && !joinFailure.isSymptom);
   // A server that cannot come back matters more than its stop, even if the reason is unknown.
   const stuck = isStopOrKill(primary.cause) ? all.find(({ isStuck }) => isStuck) : undefined;
-  const open = withJoinCause.filter(({ isOpen }) => isOpen);
-  const outage = open.find(({ joinFailure }) => !joinFailure?.repair) ?? open[0] ?? stuck ?? withJoinCause[0];
-  const isOnlyTrigger = primary.cause.isSymptom ?? primary.cause.restart !== undefined;
+  const stillOut = withJoinCause.filter(({ isOpen }) => isOpen);
+  const outage =
+    stillOut.find(({ joinFailure }) => !joinFailure?.repair) ?? stillOut[0] ?? stuck ?? withJoinCause[0];
+  const isOnlyTrigger = primary.cause.isSymptom ?? primary.cause.plannedRestart !== undefined;
   const { joinFailure } = outage ?? {};
   const mayBeDamageFromFirstCause = outage === primary && mayDamageData(primary.cause);
   const isStillBlocking = outage?.isOpen && joinFailure?.certainty === 'proven' && !mayBeDamageFromFirstCause;

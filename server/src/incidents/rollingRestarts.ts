@@ -4,7 +4,7 @@ import type { DiagnosedIncident } from './classify.ts';
 
 /** This many servers that are restarted one after another make a rolling restart. */
 const MIN_RESTARTS = 3;
-/** Longest time between two restarts, in ms. */
+/** The longest time between two restarts. */
 const MAX_GAP_MS = 120_000;
 /** A script may stop the next server this long before the previous one has rejoined, in ms. */
 const OVERLAP_MS = 5_000;
@@ -22,7 +22,7 @@ export function mergeRollingRestarts(incidents: readonly DiagnosedIncident[]): D
 
 const isRestart = ({ primary, kind, outages }: DiagnosedIncident): boolean =>
   isStopOrKill(primary.cause) &&
-  primary.cause.restart !== 'no' &&
+  primary.cause.plannedRestart !== 'no' &&
   primary.isOpen !== true &&
   kind !== 'flapping' &&
   outages.filter(({ isOwnFault }) => isOwnFault).length === 1;
@@ -34,7 +34,7 @@ function continuesRun(run: readonly DiagnosedIncident[], next: DiagnosedIncident
   // Overlapping outages that may be crashes are no evidence of a planned restart.
   return (
     next.from - previous.to <= MAX_GAP_MS &&
-    (next.primary.cause.restart === 'yes' || next.from >= previous.to - OVERLAP_MS)
+    (next.primary.cause.plannedRestart === 'yes' || next.from >= previous.to - OVERLAP_MS)
   );
 }
 
@@ -53,6 +53,6 @@ function rollingRestart(restarts: readonly DiagnosedIncident[]): DiagnosedIncide
     to: instant(Math.max(...restarts.map(({ to }) => to))),
     noWritesMs: restarts.reduce((sum, { noWritesMs }) => sum + noWritesMs, 0),
     ...(restarts.some(({ isQuorumUnknown }) => isQuorumUnknown) && { isQuorumUnknown: true }),
-    ...(restarts.some(({ isWorsened }) => isWorsened) && { isWorsened: true }),
+    ...(restarts.some(({ isQuorumLostLater }) => isQuorumLostLater) && { isQuorumLostLater: true }),
   };
 }

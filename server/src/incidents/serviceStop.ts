@@ -13,7 +13,7 @@ export function backdateToServiceStop(group: OutageGroup, cluster: Cluster): Out
   const backdate = (outage: DiagnosedOutage, earliest: number): DiagnosedOutage => {
     const { cause, from } = outage;
     const silenceStart =
-      (cause.since ?? cause.restart) === undefined
+      (cause.since ?? cause.plannedRestart) === undefined
         ? (silentSince(outage, cluster) ?? lastHeardFromQuorum(outage))
         : undefined;
     const since = instant(Math.max(silenceStart ?? Infinity, earliest));

@@ -9,14 +9,14 @@ import { mainCauseOf } from './mainCause.ts';
 
 /** The label of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the servers that failed in the same way. */
 export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): string {
-  const { primary, kind, times = 0 } = incident;
+  const { primary, kind, dropoutCount = 0 } = incident;
   const { cause, outage } = mainCauseOf(incident);
   if (cause !== primary.cause) return labelWithServers(cause.label, [outage.server]);
   // Nothing singles out one of the learners that an excerpt shows dropping out together.
   const outages = primary.dropout && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const amount =
     kind === 'flapping'
-      ? `${times}×`
+      ? `${dropoutCount}×`
       : longestPause(
           outages.map((other) => other.cause),
           true,

@@ -31,7 +31,7 @@ export interface BugDefinition {
   readonly onlyPreventsRecovery?: true;
   /** What goes wrong, in one sentence. */
   readonly summary: () => string;
-  /** Its row in docs/causes.md, in Markdown. */
+  /** The bug's row in docs/causes.md, in Markdown. */
   readonly doc: { readonly signature: string; readonly workaround: string };
   /** Replaces the rule's `usual` advice; absent if that advice is the workaround. */
   readonly workaround?: (deployment: Deployment, servers: readonly Server[], usual: Steps) => Steps;

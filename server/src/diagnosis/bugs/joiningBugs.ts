@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../advice/restart.ts';
-import { setting } from '../../advice/settings.ts';
+import { changeSetting } from '../../advice/settings.ts';
 import type { Message } from '../../facts/messages/messages.ts';
 import { listenerStops, voteReceiverDeaths } from '../../facts/peers/electionThreads.ts';
 import { runAt } from '../../facts/setup/banners.ts';
@@ -46,7 +46,9 @@ export const joiningBugs: readonly BugDefinition[] = [
       workaround: 'Set `multiAddress.reachabilityCheckEnabled=false`',
     },
     workaround: (deployment, servers) => [
-      setting(deployment, 'all', 'multiAddress.reachabilityCheckEnabled', false, { isAvailable: true }),
+      changeSetting(deployment, 'all', 'multiAddress.reachabilityCheckEnabled', false, {
+        skipVersionCheck: true,
+      }),
       restart(deployment, servers),
     ],
     signature: async (scope) =>

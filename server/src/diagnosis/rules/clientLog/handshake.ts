@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { askFromClient } from '../../../advice/clients.ts';
+import { sendSrvrFromClient } from '../../../advice/clients.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
@@ -47,7 +47,7 @@ export const clientHandshake: Rule = {
           t(
             "If the client uses TLS, check that the port is the server's secureClientPort, and that the client has a certificate that the server trusts.",
           ),
-        askFromClient(first.server),
+        sendSrvrFromClient(first.server),
         t("Add that server's log of the same time, which usually gives the reason."),
       ],
       evidence: attemptEvidence(attempts, disruption, t('the client got no session')),

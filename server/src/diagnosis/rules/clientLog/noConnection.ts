@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { addServerLogs, askFromClient } from '../../../advice/clients.ts';
+import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
 import { type ClientLog, type ClientNotice, clientsAlone } from '../../../facts/sessions/clientLogs.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
@@ -58,7 +58,7 @@ function findProblem(client: ClientLog): ProblemFinding[] {
         ? t(
             "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
           )
-        : askFromClient(connectString?.split(/[,/]/)[0]),
+        : sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
       lines.every(({ library }) => library !== 'kazoo' && library !== 'ClickHouse') &&
         t(
           "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { addServerLogs, askFromClient } from '../../../advice/clients.ts';
+import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { findListener } from '../../../advice/inspect.ts';
 import { sentences } from '../../../advice/step.ts';
 import { addressesOf, failedAttempts, isLoopback, splitAddress } from '../../../facts/sessions/attempts.ts';
@@ -51,7 +51,7 @@ export const clientRefused: Rule = {
           [],
         ),
         hadSession ? addServerLogs() : t("If it is not running, the server's log shows why. Add that log."),
-        askFromClient(mayBeDefault ? undefined : addresses[0]),
+        sendSrvrFromClient(mayBeDefault ? undefined : addresses[0]),
       ],
       evidence: attemptEvidence(attempts, disruption, t('the connection was refused')),
     };

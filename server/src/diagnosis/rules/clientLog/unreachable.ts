@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { addServerLogs, askFromClient } from '../../../advice/clients.ts';
+import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
@@ -32,7 +32,7 @@ export const clientUnreachable: Rule = {
         'The address may be wrong, the server or its host may be down, or a firewall may block the port.',
       ),
       fix: () => [
-        askFromClient(first.server),
+        sendSrvrFromClient(first.server),
         t(
           "If there is no answer, check the connect string, that the server's host is up, and firewalls on the way.",
         ),

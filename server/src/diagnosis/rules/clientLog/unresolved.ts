@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { verifyLogsAreClean, lookUp } from '../../../advice/inspect.ts';
+import { verifyLogsAreClean, lookUpHosts } from '../../../advice/inspect.ts';
 import { addressesOf, failedAttempts, splitAddress } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, quotedList } from './attemptTexts.ts';
@@ -31,7 +31,7 @@ export const clientUnresolved: Rule = {
           ? t('it could not resolve {0}', quotedList(hosts))
           : t('it could not resolve a name in its connect string'),
       fix: () => [
-        lookUp(t("Look the name up on the client's host, or inside its container."), hosts, []),
+        lookUpHosts(t("Look the name up on the client's host, or inside its container."), hosts, []),
         t(
           "If the name is wrong, correct the connect string. Otherwise check DNS and /etc/hosts. A container's or pod's name resolves only while it runs, and only in its own network.",
         ),

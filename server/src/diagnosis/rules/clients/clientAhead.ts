@@ -4,7 +4,7 @@ import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import { findRepeats, problemFields, type Repeats, repeatsOf } from '../../repeats.ts';
+import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
 
@@ -24,7 +24,7 @@ export const clientAhead: ExcerptRule = {
     fix: 'If the servers lost their data by accident, restore it first. Then restart the client, which retries with its old zxid for ever.',
   },
   async problems(cluster) {
-    const allRefusals = await findRepeats(cluster, (server) =>
+    const allRefusals = await collectMessages(cluster, (server) =>
       messagesOf(server, ['client-ahead-of-server']),
     );
     const byClient = listsBy(
@@ -32,7 +32,7 @@ export const clientAhead: ExcerptRule = {
       (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`,
     );
     const stuck = [...byClient.values()].filter(isStuck).flat();
-    const refusals = repeatsOf(
+    const refusals = messageGroupOf(
       stuck.sort((a, b) => a.at - b.at),
       allRefusals?.isSample === true,
     );
@@ -40,12 +40,12 @@ export const clientAhead: ExcerptRule = {
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
-    const refusals = repeatsOf(all.filter(isFarAhead), false);
+    const refusals = messageGroupOf(all.filter(isFarAhead), false);
     return refusals && describe(refusals);
   },
 };
 
-function describe(refusals: Repeats): ProblemFinding {
+function describe(refusals: MessageGroup): ProblemFinding {
   const { names, ...subject } = describeClients(refusals.all);
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 
@@ -16,7 +16,7 @@ export const clientAuth: Rule = {
     fix: "Compare the `Client` section of the client's JAAS file with the `Server` section on the servers. With Kerberos, check the principal, the keytab and the clocks.",
   },
   async problems(cluster) {
-    const failures = await findRepeats(
+    const failures = await collectMessages(
       cluster,
       (server) => messagesOf(server, ['client-authentication-failed', 'sasl-not-set-up']),
       // These lines only report the consequence of a failure that is logged separately.

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Message } from '../../../facts/messages/messages.ts';
-import { byFrequency } from '../../repeats.ts';
+import { valuesByFrequency } from '../../repeats.ts';
 
 /** The address of the client that a message is about, without the port. */
 export function clientAddressOf({ fields, exceptions, text }: Message): string | undefined {
@@ -16,7 +16,7 @@ export function describeClients(messages: readonly Message[]): {
   readonly names: string;
   readonly subject?: string;
 } {
-  const [subject, ...others] = byFrequency(messages, clientAddressOf);
+  const [subject, ...others] = valuesByFrequency(messages, clientAddressOf);
   if (subject === undefined) return { names: t('a client') };
   if (others.length > 1) return { names: t('{0} and {1} other hosts', subject, others.length), subject };
   return { names: others[0] === undefined ? subject : t('{0} and {1}', subject, others[0]), subject };

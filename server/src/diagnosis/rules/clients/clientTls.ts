@@ -7,10 +7,10 @@ import type { Server } from '../../../facts/cluster.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import { byFrequency, findRepeats, problemFields } from '../../repeats.ts';
+import { valuesByFrequency, collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
-/** A log that covers at most this time is a pasted excerpt, in ms. */
+/** A log that covers at most this long is treated as a pasted excerpt. */
 const MAX_EXCERPT_MS = 60_000;
 
 export const clientTlsHandshake: Rule = {
@@ -23,15 +23,16 @@ export const clientTlsHandshake: Rule = {
     fix: "Check that the server's key store has a private key, that both sides trust each other's certificate, that neither has expired, and that they share a protocol and a cipher suite. A change on the servers needs a [restart](#restart).",
   },
   async problems(cluster) {
-    const failures = await findRepeats(
+    const failures = await collectMessages(
       cluster,
       (server) => messagesWith(server, 'SSLHandshakeException'),
       isFromClient,
     );
     if (!failures) return [];
-    const [reason = ''] = byFrequency(failures.all, (failure) => rootCauseOf(failure)?.message);
+    const [reason = ''] = valuesByFrequency(failures.all, (failure) => rootCauseOf(failure)?.message);
     const { from = 0, to = Infinity } = cluster.span ?? {};
-    // A scanner tries old protocols once. Pasted lines often hold only one of many failures.
+    // Fewer than three failures may come from a scanner, which tries old protocols. In a short excerpt they
+    // still count, because a paste often has only one of many.
     const mayBeScanner = to - from > MAX_EXCERPT_MS || /protocol|cipher/i.test(reason);
     if (failures.all.length < 3 && mayBeScanner) return [];
     const first = failures.all.find((failure) => rootCauseOf(failure)?.message === reason) ?? failures.first;

@@ -8,7 +8,7 @@ import type { Advice } from '../../../advice/step.ts';
 import { isPastedText } from '../../../facts/excerpts/shortExcerpts.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 import { frameLength, isTlsHello } from './frameLength.ts';
@@ -28,7 +28,7 @@ export const clientWrongPort: Rule = {
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
     const commonFields = { certainty: 'proven', label: t('TLS on one side only') } as const;
-    const plainOnTlsPort = await findRepeats(
+    const plainOnTlsPort = await collectMessages(
       cluster,
       (server) => messagesWith(server, 'NotSslRecordException'),
       isSessionRequest,
@@ -48,7 +48,7 @@ export const clientWrongPort: Rule = {
           verifyLogsAreClean(),
         ],
       });
-    const tlsOnPlainPort = await findRepeats(
+    const tlsOnPlainPort = await collectMessages(
       cluster,
       (server) => messagesWith(server, ': Len error'),
       (error) => isTlsHello(frameLength(error)),

@@ -3,7 +3,7 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 
@@ -16,7 +16,7 @@ export const connectionsPerHost: Rule = {
     fix: 'Find the application on that host that leaks connections. Raise `maxClientCnxns` and [restart](#restart) the servers only if many clients really share the address, as behind NAT or a proxy.',
   },
   async problems(cluster) {
-    const refusals = await findRepeats(cluster, (server) =>
+    const refusals = await collectMessages(cluster, (server) =>
       messagesOf(server, ['too-many-connections-of-client']),
     );
     if (!refusals) return [];

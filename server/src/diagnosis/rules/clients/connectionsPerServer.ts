@@ -4,7 +4,7 @@ import { restartIfChanged } from '../../../advice/restart.ts';
 import { configName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const connectionsPerServer: Rule = {
@@ -16,7 +16,7 @@ export const connectionsPerServer: Rule = {
     fix: 'List the connections with `ss -tn`: the server would refuse one more. Spread the clients over all servers, or raise `maxCnxns` in `zoo.cfg` and [restart](#restart) them.',
   },
   async problems(cluster) {
-    const refusals = await findRepeats(cluster, (server) => messagesOf(server, ['too-many-connections']));
+    const refusals = await collectMessages(cluster, (server) => messagesOf(server, ['too-many-connections']));
     if (!refusals) return [];
     return [
       {

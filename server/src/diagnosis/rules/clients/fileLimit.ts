@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import { listConnections } from '../../../advice/inspect.ts';
 import { restart } from '../../../advice/restart.ts';
 import type { Advice } from '../../../advice/step.ts';
@@ -10,7 +10,7 @@ import { capitalised, formatServerList, serverName } from '../../../facts/names.
 import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
 const ERROR_TEXT = 'Too many open files';
@@ -27,11 +27,11 @@ export const fileLimit: Rule = {
     findFileLimitIn(server, { from: shift(from, -server.timeoutMs), to: shift(from, NEAR_MS) }),
   async whyNotJoined(outage) {
     const finding = await findFileLimitIn(outage.server, outage);
-    // Refused clients alone do not show that the server was out.
+    // Refused clients alone do not show that the server was unavailable.
     return isOnlySuspected(outage) && finding?.certainty !== 'proven' ? undefined : finding;
   },
   async problems(cluster) {
-    const errors = await findRepeats(cluster, (server) => messagesWith(server, ERROR_TEXT));
+    const errors = await collectMessages(cluster, (server) => messagesWith(server, ERROR_TEXT));
     if (!errors) return [];
     const names = formatServerList(errors.servers);
     return [
@@ -80,7 +80,7 @@ export const fileLimitFix: Advice = (deployment, servers) => [
   {
     text: t(
       'Raise the limit of open files on {0} (ulimit -n, or LimitNOFILE in systemd).',
-      namesOf(deployment, servers),
+      formatTargets(deployment, servers),
     ),
     servers,
   },

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { inspect } from '../../../advice/inspect.ts';
+import { queryServer } from '../../../advice/inspect.ts';
 import { supports } from '../../../advice/names.ts';
 import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import { serverMetrics } from '../../../facts/attachments/serverMetrics.ts';
@@ -72,7 +72,7 @@ export const overload: Rule = {
             fix: (deployment) => [
               client
                 ? t('Limit the request rate of the client on {0}.', client.host)
-                : inspect(
+                : queryServer(
                     deployment,
                     [server],
                     'cons',

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
-import { bufferFor, setting } from '../../../advice/settings.ts';
+import { suggestedMaxBuffer, changeSetting } from '../../../advice/settings.ts';
 import { refusedPacket } from '../../../facts/links/refusedPacket.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
@@ -27,7 +27,7 @@ export const packetTooLarge: Rule = {
       verbPhrase: t('dropped out: {0}', text),
       text,
       fix: (deployment) => [
-        setting(deployment, 'all', 'jute.maxbuffer', bufferFor(bytes), {
+        changeSetting(deployment, 'all', 'jute.maxbuffer', suggestedMaxBuffer(bytes), {
           note: t('Also find the client that writes so much at once, or holds that many ephemeral znodes.'),
         }),
         restart(deployment, 'all'),

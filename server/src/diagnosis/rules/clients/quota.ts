@@ -5,7 +5,7 @@ import { hostArg, pathArg, shell } from '../../../advice/shell.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import { findRepeats, problemFields, type Repeats, repeatsOf } from '../../repeats.ts';
+import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 const HARD_QUOTA = /Quota exceeded: (.+) \[current \w+=\d+, hard(Count|Byte)Limit=(\d+)\]/;
@@ -19,20 +19,20 @@ export const quotaExceeded: Rule = {
     fix: 'Have the application delete what it no longer needs under that path, or raise the quota with `setquota -N` or `-B`. No restart is needed.',
   },
   async problems(cluster) {
-    const refusals = await findRepeats(
+    const refusals = await collectMessages(
       cluster,
       (server) => messagesOf(server, ['quota-exceeded']),
       ({ text }) => HARD_QUOTA.test(text),
     );
     if (!refusals) return [];
     return [...listsBy(refusals.all, ({ text }) => HARD_QUOTA.exec(text)?.[1]).values()].flatMap((lines) => {
-      const pathRepeats = repeatsOf(lines, refusals.isSample);
+      const pathRepeats = messageGroupOf(lines, refusals.isSample);
       return pathRepeats ? describeQuota(pathRepeats) : [];
     });
   },
 };
 
-function describeQuota(refusals: Repeats): ProblemFinding {
+function describeQuota(refusals: MessageGroup): ProblemFinding {
   const [, path = '', unit, limit = ''] = HARD_QUOTA.exec(refusals.last.text) ?? [];
   const isCount = unit === 'Count';
   return {

@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
-import { bufferFor } from '../../../advice/settings.ts';
+import { suggestedMaxBuffer } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 import { frameLength, MAX_PLAUSIBLE_BYTES } from './frameLength.ts';
@@ -21,7 +21,7 @@ export const requestTooLarge: Rule = {
     fix: 'Make the client send less at once: smaller znodes, smaller `multi` calls, fewer watches. Otherwise raise `-Djute.maxbuffer` to the same value on all servers and [restart](#restart) them, and only then on the clients.',
   },
   async problems(cluster) {
-    const refusals = await findRepeats(
+    const refusals = await collectMessages(
       cluster,
       (server) => messagesWith(server, ': Len error'),
       isFromRealSession,
@@ -67,8 +67,8 @@ export const requestTooLargeFix =
     t('Make the client send less at once: smaller znodes, smaller multi calls, or fewer watches to restore.'),
     t(
       'If it cannot, add -Djute.maxbuffer={0} to the JVM options of {1} and of clients that read this data. Pause such requests until every server has it.',
-      bufferFor(bytes),
-      namesOf(deployment, 'all'),
+      suggestedMaxBuffer(bytes),
+      formatTargets(deployment, 'all'),
     ),
     restartIfChanged(deployment),
     verifyLogsAreClean(),

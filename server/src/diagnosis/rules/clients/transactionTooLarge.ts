@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
-import { bufferFor, setting } from '../../../advice/settings.ts';
+import { suggestedMaxBuffer, changeSetting } from '../../../advice/settings.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import type { Rule } from '../../rule.ts';
@@ -35,7 +35,7 @@ export const transactionTooLarge: Rule = {
         ? t('could not sync with the leader, because a record of {0} bytes exceeds jute.maxbuffer', bytes)
         : t('could not load its data, probably because a record of {0} bytes exceeds jute.maxbuffer', bytes),
       fix: (deployment) => [
-        setting(deployment, 'all', 'jute.maxbuffer', bufferFor(bytes), {
+        changeSetting(deployment, 'all', 'jute.maxbuffer', suggestedMaxBuffer(bytes), {
           note: t('Do not delete the data.'),
         }),
         restart(deployment, 'all'),

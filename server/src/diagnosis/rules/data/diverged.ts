@@ -5,7 +5,7 @@ import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/roles/periods.ts';
 import { formatServerTime } from '../../repairs.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';
 
 export const dataDiverged: Rule = {
@@ -18,7 +18,7 @@ export const dataDiverged: Rule = {
     fix: 'Copy `version-2` on every server, and compare their znodes. If most servers log the mismatch, the leader may be the one that is wrong. Only then [resync](#resync) a server with wrong data, one at a time.',
   },
   async problems(cluster) {
-    const mismatches = await findRepeats(cluster, (server) => messagesOf(server, ['digest-mismatch']));
+    const mismatches = await collectMessages(cluster, (server) => messagesOf(server, ['digest-mismatch']));
     if (!mismatches) return [];
     const { first, servers } = mismatches;
     const names = formatServerList(servers);

@@ -5,7 +5,7 @@ import { formatVersion } from '../../../cluster/version.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
 import { versionOf } from '../../../facts/setup/versions.ts';
-import { findRepeats, problemFields, repeatsOf } from '../../repeats.ts';
+import { collectMessages, problemFields, messageGroupOf } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const logsIgnored: Rule = {
@@ -20,13 +20,13 @@ export const logsIgnored: Rule = {
     fix: 'Stop the server at once, and copy `version-2`. Start 3.5.7 or later on a backup from before that start.',
   },
   async problems(cluster) {
-    const warnings = await findRepeats(cluster, (server) => messagesOf(server, ['snapshot-missing']));
+    const warnings = await collectMessages(cluster, (server) => messagesOf(server, ['snapshot-missing']));
     const affected: Message[] = [];
     for (const warning of warnings?.all ?? []) {
       const version = await versionOf(warning.server, cluster, warning.at);
       if (version && formatVersion(version) === '3.5.6') affected.push(warning);
     }
-    const starts = repeatsOf(affected, false);
+    const starts = messageGroupOf(affected, false);
     if (!starts) return [];
     const { first, servers } = starts;
     const isStandalone = first.server.periods.some(({ role }) => role === 'standalone');

@@ -3,7 +3,7 @@ import { resync } from '../../../advice/data.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../facts/names.ts';
 import { errorRule } from '../../errorRule.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const missingAcl: Rule = {
@@ -24,7 +24,7 @@ export const missingAcl: Rule = {
     }),
   }),
   async problems(cluster) {
-    const errors = await findRepeats(cluster, (server) => messagesOf(server, ['acl-missing']));
+    const errors = await collectMessages(cluster, (server) => messagesOf(server, ['acl-missing']));
     if (!errors) return [];
     const names = formatServerList(errors.servers);
     return [

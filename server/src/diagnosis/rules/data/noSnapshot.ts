@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { repairInPlace, resync } from '../../../advice/data.ts';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import { supports } from '../../../advice/names.ts';
-import { setting } from '../../../advice/settings.ts';
+import { changeSetting } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -45,8 +45,8 @@ const noSnapshotFix: Advice = (deployment, servers) => {
       t(
         'Upgrade to 3.5.7 or later first, if the server is older. With the next setting, 3.5.6 starts without its data (ZOOKEEPER-3644).',
       ),
-    setting(deployment, servers, 'snapshot.trust.empty', true, {
-      isAvailable: true,
+    changeSetting(deployment, servers, 'snapshot.trust.empty', true, {
+      skipVersionCheck: true,
       risk: 'data',
       note: t(
         'Do so only right after an upgrade from 3.4. Otherwise it hides lost data, which must come from a quorum or a backup instead. Remove it once version-2 has a snapshot.',
@@ -56,7 +56,7 @@ const noSnapshotFix: Advice = (deployment, servers) => {
   return [
     t(
       'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
-      namesOf(deployment, servers),
+      formatTargets(deployment, servers),
     ),
     deployment.hasQuorumWithout(servers)
       ? resync(deployment, servers)

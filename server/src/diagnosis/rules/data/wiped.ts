@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { confirmQuorum, restore } from '../../../advice/data.ts';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
@@ -34,7 +34,7 @@ export const dataWiped = errorRule({
           ? [
               t(
                 'Do not start {0} empty: an empty majority overwrites the data of the rest.',
-                namesOf(deployment, servers),
+                formatTargets(deployment, servers),
               ),
               restore(deployment, servers),
             ]

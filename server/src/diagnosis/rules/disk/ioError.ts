@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { directoryNames } from '../../../advice/data.ts';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -27,7 +27,7 @@ export const diskIoError = errorRule({
       label: t('Disk error'),
       verbPhrase: t('had a disk I/O error'),
       fix: (deployment, servers) => [
-        kernelLog(
+        checkKernelLog(
           t(
             'Look for disk errors on {0}, and repair or replace the volume that holds {1}.',
             fault.name,

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { errorRule, pathName } from '../../errorRule.ts';
 
@@ -19,7 +19,7 @@ export const diskReadOnly = errorRule({
     label: t('Read-only file system'),
     verbPhrase: t('could not write to a read-only file system'),
     fix: (deployment, servers) => [
-      kernelLog(
+      checkKernelLog(
         t(
           'If the volume was writable before, look for disk errors on {0}, and repair the file system first.',
           name,

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { moveLogs } from '../../../advice/data.ts';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -48,7 +48,7 @@ export const slowFsync: ExcerptRule = {
       const [first, last] = [fsyncs[0], fsyncs.at(-1)];
       const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
       const ms = longest?.ms ?? 0;
-      if (!first || !last || fsyncs.length < (ms < server.timeoutMs / 2 ? MIN_COUNT : MIN_LONG_COUNT))
+      if (!first || !last || fsyncs.length < (ms < server.timeoutMs / 2 ? MIN_SLOW_FSYNCS : MIN_IF_VERY_SLOW))
         continue;
       const name = serverName(server);
       const { length: count } = fsyncs;
@@ -88,7 +88,8 @@ export const slowFsync: ExcerptRule = {
     const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
     if (!longest) return undefined;
     const [name, duration] = [serverName(server), formatDuration(longest.ms ?? 0)];
-    const isLikely = fsyncs.length >= MIN_LONG_COUNT && !(await mayBeHiddenFreezes(fsyncs, server, cluster));
+    const isLikely =
+      fsyncs.length >= MIN_IF_VERY_SLOW && !(await mayBeHiddenFreezes(fsyncs, server, cluster));
     return {
       certainty: isLikely ? 'likely' : 'possible',
       servers: [server],
@@ -116,15 +117,15 @@ export const slowFsync: ExcerptRule = {
 };
 
 /** The minimum number of slow fsyncs for a problem. Any busy host has a few. */
-const MIN_COUNT = 5;
+const MIN_SLOW_FSYNCS = 5;
 /** The minimum if one of them was very long. A single long fsync may be a freeze of the whole process. */
-const MIN_LONG_COUNT = 3;
+const MIN_IF_VERY_SLOW = 3;
 
 const slowDiskFix: Advice = (deployment, servers) => [
   {
     text: t(
       'Check what else uses the disk of {0}, and whether the volume is throttled.',
-      namesOf(deployment, servers),
+      formatTargets(deployment, servers),
     ),
     command: 'iostat -x 5 3',
     servers,
@@ -136,7 +137,7 @@ const diskOrCpuFix: Advice = (site, servers) => [
   {
     text: t(
       'Check nr_throttled in cpu.stat of {0}, and steal time and swapping in vmstat. If they are high, give it more CPU or memory, and leave the disk as it is.',
-      namesOf(site, servers),
+      formatTargets(site, servers),
     ),
     command: 'vmstat 5 3',
     servers,

@@ -52,13 +52,16 @@ export async function endEvidence(
     ),
   ];
   if (signal) return { evidence: [quotedLine(signal.line, t('{0} exited', name), signal)], moreEvidence };
-  const noticed = peerReportOf(outage);
-  if (noticed) {
-    const trouble = noticed.reporter.troubles.find(
-      ({ uri, line }) => uri === noticed.at.uri && line === noticed.at.line,
+  const peerReport = peerReportOf(outage);
+  if (peerReport) {
+    const trouble = peerReport.reporter.troubles.find(
+      ({ uri, line }) => uri === peerReport.at.uri && line === peerReport.at.line,
     );
     const title = t('{server} {did}', { server: name, did: t('stopped or crashed') });
-    return { evidence: [troubleEvidence(trouble, cluster) ?? asEvidence(noticed.at, title)], moreEvidence };
+    return {
+      evidence: [troubleEvidence(trouble, cluster) ?? asEvidence(peerReport.at, title)],
+      moreEvidence,
+    };
   }
   const title = logsItsEnd(outage)
     ? t('{0} exited', name)

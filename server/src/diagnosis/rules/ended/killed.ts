@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
@@ -25,7 +25,7 @@ export const killed: Rule = {
       verbPhraseForAll: () => t('were killed or crashed'),
       text: t('killed or crashed: the GC log shows no JVM shutdown'),
       fix: (deployment, servers) => [
-        kernelLog(
+        checkKernelLog(
           t(
             'Collect zookeeper.out, hs_err_pid*.log and dmesg (or kubectl describe pod) from {0}. They show whether it ran out of memory or was killed.',
             serverName(outage.server),
@@ -34,7 +34,7 @@ export const killed: Rule = {
         ),
         restartIfStillOut(deployment, servers),
       ],
-      restart: 'no',
+      plannedRestart: 'no',
       ...(await endEvidence(outage, end, cluster)),
     };
     if (!end.signal) return finding;
@@ -45,7 +45,7 @@ export const killed: Rule = {
       verbPhraseForAll: () => t('were killed with SIGKILL'),
       text: t('killed with SIGKILL'),
       fix: (deployment, servers) => [
-        kernelLog(
+        checkKernelLog(
           t(
             'Find out who killed {0}. Check dmesg for the OOM killer, and zookeeper.out for an OutOfMemoryError.',
             serverName(outage.server),

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { fromEndReports, restartTexts } from '../../reportedExits.ts';
+import { fromEndReports, restartCountDetail } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const probeRestart: Rule = {
@@ -18,7 +18,7 @@ export const probeRestart: Rule = {
       label: t('Failed probe'),
       verbPhrase: t('was restarted by Kubernetes because its {0} failed', probe),
       verbPhraseForAll: () => t('were restarted by Kubernetes because their {0} failed', probe),
-      ...restartTexts(report),
+      ...restartCountDetail(report),
       fix: () => [
         /whitelist/.test(detail?.text ?? '')
           ? t('Add the four-letter word that the probe sends to 4lw.commands.whitelist on {0}.', name)

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { launcherLog } from '../../../advice/inspect.ts';
+import { checkLauncherLog } from '../../../advice/inspect.ts';
 import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
@@ -29,7 +29,7 @@ export const stopped: Rule = {
           ? t('stopped with SIGTERM')
           : t('stopped: the server logged its shutdown'),
       fix: (deployment, servers) => [
-        launcherLog(
+        checkLauncherLog(
           deployment,
           servers,
           t(
@@ -39,7 +39,7 @@ export const stopped: Rule = {
         ),
         startUnlessStopIntended(deployment, servers),
       ],
-      restart: 'yes',
+      plannedRestart: 'yes',
       // The preceding lines are from a second process that failed to start, so only the GC log shows when
       // this one ended.
       ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { launcherLog } from '../../../advice/inspect.ts';
+import { checkLauncherLog } from '../../../advice/inspect.ts';
 import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
@@ -29,7 +29,7 @@ export const endedUnclear: Rule = {
         ? t('all its connections closed at once, so the process was stopped, was killed or crashed')
         : t('the process ended; the logs do not show whether it was stopped, was killed or crashed'),
       fix: (deployment, servers) => [
-        launcherLog(
+        checkLauncherLog(
           deployment,
           servers,
           t(
@@ -39,7 +39,7 @@ export const endedUnclear: Rule = {
         ),
         startUnlessStopIntended(deployment, servers),
       ],
-      restart: 'maybe',
+      plannedRestart: 'maybe',
       ...(await endEvidence(outage, end, cluster)),
     };
   },

@@ -29,7 +29,7 @@ export const unresponsive: Rule = {
         ),
       since: end.silentSince,
       ...(end.how === 'killed' && { kind: 'crashed' }),
-      restart: 'no',
+      plannedRestart: 'no',
       ...(await endEvidence(outage, end, cluster)),
     };
   },

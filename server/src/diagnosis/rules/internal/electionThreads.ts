@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { namesOf } from '../../../advice/deployment.ts';
+import { formatTargets } from '../../../advice/deployment.ts';
 import { restart } from '../../../advice/restart.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { isVoter, type Server } from '../../../facts/cluster.ts';
@@ -12,7 +12,7 @@ import { isRunning } from '../../../facts/peers/peers.ts';
 import { runAt } from '../../../facts/setup/banners.ts';
 import { shift } from '../../../log/instant.ts';
 import { serverSentence } from '../../errorRule.ts';
-import { problemFields, repeatsOf } from '../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 interface LostThread extends Pick<Rule, 'id' | 'doc'> {
@@ -56,7 +56,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
         ...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
         ...excerptServers,
       ]) {
-        const lines = repeatsOf(await find(server), false);
+        const lines = messageGroupOf(await find(server), false);
         if (!lines) continue;
         problems.push({
           ...problemFields(lines, titleOf(server)),
@@ -82,7 +82,7 @@ const restartUnlessRestarted =
       ? restart(deployment, [server])
       : t(
           'The logs show a restart of {0} since then, which brought the thread back.',
-          namesOf(deployment, [server]),
+          formatTargets(deployment, [server]),
         );
 
 export const voteReceiverDied = lostThreadRule({

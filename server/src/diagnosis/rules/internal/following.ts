@@ -12,7 +12,7 @@ import {
 } from '../../../facts/outages/fatalErrors.ts';
 import { persists } from '../../../facts/peers/joinLog.ts';
 import { describeError } from '../../errorRule.ts';
-import { findRepeats, problemFields } from '../../repeats.ts';
+import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
 const isLeaderLoss = ({ kind }: Message): boolean => kind === 'learner-lost-leader';
@@ -34,13 +34,13 @@ export const followingError: Rule = {
   async whyNotJoined(outage) {
     const losses = (await errorsDuring(outage)).filter(isLeaderLoss);
     const errors = losses.filter(isDefect);
-    // A server that got past these errors stayed out for another reason.
+    // If the last attempt failed differently, these errors are not what kept the server from joining.
     return errors.at(-1) === losses.at(-1) && persists(errors, outage)
       ? findingOf(errors, outage.server)
       : undefined;
   },
   async problems(cluster) {
-    const errors = await findRepeats(cluster, significantDefects);
+    const errors = await collectMessages(cluster, significantDefects);
     if (!errors) return [];
     return [
       {

@@ -17,7 +17,7 @@ import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
 
 /**
- * Makes evidence of the last of some lines, with the count of those that its server logged. `title` receives
+ * Makes evidence of the last of some similar lines, counting those from the same server. `title` receives
  * that server's name.
  */
 export function lastLineEvidence(
@@ -87,9 +87,9 @@ export function suspectedServers(
 ): Server[] {
   const { server } = outage;
   if (leaderDuring(outage, server.timeoutMs, cluster)) return [server];
-  const mayBeOut = ({ logs, periods }: Server): boolean =>
+  const mayBeUnavailable = ({ logs, periods }: Server): boolean =>
     logs.length === 0 || periods.some(({ role }) => role === 'looking');
-  return [...new Set([server, ...peers.flatMap((peer) => (peer && mayBeOut(peer) ? peer : []))])];
+  return [...new Set([server, ...peers.flatMap((peer) => (peer && mayBeUnavailable(peer) ? peer : []))])];
 }
 
 /** Returns the verb phrase for a server whose handshakes failed for `reason`. */

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { backUp, leaveData, resyncSteps } from '../../../advice/data.ts';
+import { backUp, keepDataAdvice, resyncSteps } from '../../../advice/data.ts';
 import type { Deployment } from '../../../advice/deployment.ts';
 import { editServerLines } from '../../../advice/members.ts';
 import { checkServing } from '../../../advice/restart.ts';
@@ -118,7 +118,7 @@ async function findingOf(
 function rejoinSteps(deployment: Deployment, server: Server): Steps {
   const [name, servers] = [serverName(server), [server]];
   const last = server.periods.findLast((period) => period.role === 'standalone' || isServing(period));
-  if (last?.role !== 'standalone') return leaveData(deployment, servers);
+  if (last?.role !== 'standalone') return keepDataAdvice(deployment, servers);
   return [
     t('Writes that {0} took in standalone mode exist only there. Read out what you need first.', name),
     deployment.hasQuorumWithout(servers) === false &&

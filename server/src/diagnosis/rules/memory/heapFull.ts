@@ -26,7 +26,7 @@ export const heapFull: Rule = {
     const name = serverName(server);
     return {
       certainty: 'likely',
-      ...(end && { kind: 'crashed', restart: 'no' }),
+      ...(end && { kind: 'crashed', plannedRestart: 'no' }),
       servers: [server],
       label: t('Heap full'),
       verbPhrase: t('ran out of memory'),

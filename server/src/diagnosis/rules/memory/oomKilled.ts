@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
-import { fromEndReports, restartTexts } from '../../reportedExits.ts';
+import { fromEndReports, restartCountDetail } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
 
 export const oomKilled: Rule = {
@@ -23,7 +23,7 @@ export const oomKilled: Rule = {
       label: pod ? 'OOMKilled' : t('OOM killer'),
       verbPhrase: t('was killed by the OOM killer for lack of memory'),
       verbPhraseForAll: () => t('were killed by the OOM killer for lack of memory'),
-      ...restartTexts(report),
+      ...restartCountDetail(report),
       ...(!report.isAboutZooKeeper && {
         detail: t('The kernel names only a Java process, and not which one.'),
       }),

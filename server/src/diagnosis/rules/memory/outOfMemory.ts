@@ -13,7 +13,7 @@ import { isRunning } from '../../../facts/peers/peers.ts';
 import { nextPeriod } from '../../../facts/roles/periods.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
 import { describeError, serverSentence } from '../../errorRule.ts';
-import { findRepeats, problemFields, repeatsOf } from '../../repeats.ts';
+import { collectMessages, problemFields, messageGroupOf } from '../../repeats.ts';
 import { type EndTexts, fromEndReports } from '../../reportedExits.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { heapEvidence } from './heapEvidence.ts';
@@ -54,13 +54,13 @@ export const outOfMemory: Rule = {
     (await findLoggedError(outage, outage)) ?? leaderOutOfThreads(outage, cluster),
   async problems(cluster) {
     const problems = await fromConsole.problems(cluster);
-    const repeats = await findRepeats(
+    const repeats = await collectMessages(
       cluster,
       (server) => messagesWith(server, 'MemoryError'),
       isOutOfMemory,
     );
     for (const server of repeats?.servers ?? []) {
-      const serverRepeats = repeatsOf(
+      const serverRepeats = messageGroupOf(
         repeats?.all.filter((message) => message.server === server) ?? [],
         repeats?.isSample === true,
       );

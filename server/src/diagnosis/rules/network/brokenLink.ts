@@ -51,10 +51,12 @@ export async function findCapturedFailure(
     const isLinkCut = silence.kind !== 'link-cut-or-host-gone' || wasRunning;
     const peer = silent === outage.server ? other : isLinkCut && other === outage.server ? silent : undefined;
     if (!peer) continue;
-    const noticed = peerReportOf(outage);
+    const peerReport = peerReportOf(outage);
     const timeout =
       lost ??
-      noticed?.reporter.troubles.find(({ uri, line }) => uri === noticed.at.uri && line === noticed.at.line);
+      peerReport?.reporter.troubles.find(
+        ({ uri, line }) => uri === peerReport.at.uri && line === peerReport.at.line,
+      );
     return {
       peer,
       isLinkCut,

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
 import { findCapturedFailure, cutOffFromLeader } from './brokenLink.ts';
@@ -27,7 +27,7 @@ export const hostUnreachable: Rule = {
       verbPhraseForAll: cutOffFromLeader,
       text: failure.text,
       fix: () =>
-        kernelLog(
+        checkKernelLog(
           t(
             'Check the uptime of the host of {0}, and its system log for a network link that went down.',
             serverName(outage.server),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { unavailableAmong } from '../../../advice/deployment.ts';
 import { restart } from '../../../advice/restart.ts';
-import { setting } from '../../../advice/settings.ts';
+import { changeSetting } from '../../../advice/settings.ts';
 import { periodAt, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
@@ -55,7 +55,7 @@ export const idleElectionLink: Rule = {
       verbPhraseForAll: () =>
         t('could not exchange votes, probably because a firewall had dropped their idle election connection'),
       fix: (deployment, servers) => [
-        setting(deployment, 'all', 'tcpKeepAlive', true, {
+        changeSetting(deployment, 'all', 'tcpKeepAlive', true, {
           note: t('On their hosts, set net.ipv4.tcp_keepalive_time below the idle timeout of the firewall.'),
         }),
         unavailableAmong(deployment, servers).length > 0 &&

@@ -9,7 +9,7 @@ import { listsBy } from '../../../log/listsBy.ts';
 import type { Rule } from '../../rule.ts';
 
 /** Fewer broken connections are normal while a peer restarts. */
-const MIN_BROKEN = 3;
+const MIN_BROKEN_CONNECTIONS = 3;
 /** Istio's sidecar forwards inbound connections from this address. */
 const SIDECAR = /\/127\.0\.0\.6:\d/;
 
@@ -33,7 +33,7 @@ export const proxy: Rule = {
       const [first, last] = [peerMessages[0] as Message, peerMessages.at(-1) as Message];
       if (
         typeof myid !== 'number' ||
-        peerMessages.length < MIN_BROKEN ||
+        peerMessages.length < MIN_BROKEN_CONNECTIONS ||
         !peerMessages.every(wasClosedByPeer)
       )
         continue;

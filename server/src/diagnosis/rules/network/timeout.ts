@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { capturePackets, pauseMonitor } from '../../../advice/collect.ts';
+import { capturePackets, enablePauseMonitor } from '../../../advice/collect.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
@@ -38,7 +38,7 @@ export const networkTimeout: Rule = {
         text: t('{0} timed out waiting for {1}', leader, name),
         fix: (deployment) => [
           t('Check the network between {0} and {1}, and the host of {0} for a freeze.', name, leader),
-          pauseMonitor(deployment, [outage.server]),
+          enablePauseMonitor(deployment, [outage.server]),
           capturePackets(deployment, [outage.server, link.leader]),
         ],
         evidence: [troubleEvidence(link.lost, cluster)],

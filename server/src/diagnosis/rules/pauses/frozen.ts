@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { gcLogging } from '../../../advice/collect.ts';
+import { enableGcLog } from '../../../advice/collect.ts';
 import type { Server, ServerPause } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { lastLineUpTo, lineOfRole, asEvidence } from '../../../facts/evidence.ts';
@@ -56,7 +56,7 @@ export const frozen: ExcerptRule = {
       ...finding,
       ...(!pause.at && { evidence: [troubleEvidence(end?.timeout, cluster)], moreEvidence }),
       ...(end && {
-        restart: 'no',
+        plannedRestart: 'no',
         verbPhrase:
           pause.to === nextRole.from
             ? t(
@@ -121,7 +121,7 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
                   'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
                   name,
                 ),
-            !hasGcLog && gcLogging(deployment, [server]),
+            !hasGcLog && enableGcLog(deployment, [server]),
           ],
     evidence: [
       asEvidence(

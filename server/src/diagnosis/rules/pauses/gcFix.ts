@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { gcLogging } from '../../../advice/collect.ts';
+import { enableGcLog } from '../../../advice/collect.ts';
 import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { growHeap } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
@@ -48,7 +48,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
           name,
         ),
-        gcLogging(deployment, servers),
+        enableGcLog(deployment, servers),
       ];
     const cpuStep = cpuStarvationStep(profile, server);
     const { heap, isFull } = profile;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { gcLogging } from '../../../advice/collect.ts';
+import { enableGcLog } from '../../../advice/collect.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { longestReportedPause } from '../../../facts/excerpts/shortExcerpts.ts';
@@ -47,7 +47,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
           name,
         ),
-        gcLogging(deployment, [server]),
+        enableGcLog(deployment, [server]),
       ],
       evidence: [asEvidence(pause, t('A GC paused {0} for {1}.', name, duration))],
     };

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { threadDump } from '../../../advice/collect.ts';
+import { takeThreadDump } from '../../../advice/collect.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
@@ -61,7 +61,7 @@ export const slowPing: Rule = {
       verbPhraseForAll: () => t('dropped out because of slow ping replies'),
       detail: collidingSessions > 0 ? t('{0} {1}', gcNote, collisionNote) : gcNote,
       fix: () => [
-        threadDump(
+        takeThreadDump(
           t('Take several thread dumps of {0} to see what its QuorumPeer thread does in ping().', name),
           [server],
         ),

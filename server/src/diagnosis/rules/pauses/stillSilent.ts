@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
-import { threadDump } from '../../../advice/collect.ts';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { takeThreadDump } from '../../../advice/collect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { isSameLine, lastLineUpTo, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
@@ -20,14 +20,19 @@ export const stillSilent: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server, nextRole, isOpen } = outage;
-    const noticed = peerReportOf(outage);
-    if (!isOpen || noticed?.how !== 'silence' || nextRole !== server.periods.at(-1) || server.hasOnlyExcerpts)
+    const peerReport = peerReportOf(outage);
+    if (
+      !isOpen ||
+      peerReport?.how !== 'silence' ||
+      nextRole !== server.periods.at(-1) ||
+      server.hasOnlyExcerpts
+    )
       return undefined;
     const last = lastRecordOf(server, cluster);
     // A log that ends at another time may only have been collected earlier.
     if (Math.abs(nextRole.from - last) > 2 * server.pingMs) return undefined;
     const name = serverName(server);
-    const timeout = noticed.reporter.troubles.find((trouble) => isSameLine(trouble, noticed.at));
+    const timeout = peerReport.reporter.troubles.find((trouble) => isSameLine(trouble, peerReport.at));
     return {
       certainty: 'possible',
       servers: [server],
@@ -36,14 +41,14 @@ export const stillSilent: Rule = {
       verbPhraseForAll: () =>
         t('stopped responding and logging, possibly because they froze or their hosts went down'),
       fix: (_, servers) => [
-        kernelLog(
+        checkKernelLog(
           t(
             'Check whether the host of {0} is up, and look in dmesg for a hung disk or a lack of memory.',
             name,
           ),
           servers,
         ),
-        threadDump(
+        takeThreadDump(
           t('If its process is still there but does not answer, take a thread dump, and then restart it.'),
           servers,
         ),

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { bufferFor } from '../../../advice/settings.ts';
+import { suggestedMaxBuffer } from '../../../advice/settings.ts';
 import { clientEvidence, expiryEvidence } from '../../../facts/sessions/disruption.ts';
 import type { Rule } from '../../rule.ts';
 import { MAX_PLAUSIBLE_BYTES } from '../clients/frameLength.ts';
@@ -31,11 +31,11 @@ export const sessionResponseTooLarge: Rule = {
         maxBytes
           ? t(
               'Read less at once, usually by keeping fewer children under one znode. Otherwise raise the limit that the application passes to zk.WithMaxBufferSize to {0}.',
-              bufferFor(bytes),
+              suggestedMaxBuffer(bytes),
             )
           : t(
               'Read less at once, usually by keeping fewer children under one znode. Otherwise restart the client with -Djute.maxbuffer={0}.',
-              bufferFor(bytes),
+              suggestedMaxBuffer(bytes),
             ),
         verifyLogsAreClean(),
       ],

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import { dumpsDuring, type ThreadDump } from '../../../facts/attachments/threadDumps.ts';
@@ -41,7 +41,7 @@ async function findBlockedSyncThread(outage: ServerOutage, cluster: Cluster): Pr
     label: t('Disk hung'),
     verbPhrase: t('was blocked by a disk that did not complete a write'),
     fix: (deployment, servers) => [
-      kernelLog(
+      checkKernelLog(
         t(
           'Look for hung tasks and I/O errors on {0}, and make the volume that holds dataLogDir work again.',
           name,

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
-import { setting } from '../../../advice/settings.ts';
+import { changeSetting } from '../../../advice/settings.ts';
 import { periodAt, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
@@ -59,7 +59,7 @@ export const pingTooRare: Rule = {
         withShorterTick.length === 0
           ? t('The tickTime has been changed since. Keep it the same on all servers.')
           : [
-              setting(deployment, withShorterTick, 'tickTime', leaderSyncLimit.tickMs),
+              changeSetting(deployment, withShorterTick, 'tickTime', leaderSyncLimit.tickMs),
               restart(deployment, withShorterTick),
             ],
       evidence: [

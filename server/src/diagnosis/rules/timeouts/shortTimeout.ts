@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
-import { setting } from '../../../advice/settings.ts';
+import { changeSetting } from '../../../advice/settings.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
@@ -30,7 +30,8 @@ export const shortTimeout: Rule = {
     const isDelay = cause.pause !== undefined || cause.id.startsWith('network/') || isUnknownCause(cause);
     const isBrief = ({ from, to, isOpen, isEndUnknown }: DiagnosedOutage): boolean =>
       !isOpen && !isEndUnknown && to - from < USUAL_TIMING.timeoutMs / 2;
-    if (!isDelay || !outages.every((other) => isBrief(other) && !other.cause.restart)) return undefined;
+    if (!isDelay || !outages.every((other) => isBrief(other) && !other.cause.plannedRestart))
+      return undefined;
     const timeout = outages.map((other) => timeoutOf(other, cluster)).find(Boolean);
     const limit = timeout && (await limitAt('syncLimit', timeout, cluster));
     if (!timeout || !limit || limit.ms >= ORDINARY_DELAY_MS) return undefined;
@@ -52,7 +53,7 @@ export const shortTimeout: Rule = {
       ),
       ...(cause.pause && { pause: cause.pause }),
       fix: (deployment) => [
-        setting(deployment, 'all', 'syncLimit', Math.ceil(USUAL_TIMING.timeoutMs / limit.tickMs), {
+        changeSetting(deployment, 'all', 'syncLimit', Math.ceil(USUAL_TIMING.timeoutMs / limit.tickMs), {
           note: t('The larger syncLimit outlasts such delays, but a dead leader is noticed later.'),
         }),
         restart(deployment, 'all'),

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { pauseMonitor, recordNextTime } from '../../../advice/collect.ts';
+import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -46,7 +46,7 @@ export const lostConnection: Rule = {
           cluster,
           hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
         }),
-        pauseMonitor(deployment, involved),
+        enablePauseMonitor(deployment, involved),
         recordNextTime(deployment, involved),
       ],
       evidence: [

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { recordNextTime } from '../../../advice/collect.ts';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import { isServing, type PeerReport, periodAt, type Server } from '../../../facts/cluster.ts';
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
@@ -21,13 +21,13 @@ export const missingLog: Rule = {
   },
   whyDown(outage, cluster) {
     const { server, from, lostRole } = outage;
-    const noticed = peerReportOf(outage);
-    if (!noticed) return undefined;
+    const peerReport = peerReportOf(outage);
+    if (!peerReport) return undefined;
     const name = serverName(server);
     const isEffect =
-      noticed.how === 'looking' && lostRole.role !== 'leading' && !keepsServing(noticed.reporter, from);
-    const verbPhrase = isEffect ? t('lost the connection to the leader') : noticedText(noticed);
-    const trouble = noticed.reporter.troubles.find((other) => isSameLine(other, noticed.at));
+      peerReport.how === 'looking' && lostRole.role !== 'leading' && !keepsServing(peerReport.reporter, from);
+    const verbPhrase = isEffect ? t('lost the connection to the leader') : describePeerReport(peerReport);
+    const trouble = peerReport.reporter.troubles.find((other) => isSameLine(other, peerReport.at));
     return {
       certainty: 'possible',
       isSymptom: true,
@@ -37,14 +37,14 @@ export const missingLog: Rule = {
       ...(isEffect ? { isEffect } : { text: withLogState(verbPhrase, server) }),
       fix: (deployment) => [
         askForFiles([server], 'gc', { outage, cluster }),
-        kernelLog(t('Check zookeeper.out and dmesg on {0} for a crash, a kill or a hung disk.', name), [
+        checkKernelLog(t('Check zookeeper.out and dmesg on {0} for a crash, a kill or a hung disk.', name), [
           server,
         ]),
-        recordNextTime(deployment, [server, noticed.reporter]),
+        recordNextTime(deployment, [server, peerReport.reporter]),
       ],
       evidence: [
         troubleEvidence(trouble, cluster) ??
-          asEvidence(noticed.at, t('{server} {did}', { server: name, did: verbPhrase })),
+          asEvidence(peerReport.at, t('{server} {did}', { server: name, did: verbPhrase })),
       ],
     };
   },
@@ -55,7 +55,7 @@ const withLogState = (verbPhrase: string, { logs, hasOnlyExcerpts }: Server): st
     ? t('{0}; its own log does not show why', verbPhrase)
     : t('{0}; its own log is missing', verbPhrase);
 
-function noticedText({ how, reporter }: PeerReport): string {
+function describePeerReport({ how, reporter }: PeerReport): string {
   const witness = serverName(reporter);
   switch (how) {
     case 'silence':

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
-import { recordNextTime, threadDump } from '../../../advice/collect.ts';
-import { kernelLog } from '../../../advice/inspect.ts';
+import { recordNextTime, takeThreadDump } from '../../../advice/collect.ts';
+import { checkKernelLog } from '../../../advice/inspect.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { serverName } from '../../../facts/names.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
@@ -26,8 +26,8 @@ export const noAck: Rule = {
       label: t('Dropped out'),
       verbPhrase: t('kept running but stopped acknowledging writes'),
       fix: (deployment, servers) => [
-        kernelLog(t('Check dmesg on {0} for a hung disk.', serverName(outage.server)), servers),
-        threadDump(t('If it happens again, a thread dump shows what its SyncThread waits for.'), servers),
+        checkKernelLog(t('Check dmesg on {0} for a hung disk.', serverName(outage.server)), servers),
+        takeThreadDump(t('If it happens again, a thread dump shows what its SyncThread waits for.'), servers),
         recordNextTime(deployment, servers),
       ],
       evidence: [troubleEvidence(leaderTimeout, cluster)],

@@ -12,7 +12,7 @@ import { fullText } from '../../../facts/peers/joinLog.ts';
 import { impliedLeaderships } from '../../../facts/roles/impliedLeader.ts';
 import { allServers, leaderDuring } from '../../../facts/roles/leaders.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import { problemFields, repeatsOf } from '../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../repeats.ts';
 import type { Finding } from '../../rule.ts';
 
 export const notJoined: ExcerptRule = {
@@ -70,7 +70,7 @@ export const notJoined: ExcerptRule = {
     ]);
     // With leaderServes=no, the leader refuses clients in the same words.
     const ledUntil = (await impliedLeaderships(server, cluster)).at(-1)?.to ?? -Infinity;
-    const refusals = repeatsOf(
+    const refusals = messageGroupOf(
       closed.filter(
         (message) =>
           /ZooKeeperServer not running|ZK down|server is not/.test(fullText(message)) &&

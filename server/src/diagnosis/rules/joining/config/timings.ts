@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Deployment } from '../../../../advice/deployment.ts';
 import { restart } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import type { Server } from '../../../../facts/cluster.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { findOutliers } from '../../../../facts/peers/serverLists.ts';
@@ -42,7 +42,7 @@ export const timingsDiffer: Rule = {
           `${key}=${usual.value}`,
         ),
         fix: (deployment: Deployment, servers: readonly Server[]) => [
-          setting(deployment, servers, key, usual.value, {
+          changeSetting(deployment, servers, key, usual.value, {
             note: t('Otherwise the timeouts depend on which server is the leader.'),
           }),
           restart(deployment, servers),

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { lookUp } from '../../../../advice/inspect.ts';
+import { lookUpHosts } from '../../../../advice/inspect.ts';
 import { supports } from '../../../../advice/names.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import { type Advice, sentences } from '../../../../advice/step.ts';
 import { messagesWhileOut } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { capitalised, serverName } from '../../../../facts/names.ts';
@@ -10,7 +10,7 @@ import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { DNS_SETTLING_MS, failedCallbacks } from '../../../../facts/peers/dials.ts';
 import { boundAddress, neverJoined, matching, spanOf, startErrors } from '../../../../facts/peers/joinLog.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findingParts.ts';
 
 /**
@@ -31,9 +31,9 @@ const fixFor =
             name,
           );
     return [
-      lookUp(sentences(resolveText, podNameNote(deployment, hosts)), hosts, servers),
+      lookUpHosts(sentences(resolveText, podNameNote(deployment, hosts)), hosts, servers),
       supports(deployment, 'electionPortBindRetry', servers) === true &&
-        setting(deployment, servers, 'electionPortBindRetry', 0, {
+        changeSetting(deployment, servers, 'electionPortBindRetry', 0, {
           note: t('It then keeps trying while its name does not resolve.'),
         }),
       restartIfStillOut(deployment, servers),
@@ -51,7 +51,7 @@ export const ownNameUnresolved: ExcerptRule = {
   },
   async inExcerpt(server) {
     const errors = await messagesWhileOut(server, ['quorum-port-taken']);
-    const unresolved = repeatsOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
+    const unresolved = messageGroupOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
     if (!unresolved) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);

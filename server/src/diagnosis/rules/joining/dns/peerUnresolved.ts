@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
-import { namesOf } from '../../../../advice/deployment.ts';
-import { verifyLogsAreClean, lookUp } from '../../../../advice/inspect.ts';
+import { formatTargets } from '../../../../advice/deployment.ts';
+import { verifyLogsAreClean, lookUpHosts } from '../../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { type Advice, sentences } from '../../../../advice/step.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
@@ -9,7 +9,7 @@ import { blockingDials, dialsToLivePeers, peersOf } from '../../../../facts/peer
 import { spanOf } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, dialEvidence, podNameNote } from '../findingParts.ts';
 
@@ -54,7 +54,7 @@ export const peerUnresolved: Rule = {
     };
   },
   async problems(cluster) {
-    const failures = repeatsOf(await lastFailures(cluster, 'unresolved'), false);
+    const failures = messageGroupOf(await lastFailures(cluster, 'unresolved'), false);
     const text = failures?.first.text ?? '';
     // `Failed to resolve address` names no port.
     const host = (lastAddressIn(text) ?? lastAddressIn(`${text}:0`))?.name;
@@ -81,11 +81,11 @@ const fixFor =
   (hosts: readonly string[], werePeersUp: boolean): Advice =>
   (deployment, servers) => [
     !werePeersUp && t('Check whether those peers were running. If they were not, start them first.'),
-    lookUp(
+    lookUpHosts(
       sentences(
         t(
           'Check the server.N lines, and make these names resolve on {0} (DNS or /etc/hosts): {1}.',
-          namesOf(deployment, servers),
+          formatTargets(deployment, servers),
           hosts.join(t(', ')),
         ),
         podNameNote(deployment, hosts),

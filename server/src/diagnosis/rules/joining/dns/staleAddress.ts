@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { lookUp } from '../../../../advice/inspect.ts';
+import { lookUpHosts } from '../../../../advice/inspect.ts';
 import { checkServing, restart } from '../../../../advice/restart.ts';
 import { sentences } from '../../../../advice/step.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
@@ -68,7 +68,7 @@ export const staleAddress: Rule = {
         ),
         fix: (deployment) => [
           mayBeNat && natCheck(address, peer),
-          lookUp(
+          lookUpHosts(
             t(
               'Make {0} resolve to {1} on {2}: check /etc/hosts, DNS caches and networkaddress.cache.ttl of the JVM.',
               name,

@@ -8,7 +8,7 @@ import { spanOf } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import { shift } from '../../../../log/instant.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findingParts.ts';
 
@@ -56,7 +56,7 @@ export const electionBlocked: Rule = {
     };
   },
   async problems(cluster) {
-    const failures = repeatsOf(await lastFailures(cluster, 'blocked'), false);
+    const failures = messageGroupOf(await lastFailures(cluster, 'blocked'), false);
     const address = failures && lastAddressIn(failures.first.text);
     if (!address) return [];
     const { server } = failures.first;

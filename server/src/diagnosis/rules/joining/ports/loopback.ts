@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { lookUp } from '../../../../advice/inspect.ts';
+import { lookUpHosts } from '../../../../advice/inspect.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { messagesWhileOut } from '../../../../facts/excerpts/shortExcerpts.ts';
@@ -9,7 +9,7 @@ import { dialsOf, dialsToLivePeers, peersOf, unansweredCalls } from '../../../..
 import { joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { configEvidence, dialEvidence, listenerEvidence } from '../findingParts.ts';
 
 export const loopback: ExcerptRule = {
@@ -62,7 +62,7 @@ export const loopback: ExcerptRule = {
         },
         fix: (deployment, servers) => [
           hasRealName
-            ? lookUp(
+            ? lookUpHosts(
                 t(
                   'On {0}, remove {1} from the line for {2} in /etc/hosts, and make it resolve to the real address. Check the other hosts too.',
                   name,
@@ -94,7 +94,7 @@ export const loopback: ExcerptRule = {
   async inExcerpt(server) {
     const bound = (await messagesWhileOut(server, ['election-port-bound'])).at(-1);
     const address = bound && lastAddressIn(bound.text);
-    const lines = repeatsOf(bound ? [bound] : [], false);
+    const lines = messageGroupOf(bound ? [bound] : [], false);
     const dials = await messagesWhileOut(server, ['peer-unreachable', 'peer-connecting']);
     const peers = dials.flatMap(({ text }) => lastAddressIn(text) ?? []);
     // Servers on one host reach each other over loopback.

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { supports } from '../../../../advice/names.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { boundAddress, NOT_LOCAL, startErrors } from '../../../../facts/peers/joinLog.ts';
 import { twinsOf } from '../../../../facts/peers/sightings.ts';
@@ -42,8 +42,8 @@ export const notLocal: Rule = {
           ? t('Correct the address in clientPortAddress, or whichever setting has it, to one of this host.')
           : [
               t('Check that myid selects the server.N line of this host.'),
-              setting(deployment, servers, 'quorumListenOnAllIPs', true, {
-                isAvailable: supports(deployment, 'quorumListenOnAllIPs') !== false,
+              changeSetting(deployment, servers, 'quorumListenOnAllIPs', true, {
+                skipVersionCheck: supports(deployment, 'quorumListenOnAllIPs') !== false,
                 risk: 'security',
                 note: t(
                   'Do so only if that line is a public, NAT or Service address. It opens the quorum ports on every interface, so limit them with a firewall.',

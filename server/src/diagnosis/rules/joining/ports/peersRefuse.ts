@@ -17,7 +17,7 @@ import {
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
 
 /** The operating system localises the message, and a timeout has the same exception type. */
@@ -77,7 +77,7 @@ export const peersRefuse: ExcerptRule = {
   },
   async inExcerpt(server, cluster) {
     const dials = await withoutThoseBeforeJoin(await messagesWhileOut(server, ['peer-unreachable']), cluster);
-    const refused = repeatsOf(
+    const refused = messageGroupOf(
       dials.filter((dial) => REFUSED.test(fullText(dial))),
       false,
     );

@@ -3,7 +3,7 @@ import { checkServing } from '../../../../advice/restart.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { matching } from '../../../../facts/peers/joinLog.ts';
-import { findRepeats, problemFields, repeatsOf } from '../../../repeats.ts';
+import { collectMessages, problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 
 /** Other starts in the same period may have failed before they got to a port. */
@@ -24,12 +24,15 @@ export const secondStart: Rule = {
     fix: 'Leave the running server alone. To restart it, stop it first.',
   },
   async problems(cluster) {
-    const failures = await findRepeats(
+    const failures = await collectMessages(
       cluster,
       (server) => messagesOf(server, ['start-failed']),
       isWhileServerRuns,
     );
-    const portConflicts = repeatsOf(matching(failures?.all ?? [], PORT_TAKEN), failures?.isSample ?? false);
+    const portConflicts = messageGroupOf(
+      matching(failures?.all ?? [], PORT_TAKEN),
+      failures?.isSample ?? false,
+    );
     if (!portConflicts) return [];
     return [
       {

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import { hasChange } from '../../../../cluster/version.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { longestElection } from '../../../../facts/outages/elections.ts';
@@ -56,7 +56,7 @@ export const slowElection: Rule = {
           'Find out why connections to {0} time out instead of being refused.',
           formatServerList(unreachable),
         ),
-        setting(deployment, 'all', 'cnxTimeout', 1000, {
+        changeSetting(deployment, 'all', 'cnxTimeout', 1000, {
           note: t('Each unreachable peer then delays the others for 1 s instead of 5 s.'),
         }),
         restart(deployment, 'all'),

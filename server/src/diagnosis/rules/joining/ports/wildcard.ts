@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { namesOf } from '../../../../advice/deployment.ts';
+import { formatTargets } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import { WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { unansweredCalls } from '../../../../facts/peers/dials.ts';
 import { joinLogOf } from '../../../../facts/peers/joinLog.ts';
@@ -46,11 +46,11 @@ export const wildcard: Rule = {
           servers,
           t(
             'Replace 0.0.0.0 with the real address in the own server.N line of {0}.',
-            namesOf(deployment, servers),
+            formatTargets(deployment, servers),
           ),
         ),
-        setting(deployment, servers, 'quorumListenOnAllIPs', true, {
-          isAvailable: true,
+        changeSetting(deployment, servers, 'quorumListenOnAllIPs', true, {
+          skipVersionCheck: true,
           note: t('It then still listens on every interface.'),
         }),
         restart(deployment, servers),

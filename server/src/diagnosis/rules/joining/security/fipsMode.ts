@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../../advice/inspect.ts';
 import { restart } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import type { Advice } from '../../../../advice/step.ts';
 import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
@@ -46,8 +46,8 @@ export const fipsMode: Rule = {
       label: t('FIPS mode forbids DIGEST-MD5'),
       verbPhrase: handshakeVerbPhrase(outage, reason()),
       fix: (deployment, servers) => [
-        setting(deployment, servers, 'zookeeper.fips-mode', false, {
-          isAvailable: true,
+        changeSetting(deployment, servers, 'zookeeper.fips-mode', false, {
+          skipVersionCheck: true,
           risk: 'security',
           note: t(
             'That allows the weak DIGEST-MD5 again, so use Kerberos instead if you must comply with FIPS. The password is not the cause.',

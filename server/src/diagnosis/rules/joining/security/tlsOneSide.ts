@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { unavailableAmong, serversOf, type Deployment } from '../../../../advice/deployment.ts';
 import { restart, restartChangedServers } from '../../../../advice/restart.ts';
-import { setting } from '../../../../advice/settings.ts';
+import { changeSetting } from '../../../../advice/settings.ts';
 import type { Steps } from '../../../../advice/step.ts';
 import type { Cluster, Server } from '../../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../../facts/evidence.ts';
@@ -38,7 +38,7 @@ async function tlsModeOf(server: Server, at: Instant, cluster: Cluster): Promise
  * True if a failure shows TLS only on the server that logged it, false if only on its peer. Undefined if it
  * shows neither.
  */
-function loggerUsesTls(line: HandshakeFailure): boolean | undefined {
+function usesTlsLocally(line: HandshakeFailure): boolean | undefined {
   if (isTlsHello(line)) return false;
   return /nrecognized SSL message|Blocked insecure/.test(fullText(line)) ? true : undefined;
 }
@@ -67,11 +67,11 @@ export const tlsOneSide: Rule = {
     const ownMode = await tlsModeOf(server, at, cluster);
     const modes = await Promise.all(cluster.servers.map((other) => tlsModeOf(other, at, cluster)));
     const differing = modes.flatMap((mode) => (ownMode && mode && mode.isOn !== ownMode.isOn ? mode : []));
-    const mismatchLines = failures.filter((line) => loggerUsesTls(line) !== undefined);
+    const mismatchLines = failures.filter((line) => usesTlsLocally(line) !== undefined);
     const lastMismatch = mismatchLines.at(-1);
     if (differing.length === 0 && (!lastMismatch || mismatchLines.length < 2)) return undefined;
     const isOn = lastMismatch
-      ? loggerUsesTls(lastMismatch) === (lastMismatch.server === server)
+      ? usesTlsLocally(lastMismatch) === (lastMismatch.server === server)
       : ownMode?.isOn;
     // A plain TCP probe from a peer's host looks the same, and a scanner may try TLS.
     if (ownMode && ownMode.isOn !== isOn) return undefined;
@@ -96,7 +96,7 @@ export const tlsOneSide: Rule = {
         const isOnlyOneDown =
           unavailableAmong(deployment, servers).length === 1 &&
           deployment.hasQuorumWithout([server]) === true;
-        return matchPeers(
+        return alignTlsWithPeers(
           deployment,
           servers.length === 1 ? servers : isOnlyOneDown ? [server] : undefined,
           isOn === true,
@@ -112,8 +112,12 @@ export const tlsOneSide: Rule = {
   },
 };
 
-/** Advises changing only the outliers, because restarting the servers in the quorum would lose it. */
-function matchPeers(deployment: Deployment, outliers: readonly Server[] | undefined, isOn: boolean): Steps {
+/** Advises changing only the outliers, because restarting the other servers would cost the quorum. */
+function alignTlsWithPeers(
+  deployment: Deployment,
+  outliers: readonly Server[] | undefined,
+  isOn: boolean,
+): Steps {
   if (!outliers)
     return [
       t(
@@ -129,8 +133,8 @@ function matchPeers(deployment: Deployment, outliers: readonly Server[] | undefi
         'Give it ssl.quorum.keyStore.location and ssl.quorum.trustStore.location with their passwords, as its peers have them.',
       );
   return [
-    setting(deployment, outliers, 'sslQuorum', !isOn, {
-      isAvailable: true,
+    changeSetting(deployment, outliers, 'sslQuorum', !isOn, {
+      skipVersionCheck: true,
       note,
       risk: isOn ? 'security' : undefined,
     }),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { unavailableAmong } from '../../../../advice/deployment.ts';
 import { restart, restartIfChanged } from '../../../../advice/restart.ts';
-import { configName, setting } from '../../../../advice/settings.ts';
+import { configName, changeSetting } from '../../../../advice/settings.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
@@ -17,7 +17,7 @@ import { settingsOf } from '../../../../facts/setup/settings.ts';
 import { formatDuration } from '../../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { formatServerTime } from '../../../repairs.ts';
-import { problemFields, repeatsOf } from '../../../repeats.ts';
+import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Repair } from '../../../rule.ts';
 import { configEvidence, lastLineEvidence } from '../findingParts.ts';
 
@@ -84,12 +84,18 @@ export const initLimitExceeded: ExcerptRule = {
         isRaised && unavailableAmong(deployment, [learner]).length === 0
           ? t('initLimit has been raised to {0} since, and {1} has joined.', configured, serverName(learner))
           : [
-              setting(deployment, 'all', 'initLimit', Math.max(30, configured, 3 * (limit?.ticks ?? 10)), {
-                note: t(
-                  'Also check the size of the snapshot, and the link, disk and heap of {0}.',
-                  serverName(learner),
-                ),
-              }),
+              changeSetting(
+                deployment,
+                'all',
+                'initLimit',
+                Math.max(30, configured, 3 * (limit?.ticks ?? 10)),
+                {
+                  note: t(
+                    'Also check the size of the snapshot, and the link, disk and heap of {0}.',
+                    serverName(learner),
+                  ),
+                },
+              ),
               restart(deployment, 'all'),
             ],
       evidence: [
@@ -106,7 +112,7 @@ export const initLimitExceeded: ExcerptRule = {
     const timeouts: Message[] = [];
     for (const message of await messagesOf(server, 'warnings', ALL_TIME))
       if (await isJoinTimeout(message)) timeouts.push(message);
-    const repeats = repeatsOf(timeouts, false);
+    const repeats = messageGroupOf(timeouts, false);
     if (!repeats) return undefined;
     const name = serverName(server);
     return {
