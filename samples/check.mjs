@@ -45,7 +45,7 @@ function checkRepeatable() {
     for (const path of generatedFiles) {
       assert.ok(
         readFileSync(join(samples, path)).equals(readFileSync(join(secondRun, path))),
-        `${path} is written anew`,
+        `${path} is generated identically`,
       );
     }
     assert.equal(walk(secondRun).length, generatedFiles.length);
@@ -97,7 +97,7 @@ function checkDropOuts(pauses, timing) {
   assert.match(lost[0].trace[0], /Broken pipe/);
 
   assert.match(lost[1].trace[0], /Read timed out/);
-  assert.ok(Math.abs(lost[1].instant - errors[1].instant) < 1000, 'both sides gave up together');
+  assert.ok(Math.abs(lost[1].instant - errors[1].instant) < 1000, 'both sides timed out together');
   for (const id of [8, 9]) {
     const near = pauses.get(id).filter(({ start }) => Math.abs(start - errors[1].instant) < 120_000);
     assert.ok(
@@ -152,10 +152,10 @@ function main() {
       ({ begin, end }) => !pauses.get(id).some((pause) => pause.start >= begin && pause.end <= end),
     ),
   );
-  assert.equal(unexplained.length, 2, 'two slow pings have no collection beside them');
+  assert.equal(unexplained.length, 2, 'two slow pings do not overlap a GC pause');
   const { errors, lost, ports } = checkDropOuts(pauses, timing);
   const joins = checkJoins(follower, leader);
-  assert.equal(joins[0].port, ports[1], 'the port of the second drop-out is that of the first return');
+  assert.equal(joins[0].port, ports[1], 'the second dropout has the port of the first rejoin');
   checkVotes(hosts);
   checkZxids(hosts);
   const mentions = sessionsOf(hosts, pings);

@@ -20,7 +20,7 @@ function checkLegacyLog(lines, label) {
   lines.forEach((text, index) => {
     const timestamp = LEGACY_TIMESTAMP.exec(text);
     if (!timestamp) {
-      assert.ok(index < 4, `${label}:${index + 1} is no collection`);
+      assert.ok(index < 4, `${label}:${index + 1} is not a GC line`);
       return;
     }
     assert.match(text, / secs\] $/, `${label}:${index + 1} ends as HotSpot ends it`);
@@ -34,7 +34,7 @@ function checkLegacyLog(lines, label) {
     const total = sizes.at(-1);
     assert.ok(
       sizes.every(([before, after, capacity]) => before <= capacity && after <= capacity),
-      `${label}:${index + 1} fits`,
+      `${label}:${index + 1} fits in the capacity`,
     );
     if (/ParOldGen/.test(text)) {
       const [young, old] = sizes;
@@ -45,7 +45,10 @@ function checkLegacyLog(lines, label) {
       );
     }
     if (last !== undefined) {
-      assert.ok(total[0] > last, `${label}:${index + 1} starts with more than the last collection left`);
+      assert.ok(
+        total[0] > last,
+        `${label}:${index + 1} starts with more heap in use than the previous GC left`,
+      );
     }
     last = total[1];
     const full = /Full GC|Tenured/.test(text);
@@ -73,7 +76,7 @@ function checkUnifiedLog(lines, label) {
     } else if (tags === 'gc' && /^Pause .*ms$/.test(body)) {
       const ms = Number(/([\d.]+)ms$/.exec(body)[1]);
       const start = startedPauses.get(id);
-      assert.ok(body.startsWith(start.body), `${label}:${index + 1} ends what was begun`);
+      assert.ok(body.startsWith(start.body), `${label}:${index + 1} ends the pause that was started`);
       assertNear(instant - start.instant, ms, 1.01, `${label}:${index + 1} duration`);
       pauses.push({ start: start.instant, end: instant, ms, full: false, line: index + 1 });
     }

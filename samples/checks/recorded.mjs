@@ -50,8 +50,11 @@ export function checkRecorded(folder) {
   const gcEnd = Date.parse(end);
   const inPause = arrived.filter(({ at }) => at > gcEnd - Number(ms) && at < gcEnd);
   assert.ok(Number(ms) > 12_000 && inPause.every(({ data }) => data === 0), 'no data during the collection');
-  assert.ok(inPause.length > 10 && longestGap(inPause) < 5_000, 'its kernel answers');
-  assert.ok(longestGap(arrived.filter(({ at }) => at > gcEnd)) > 12_000, 'nothing comes over the cut link');
+  assert.ok(
+    inPause.length > 10 && longestGap(inPause) < 5_000,
+    'the kernel of the paused server still sends ACKs',
+  );
+  assert.ok(longestGap(arrived.filter(({ at }) => at > gcEnd)) > 12_000, 'no packet passes the cut link');
   const lost = sentBy4('zk-4/capture/quorum.pcap').filter(
     ({ at }) => !arrived.some((packet) => Math.abs(packet.at - at) < 100),
   );
@@ -63,7 +66,10 @@ export function checkRecorded(folder) {
   const log = readFileSync(path('zk-5/zookeeper.log'), 'utf8');
   const [, timestamp] = new RegExp(`^(\\S+ \\S+) .* Expiring session ${session},`, 'm').exec(log);
   const expired = Date.parse(`${timestamp.replace(' ', 'T').replace(',', '.')}+08:00`);
-  assert.ok(Math.abs(time - expired) < 100, 'the session ends in the log as among the transactions');
+  assert.ok(
+    Math.abs(time - expired) < 100,
+    'the log and the transaction log agree on the end of the session',
+  );
   const owners = transactions.filter((transaction) => transaction.path === '/locks/backup');
   assert.deepEqual(
     owners.map((owner) => owner.session === session),

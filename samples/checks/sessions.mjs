@@ -13,7 +13,7 @@ export function checkSessions(mentions, joins, truth) {
     for (const uptime of uptimes) {
       assert.ok(
         tookRoleAt.some((at) => Math.abs(at - hostUpSince - uptime) <= 1),
-        `node ${id}: a stamp is an uptime`,
+        `node ${id}: the timestamp in a session id is the host's uptime`,
       );
     }
     if (id === 8) {
@@ -48,7 +48,7 @@ function checkLifecycles(mentions) {
   for (const { text, instant, record } of mentions) {
     const end = closed.get(text);
     const afterwards = record && /^(Revalidating client|Invalid session|Unable to read)/.test(record.message);
-    assert.ok(!end || instant <= end.instant || afterwards, `${text} speaks after it closed`);
+    assert.ok(!end || instant <= end.instant || afterwards, `${text} is active after it closed`);
   }
   const counters = new Map();
   for (const { prefix, counter, text } of mentions) {

@@ -162,6 +162,6 @@ export function checkTcpmon(
     'the other path is healthy',
   );
   const host = full.filter(({ kind }) => kind === 'net').map((record) => number(record, 'TcpRetransSegs'));
-  assert.equal(host.at(-1) - host[0], 5, 'the host counts the same repetitions');
+  assert.equal(host.at(-1) - host[0], 5, 'the host counts the same retransmissions');
   return retransmissions;
 }

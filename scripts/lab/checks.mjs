@@ -28,7 +28,9 @@ export async function checkServing(ensemble) {
  */
 export async function checkMarkers({ servers }, workload) {
   const failures = [];
-  await workload.mark(servers[0], 1).catch(({ message }) => failures.push(`A last write failed: ${message}`));
+  await workload
+    .createMarkers(servers[0], 1)
+    .catch(({ message }) => failures.push(`A last write failed: ${message}`));
   const { markers } = workload;
   for (const { name, address } of servers) {
     const children = await Session.with(address, (session) => session.children('/')).catch(() => undefined);

@@ -14,7 +14,7 @@ import { poll } from './wait.mjs';
  * @property {Server[]} servers where to do it, in order
  * @property {(ownCommand?: string) => string | undefined} takeCommand the printed command, which the caller then has
  *   to run, or else `ownCommand`
- * @property {(action: () => unknown) => void} afterwards defers an action until the last step is done
+ * @property {(action: () => unknown) => void} defer defers an action until the last step is done
  *
  * @typedef {object} SentenceHandler How to carry out one kind of sentence.
  * @property {RegExp} sentence
@@ -46,8 +46,8 @@ export async function followAdvice(cause, lab, faultHandlers) {
     startedSteps.push({ from, risk: step.risk });
     try {
       const servers = (step.servers ?? cause.servers).map(({ node }) => lab.ensemble.serverNamed(node));
-      const afterwards = (action) => deferred.push(action);
-      await carryOut(step, { lab, servers, afterwards, since: startedSteps[0].from }, [
+      const defer = (action) => deferred.push(action);
+      await carryOut(step, { lab, servers, defer, since: startedSteps[0].from }, [
         ...faultHandlers,
         ...sentenceHandlers,
       ]);

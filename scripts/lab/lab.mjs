@@ -1,5 +1,5 @@
-// `npm run lab`: checks what is installed, then runs the faults in namespaces of their own.
-// When that process ends, for whatever reason, the kernel removes its processes, mounts and network.
+// `npm run lab`: checks what is installed, then runs the faults in a child process with its own namespaces.
+// When the child exits, for whatever reason, the kernel removes its processes, mounts and network.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmdirSync } from 'node:fs';
@@ -28,14 +28,14 @@ function exitWithUsageError(message) {
 }
 
 function readArguments() {
-  const text = { type: 'string' };
+  const stringOption = { type: 'string' };
   try {
     return parseArgs({
       allowPositionals: true,
       options: {
-        'class-path': text,
-        scripts: text,
-        keep: text,
+        'class-path': stringOption,
+        scripts: stringOption,
+        keep: stringOption,
         chaos: { type: 'boolean' },
         help: { type: 'boolean' },
       },

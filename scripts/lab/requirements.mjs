@@ -6,7 +6,10 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 /** @typedef {{ jars: string[], scripts: string }} Installation */
 
 export const DEBIAN_SCRIPTS = '/usr/share/zookeeper/bin';
-/** The manifest of zookeeper.jar names the rest, but no logger, and not all that Netty and the AdminServer need. */
+/**
+ * The manifest of zookeeper.jar loads most dependencies. These add a logger, and what Netty and the
+ * AdminServer lack.
+ */
 const DEBIAN_JARS = [
   'zookeeper',
   'slf4j-log4j12',

@@ -33,7 +33,7 @@ export async function runFault(fault, { installation, folder, keep }) {
     await ensemble.create(installation);
     await fault.prepare?.(lab);
     await ensemble.start();
-    await lab.workload.mark(ensemble.server(1), MARKERS);
+    await lab.workload.createMarkers(ensemble.server(1), MARKERS);
     lab.workload.start(ensemble.servers);
     await fault.provoke(lab);
     const cause = await findCause(fault, ensemble, join(logs, 'before'));

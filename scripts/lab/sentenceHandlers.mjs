@@ -2,7 +2,7 @@
 import { CONFIG, SPARE_DISK } from './server.mjs';
 import { poll, waitUntil } from './wait.mjs';
 
-/** What the operator puts in place of a placeholder. @type {Record<string, string>} */
+/** The values for the placeholders in commands. @type {Record<string, string>} */
 export const PLACEHOLDERS = { NEW_DIR: SPARE_DISK };
 const CHECK_SECONDS = 45;
 

@@ -23,7 +23,7 @@ export class Workload {
    * @param {Buffer} [data]
    */
 
-  async mark(server, count, data) {
+  async createMarkers(server, count, data) {
     const names = Array.from({ length: count }, (_, index) => `marker-${this.markers.length + index}`);
     await Session.with(server.address, (session) =>
       Promise.all(names.map((name) => session.create(`/${name}`, data))),

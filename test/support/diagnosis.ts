@@ -82,7 +82,7 @@ export interface Expected {
   readonly servers?: readonly number[];
   /** Must match the description of the incident or problem. */
   readonly words: RegExp;
-  /** Must match the text of one of its evidence lines. */
+  /** Must match the text of one of the evidence lines. */
   readonly evidence: RegExp;
   readonly fix?: RegExp;
   /** Must match the command of a step. */

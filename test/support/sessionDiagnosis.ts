@@ -21,7 +21,7 @@ interface Expected {
   readonly certainty: Certainty;
   readonly outcome: SessionOutcome;
   readonly words: RegExp;
-  /** Must match the text of one of its evidence lines. */
+  /** Must match the text of one of the evidence lines. */
   readonly evidence: RegExp;
   readonly fix?: RegExp;
 }

@@ -17,7 +17,7 @@ import { poll, sleep } from '../wait.mjs';
  * @property {(context: FaultContext) => Promise<unknown>} [repair] absent if the fault is over at once
  */
 
-const FILES = `${DATA}/version-2`;
+const VERSION_DIR = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
 const UNUSED_MAC = '02:00:00:00:00:99';
 const SMALL_MTU = 1000;
@@ -106,7 +106,7 @@ export const linkFaults = [
       );
       server.limitPacketSize(SMALL_MTU);
       // The write may hang or fail, which the gaps show.
-      workload.mark(peer, 1, Buffer.alloc(4000)).catch(() => undefined);
+      workload.createMarkers(peer, 1, Buffer.alloc(4000)).catch(() => undefined);
     },
     repair: async ({ server }) => server.limitPacketSize(1500),
   },
@@ -148,12 +148,16 @@ export const fileFaults = [
   restartWith(
     'damaged-log',
     'changed bytes in its transaction log',
-    () => `LC_ALL=C sed -i s/marker-20/damaged!!/ ${FILES}/log.*`,
+    () => `LC_ALL=C sed -i s/marker-20/damaged!!/ ${VERSION_DIR}/log.*`,
   ),
-  restartWith('damaged-snapshot', 'truncated snapshots', () => `truncate --size=-100 ${FILES}/snapshot.*`),
-  restartWith('no-snapshot', 'no snapshot', () => `rm ${FILES}/snapshot.*`),
-  restartWith('epoch', 'a currentEpoch of 0', () => `printf 0 >${FILES}/currentEpoch`),
-  restartWith('epoch-ahead', 'an acceptedEpoch of 70', () => `printf 70 >${FILES}/acceptedEpoch`),
+  restartWith(
+    'damaged-snapshot',
+    'truncated snapshots',
+    () => `truncate --size=-100 ${VERSION_DIR}/snapshot.*`,
+  ),
+  restartWith('no-snapshot', 'no snapshot', () => `rm ${VERSION_DIR}/snapshot.*`),
+  restartWith('epoch', 'a currentEpoch of 0', () => `printf 0 >${VERSION_DIR}/currentEpoch`),
+  restartWith('epoch-ahead', 'an acceptedEpoch of 70', () => `printf 70 >${VERSION_DIR}/acceptedEpoch`),
   restartWith('wiped', 'an empty dataDir, without myid', () => `rm -r ${DATA}/*`),
   restartWith('myid-not-listed', 'a myid of 7', () => `echo 7 >${DATA}/myid`),
   restartWith('member-standalone', 'no server.N lines', () => `sed -i '/^server\\./d' ${CONFIG}`),

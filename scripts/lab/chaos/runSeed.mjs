@@ -31,7 +31,7 @@ export async function runSeed(seed, { installation, folder, keep }) {
     // A server starts much faster without the AdminServer.
     for (const server of ensemble.servers) server.set('admin.enableServer', 'false');
     await ensemble.start();
-    await workload.mark(ensemble.server(1), MARKERS);
+    await workload.createMarkers(ensemble.server(1), MARKERS);
     workload.start(ensemble.servers);
     for (const server of ensemble.servers) await awaitWrite(server, workload);
     const start = Date.now();

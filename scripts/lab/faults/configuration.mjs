@@ -66,7 +66,7 @@ export const configurationFaults = [
       await restartWith(lab, removeMembers, 'standalone mode');
       await waitUntil('zk1 serves', () => lab.ensemble.server(1).mode());
     },
-    // The application needs none of those writes.
+    // Nothing that was written to the standalone server has to be kept.
     handlers: [{ sentence: /^Read out what you need first\.$/, act: nothingToDo }],
   },
   {

@@ -4,18 +4,18 @@ import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
 import { waitUntil } from '../wait.mjs';
 import { restartWith } from './restartWith.mjs';
 
-const FILES = `${DATA}/version-2`;
+const VERSION_DIR = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
-const NOT_LOADED = 'Unable to load database on disk';
+const LOAD_FAILURE = 'Unable to load database on disk';
 
 /**
  * Returns a `provoke` function that runs a shell command in version-2 of the stopped server 1.
  * @param {string} command
  */
 const damage =
-  (command, symptom = NOT_LOADED) =>
+  (command, symptom = LOAD_FAILURE) =>
   (/** @type {import('../runFault.mjs').Lab} */ lab) =>
-    restartWith(lab, (server) => server.runOrThrow(`cd ${FILES} && ${command}`), symptom);
+    restartWith(lab, (server) => server.runOrThrow(`cd ${VERSION_DIR} && ${command}`), symptom);
 
 /**
  * Like `damage`, but on all servers at once.
@@ -26,9 +26,9 @@ const damageAll =
   async (/** @type {import('../runFault.mjs').Lab} */ { ensemble }) => {
     const onAll = (action) => Promise.all(ensemble.servers.map(action));
     await onAll((server) => server.stop());
-    await onAll((server) => server.runOrThrow(`cd ${FILES} && ${command}`));
+    await onAll((server) => server.runOrThrow(`cd ${VERSION_DIR} && ${command}`));
     await onAll((server) => server.start());
-    await onAll((server) => server.waitForLog(NOT_LOADED));
+    await onAll((server) => server.waitForLog(LOAD_FAILURE));
   };
 
 /** @type {import('./index.mjs').Fault[]} */
@@ -48,7 +48,7 @@ export const dataFaults = [
     handlers: [
       {
         sentence: /^Replace version-2 with your newest backup\.$/,
-        act: (task) => runOnEach(task, `rm -r ${FILES} && cp -a ${BACKUP} ${FILES}`),
+        act: (task) => runOnEach(task, `rm -r ${VERSION_DIR} && cp -a ${BACKUP} ${VERSION_DIR}`),
       },
       { sentence: /^As a last resort, /, act: nothingToDo },
     ],
@@ -77,12 +77,12 @@ export const dataFaults = [
       },
       {
         sentence: /^Remove it once version-2 has a snapshot\.$/,
-        act: ({ servers, afterwards }) =>
-          afterwards(async () => {
+        act: ({ servers, defer }) =>
+          defer(async () => {
             for (const server of servers) {
               await waitUntil(
                 `${server.name} has a snapshot`,
-                async () => (await server.run(`ls ${FILES}/snapshot.*`)).ok,
+                async () => (await server.run(`ls ${VERSION_DIR}/snapshot.*`)).ok,
               );
               server.unset('snapshot.trust.empty');
             }
@@ -115,7 +115,11 @@ export const dataFaults = [
     title: "acceptedEpoch of server 1 is above the leader's",
     cause: 'epoch/ahead-of-leader',
     provoke: (lab) =>
-      restartWith(lab, (server) => server.write(`${FILES}/acceptedEpoch`, '7'), 'less than accepted epoch'),
+      restartWith(
+        lab,
+        (server) => server.write(`${VERSION_DIR}/acceptedEpoch`, '7'),
+        'less than accepted epoch',
+      ),
     // The other servers were not emptied.
     handlers: [
       { sentence: /^If the other servers were emptied|^Find that out first, and if so, /, act: nothingToDo },
@@ -140,7 +144,7 @@ export const dataFaults = [
       { sentence: /^If dataDir or dataLogDir of .+ was changed by mistake/, act: nothingToDo },
       {
         sentence: /^Move log\.\* to version-2 in dataLogDir\.$/,
-        act: (task) => runOnEach(task, `mv ${FILES}/log.* ${SPARE_DISK}/version-2`),
+        act: (task) => runOnEach(task, `mv ${VERSION_DIR}/log.* ${SPARE_DISK}/version-2`),
       },
       // The snapshots are already in dataDir.
       { sentence: /^Move snapshot\.\* and the epoch files to version-2 in dataDir\.$/, act: nothingToDo },
@@ -152,7 +156,7 @@ export const dataFaults = [
     cause: 'packet-too-large/stored',
     servers: 1,
     async provoke(lab) {
-      await lab.workload.mark(lab.ensemble.server(1), 1, Buffer.alloc(900_000));
+      await lab.workload.createMarkers(lab.ensemble.server(1), 1, Buffer.alloc(900_000));
       await restartWith(lab, (server) => server.addJvmFlag('-Djute.maxbuffer=200000'), 'Unreasonable length');
     },
   },

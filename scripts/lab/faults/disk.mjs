@@ -48,7 +48,7 @@ const fullDisk = {
   },
   async provoke({ ensemble, workload }) {
     const [server, other = server] = ensemble.servers;
-    await workload.mark(other, 10, Buffer.alloc(50_000));
+    await workload.createMarkers(other, 10, Buffer.alloc(50_000));
     await waitUntil('the disk is full', async () => {
       const write = (session) =>
         Promise.all(Array.from({ length: 200 }, () => session.setData('/marker-0', '')));

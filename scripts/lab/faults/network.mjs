@@ -26,7 +26,7 @@ export const networkFaults = [
     },
     async provoke(lab) {
       const slowDown = async (server) => {
-        await lab.workload.mark(lab.ensemble.server(2), 1, randomBytes(900_000));
+        await lab.workload.createMarkers(lab.ensemble.server(2), 1, randomBytes(900_000));
         server.throttle('1mbit');
       };
       await restartWith(lab, slowDown, 'Getting a snapshot from leader');

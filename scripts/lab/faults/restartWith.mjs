@@ -11,7 +11,7 @@ export async function restartWith({ ensemble, workload }, change, symptom) {
   await server.stop();
   if (other) {
     await waitUntil('the others serve', async () => (await ensemble.modes()).includes('leader'));
-    await workload.mark(other, 10);
+    await workload.createMarkers(other, 10);
   }
   await change(server);
   await server.start();
