@@ -9,10 +9,10 @@ import { flatSteps } from '../server/src/advice/step.ts';
 import { stepText } from '../server/src/protocol/steps.ts';
 
 const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, gcLogs: [] }));
-const first = servers.slice(0, 1);
+const server1 = servers.slice(0, 1);
 
-/** Three servers in these states. */
-function example(states, version = [3, 8, 4]) {
+/** Describes a deployment of three servers in these states. */
+function exampleDeployment(states, version = [3, 8, 4]) {
   const members = servers.map((server, index) => ({
     server,
     state: states[index],
@@ -28,10 +28,10 @@ function example(states, version = [3, 8, 4]) {
   return { members, hasQuorumWithout: (out) => up.filter(({ server }) => !out.includes(server)).length > 1 };
 }
 
-const healthy = example(['up', 'up', 'leader']);
-const oneOut = example(['out', 'up', 'leader']);
+const healthy = exampleDeployment(['up', 'up', 'leader']);
+const oneOut = exampleDeployment(['out', 'up', 'leader']);
 
-const list = (steps) =>
+const numberedSteps = (steps) =>
   flatSteps(steps)
     .map((step, index) => {
       const text = stepText({ ...step, words: step.text })
@@ -41,7 +41,7 @@ const list = (steps) =>
     })
     .join('\n');
 
-const newerNames = () =>
+const firstVersionRows = () =>
   Object.entries(ZOOKEEPER_NAMES)
     .filter(([, row]) => row.length > 1)
     .map(([name, [, ...since]]) => `| \`${name}\` | ${since.join(', ')} |`)
@@ -55,53 +55,53 @@ Advice is put together from these procedures, for the installation as it is when
 
 All servers, while server 1 is out:
 
-${list(restart(oneOut, 'all'))}
+${numberedSteps(restart(oneOut, 'all'))}
 
 ### Resync
 
 For a server with bad data, while the others have a quorum:
 
-${list(resync(oneOut, first))}
+${numberedSteps(resync(oneOut, server1))}
 
 ### Repair the files
 
 Instead of a resync, if no quorum can supply the data. Some causes have a smaller repair than step 3.
 
-${list(resync(example(['out', 'out', 'out']), servers))}
+${numberedSteps(resync(exampleDeployment(['out', 'out', 'out']), servers))}
 
 ### Move the transaction logs
 
-${list(moveLogs(healthy, first))}
+${numberedSteps(moveLogs(healthy, server1))}
 
 ### Free space
 
 From 3.6:
 
-${list(purge(oneOut, first))}
+${numberedSteps(purge(oneOut, server1))}
 
 Before 3.6, or if the version is unknown:
 
-${list(purge(example(['out', 'up', 'leader'], [3, 5, 9]), first))}
+${numberedSteps(purge(exampleDeployment(['out', 'up', 'leader'], [3, 5, 9]), server1))}
 
 ### Change the server list
 
 To correct a line:
 
-${list([editServerLines(oneOut, first, 'Correct the line on server 1.'), restart(oneOut, first)])}
+${numberedSteps([editServerLines(oneOut, server1, 'Correct the line on server 1.'), restart(oneOut, server1)])}
 
 To add a server:
 
-${list(addMember(oneOut, first, '1'))}
+${numberedSteps(addMember(oneOut, server1, '1'))}
 
 ### Inspect a server
 
 From 3.5.3, \`cons\` and \`mntr\` work only if \`4lw.commands.whitelist\` allows them. Otherwise:
 
-${list(queryServer(healthy, first, 'mntr', 'Find out whether znodes or watches fill the heap.'))}
+${numberedSteps(queryServer(healthy, server1, 'mntr', 'Find out whether znodes or watches fill the heap.'))}
 
 ### Collect evidence
 
-${list([enableGcLog(healthy, first), enablePauseMonitor(healthy, first), recordNextTime(healthy, first)])}
+${numberedSteps([enableGcLog(healthy, server1), enablePauseMonitor(healthy, server1), recordNextTime(healthy, server1)])}
 
 ### Versions
 
@@ -109,5 +109,5 @@ Advice names these only for a version that has them. With several releases, each
 
 | Name | From |
 | --- | --- |
-${newerNames()}
+${firstVersionRows()}
 `;

@@ -28,7 +28,9 @@ export function captureOf(lines: string, options: CaptureOptions = {}): Uint8Arr
     .filter((line) => line !== '')
     .map((line) => parsePacket(line, options))
     .map(({ micros, bytes }) => ({ micros, bytes: options.wrap?.(bytes) ?? bytes }));
-  return Buffer.concat(options.kind === 'pcapng' ? pcapng(packets, options) : pcap(packets, options));
+  return Buffer.concat(
+    options.kind === 'pcapng' ? encodePcapng(packets, options) : encodePcap(packets, options),
+  );
 }
 
 interface Packet {
@@ -104,13 +106,13 @@ function encodeMessage(text: string): Buffer {
   const filler = /^(\d+) bytes$/.exec(text);
   if (filler) return Buffer.alloc(Number(filler[1]), 0xee);
   const [, server] = /^HELLO (\d+)$/.exec(text) ?? [];
-  if (server !== undefined) return longs(server);
+  if (server !== undefined) return encodeLongs(server);
   const [, vote = 0, at = 0, round = 0] =
     /^VOTE LOOKING for (\d+) at (0x[\da-f]+) in (\d+)$/.exec(text) ?? [];
   if (text.startsWith('VOTE'))
     return Buffer.concat([
       encodeIntegers(true, 44, 0),
-      longs(vote, at, round, 0),
+      encodeLongs(vote, at, round, 0),
       encodeIntegers(true, 2, 0),
     ]);
   const [, name = '', zxid = '0', session] =
@@ -126,7 +128,7 @@ function encodeMessage(text: string): Buffer {
   return Buffer.concat([header, data, Buffer.alloc(4)]);
 }
 
-const longs = (...values: readonly (number | string)[]): Buffer =>
+const encodeLongs = (...values: readonly (number | string)[]): Buffer =>
   Buffer.concat(
     values.map((value) => {
       const bytes = Buffer.alloc(8);
@@ -151,7 +153,7 @@ function encodeIntegers(isBigEndian: boolean, ...values: readonly (number | read
   );
 }
 
-function pcap(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
+function encodePcap(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
   const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = options;
   const magic = isNano ? 0xa1b23c4d : 0xa1b2c3d4;
   return [
@@ -167,7 +169,7 @@ function pcap(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
   ];
 }
 
-function pcapng(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
+function encodePcapng(packets: readonly Packet[], options: CaptureOptions): Buffer[] {
   const { isBigEndian = false, isNano = false, link = 'ethernet', snapLength = 65_535 } = options;
   const block = (type: number, body: Buffer): Buffer => {
     const padded = Buffer.concat([body, Buffer.alloc(-body.length & 3)]);
