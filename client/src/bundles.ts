@@ -17,6 +17,7 @@ import { WARNING } from './views/icons.ts';
 
 export const BUNDLES_VIEW = 'logLens.bundles';
 
+/** A row of the view: an open archive, a file or folder in it, or a note about it. */
 type BundleItem =
   | { readonly kind: 'root'; readonly file: string; readonly contents: OpenedBundle | Error | undefined }
   | { readonly kind: 'entry'; readonly entry: BundleEntry; readonly isOnlyChild: boolean }

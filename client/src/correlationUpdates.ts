@@ -23,7 +23,7 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
     correlations.onDidChange(() =>
       queue.add((current) => (current.answer.membersPending ? requestServers(server, current) : undefined)),
     ),
-    server.onDidLearnMore((settled) => queue.add((current) => requestUpdate(server, current, settled))),
+    server.onDidLearnMore((news) => queue.add((current) => requestUpdate(server, current, news))),
   );
 }
 

@@ -176,6 +176,7 @@ const copiesOf = (answer: Correlation): Map<string, string> =>
 /** Returns the file of a log. If a file contains several logs, their uris differ in the fragment. */
 export const fileOf = (uri: string): vscode.Uri => vscode.Uri.parse(uri).with({ fragment: '' });
 
+/** Returns where a record of a correlation appears in an editor. */
 export function locationOfHit(uri: string, hit: Hit): EditorLocation {
   const line = hit.line ?? 0;
   const location = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };

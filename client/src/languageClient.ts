@@ -121,7 +121,7 @@ export class ServerProcess implements vscode.Disposable {
   }
 
   async #start(): Promise<LanguageClient> {
-    const client = await start(this.#context, this.#log, this.#extraDocuments, () => this.#onCrash());
+    const client = await startClient(this.#context, this.#log, this.#extraDocuments, () => this.#onCrash());
     client.onNotification(notifications.settled, (settled: SettledParams) => this.#learnedMore.fire(settled));
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Running) this.#restarted.fire();
@@ -160,7 +160,7 @@ const keyOf = ({ languageId, uri }: vscode.TextDocument): string => `${languageI
 /** V8 flags that keep the heap small, with no measurable slowdown. */
 const MEMORY_FLAGS = ['--max-semi-space-size=4', '--heap-growing-percent=30'];
 
-async function start(
+async function startClient(
   context: vscode.ExtensionContext,
   log: vscode.LogOutputChannel,
   extraDocuments: ReadonlyMap<string, TextDocumentFilter>,

@@ -34,7 +34,7 @@ export async function chooseLog(
     );
     return undefined;
   }
-  const picked = await vscode.window.showQuickPick(result.logs.map(rowOf), {
+  const picked = await vscode.window.showQuickPick(result.logs.map(logItem), {
     title,
     placeHolder: t('Select a log'),
     matchOnDescription: true,
@@ -42,7 +42,12 @@ export async function chooseLog(
   return picked && vscode.Uri.parse(picked.uri);
 }
 
-const rowOf = ({ uri, name, format, bytes }: NamedLog): vscode.QuickPickItem & { readonly uri: string } => ({
+const logItem = ({
+  uri,
+  name,
+  format,
+  bytes,
+}: NamedLog): vscode.QuickPickItem & { readonly uri: string } => ({
   label: escapeLabel(name),
   description: `${format} · ${sizeText(bytes)}`,
   uri,

@@ -94,6 +94,7 @@ async function showView(viewId: string): Promise<void> {
   if (editor) revealMessage(editor, editor.selection.active.line);
 }
 
+/** Returns the line that the argument names, or else the cursor line of the active editor. */
 function originOf(argument: CorrelateArgument): EditorLocation | undefined {
   if (argument && 'lineNumber' in argument) return locationAt(argument.uri, argument.lineNumber - 1);
   if (argument && 'line' in argument) return locationAt(fileOf(argument.uri), argument.line);

@@ -24,6 +24,7 @@ const PREVIEW_DELAY_MS = 120;
 /** The date and time that a line begins with. */
 const TIMESTAMP = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,20}(?:[+-]\d{4})?[\]:]?\s*/;
 
+/** A row of the list: a match, or the last row, which extends the search by an hour. */
 type MatchItem = vscode.QuickPickItem & { readonly match?: PastMatch; readonly searchesEarlier?: true };
 
 /** The command's argument: from a code lens, the line-number menu (1-based), or an editor menu. */
@@ -54,6 +55,9 @@ export async function searchPastHour(services: Services, argument: SearchArgumen
   await listMatches(services, start, text, 1);
 }
 
+/**
+ * Returns the line to search back from: that of the argument or the cursor, or else one at an entered time.
+ */
 async function startOf(services: Services, argument: SearchArgument): Promise<SearchStart | undefined> {
   if (argument && 'lineNumber' in argument) {
     return { uri: argument.uri.toString(), line: argument.lineNumber - 1 };
@@ -173,6 +177,7 @@ function titleText(text: string, hours: number, end?: string): string {
   );
 }
 
+/** Requests one page of matches after another, until the search is complete or the list is full. */
 async function search(
   { server }: Services,
   params: SearchPastParams,
@@ -213,8 +218,9 @@ function matchItem(match: PastMatch, zoneOffsetMinutes: number): MatchItem {
   };
 }
 
+/** Opens previews one after another, skipping all but the last selected row. */
 function createPreviewer(open: (line: number, options: OpenOptions) => Promise<unknown>): {
-  show(matchItem: MatchItem | undefined): void;
+  show(item: MatchItem | undefined): void;
   whenIdle(): Promise<void>;
 } {
   let timer: NodeJS.Timeout | undefined;

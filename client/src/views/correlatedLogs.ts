@@ -34,6 +34,11 @@ import { loggedLevel } from './loggedLevel.ts';
 import { opensBelow } from './otherLogsGroup.ts';
 import { sentenceRow } from './rows.ts';
 
+/**
+ * A row of the Correlated Logs view. `pivot` is the line or time that the correlation started from,
+ * `highlight` a key line, `node` a server, and `parts` the files of a rotated log that have nothing at this
+ * time.
+ */
 type CorrelationBranch =
   | { readonly kind: 'pivot' }
   | { readonly kind: 'incident'; readonly incident: Incident }
@@ -231,7 +236,7 @@ function incidentItem({ title, effect, words, cause, lines }: Incident): vscode.
   item.description = visibleText(effect);
   item.tooltip = visibleText(words);
   const location = cause.at ?? lines[0];
-  if (location) item.command = openLine(location);
+  if (location) item.command = openLineCommand(location);
   return item;
 }
 
@@ -243,11 +248,11 @@ function highlightItem(highlight: Highlight, current: CurrentCorrelation | undef
   item.iconPath = new vscode.ThemeIcon('arrow-small-right');
   item.description = visibleText([formatDelta(deltaMs), level, text].filter(Boolean).join('  '));
   item.tooltip = visibleText(`${fileAndLine(highlight.uri, highlight)}\n${text}`);
-  item.command = openLine(highlight);
+  item.command = openLineCommand(highlight);
   return item;
 }
 
-const openLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): vscode.Command => ({
+const openLineCommand = ({ uri, line, text }: LineLocation & { readonly text?: string }): vscode.Command => ({
   title: t('Open'),
   command: OPEN_HIT,
   arguments: [{ log: { uri }, hit: { line, text } }],

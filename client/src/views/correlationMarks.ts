@@ -69,22 +69,25 @@ const forgetPastedTexts = (correlations: Correlations): vscode.Disposable =>
   );
 
 interface MarkRanges {
+  /** The highlighted records. */
   readonly records: vscode.Range[];
+  /** The gutter icon and the text after the first line of each of those records. */
   readonly labels: vscode.DecorationOptions[];
+  /** The other lines in the time window, which are marked only in the scroll bar. */
   readonly others: vscode.Range[];
 }
 
-function marksIn(document: vscode.TextDocument, { current, isMarked: isShown }: Correlations): MarkRanges {
+function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlations): MarkRanges {
   const marks: MarkRanges = { records: [], labels: [], others: [] };
-  if (!current || !isShown) return marks;
+  if (!current || !isMarked) return marks;
   const { pivot, logs, incident, keyLines = [] } = current.answer;
   const isThisLog = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
   const firstLine = parseSliceUri(document.uri.toString())?.fromLine ?? 0;
   const add = (lineOfLog: number, endLineOfLog: number, label: string): void => {
     const [line, endLine] = [lineOfLog - firstLine, endLineOfLog - firstLine];
-    const isMarked = marks.records.some(({ start }) => start.line === line);
-    if (line < 0 || line >= document.lineCount || isMarked) return;
+    const hasMark = marks.records.some(({ start }) => start.line === line);
+    if (line < 0 || line >= document.lineCount || hasMark) return;
     marks.records.push(document.validateRange(new vscode.Range(line, 0, endLine, Number.MAX_SAFE_INTEGER)));
     const end = document.lineAt(line).range.end;
     marks.labels.push({
@@ -92,6 +95,7 @@ function marksIn(document: vscode.TextDocument, { current, isMarked: isShown }: 
       renderOptions: { after: { contentText: label } },
     });
   };
+  // The pivot is the line or time that the correlation started from.
   if (isThisLog(pivot.uri) && pivot.line !== undefined) {
     add(pivot.line, pivot.endLine ?? pivot.line, t('correlated around this line'));
   }

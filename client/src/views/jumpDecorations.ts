@@ -73,6 +73,7 @@ const SETTING = 'logLens.correlate.foldPrefixes';
 
 const isFoldingOn = (): boolean => vscode.workspace.getConfiguration().get<boolean>(SETTING, true);
 
+/** Hides the prefixes of the lines in and near `inView`, by drawing them transparent and without width. */
 function foldPrefixes(editor: vscode.TextEditor, inView: readonly vscode.Range[]): void {
   if (!styles) return;
   const { document, selections } = editor;

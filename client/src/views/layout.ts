@@ -34,6 +34,7 @@ export interface EditorLayout {
   readonly groups: readonly GroupState[];
 }
 
+/** One editor group: its tabs, and the cursor and scroll position of its active editor. */
 interface GroupState {
   readonly column: vscode.ViewColumn;
   readonly isActive: boolean;

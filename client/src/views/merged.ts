@@ -83,8 +83,8 @@ export class MergedLogs implements vscode.Disposable {
     const merged = this.#documents.get(uri.toString());
     if (!merged) return [];
     const { places, uris, notes } = merged;
-    return places.flatMap(([log, line], index) => {
-      const [row, source] = [index + notes.length, uris[log]];
+    return places.flatMap(([logIndex, line], index) => {
+      const [row, source] = [index + notes.length, uris[logIndex]];
       if (source === undefined) return [];
       const argument = { kind: 'hit', log: { uri: source }, hit: { line, byteOffset: 0 } };
       const query = encodeURIComponent(JSON.stringify([argument]));

@@ -15,6 +15,7 @@ export const LABEL_GAP = 8;
 
 const FONTS = { title: 'bold 12px', strong: 'bold 11px', plain: '11px', muted: '11px', small: '10px' };
 
+/** Sets the font and colour for the next texts. */
 export function useFont({ context, theme }: Brush, style: keyof typeof FONTS): void {
   context.font = `${FONTS[style]} ${theme.font}`;
   context.fillStyle = style === 'muted' || style === 'small' ? theme.muted : theme.text;

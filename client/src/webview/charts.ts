@@ -29,6 +29,7 @@ const HEADER_HEIGHT = 21;
 /** The colour of series that are not highlighted. It is unobtrusive on dark and light backgrounds. */
 const GREY = '#8c8c8c';
 
+/** The vertical scale of a chart: the y coordinate of 0, and the height of a value in pixels. */
 interface Plot {
   readonly bottom: number;
   readonly heightOf: (value: number) => number;

@@ -95,6 +95,7 @@ export function detailsAt(
   }
 }
 
+/** Describes an incident or problem, with its first lines of evidence. */
 const withEvidence = (
   title: string,
   finding: { from: number; words: string; lines: IncidentLine[] },

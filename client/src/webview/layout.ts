@@ -26,6 +26,7 @@ export const msPerPixel = (viewport: Viewport): number => lengthOf(viewport.view
 export const xOf = (viewport: Viewport, instant: number): number =>
   plotLeft(viewport) + (instant - viewport.view.from) / msPerPixel(viewport);
 
+/** Returns the instant at an x coordinate. */
 export const instantAt = (viewport: Viewport, x: number): number =>
   viewport.view.from + (x - plotLeft(viewport)) * msPerPixel(viewport);
 

@@ -73,6 +73,7 @@ export const laneName = ({ myid, node }: Pick<Lane, 'myid' | 'node'>): string =>
 export const serverName = (lanes: readonly LaneModel[], node: string): string =>
   laneName(lanes.find((lane) => lane.node === node) ?? { node });
 
+/** A period in which a client had no connection, or lost its session. */
 export type LaneDisruption = ClientLane['disruptions'][number];
 
 export const isSessionLost = ({ outcome }: LaneDisruption): boolean =>

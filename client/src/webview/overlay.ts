@@ -3,6 +3,7 @@ import { extentOf, xOf } from './layout.ts';
 import { bottomOf, type PictureRow } from './rows.ts';
 import type { TimeSpan } from './span.ts';
 
+/** See the fields of the same names in `TimelinePage`. */
 interface OverlayState {
   readonly rows: readonly PictureRow[];
   readonly lane: number;

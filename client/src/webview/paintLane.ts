@@ -20,6 +20,7 @@ import { lengthOf, roundedLength, type TimeSpan } from './span.ts';
 const ROLE_HEIGHT = 18;
 const PART_HEIGHT = 11;
 
+/** A server's errors and warnings, counted for each mark in view. */
 export interface LaneMarks {
   readonly errors: MarkCounts;
   readonly warnings: MarkCounts;
@@ -66,6 +67,7 @@ function paintLabels(brush: Brush, lane: LaneModel, y: number): void {
 /** The painting order. The worst state is last, so that a short outage is visible at every zoom. */
 const PAINT_ORDER: readonly LaneState[] = ['follower', 'leader', 'unavailable', 'down'];
 
+/** Returns the state that a period of a role is painted as. */
 export function stateOf({ role, serving }: RoleSpan): LaneState {
   if (!serving) return role === 'down' ? 'down' : 'unavailable';
   return role === 'leading' || role === 'standalone' ? 'leader' : 'follower';
@@ -75,18 +77,18 @@ function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
   const { viewport } = brush;
   const roles = lane.roles.flatMap((role) => {
     const extent = role.role === 'unknown' ? undefined : extentOf(viewport, role);
-    return extent ? [{ role, place: extent, state: stateOf(role) }] : [];
+    return extent ? [{ role, extent, state: stateOf(role) }] : [];
   });
   const stalls = lane.still.flatMap((stall) => {
     const extent = extentOf(viewport, stall);
-    return extent ? [{ stall, place: extent }] : [];
+    return extent ? [{ stall, extent }] : [];
   });
   for (const currentState of PAINT_ORDER)
-    for (const { state, place: extent } of roles)
+    for (const { state, extent } of roles)
       if (state === currentState) paintState(brush, state, extent, y, ROLE_HEIGHT);
-  for (const { place: extent } of stalls) paintState(brush, 'paused', extent, y, ROLE_HEIGHT);
-  const covered = stalls.map(({ place: extent }) => extent).sort((a, b) => a.x - b.x);
-  for (const { role, place: extent, state } of roles) {
+  for (const { extent } of stalls) paintState(brush, 'paused', extent, y, ROLE_HEIGHT);
+  const covered = stalls.map(({ extent }) => extent).sort((a, b) => a.x - b.x);
+  for (const { role, extent, state } of roles) {
     if (extent.width < MIN_CAPTION_WIDTH) continue;
     const isIdleRole = !role.serving && SERVING_ROLES.has(role.role);
     const label = isIdleRole ? t('not serving') : roleLabel(role.role);
@@ -95,7 +97,7 @@ function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
     const captions = hasDetail ? [`${label} ${detail}`, label] : [label];
     paintCaption(brush, state, captions, widestGap(extent, covered), y);
   }
-  for (const { stall, place: extent } of stalls)
+  for (const { stall, extent } of stalls)
     if (extent.width >= MIN_CAPTION_WIDTH)
       paintCaption(brush, 'paused', [stallText(stall), formatSpan(roundedLength(stall))], extent, y);
 }

@@ -2,7 +2,7 @@ import { countBefore } from './counts.ts';
 import { msPerPixel, plotLeft, type Viewport, xOf } from './layout.ts';
 import type { ChartLineModel, ChartModel } from './model.ts';
 
-/** The values within one pixel of a line, or one bar. */
+/** The values of a line chart within one pixel, or one bar of a bar chart. A bar's sum is in `max`. */
 export interface PixelColumn {
   readonly x: number;
   readonly first: number;
@@ -24,31 +24,35 @@ export function barMs(viewport: Viewport): number {
 }
 
 /**
- * Returns the start of the bar that contains an instant. Bars are aligned to the line's own seconds, which a
- * clock correction may have shifted.
+ * Returns the start of the bar that contains an instant. Bars are aligned to the seconds of the series, which
+ * a clock correction may have shifted.
  */
-function barStart({ times }: ChartLineModel, at: number, length: number): number {
+function barStart({ times }: ChartLineModel, at: number, barLengthMs: number): number {
   const shift = (times[0] ?? 0) % 1000;
-  return Math.floor((at - shift) / length) * length + shift;
+  return Math.floor((at - shift) / barLengthMs) * barLengthMs + shift;
 }
 
 /**
- * Returns the visible bars, or the values by pixel plus the nearest one on each side, so that the line
- * reaches the edges.
+ * Returns the visible columns of one server's series.
+ *
+ * With `isSum`, each is a bar that adds up its values. Otherwise each is a pixel, and the nearest value on
+ * each side is included, so that the plotted line reaches the edges.
  */
 export function columnsOfLine(line: ChartLineModel, isSum: boolean, viewport: Viewport): PixelColumn[] {
   const { times, values } = line;
   const { from, to } = viewport.view;
-  const length = barMs(viewport);
+  const barLengthMs = barMs(viewport);
   const begin = isSum
-    ? countBefore(times, barStart(line, from, length))
+    ? countBefore(times, barStart(line, from, barLengthMs))
     : Math.max(0, countBefore(times, from) - 1);
-  const end = isSum ? countBefore(times, barStart(line, to, length) + length) : countBefore(times, to) + 1;
+  const end = isSum
+    ? countBefore(times, barStart(line, to, barLengthMs) + barLengthMs)
+    : countBefore(times, to) + 1;
   const columns: PixelColumn[] = [];
   let column: PixelColumn | undefined;
   for (let index = begin; index < Math.min(end, times.length); index++) {
     const [at, value] = [times[index] ?? 0, values[index] ?? 0];
-    const x = Math.round(xOf(viewport, isSum ? barStart(line, at, length) : at));
+    const x = Math.round(xOf(viewport, isSum ? barStart(line, at, barLengthMs) : at));
     if (column?.x === x) {
       column.last = value;
       column.min = Math.min(column.min, value);
@@ -60,6 +64,7 @@ export function columnsOfLine(line: ChartLineModel, isSum: boolean, viewport: Vi
   return isInView ? columns : [];
 }
 
+/** One server's series, with its visible columns and their highest value. */
 export interface PlottedSeries {
   readonly line: ChartLineModel;
   readonly columns: readonly PixelColumn[];
@@ -97,9 +102,12 @@ export function valueAt(
     const value = line.values[countBefore(line.times, at + 1) - 1];
     return chart.name === 'silent' && value === 0 ? undefined : value;
   }
-  const length = barMs(viewport);
-  const from = barStart(line, at, length);
-  const values = line.values.slice(countBefore(line.times, from), countBefore(line.times, from + length));
+  const barLengthMs = barMs(viewport);
+  const from = barStart(line, at, barLengthMs);
+  const values = line.values.slice(
+    countBefore(line.times, from),
+    countBefore(line.times, from + barLengthMs),
+  );
   return values.reduce((sum, value) => sum + value, 0) || undefined;
 }
 

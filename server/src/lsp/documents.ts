@@ -89,11 +89,11 @@ export async function documentInLog(
   line?: number,
 ): Promise<DocumentInLog | undefined> {
   const source = documents.lines(uri);
-  // Outline, folding and colours of Markdown are left to the editor.
+  // Requests without a line (outline, folding, colours) are not answered for Markdown.
   if (!source || (line === undefined && documents.all.get(uri)?.languageId === 'markdown')) return undefined;
   const slice = parseSliceUri(uri);
   const catalogued = await workspace.catalogue.find(slice?.source ?? uri);
-  // Those of another program's log are too, so such a log counts only in requests about a line.
+  // Nor are they answered for another program's log, which counts only in requests about a line.
   const file = line === undefined ? catalogued : orDated(catalogued);
   if (!isLog(file)) return undefined;
   if (file.quoted) return excerptAt(file, source, line ?? 0);

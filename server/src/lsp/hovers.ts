@@ -35,10 +35,14 @@ async function explainAt(editor: Editor, { textDocument, position }: HoverParams
   if (located.token.kind === 'session')
     return sessionHover(editor, document, { ...position, requestedAt }, located.token.id);
   const popup = hasLinks ? { copyLink } : undefined;
-  // A hover that does not depend on the time zone, such as on a class name, need not wait for the other logs.
   const cause = await within(CAUSE_WAIT_MS, causeAt(editor, document, located, position));
-  const immediate = zoneIndependentHover(withCauseExplanation(located, cause, hasLinks), position, popup);
-  if (immediate) return immediate;
+  // A hover that does not depend on the time zone, such as on a class name, need not wait for the other logs.
+  const zoneIndependent = zoneIndependentHover(
+    withCauseExplanation(located, cause, hasLinks),
+    position,
+    popup,
+  );
+  if (zoneIndependent) return zoneIndependent;
   const clockedDocument = await withClock(document, await editor.workspace.quickSnapshot(document.log));
   const clockedToken = clockedDocument && tokenAt(clockedDocument.source, clockedDocument.dialect, position);
   if (!clockedToken) return null;
@@ -90,6 +94,7 @@ async function causeAt(
   );
 }
 
+/** Adds the cause and its advice to the explanation of a message's token. */
 const withCauseExplanation = (
   located: LocatedToken,
   cause: Incident | Problem | undefined,

@@ -68,6 +68,7 @@ import type { Context } from './context.ts';
 
 // Handlers for requests about all logs. Each takes one snapshot and passes it down.
 
+/** Correlates around a line or a time, and starts the background work that may improve the answer. */
 async function correlateLine(
   { editor, followUp }: Context,
   params: CorrelateParams,
@@ -91,7 +92,7 @@ async function correlateLine(
  * Answers `logLens.correlate`. The answer for thousands of logs has megabytes, so it is sent in parts to keep
  * both ends responsive.
  */
-export async function correlateInParts(
+export async function correlateWithPartialResults(
   context: Context,
   { partialResultToken, ...params }: CorrelateParams & PartialResultOptions,
   signal: AbortSignal,
@@ -189,7 +190,7 @@ export async function reportText(
 }
 
 /** Adds the servers of its logs to a correlation, and their incidents once these are known. */
-export async function addMembers(
+export async function addServers(
   { editor, followUp }: Context,
   { correlation }: MembersParams,
   signal: AbortSignal,
@@ -202,6 +203,7 @@ export async function addMembers(
   return answer;
 }
 
+/** Returns the time zone that all logs share, or null. */
 export async function findCommonZone(
   { editor }: Context,
   _params: unknown,
@@ -214,10 +216,12 @@ export async function findCommonZone(
 /** How long the prompt for a time waits for the logs' time zones. */
 const ZONE_WAIT_MS = 500;
 
-export async function listOwners({ editor }: Context): Promise<OwnersAnswer> {
+/** Returns the server of each log, or null if the servers are not identified yet. Never starts that work. */
+export async function listServersOfLogs({ editor }: Context): Promise<OwnersAnswer> {
   return owners((await editor.workspace.quickSnapshot()).ensembleKnown);
 }
 
+/** Counts the logs by format, and their servers. */
 export async function countLogs(
   { editor, followUp }: Context,
   _params: unknown,

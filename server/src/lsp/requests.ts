@@ -30,16 +30,16 @@ import { colours, cursorAt, detect, folding, lenses, outline } from './documentR
 import { hoverAt } from './hovers.ts';
 import { listIncidents } from './listIncidents.ts';
 import {
-  addMembers,
+  addServers,
   answerAssistant,
-  correlateInParts,
+  correlateWithPartialResults,
   countLogs,
   explainSession,
   findCommonZone,
   findSymbols,
   listLogs,
   listNodes,
-  listOwners,
+  listServersOfLogs,
   listSessions,
   measureClocks,
   otherLogsAt,
@@ -88,8 +88,8 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.detection]: request(detect, null),
   [customRequests.cursor]: request(cursorAt, null),
   [customRequests.inventory]: request(countLogs, null),
-  [customRequests.owners]: request(listOwners, null),
-  [customRequests.members]: request(addMembers, null),
+  [customRequests.owners]: request(listServersOfLogs, null),
+  [customRequests.members]: request(addServers, null),
   [customRequests.zone]: request(findCommonZone, null),
   [customRequests.logs]: request(listLogs),
   [customRequests.searchPast]: request(searchEarlierLines),
@@ -149,7 +149,7 @@ export const requests: Readonly<Record<string, Request>> = {
 
 /** The handlers of `workspace/executeCommand`, by command. */
 export const commandRequests: Readonly<Record<string, Request>> = {
-  [commands.correlate]: request(correlateInParts),
+  [commands.correlate]: request(correlateWithPartialResults),
   [commands.records]: request(recordsBetween),
   [commands.session]: request(explainSession),
   [commands.sessions]: request(listSessions),

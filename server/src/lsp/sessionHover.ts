@@ -83,12 +83,12 @@ async function lookUp(
   offer: (partial: SessionInfo) => void,
 ): Promise<SessionInfo> {
   const snapshot = await workspace.quickSnapshot(document.log);
-  const datedDocument = await withClock(document, snapshot);
-  offer({ ...NO_INFO, clockedDocument: datedDocument });
+  const clockedDocument = await withClock(document, snapshot);
+  offer({ ...NO_INFO, clockedDocument });
   const catalogue = await snapshot.sessionsSoon();
-  if (!catalogue) return { ...NO_INFO, clockedDocument: datedDocument };
+  if (!catalogue) return { ...NO_INFO, clockedDocument };
   const answer = sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf });
-  const info = { clockedDocument: datedDocument, answer, skippedLogs: catalogue.skipped.length };
+  const info = { clockedDocument, answer, skippedLogs: catalogue.skipped.length };
   offer({ ...info, isPartial: true });
   // The history is useful even without the causes.
   const explained = await withDisruptions(answer, snapshot, MAX_ANALYSED_BYTES).catch(() => answer);

@@ -1,4 +1,4 @@
-import { MAX_DISORDER_MS, chooseProbeOffset } from '../reading/around/probe.ts';
+import { chooseProbeOffset, MAX_DISORDER_MS } from '../reading/around/probe.ts';
 import { type ProbedHeader, ProbedHeaders } from '../reading/around/probedHeaders.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -34,21 +34,21 @@ export interface ProbedPart {
  */
 export async function probePackets(
   source: ByteSource,
-  first: FirstSection,
+  firstSection: FirstSection,
   { from, to }: { readonly from: number; readonly to: number },
   control: TaskControl = {},
 ): Promise<ProbedPart | undefined> {
-  const beginning = subSource(source, 0, START_BYTES);
-  const start = await indexPackets(beginning, first, control);
-  const [section] = start.sections;
+  const firstBytes = subSource(source, 0, START_BYTES);
+  const firstIndex = await indexPackets(firstBytes, firstSection, control);
+  const [section] = firstIndex.sections;
   if (!section) return undefined;
-  const layout = await layoutOf(source, start);
-  const probe = new PacketProbe(source, section, start.starts[0] ?? 0, control);
+  const layout = await layoutOf(source, firstIndex);
+  const probe = new PacketProbe(source, section, firstIndex.starts[0] ?? 0, control);
   try {
     const part = await probe.partAround(from, to, layout.trackingWindowBytes);
     if (part.end - part.start > MAX_PART_BYTES) return undefined;
-    const bytes = subSource(source, 0, part.end);
-    const index = await indexPackets(bytes, { ...first, section, start: part.start }, control);
+    const bytesUpToEnd = subSource(source, 0, part.end);
+    const index = await indexPackets(bytesUpToEnd, { ...firstSection, section, start: part.start }, control);
     const isReliable = index.hasAllInterfaces && index.sections.every((other) => other === section);
     return isReliable ? { index, layout } : undefined;
   } catch (error) {
@@ -65,7 +65,7 @@ class PacketProbe {
   readonly #source: ByteSource;
   readonly #frame: FrameReader;
   /** Where the first packet begins. */
-  readonly #first: number;
+  readonly #firstOffset: number;
   readonly #control: TaskControl;
   readonly #samples = new ProbedHeaders();
   readonly #bytes = new Uint8Array(LEAD_BYTES + TAIL_BYTES);
@@ -73,7 +73,7 @@ class PacketProbe {
   constructor(source: ByteSource, section: CaptureSection, first: number, control: TaskControl) {
     this.#source = source;
     this.#frame = new FrameReader(section);
-    this.#first = first;
+    this.#firstOffset = first;
     this.#control = control;
   }
 
@@ -83,27 +83,29 @@ class PacketProbe {
     to: number,
     trackingWindowBytes: number,
   ): Promise<{ start: number; end: number }> {
-    const first = await this.#packetFrom(this.#first);
+    const first = await this.#packetFrom(this.#firstOffset);
     const last = await this.#packetFrom(this.#source.size - CHAIN_BYTES);
     if (first && last && last.stamp < first.stamp - MAX_DISORDER_MS) throw new UncertainError();
     // The time range may have no packets, so the nearest ones are included. They too may be out of order.
-    const previous = (await this.#around(from - MAX_DISORDER_MS)).low;
-    const start = previous && (await this.#around(previous.stamp - MAX_DISORDER_MS)).low;
-    const after = (await this.#around(to + MAX_DISORDER_MS)).high;
-    const end = after && (await this.#around(after.stamp + MAX_DISORDER_MS)).high;
+    const before = (await this.#packetsAround(from - MAX_DISORDER_MS)).low;
+    const start = before && (await this.#packetsAround(before.stamp - MAX_DISORDER_MS)).low;
+    const after = (await this.#packetsAround(to + MAX_DISORDER_MS)).high;
+    const end = after && (await this.#packetsAround(after.stamp + MAX_DISORDER_MS)).high;
     const windowStart = Math.floor((start?.offset ?? 0) / trackingWindowBytes) * trackingWindowBytes;
     const firstTracked = await this.#packetFrom(windowStart - trackingWindowBytes);
-    return { start: firstTracked?.offset ?? this.#first, end: end?.offset ?? this.#source.size };
+    return { start: firstTracked?.offset ?? this.#firstOffset, end: end?.offset ?? this.#source.size };
   }
 
   /**
    * Finds two packets at most a block apart: the first is earlier than `target`, and the second is not.
    * Undefined means the start or end of the file.
    */
-  async #around(target: number): Promise<{ low: ProbedHeader | undefined; high: ProbedHeader | undefined }> {
+  async #packetsAround(
+    target: number,
+  ): Promise<{ low: ProbedHeader | undefined; high: ProbedHeader | undefined }> {
     let { low, high } = this.#samples.around(target);
     const { size } = this.#source;
-    let [start, end] = [low?.offset ?? this.#first, high?.offset ?? size];
+    let [start, end] = [low?.offset ?? this.#firstOffset, high?.offset ?? size];
     for (let step = 0; end - start > BLOCK_BYTES; step++) {
       const offset = chooseProbeOffset(low, high && { ...high, offset: end }, size, target, step);
       const packet = await this.#packetFrom(offset);
@@ -121,12 +123,15 @@ class PacketProbe {
   /** Finds the first packet that starts at or after an offset. Undefined if there is none. */
   async #packetFrom(offset: number): Promise<ProbedHeader | undefined> {
     this.#control.signal?.throwIfAborted();
-    const position = Math.max(this.#first, offset - LEAD_BYTES);
+    const position = Math.max(this.#firstOffset, offset - LEAD_BYTES);
     const bytesRead = await this.#source.read(this.#bytes, position);
     const view = new DataView(this.#bytes.buffer, 0, bytesRead);
     const frame = this.#frame;
     const isLast = position + bytesRead >= this.#source.size;
-    for (let at = position === this.#first ? 0 : this.#chainTo(view, offset - position); at < bytesRead;) {
+    for (
+      let at = position === this.#firstOffset ? 0 : this.#chainTo(view, offset - position);
+      at < bytesRead;
+    ) {
       const next = frame.read(view, at, bytesRead);
       // The last packet of a file may be truncated.
       if (isLast && (next === TRUNCATED || next > bytesRead)) return undefined;

@@ -134,6 +134,7 @@ export class QuorumReader implements PacketMessageReader {
   }
 }
 
+/** Like {@link dataLength}, but undefined if the packet's header was not captured. */
 const dataLengthWithin = (bytes: Uint8Array, at: number, end: number): number | undefined =>
   at + HEADER_BYTES <= end ? dataLength(bytes, at) : undefined;
 

@@ -111,6 +111,7 @@ export class Segment {
   }
 }
 
+/** Reads a big-endian unsigned integer. Bytes beyond the buffer count as 0. */
 export const u16 = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
 
 export const u32 = (bytes: Uint8Array, at: number): number =>

@@ -49,6 +49,7 @@ export class RecordJoiner {
   }
 }
 
+/** Whether `fields` already has the first value of `others` that is not a tag. */
 const hasSameField = (fields: LogRecord['fields'], others: LogRecord['fields']): boolean => {
   const [name] = Object.keys(others).filter((key) => !TAGS.includes(key));
   return name !== undefined && name in fields;

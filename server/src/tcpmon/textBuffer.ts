@@ -111,6 +111,9 @@ function microsOf(value: number): number {
   return Math.abs(product - micros) < 0.4 ? micros : -1;
 }
 
+/**
+ * Formats any number as Go's `%f` does. This is the slow path for those that {@link microsOf} cannot round.
+ */
 function fixedText(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (value === -Infinity) return '-Inf';

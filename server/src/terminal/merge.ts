@@ -92,6 +92,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
   return count > 0 ? 0 : 1;
 }
 
+/** Joins the lines about one socket or interface into one record. Only decoded tcpmon data has one. */
 type Joiner = { add(records: LogRecord[]): LogRecord[]; end(): LogRecord[] } | undefined;
 
 const joinRecords = (joiner: Joiner, records: LogRecord[]): LogRecord[] =>
@@ -195,6 +196,7 @@ async function skipCopies(
   return new Set(copies.map(({ source }) => source.node ?? source.file)).size;
 }
 
+/** Formats a record. `serverCount` is the number of servers that store it, if it is a transaction. */
 type RecordWriter = (record: RecordLines, serverCount: number) => string;
 
 function jsonWriter(source: RecordSource): RecordWriter {

@@ -175,6 +175,7 @@ export async function withClientLogs(opened: OpenedPaths): Promise<OpenedPaths> 
   );
 }
 
+/** Adds logs, which then no longer count as unusable or unread. */
 function withLogs(opened: OpenedPaths, added: readonly LogFile[]): OpenedPaths {
   const others = new Set(added.map(({ uri }) => uri));
   const isNotAdded = ({ uri }: { readonly uri: string }): boolean => !others.has(uri);

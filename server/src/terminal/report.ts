@@ -53,6 +53,7 @@ export async function report(args: Arguments, print: (text: string) => void): Pr
   return isUnreadable ? 2 : 0;
 }
 
+/** Returns what the report is about: one incident, or a time range, which may be open. */
 async function subjectOf(args: Arguments, snapshot: Snapshot): Promise<ReportSubject> {
   const { incident, from, to } = args;
   if (incident !== undefined) {

@@ -31,13 +31,13 @@ const CONFIG_FILE = /(?:\.cfg(?:\.dynamic[^/]*)?|\/zookeeper\.properties)$/;
  * zoo.cfg gets a second mark there.
  */
 export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMark[] {
-  const byCause = new Map<string, { found: Incident | Problem; occurrences: number }>();
+  const byCause = new Map<string, { entry: Incident | Problem; occurrences: number }>();
   for (const entry of [...incidents, ...problems]) {
     const { id, servers } = entry.cause;
     const key = JSON.stringify([entry.ensemble, id, servers]);
-    byCause.set(key, { found: entry, occurrences: (byCause.get(key)?.occurrences ?? 0) + 1 });
+    byCause.set(key, { entry, occurrences: (byCause.get(key)?.occurrences ?? 0) + 1 });
   }
-  return [...byCause.values()].flatMap(({ found: entry, occurrences }) => {
+  return [...byCause.values()].flatMap(({ entry, occurrences }) => {
     const { cause, lines, title } = entry;
     const causeLine =
       lines.find(({ uri, line }) => uri === cause.at?.uri && line === cause.at.line) ?? cause.at ?? lines[0];
@@ -59,6 +59,9 @@ export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMar
   });
 }
 
+/**
+ * Returns `error` for an incident that is ongoing or stopped writes, and `information` for a deliberate stop.
+ */
 function severityOf(entry: Incident | Problem): CauseMark['severity'] {
   if (!('kind' in entry)) return 'warning';
   if (entry.open ?? entry.noWritesMs > 0) return entry.kind === 'rolling-restart' ? 'information' : 'error';

@@ -146,6 +146,7 @@ const DIMMED = new vscode.ThemeColor('disabledForeground');
 const idOf = ({ name, myid, logs, ensemble = '' }: Node): string =>
   `node ${myid ?? ''} ${logs[0] ?? name}${ensemble}`;
 
+/** Builds a row that groups `count` rows of a server. */
 function groupItem(
   label: string,
   node: Node,

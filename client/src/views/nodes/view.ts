@@ -17,7 +17,7 @@ export const nodesView = (server: ServerProcess): NodesView =>
   new AnswerTree<NodesAnswer, NodeBranch>(server, {
     id: NODES_VIEW,
     loadingMessage: t('Identifying servers…'),
-    request,
+    request: requestServers,
     children,
     treeItem,
     errorRow: (text) => ({ kind: 'note', text }),
@@ -38,7 +38,7 @@ function summary({ nodes, others }: NodesAnswer): string {
   );
 }
 
-async function request(server: ServerProcess): Promise<NodesAnswer> {
+async function requestServers(server: ServerProcess): Promise<NodesAnswer> {
   const uri = vscode.window.activeTextEditor?.document.uri;
   // Without a workspace folder, use the logs next to the active one.
   const hasNoFolder = !vscode.workspace.workspaceFolders && uri?.scheme === 'file';
