@@ -5,18 +5,18 @@ import { run } from './terminal/run.ts';
 
 limitHeapGrowth();
 
-let readerGone = false;
+let isPipeClosed = false;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
-  readerGone = true;
+  isPipeClosed = true;
 });
 
 /**
  * Writes to standard output and waits until the text is flushed. Resolves to false once the pipe is closed.
  */
 function print(text: string | Uint8Array): Promise<boolean> {
-  if (readerGone) return Promise.resolve(false);
-  return new Promise((resolve) => process.stdout.write(text, () => resolve(!readerGone)));
+  if (isPipeClosed) return Promise.resolve(false);
+  return new Promise((resolve) => process.stdout.write(text, () => resolve(!isPipeClosed)));
 }
 
 const argv = process.argv.slice(2);

@@ -4,6 +4,7 @@ import { timeOfDay, type WrittenTime, writtenTime } from './writtenTime.ts';
 export interface NotedChange extends WrittenTime {
   /** The host in the shell prompt. */
   readonly host?: string;
+  /** The command, or the description from the notes. */
   readonly words: string;
   /** The heading above the first command of a section. */
   readonly heading?: string;
@@ -29,7 +30,7 @@ const CHANGING_COMMAND = new RegExp(
     .map((pattern) => `^(?:${pattern})`)
     .join('|'),
 );
-/** What `systemctl status` prints. */
+/** Match the unit's name and its start time in the output of `systemctl status`. */
 const UNIT = /^\s*(?:[●*]\s+)?([\w@.-]+)\.service - /;
 const ACTIVE = /^\s*Active: active \(running\) since \w+ (.+?);/;
 
@@ -39,7 +40,7 @@ export const isTranscript = (text: string): boolean =>
 
 /** Finds the changes in a shell transcript whose time is known. */
 export function changesInTranscript(text: string): NotedChange[] {
-  const shell = new Shell();
+  const shell = new TranscriptParser();
   const lines = text.split('\n');
   return [...lines.flatMap((line, index) => shell.take(line.trimEnd(), index)), ...shell.end()];
 }
@@ -50,21 +51,23 @@ export function changesIn(text: string): NotedChange[] {
   let heading = '';
   /** The first line of prose below the heading. */
   let remark = '';
-  let shell: Shell | undefined;
+  let shell: TranscriptParser | undefined;
   const lines = text.split(/\r?\n/);
   /** How many changes were found above the heading. */
-  let earlier = 0;
+  let countAboveHeading = 0;
   // Later commands of a long section are rarely what its heading is about.
   const add = (changes: readonly NotedChange[]): void => {
     for (const change of changes)
       found.push(
-        found.length === earlier && !change.words.startsWith(heading) ? { ...change, heading } : change,
+        found.length === countAboveHeading && !change.words.startsWith(heading)
+          ? { ...change, heading }
+          : change,
       );
   };
   lines.forEach((line, index) => {
     if (FENCE.test(line)) {
       if (shell) add(shell.end());
-      shell = shell ? undefined : new Shell();
+      shell = shell ? undefined : new TranscriptParser();
       return;
     }
     if (shell) {
@@ -73,7 +76,7 @@ export function changesIn(text: string): NotedChange[] {
     }
     const time = writtenTime(line);
     const title = HEADING.exec(line)?.[1]?.replace(/(?<![#\s])[#\s]+$/, '');
-    if (title !== undefined) [heading, remark, earlier] = [title, '', found.length];
+    if (title !== undefined) [heading, remark, countAboveHeading] = [title, '', found.length];
     if (time)
       found.push({
         ...time,
@@ -103,12 +106,12 @@ interface ShellCommand {
  * Parses one block of a shell transcript. Prompts have at most the time of day, so the date comes from nearby
  * `date` output.
  */
-class Shell {
+class TranscriptParser {
   #host: string | undefined;
   #unit = '';
-  #waiting: ShellCommand[] = [];
+  #undatedCommands: ShellCommand[] = [];
   #reported: NotedChange[] = [];
-  #last: WrittenTime | undefined;
+  #lastTime: WrittenTime | undefined;
 
   /**
    * Takes the next line, and returns the changes whose time is now known. `fallback` describes a time that
@@ -122,19 +125,31 @@ class Shell {
     if (CHANGING_COMMAND.test(words)) {
       const clock = timeOfDay(hours ?? '', minutes ?? '', seconds ?? '');
       const isKnown = hours !== undefined && !Number.isNaN(clock);
-      this.#waiting.push({ words, line: index, ...this.#where(), timeOfDay: isKnown ? clock : undefined });
+      this.#undatedCommands.push({
+        words,
+        line: index,
+        ...this.#hostField(),
+        timeOfDay: isKnown ? clock : undefined,
+      });
       return [];
     }
     const since = ACTIVE.exec(line)?.[1];
     const time = writtenTime(since ?? line);
     if (!time) return [];
-    this.#last = time;
-    const where = this.#where();
-    const changes = this.#waiting.splice(0).map((command) => ({ ...where, ...dated(command, time) }));
+    this.#lastTime = time;
+    const hostField = this.#hostField();
+    const changes = this.#undatedCommands
+      .splice(0)
+      .map((command) => ({ ...hostField, ...dateCommand(command, time) }));
     if (since !== undefined && !this.#isReported(time, changes))
-      changes.push({ ...time, ...this.#where(), words: `${this.#unit || 'service'} started`, line: index });
+      changes.push({
+        ...time,
+        ...this.#hostField(),
+        words: `${this.#unit || 'service'} started`,
+        line: index,
+      });
     else if (fallback !== undefined && since === undefined && changes.length + this.#reported.length === 0)
-      changes.push({ ...time, ...this.#where(), words: fallback || 'noted', line: index });
+      changes.push({ ...time, ...this.#hostField(), words: fallback || 'noted', line: index });
     this.#reported.push(...changes);
     return changes;
   }
@@ -144,14 +159,14 @@ class Shell {
    * dropped.
    */
   end(): NotedChange[] {
-    const last = this.#last;
+    const last = this.#lastTime;
     if (!last) return [];
-    return this.#waiting
+    return this.#undatedCommands
       .filter(({ timeOfDay }) => timeOfDay !== undefined)
-      .map((command) => dated(command, last));
+      .map((command) => dateCommand(command, last));
   }
 
-  #where(): { host?: string } {
+  #hostField(): { host?: string } {
     return this.#host === undefined ? {} : { host: this.#host };
   }
 
@@ -164,7 +179,7 @@ class Shell {
  * Dates a command from the time in its prompt and the day of a nearby time. Without a time in the prompt, it
  * uses the nearby time.
  */
-function dated({ timeOfDay, ...command }: ShellCommand, near: WrittenTime): NotedChange {
+function dateCommand({ timeOfDay, ...command }: ShellCommand, near: WrittenTime): NotedChange {
   if (timeOfDay === undefined) return { ...near, ...command };
   const wall = Math.floor(near.wall / DAY) * DAY + timeOfDay;
   // The command may have run before midnight, and the output be from the next day.

@@ -1,4 +1,4 @@
-/** A time as a person or a shell wrote it. */
+/** A local time from notes or shell output. */
 export interface WrittenTime {
   /** The wall clock, in ms as if it were UTC. */
   readonly wall: number;

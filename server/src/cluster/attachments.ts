@@ -3,7 +3,7 @@ import { plainText, possibleMargins, withoutMargin } from '../log/copiedText.ts'
 
 /** A kind of file that operators collect along with the logs. */
 interface AttachmentFormat {
-  /** What `log-lens detect` calls it. */
+  /** Its name in the output of `log-lens detect`. */
   readonly title: () => string;
   /** Recognises it by its first lines, joined, and its name. */
   readonly matches: (head: string, name: string) => boolean;
@@ -11,10 +11,10 @@ interface AttachmentFormat {
   readonly needles?: readonly string[];
 }
 
-/** What ZooKeeper's start scripts and the common container images print. */
+/** Matches the output of ZooKeeper's start scripts and of the common container images. */
 const START_SCRIPT =
   /^(?:(?:ZooKeeper )?JMX enabled by default|Using config: |Starting zookeeper |Error contacting service\. |This ZooKeeper instance is not currently serving|\w{4} is not executed because it is not in the whitelist)|^\S{0,20}zookeeper \S{0,20}\d\d:\d\d|\bZOOKEEPER_(?:CLIENT_PORT|SERVER)|\bZOO_(?:MY_ID|SERVER|ENABLE)|class:? org\.apache\.zookeeper\.server|^\p{L}{2,6} ?: .{0,80}org\.apache\.zookeeper\.server\.[\w.]{0,40}Main|^\S{1,80}: .{0,200}(?:zookeeper|zoo\.cfg|myid).{0,80}: [A-Z]|Command \[.{0,160}zookeeper.{0,80}\] FAILED|^zookeeper[\w-]{0,20} {1,30}\| /mu;
-/** What any JVM or shell prints when it fails. */
+/** Matches the failure messages of any JVM or shell. */
 const FAILURE =
   /^(?:# |Terminating due to |Exception.{0,80})?java\.lang\.\w{1,30}Error|Java Runtime Environment|Cannot create worker GC thread|Java Virtual Machine|initialization of VM|^Error: (?:Could not|JAVA_HOME|Exception thrown)|^[\w ]{1,30}, exiting abnormally|: (?:Permission denied|No space left on device|Read-only file system|Operation not permitted|exec format error)\r?$/m;
 /** File names that a server's console output has, but another program's does not. */
@@ -85,27 +85,27 @@ export const ATTACHMENT_FORMATS = {
 
 export type AttachmentKind = keyof typeof ATTACHMENT_FORMATS;
 
-/** What an attachment is, and how it was pasted. */
+/** The kind of an attachment, and how it was pasted. */
 export interface AttachmentType {
   readonly kind: AttachmentKind;
-  /** What was put before each line, such as indentation. */
+  /** The prefix that pasting added to each line, such as indentation. */
   readonly margin: string;
 }
 
 /** Recognises an attachment by its name and first lines. */
-export function recogniseAttachment(name: string, first: readonly string[]): AttachmentType | undefined {
+export function recogniseAttachment(name: string, firstLines: readonly string[]): AttachmentType | undefined {
   // Scripts and configurations mention the same words.
-  if (first[0]?.startsWith('#!') || /\.(?:sh|cmd|cfg|conf|env|properties|ya?ml|json|xml)$/i.test(name))
+  if (firstLines[0]?.startsWith('#!') || /\.(?:sh|cmd|cfg|conf|env|properties|ya?ml|json|xml)$/i.test(name))
     return undefined;
-  const lines = plainText(first.join('\n'))
+  const lines = plainText(firstLines.join('\n'))
     .split('\n')
     .map((line) => line.trimEnd());
-  const heads = possibleMargins(lines).map((margin) => ({
+  const candidates = possibleMargins(lines).map((margin) => ({
     margin,
     text: lines.map((line) => withoutMargin(line, margin)).join('\n'),
   }));
   for (const kind of Object.keys(ATTACHMENT_FORMATS) as AttachmentKind[]) {
-    const head = heads.find(({ text }) => ATTACHMENT_FORMATS[kind].matches(text, name));
+    const head = candidates.find(({ text }) => ATTACHMENT_FORMATS[kind].matches(text, name));
     if (head) return { kind, margin: head.margin };
   }
   return undefined;

@@ -133,13 +133,13 @@ export interface DecodedZxid {
 
 /** Decodes an unsigned 64-bit zxid. */
 export function readZxid(zxid: bigint): DecodedZxid {
-  const reading = {
+  const parts = {
     zxid: `0x${zxid.toString(16)}`,
     epoch: Number(zxid >> 32n),
     counter: Number(zxid & 0xffff_ffffn),
   };
-  const note = noteOn(zxid, reading.counter);
-  return note ? { ...reading, note } : reading;
+  const note = specialValueNote(zxid, parts.counter);
+  return note ? { ...parts, note } : parts;
 }
 
 /**
@@ -156,7 +156,7 @@ export function parseZxid(text: string, radix: 10 | 16): bigint | undefined {
   return value >= -(1n << 63n) && value < 1n << 64n ? BigInt.asUintN(64, value) : undefined;
 }
 
-function noteOn(zxid: bigint, counter: number): string | undefined {
+function specialValueNote(zxid: bigint, counter: number): string | undefined {
   if (zxid === 0n) return t('Nothing has been committed yet.');
   if (zxid === 0xffff_ffff_ffff_ffffn) return t('The value -1 means no transaction.');
   if (zxid === 0xffff_ffff_ffff_fffen)

@@ -22,8 +22,8 @@ export function quorumConfigOf({ servers, values }: ZooCfg): QuorumConfig {
 
 /** Whether more than half of the groups each have more than half of their weight. */
 export function hasGroupMajority(groups: QuorumConfig['groups'], isUp: (myid: number) => boolean): boolean {
-  const carried = groups.filter(
+  const withMajority = groups.filter(
     (group) => [...group].reduce((lead, [id, weight]) => lead + (isUp(id) ? weight : -weight), 0) > 0,
   );
-  return carried.length > groups.length / 2;
+  return withMajority.length > groups.length / 2;
 }

@@ -47,9 +47,9 @@ export function parseZooCfg(text: string): ZooCfg {
   const values = new Map<string, ConfigValue>();
   text.split(/\r\n?|\n/, MAX_LINES).forEach((rawLine, line) => {
     // Tools that write Java properties escape these characters.
-    const written = rawLine.trim().replaceAll(/\\(?=[:=])/g, '');
-    if (written.startsWith('#') || written.startsWith('!')) return;
-    const [, key, value] = LINE.exec(written) ?? [];
+    const entry = rawLine.trim().replaceAll(/\\(?=[:=])/g, '');
+    if (entry.startsWith('#') || entry.startsWith('!')) return;
+    const [, key, value] = LINE.exec(entry) ?? [];
     if (key === undefined || value === undefined) return;
     const id = SERVER.exec(key)?.[1];
     if (id === undefined) values.set(key, { value: value.trim(), line });
@@ -63,8 +63,8 @@ function serversOf(id: number, value: string, line: number): ConfiguredServer[] 
   if (!Number.isSafeInteger(id)) return [];
   const [addresses = '', clientPart] = value.split(';', 2);
   const client = clientPart === undefined ? undefined : clientOf(clientPart.trim());
-  return addresses.split('|', 64).flatMap((written) => {
-    const [host, quorum, ...rest] = partsOf(written.trim());
+  return addresses.split('|', 64).flatMap((entry) => {
+    const [host, quorum, ...rest] = partsOf(entry.trim());
     const quorumPort = portOf(quorum);
     if (!host || quorumPort === undefined) return [];
     const isObserver = rest.some((part) => part.toLowerCase() === 'observer');

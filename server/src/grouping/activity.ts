@@ -1,6 +1,6 @@
 import type { LocatedFact, RoleChange, Trait } from '../log/server.ts';
 
-/** When and where the server of one log ran, in the log's own timestamps. */
+/** When and on which host the server of one log ran. The times are the log's own timestamps. */
 export interface Activity {
   readonly from: number;
   readonly to: number;
@@ -10,11 +10,11 @@ export interface Activity {
    */
   readonly changes: readonly number[];
   readonly lastStart: number;
-  /** Its own values for each of {@link PLACE_TRAITS}. */
-  readonly place: readonly (readonly string[])[];
+  /** The server's values for each of {@link HOST_TRAITS}. */
+  readonly hostValues: readonly (readonly string[])[];
 }
 
-interface ReadLog {
+interface LogSummary {
   readonly first: number | undefined;
   readonly last: number | undefined;
   readonly unread: object | undefined;
@@ -22,27 +22,27 @@ interface ReadLog {
   readonly roleChanges: readonly { readonly change: RoleChange; readonly stamp: number }[];
 }
 
-const PLACE_TRAITS: readonly Trait[] = ['host', 'election', 'client'];
+const HOST_TRAITS: readonly Trait[] = ['host', 'election', 'client'];
 /** A shorter overlap may be a handover between two hosts whose clocks differ. */
 const MIN_OVERLAP_MS = 2_000;
 const MAX_COMPARED_CHANGES = 20;
 /** Time zones differ by multiples of this. */
 const ZONE_STEP_MS = 15 * 60_000;
 
-/** Undefined for a log without timestamps. */
-export function activityOf({ first, last, unread, facts, roleChanges }: ReadLog): Activity | undefined {
+/** Summarises when and where a log's server ran. Undefined for a log without timestamps. */
+export function activityOf({ first, last, unread, facts, roleChanges }: LogSummary): Activity | undefined {
   if (first === undefined || last === undefined) return undefined;
   const changes = roleChanges.filter(({ change }) => change.kind !== 'shows');
   // Some lines give an address without its host.
-  const isPlace = ({ serverId, trait, value }: LocatedFact): boolean =>
+  const isOwnHostFact = ({ serverId, trait, value }: LocatedFact): boolean =>
     serverId === undefined && (trait === 'host' || value.includes(':'));
-  const ownFacts = facts.filter(isPlace);
+  const ownFacts = facts.filter(isOwnHostFact);
   return {
     from: first,
     to: last,
     changes: unread ? [] : changes.map(({ stamp }) => stamp),
     lastStart: changes.findLast(({ change }) => change.kind === 'start')?.stamp ?? -Infinity,
-    place: PLACE_TRAITS.map((trait) =>
+    hostValues: HOST_TRAITS.map((trait) =>
       ownFacts.flatMap((fact) => (fact.trait === trait ? fact.value.replace(ANY_HOST, '') : [])),
     ),
   };
@@ -59,14 +59,14 @@ export function isCopy(a: Activity, b: Activity): boolean {
   const unit = [a, b].some(({ changes }) => changes.every((at) => at % 1000 === 0)) ? 1000 : 1;
   const isIn = (at: number, { changes }: Activity): boolean =>
     changes.some((other) => (Math.floor(at / unit) - Math.floor(other / unit)) % (ZONE_STEP_MS / unit) === 0);
-  const startsIn = (log: Activity, other: Activity): boolean =>
+  const sharesEarlyChange = (log: Activity, other: Activity): boolean =>
     log.changes.slice(0, MAX_COMPARED_CHANGES).some((at) => isIn(at, other));
-  return startsIn(a, b) || startsIn(b, a);
+  return sharesEarlyChange(a, b) || sharesEarlyChange(b, a);
 }
 
 /** Whether the hosts or addresses of two logs contradict each other. */
 export const areOnDifferentHosts = (a: Activity, b: Activity): boolean =>
-  a.place.some((values, trait) => areDisjoint(values, b.place[trait] ?? []));
+  a.hostValues.some((values, trait) => areDisjoint(values, b.hostValues[trait] ?? []));
 
 /** Whether both lists have values, and none in common. */
 export const areDisjoint = (a: readonly string[], b: readonly string[]): boolean =>
@@ -79,7 +79,7 @@ export function ranConcurrently(a: Activity, b: Activity): boolean {
   // After a later restart, the server may have had another host or address.
   if (Math.max(a.lastStart, b.lastStart) <= to && areOnDifferentHosts(a, b)) return true;
   const hasChanges = ({ changes }: Activity): boolean => changes.some((at) => at >= from && at <= to);
-  const isSameHost = a.place[0]?.some((host) => b.place[0]?.includes(host)) === true;
+  const isSameHost = a.hostValues[0]?.some((host) => b.hostValues[0]?.includes(host)) === true;
   // A log that has a start has every role change after it.
   const lacksChanges = (log: Activity, other: Activity): boolean =>
     hasChanges(other) &&

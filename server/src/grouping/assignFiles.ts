@@ -16,12 +16,12 @@ export interface ServerFile {
  */
 export function assignFiles(groups: readonly Group[], files: readonly ServerFile[]): ServerFile[] {
   if (files.length === 0) return [];
-  const owners = new Owners(groups);
-  return files.filter((file) => !owners.take(file));
+  const owners = new FileOwners(groups);
+  return files.filter((file) => !owners.assign(file));
 }
 
-/** Indexes groups by what can identify their files, so that each group is examined only once. */
-class Owners {
+/** Indexes groups by folder, name and id, so that each group is examined only once. */
+class FileOwners {
   readonly #byFolder = new Map<string, Group[]>();
   /** By lower-case folder and host name. */
   readonly #byName = new Map<string, Group[]>();
@@ -38,7 +38,7 @@ class Owners {
   }
 
   /** Adds a file's facts to the group that owns it. Returns false if there is no single owner. */
-  take(file: ServerFile): boolean {
+  assign(file: ServerFile): boolean {
     const owner = this.#ownerOf(file);
     if (!owner) return false;
     const before = idOf(owner);

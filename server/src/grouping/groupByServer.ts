@@ -23,8 +23,8 @@ export function groupByServer({ logs, files }: Ungrouped): Grouped {
   const byFolder = groupLogs(logs);
   // Files are assigned twice: a file may provide the id that joins groups, and a joined group may be its only
   // match.
-  const left = assignFiles(byFolder, files);
+  const unassigned = assignFiles(byFolder, files);
   correctWrongIds(byFolder);
   const groups = joinGroups(byFolder, hosts);
-  return { groups, configured: [...hosts.keys()], unowned: assignFiles(groups, left) };
+  return { groups, configured: [...hosts.keys()], unowned: assignFiles(groups, unassigned) };
 }

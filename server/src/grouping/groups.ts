@@ -11,12 +11,12 @@ interface LogLocation {
   readonly activity?: Activity | undefined;
 }
 
-/** The logs of one server, as far as that is known. */
+/** The logs that are known to belong to one server. */
 export interface Group {
   /** Its names, taken from folders. The first is the name that most of its logs have. */
   names: string[];
   readonly logs: LogLocation[];
-  /** What these logs and the files next to them state about their own server. */
+  /** The facts that these logs and the files next to them state about their own server. */
   readonly own: LocatedFact[];
   /** An id that was inferred from something other than its own logs and files. */
   inferred?: { readonly id: number; readonly why: string };
@@ -106,9 +106,9 @@ function mergeBySharedFile(groups: readonly Group[]): Group[] {
   const byPath = new Map<string, Group>();
   return groups.filter((group) => {
     const paths = group.logs.flatMap(({ path }) => path ?? []);
-    const known = paths.map((path) => byPath.get(path)).find((candidate) => candidate !== undefined);
-    if (known) {
-      addGroup(known, group);
+    const existing = paths.map((path) => byPath.get(path)).find((candidate) => candidate !== undefined);
+    if (existing) {
+      addGroup(existing, group);
       return false;
     }
     for (const path of paths) byPath.set(path, group);

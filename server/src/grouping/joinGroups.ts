@@ -8,12 +8,12 @@ import { activitiesOf, addGroup, type Group, idOf, ownHosts, valuesOf } from './
  * configured server.
  */
 export function joinGroups(groups: readonly Group[], configured: ReadonlyMap<number, Set<string>>): Group[] {
-  const servers = new Servers();
+  const servers = new ServerIndex();
   const withoutId: Group[] = [];
   for (const group of groups) {
     const id = idOf(group);
     if (id === undefined) withoutId.push(group);
-    else servers.add(group, id, servers.withId(id).find(canTake(group)));
+    else servers.add(group, id, servers.withId(id).find(canMergeWith(group)));
   }
   for (const group of withoutId) {
     const hosts = valuesOf(group.own, 'host');
@@ -43,7 +43,7 @@ interface ServerGroup {
 }
 
 /** The servers found so far, indexed by id and name. */
-class Servers {
+class ServerIndex {
   readonly groups: Group[] = [];
   readonly #byId = new Map<number, ServerGroup[]>();
   /** By folder and host name. */
@@ -67,7 +67,7 @@ class Servers {
 
   /** Adds a group to a server, or creates a new server for it. */
   add(group: Group, id: number | undefined, into: ServerGroup | undefined): void {
-    const server = into ?? this.#begin(group, id);
+    const server = into ?? this.#create(group, id);
     if (into) join(into, group);
     const hosts = valuesOf(group.own, 'host');
     for (const host of hosts) server.hosts.add(host);
@@ -76,7 +76,7 @@ class Servers {
       this.#byName.set(name, (this.#byName.get(name) ?? new Set()).add(server));
   }
 
-  #begin(group: Group, id: number | undefined): ServerGroup {
+  #create(group: Group, id: number | undefined): ServerGroup {
     const server = {
       group,
       id,
@@ -93,9 +93,11 @@ class Servers {
 function join(server: ServerGroup, group: Group): void {
   const into = server.group;
   // Prefer the name of a folder on disk, which the user sees. An archive may be a copy of it.
-  const isFirst =
+  const prefersItsNames =
     isOnDisk(group) === server.isOnDisk ? group.logs.length > into.logs.length : !server.isOnDisk;
-  into.names = [...new Set(isFirst ? [...group.names, ...into.names] : [...into.names, ...group.names])];
+  into.names = [
+    ...new Set(prefersItsNames ? [...group.names, ...into.names] : [...into.names, ...group.names]),
+  ];
   addGroup(into, group);
   if (group.inferred && !into.inferred) into.inferred = group.inferred;
   server.isOnDisk ||= isOnDisk(group);
@@ -104,19 +106,19 @@ function join(server: ServerGroup, group: Group): void {
 const isOnDisk = ({ logs }: Group): boolean => logs.some(({ uri }) => uri.startsWith('file:'));
 
 /**
- * Returns a test of whether a server with the same id can take a group. They must not have run at the same
- * time, and must share a host or address if both name any.
+ * Returns a test of whether a server with the same id can be merged with a group. They must not have run at
+ * the same time, and must share a host or address if both name any.
  */
-function canTake(group: Group): (server: ServerGroup) => boolean {
+function canMergeWith(group: Group): (server: ServerGroup) => boolean {
   const identity = { addresses: [...ownHosts(group)], hosts: valuesOf(group.own, 'host') };
   const activities = activitiesOf(group);
-  return ({ addresses, hosts, group: known }) => {
+  return ({ addresses, hosts, group: existing }) => {
     const pairs = [[identity.addresses, addresses] as const, [identity.hosts, hosts] as const].filter(
       ([values, other]) => values.length > 0 && other.size > 0,
     );
     if (pairs.length > 0 && !pairs.some(([values, other]) => values.some((value) => other.has(value))))
       return false;
-    return !activitiesOf(known).some((a) => activities.some((b) => ranConcurrently(a, b)));
+    return !activitiesOf(existing).some((a) => activities.some((b) => ranConcurrently(a, b)));
   };
 }
 

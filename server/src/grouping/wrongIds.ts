@@ -9,17 +9,17 @@ import { ranConcurrently } from './activity.ts';
 export function correctWrongIds(groups: readonly Group[]): void {
   const byId = listsBy(groups, idOf);
   for (const group of groups) {
-    const [usual, ...others] = statedIds(group);
-    const free = others.find((id) => !byId.has(id) && timesStated(id, group) > 1);
-    if (free === undefined) continue;
+    const [mostFrequent, ...others] = statedIds(group);
+    const unusedId = others.find((id) => !byId.has(id) && timesStated(id, group) > 1);
+    if (unusedId === undefined) continue;
     const isOwner = (other: Group): boolean =>
       statedIds(other).length === 1 &&
       activitiesOf(other).some((a) => activitiesOf(group).some((b) => ranConcurrently(a, b)));
-    if (byId.get(usual)?.some(isOwner)) group.realId = free;
+    if (byId.get(mostFrequent)?.some(isOwner)) group.realId = unusedId;
   }
 }
 
-/** A server that ran with an id states it in more than one line. */
+/** Counts the lines that state an id. A server that really ran with it logs it more than once. */
 const timesStated = (id: number, { own }: Group): number =>
   own
     .filter(
@@ -27,7 +27,10 @@ const timesStated = (id: number, { own }: Group): number =>
     )
     .reduce((sum, { count }) => sum + count, 0);
 
-/** The threads of a standalone server are numbered 0, whatever its myid. */
+/**
+ * Lists a group's ids, the most frequent first. It ignores 0, which a standalone server's threads have
+ * whatever its myid.
+ */
 const statedIds = ({ own }: Group): number[] =>
   valuesOf(own, 'myid')
     .map(Number)

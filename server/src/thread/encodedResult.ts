@@ -19,8 +19,8 @@ export class EncodedResult {
 export function encodeMessage(message: Message): Uint8Array {
   const { result, ...rest } = message as ResponseMessage;
   if (!(result instanceof EncodedResult)) return Buffer.from(JSON.stringify(message));
-  const head = `${JSON.stringify(rest).slice(0, -1)},"result":`;
-  return Buffer.concat([Buffer.from(head), result.bytes, Buffer.from('}')]);
+  const prefix = `${JSON.stringify(rest).slice(0, -1)},"result":`;
+  return Buffer.concat([Buffer.from(prefix), result.bytes, Buffer.from('}')]);
 }
 
 /** How many items of a list are encoded without yielding. */

@@ -1,9 +1,9 @@
 import type { BitReader } from './bitReader.ts';
 
-const MAX_BLOCK = 900_000;
-const MAX_LENGTH = 20;
+const MAX_BLOCK_SIZE = 900_000;
+const MAX_CODE_LENGTH = 20;
 /** How many consecutive symbols use the same table. */
-const GROUP = 50;
+const GROUP_SIZE = 50;
 const PIECE_BYTES = 64 << 10;
 /** The maximum number of bytes that one entry of the last column expands to. */
 const MAX_RUN = 255;
@@ -11,7 +11,7 @@ const MAX_RUN = 255;
 /** One Huffman table, with shorter codes first. See {@link tableOf}. */
 interface CodeTable {
   readonly minLength: number;
-  /** Per length the first code that is longer, as 20 bits. */
+  /** For each length, the first code that is longer, padded to 20 bits. */
   readonly limits: Int32Array;
   /** For each length, the offset that maps a code to its index in `symbols`. */
   readonly shifts: Int32Array;
@@ -25,15 +25,15 @@ interface CodeTable {
  */
 export class Bzip2Block {
   /** The low 8 bits hold the last column. The bits above hold the index of the next entry in the text. */
-  readonly #links = new Uint32Array(MAX_BLOCK);
+  readonly #links = new Uint32Array(MAX_BLOCK_SIZE);
   #count = 0;
   /** How many entries {@link next} has not returned yet, and its decoding state. */
-  #left = 0;
-  #text = { place: 0, last: -1, equal: 0, sum: -1 };
+  #remaining = 0;
+  #state = { position: 0, last: -1, runLength: 0, sum: -1 };
 
-  /** The checksum of the bytes given by {@link next}. */
+  /** The checksum of the bytes returned by {@link next}. */
   get sum(): number {
-    return ~this.#text.sum >>> 0;
+    return ~this.#state.sum >>> 0;
   }
 
   /**
@@ -57,42 +57,42 @@ export class Bzip2Block {
     const counts = this.#readColumn(bits, bytes, selectors, codes);
     if (!counts || start >= this.#count) return false;
     this.#link(counts);
-    this.#left = this.#count;
-    this.#text = { place: (this.#links[start] ?? 0) >>> 8, last: -1, equal: 0, sum: -1 };
+    this.#remaining = this.#count;
+    this.#state = { position: (this.#links[start] ?? 0) >>> 8, last: -1, runLength: 0, sum: -1 };
     return true;
   }
 
   /** Reads the last column, and returns the count of each byte in it. Undefined if it is damaged. */
   #readColumn(
     bits: BitReader,
-    recent: Uint8Array,
+    mtfList: Uint8Array,
     selectors: Uint8Array,
     codes: readonly CodeTable[],
   ): Uint32Array | undefined {
     const counts = new Uint32Array(256);
     const column = this.#links;
-    const end = recent.length + 1;
+    const end = mtfList.length + 1;
     let count = 0;
     let run = 0;
     let weight = 1;
     for (let group = 0; group < selectors.length; group++) {
       const { minLength, limits, shifts, symbols } = codes[selectors[group] ?? 0] as CodeTable;
-      for (let left = GROUP; left > 0; left--) {
-        const ahead = bits.peek(MAX_LENGTH);
+      for (let left = GROUP_SIZE; left > 0; left--) {
+        const ahead = bits.peek(MAX_CODE_LENGTH);
         let length = minLength;
-        while (ahead >= (limits[length] ?? 0)) if (++length > MAX_LENGTH) return undefined;
+        while (ahead >= (limits[length] ?? 0)) if (++length > MAX_CODE_LENGTH) return undefined;
         bits.skip(length);
-        const symbol = symbols[(ahead >> (MAX_LENGTH - length)) + (shifts[length] ?? 0)] ?? 0;
+        const symbol = symbols[(ahead >> (MAX_CODE_LENGTH - length)) + (shifts[length] ?? 0)] ?? 0;
         if (symbol < 2) {
           // RUNA and RUNB are the digits 1 and 2 of a base-2 number, lowest first.
           run += weight << symbol;
           weight *= 2;
-          if (run > MAX_BLOCK) return undefined;
+          if (run > MAX_BLOCK_SIZE) return undefined;
           continue;
         }
         if (run > 0) {
-          const byte = recent[0] ?? 0;
-          if (count + run > MAX_BLOCK) return undefined;
+          const byte = mtfList[0] ?? 0;
+          if (count + run > MAX_BLOCK_SIZE) return undefined;
           column.fill(byte, count, count + run);
           counts[byte] = (counts[byte] ?? 0) + run;
           count += run;
@@ -103,10 +103,10 @@ export class Bzip2Block {
           this.#count = count;
           return counts;
         }
-        if (count === MAX_BLOCK) return undefined;
-        const byte = recent[symbol - 1] ?? 0;
-        recent.copyWithin(1, 0, symbol - 1);
-        recent[0] = byte;
+        if (count === MAX_BLOCK_SIZE) return undefined;
+        const byte = mtfList[symbol - 1] ?? 0;
+        mtfList.copyWithin(1, 0, symbol - 1);
+        mtfList[0] = byte;
         column[count++] = byte;
         counts[byte] = (counts[byte] ?? 0) + 1;
       }
@@ -133,29 +133,29 @@ export class Bzip2Block {
    */
   next(): Uint8Array {
     const links = this.#links;
-    const piece = new Uint8Array(Math.min(PIECE_BYTES, MAX_RUN * this.#left));
-    let { place, last, equal, sum } = this.#text;
+    const piece = new Uint8Array(Math.min(PIECE_BYTES, MAX_RUN * this.#remaining));
+    let { position, last, runLength, sum } = this.#state;
     let filled = 0;
-    let left = this.#left;
+    let left = this.#remaining;
     for (; left > 0 && filled + MAX_RUN <= piece.length; left--) {
-      const link = links[place] ?? 0;
+      const link = links[position] ?? 0;
       const byte = link & 255;
-      place = link >>> 8;
-      if (equal === 4) {
+      position = link >>> 8;
+      if (runLength === 4) {
         for (let copy = 0; copy < byte; copy++) {
           piece[filled++] = last;
-          sum = (sum << 8) ^ (SUMS[(sum >>> 24) ^ last] ?? 0);
+          sum = (sum << 8) ^ (CRC_TABLE[(sum >>> 24) ^ last] ?? 0);
         }
-        equal = 0;
+        runLength = 0;
         continue;
       }
-      equal = byte === last ? equal + 1 : 1;
+      runLength = byte === last ? runLength + 1 : 1;
       last = byte;
       piece[filled++] = byte;
-      sum = (sum << 8) ^ (SUMS[(sum >>> 24) ^ byte] ?? 0);
+      sum = (sum << 8) ^ (CRC_TABLE[(sum >>> 24) ^ byte] ?? 0);
     }
-    this.#left = left;
-    this.#text = { place, last, equal, sum };
+    this.#remaining = left;
+    this.#state = { position, last, runLength, sum };
     return piece.subarray(0, filled);
   }
 }
@@ -175,13 +175,13 @@ function usedBytes(bits: BitReader): Uint8Array {
 /** Reads which table codes each group of symbols; undefined when it is damaged. */
 function selectorsOf(bits: BitReader, tables: number): Uint8Array | undefined {
   const selectors = new Uint8Array(bits.read(15));
-  const recent = Uint8Array.from({ length: tables }, (_, table) => table);
+  const mtfList = Uint8Array.from({ length: tables }, (_, table) => table);
   for (let group = 0; group < selectors.length; group++) {
     let position = 0;
     while (bits.read(1) === 1) if (++position >= tables) return undefined;
-    const table = recent[position] ?? 0;
-    recent.copyWithin(1, 0, position);
-    recent[0] = table;
+    const table = mtfList[position] ?? 0;
+    mtfList.copyWithin(1, 0, position);
+    mtfList[0] = table;
     selectors[group] = table;
   }
   return selectors;
@@ -194,9 +194,9 @@ function lengthsOf(bits: BitReader, symbols: number): Uint8Array | undefined {
   for (let symbol = 0; symbol < symbols; symbol++) {
     while (bits.read(1) === 1) {
       length += bits.read(1) === 1 ? -1 : 1;
-      if (length < 1 || length > MAX_LENGTH) return undefined;
+      if (length < 1 || length > MAX_CODE_LENGTH) return undefined;
     }
-    if (length < 1 || length > MAX_LENGTH) return undefined;
+    if (length < 1 || length > MAX_CODE_LENGTH) return undefined;
     lengths[symbol] = length;
   }
   return lengths;
@@ -204,26 +204,26 @@ function lengthsOf(bits: BitReader, symbols: number): Uint8Array | undefined {
 
 /** Assigns canonical Huffman codes: shorter codes first, and equal lengths in symbol order. */
 function tableOf(lengths: Uint8Array): CodeTable {
-  const limits = new Int32Array(MAX_LENGTH + 2);
-  const shifts = new Int32Array(MAX_LENGTH + 2);
+  const limits = new Int32Array(MAX_CODE_LENGTH + 2);
+  const shifts = new Int32Array(MAX_CODE_LENGTH + 2);
   const symbols = new Uint16Array(lengths.length);
   let code = 0;
   let count = 0;
-  for (let length = 1; length <= MAX_LENGTH; length++) {
+  for (let length = 1; length <= MAX_CODE_LENGTH; length++) {
     shifts[length] = count - code;
     for (let symbol = 0; symbol < lengths.length; symbol++) {
       if (lengths[symbol] !== length) continue;
       symbols[count++] = symbol;
       code++;
     }
-    limits[length] = code << (MAX_LENGTH - length);
+    limits[length] = code << (MAX_CODE_LENGTH - length);
     code <<= 1;
   }
   return { minLength: Math.min(...lengths), limits, shifts, symbols };
 }
 
 /** The lookup table of the checksum: CRC-32, most significant bit first. */
-const SUMS = Int32Array.from({ length: 256 }, (_, byte) => {
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   let sum = byte << 24;
   for (let bit = 0; bit < 8; bit++) sum = (sum << 1) ^ (sum < 0 ? 0x04c11db7 : 0);
   return sum;

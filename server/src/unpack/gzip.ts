@@ -7,45 +7,46 @@ import { inflate } from './inflate.ts';
 import { Damaged, isZeros } from './limits.ts';
 
 /** The usual upper bound of a member's header size, and the maximum that is searched. */
-const USUAL_HEAD_BYTES = 4 << 10;
+const USUAL_HEADER_BYTES = 4 << 10;
 const MAX_HEADER_BYTES = 256 << 10;
 /** The size of a member's trailer: its checksum and its size. */
-const TAIL_BYTES = 8;
+const TRAILER_BYTES = 8;
 
 /**
  * Decompresses all members of gzip data (RFC 1952). Throws {@link Damaged} after all decodable data,
  * including members with a wrong checksum. Rejects with an I/O error.
  */
 export async function* unpackGzip(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
-  const reader = new BufferedReader(source, undefined, USUAL_HEAD_BYTES);
-  let isWrong = false;
+  const reader = new BufferedReader(source, undefined, USUAL_HEADER_BYTES);
+  let hasMismatch = false;
   while (reader.bytesLeft > 0) {
-    const head =
-      headBytes(await reader.peek(USUAL_HEAD_BYTES)) ?? headBytes(await reader.peek(MAX_HEADER_BYTES));
-    if (head === undefined) {
-      await refuseRest(source, reader.position);
+    const headerSize =
+      headerSizeOf(await reader.peek(USUAL_HEADER_BYTES)) ??
+      headerSizeOf(await reader.peek(MAX_HEADER_BYTES));
+    if (headerSize === undefined) {
+      await checkTrailingBytes(source, reader.position);
       break;
     }
-    let sum = 0;
-    const chunks = inflate(source, reader.position + head, 'gzip', control);
+    let checksum = 0;
+    const chunks = inflate(source, reader.position + headerSize, 'gzip', control);
     let step = await chunks.next();
     for (; !step.done; step = await chunks.next()) {
       // Node has crc32 from 20.15 on.
-      if (typeof crc32 === 'function') sum = crc32(step.value, sum);
+      if (typeof crc32 === 'function') checksum = crc32(step.value, checksum);
       yield step.value;
     }
     reader.position = step.value;
-    const tail = await reader.peek(TAIL_BYTES);
-    if (tail.length < TAIL_BYTES) throw new Damaged(t('the {0} data is truncated', 'gzip'));
-    const written = new DataView(tail.buffer, tail.byteOffset).getUint32(0, true);
-    if (typeof crc32 === 'function' && written !== sum) isWrong = true;
-    reader.position += TAIL_BYTES;
+    const trailer = await reader.peek(TRAILER_BYTES);
+    if (trailer.length < TRAILER_BYTES) throw new Damaged(t('the {0} data is truncated', 'gzip'));
+    const storedChecksum = new DataView(trailer.buffer, trailer.byteOffset).getUint32(0, true);
+    if (typeof crc32 === 'function' && storedChecksum !== checksum) hasMismatch = true;
+    reader.position += TRAILER_BYTES;
   }
-  if (isWrong) throw new Damaged(t('{0} checksum mismatch, so some lines may be corrupt', 'gzip'));
+  if (hasMismatch) throw new Damaged(t('{0} checksum mismatch, so some lines may be corrupt', 'gzip'));
 }
 
 /** Throws {@link Damaged} unless only zeros follow, which tapes and copies leave as padding. */
-async function refuseRest(source: ByteSource, from: number): Promise<void> {
+async function checkTrailingBytes(source: ByteSource, from: number): Promise<void> {
   const rest = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - from));
   if (isZeros(rest.subarray(0, await source.read(rest, from)))) return;
   if (from === 0) throw new Damaged(t('the {0} data is corrupt', 'gzip'));
@@ -58,12 +59,12 @@ const NAME = 8;
 const COMMENT = 16;
 
 /** Counts the bytes of a member's header (RFC 1952, 2.3); undefined where none begins. */
-function headBytes(bytes: Uint8Array): number | undefined {
+function headerSizeOf(bytes: Uint8Array): number | undefined {
   const [first, second, method, flags = 0] = bytes;
   if (first !== 0x1f || second !== 0x8b || method !== 8) return undefined;
   let size = 10;
   if ((flags & EXTRA) !== 0) size += 2 + (bytes[size] ?? 0) + ((bytes[size + 1] ?? 0) << 8);
-  for (const text of [NAME, COMMENT]) if ((flags & text) !== 0) size = bytes.indexOf(0, size) + 1 || Infinity;
+  for (const flag of [NAME, COMMENT]) if ((flags & flag) !== 0) size = bytes.indexOf(0, size) + 1 || Infinity;
   if ((flags & CRC) !== 0) size += 2;
   return size <= bytes.length ? size : undefined;
 }

@@ -7,11 +7,11 @@ import type { TaskControl } from '../reading/yielder.ts';
 import { Damaged } from './limits.ts';
 import { withinLimits } from './withinLimits.ts';
 
-const CHUNK = 256 << 10;
+const CHUNK_BYTES = 256 << 10;
 /** Bytes that zlib returns at once: each chunk costs two switches between threads. */
 const OUTPUT_CHUNK = 512 << 10;
 /** The input piece size near damage. */
-const SMALL_PIECE = 64;
+const SMALL_PIECE_BYTES = 64;
 
 /** Decompresses raw deflate data, as in a zip. Rejects like {@link inflate}, and throws LimitReached. */
 export const unpackDeflate = withinLimits((source, control) => inflate(source, 0, 'deflated', control));
@@ -29,10 +29,10 @@ export async function* inflate(
   const inflater = createInflateRaw({ chunkSize: OUTPUT_CHUNK });
   const compressed = Readable.from(piecesOf(source, from, Infinity, control));
   compressed.on('error', (error) => inflater.destroy(error)).pipe(inflater);
-  let given = 0;
+  let yieldedBytes = 0;
   try {
     for await (const chunk of inflater as AsyncIterable<Buffer>) {
-      given += chunk.length;
+      yieldedBytes += chunk.length;
       yield chunk;
     }
     return from + inflater.bytesWritten;
@@ -40,7 +40,7 @@ export async function* inflate(
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'Z_BUF_ERROR') throw new Damaged(t('the {0} data is truncated', kind));
     if (code !== 'Z_DATA_ERROR') throw error;
-    yield* await recoverRest(source, from, given, from + inflater.bytesWritten - CHUNK);
+    yield* await recoverRest(source, from, yieldedBytes, from + inflater.bytesWritten - CHUNK_BYTES);
     throw new Damaged(t('the {0} data is corrupt', kind));
   } finally {
     compressed.destroy();
@@ -49,42 +49,42 @@ export async function* inflate(
 }
 
 /**
- * Inflates damaged data again, in small pieces from `near` on, and returns what follows the first `given`
- * bytes. zlib discards all output of the piece in which it finds damage.
+ * Inflates damaged data again, in small pieces from `damageFrom` on, and returns what follows the first
+ * `yieldedBytes` bytes. zlib discards all output of the piece in which it finds damage.
  */
 async function recoverRest(
   source: ByteSource,
   from: number,
-  given: number,
-  near: number,
+  yieldedBytes: number,
+  damageFrom: number,
 ): Promise<Uint8Array[]> {
   const rest: Uint8Array[] = [];
   let size = 0;
   const inflater = createInflateRaw();
   inflater.on('data', (chunk: Buffer) => {
-    const isNew = size + chunk.length > given;
-    if (isNew) rest.push(chunk.subarray(Math.max(0, given - size)));
+    const isNew = size + chunk.length > yieldedBytes;
+    if (isNew) rest.push(chunk.subarray(Math.max(0, yieldedBytes - size)));
     size += chunk.length;
   });
-  await pipeline(Readable.from(piecesOf(source, from, near)), inflater).catch(() => undefined);
+  await pipeline(Readable.from(piecesOf(source, from, damageFrom)), inflater).catch(() => undefined);
   return rest;
 }
 
-/** Reads a source from `from` in pieces of 256 KiB, and in small pieces from `near` on. */
+/** Reads a source from `from` in pieces of 256 KiB, and in small pieces from `damageFrom` on. */
 async function* piecesOf(
   source: ByteSource,
   from: number,
-  near: number,
+  damageFrom: number,
   { progress }: TaskControl = {},
 ): AsyncGenerator<Uint8Array> {
   for (let position = from; position < source.size;) {
-    const chunk = new Uint8Array(Math.min(CHUNK, source.size - position));
+    const chunk = new Uint8Array(Math.min(CHUNK_BYTES, source.size - position));
     const read = await source.read(chunk, position);
     if (read === 0) return;
-    const isNear = position + read > near;
+    const isNear = position + read > damageFrom;
     position += read;
     progress?.(position);
-    const step = isNear ? SMALL_PIECE : read;
+    const step = isNear ? SMALL_PIECE_BYTES : read;
     for (let at = 0; at < read; at += step) yield chunk.subarray(at, Math.min(read, at + step));
   }
 }

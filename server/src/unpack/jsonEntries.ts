@@ -18,7 +18,7 @@ interface OpenContainer {
   readonly start: number;
   readonly isList: boolean;
   /** The number of entries found before it started. */
-  readonly before: number;
+  readonly earlierEntries: number;
   hasMessage: boolean;
   /** Whether it is `{"field": "@message", …}`, which makes the list around it an entry. */
   isMessageField?: boolean;
@@ -30,7 +30,7 @@ const MAX_DEPTH = 64;
 const MIN_IN_ENVELOPE = 3;
 const MAX_NAME_LENGTH = 16;
 /** How many bytes are scanned between yields. */
-const STEP = 1 << 18;
+const BYTES_PER_YIELD = 1 << 18;
 
 const [QUOTE, BACKSLASH, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer.from('"\\{}[]');
 
@@ -50,7 +50,7 @@ export async function jsonEntries(
   const entries: JsonEntry[] = [];
   const open: OpenContainer[] = [];
   const yielder = new Yielder(control);
-  for (let at = 0, turnAt = STEP; at < bytes.length; at++) {
+  for (let at = 0, yieldAt = BYTES_PER_YIELD; at < bytes.length; at++) {
     const byte = bytes[at];
     if (byte === QUOTE) {
       const end = endOfString(bytes, at);
@@ -58,7 +58,7 @@ export async function jsonEntries(
       if (inner && !inner.isList && end - at <= MAX_NAME_LENGTH) noteMember(inner, bytes, at, end, isMessage);
       at = end;
     } else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
-      open.push({ start: at, isList: byte === OPEN_LIST, before: entries.length, hasMessage: false });
+      open.push({ start: at, isList: byte === OPEN_LIST, earlierEntries: entries.length, hasMessage: false });
       if (open.length > MAX_DEPTH)
         return { entries, problem: t('the JSON is nested more than {0} levels deep', MAX_DEPTH) };
     } else if (byte === CLOSE_OBJECT || byte === CLOSE_LIST) {
@@ -66,8 +66,8 @@ export async function jsonEntries(
       if (entries.length === MAX_ENTRIES)
         return { entries, problem: t('only the first {0} entries were read', MAX_ENTRIES) };
     }
-    if (at < turnAt) continue;
-    turnAt = at + STEP;
+    if (at < yieldAt) continue;
+    yieldAt = at + BYTES_PER_YIELD;
     await yielder.yieldIfDue();
   }
   return { entries, problem: open.length > 0 ? t('the JSON is truncated') : undefined };
@@ -83,8 +83,8 @@ function close(open: OpenContainer[], entries: JsonEntry[], end: number): void {
   if (closed?.isMessageField && outer?.isList) outer.hasMessage = true;
   if (!closed?.hasMessage) return;
   if (outer && !outer.isList && !closed.isList) outer.hasMessage = true;
-  else if (entries.length - closed.before < MIN_IN_ENVELOPE)
-    entries.splice(closed.before, Infinity, { start: closed.start, end });
+  else if (entries.length - closed.earlierEntries < MIN_IN_ENVELOPE)
+    entries.splice(closed.earlierEntries, Infinity, { start: closed.start, end });
 }
 
 /** Returns the offset of a string's closing quotation mark, or the end of the bytes if there is none. */

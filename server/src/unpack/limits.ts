@@ -7,9 +7,11 @@ export interface Limits {
   /** The compression ratio. It is checked once {@link Limits.ratioFrom} bytes are decompressed. */
   readonly ratio: number;
   readonly ratioFrom: number;
-  /** Bytes of zeros, which take time but no room: preallocated transaction logs consist of them. */
+  /**
+   * The number of zero bytes. They take time but no space, and preallocated transaction logs consist of them.
+   */
   readonly zeros: number;
-  /** Files in one archive, or frames in one zstd file. */
+  /** The number of files in one archive, or of frames in one zstd file. */
   readonly entries: number;
   /** Bytes of history that a zstd frame may need; tcpmon's frames need 8 MiB, `zstd --long` 128. */
   readonly window: number;

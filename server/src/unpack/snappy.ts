@@ -4,8 +4,8 @@ import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged } from './limits.ts';
 
-/** Magic, version and the oldest version that can read it. */
-const HEAD_BYTES = 16;
+/** The size of the header: magic number, version, and the oldest compatible version. */
+const HEADER_BYTES = 16;
 /** Java writes blocks of 32 KiB, unless a program asks for larger ones. */
 const MAX_BLOCK_BYTES = 16 << 20;
 
@@ -16,7 +16,7 @@ const MAX_BLOCK_BYTES = 16 << 20;
  */
 export async function* unpackSnappy(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source);
-  reader.position = HEAD_BYTES;
+  reader.position = HEADER_BYTES;
   while (reader.bytesLeft > 0) {
     const [a = 0, b = 0, c = 0, d = 0] = await reader.peek(4);
     const size = ((a << 24) | (b << 16) | (c << 8) | d) >>> 0;
@@ -45,7 +45,7 @@ function unpackBlock(compressed: Uint8Array): Uint8Array | undefined {
   const bytes = new Uint8Array(size);
   let end = 0;
   /** Reads a little-endian number of `count` bytes. */
-  const number = (count: number): number => {
+  const readNumber = (count: number): number => {
     let value = 0;
     for (let position = 0; position < count; position++) value += (compressed[at++] ?? 0) * 256 ** position;
     return value;
@@ -55,7 +55,7 @@ function unpackBlock(compressed: Uint8Array): Uint8Array | undefined {
     const kind = tag & 3;
     if (kind === 0) {
       const short = tag >> 2;
-      const length = 1 + (short < 60 ? short : number(short - 59));
+      const length = 1 + (short < 60 ? short : readNumber(short - 59));
       if (at + length > compressed.length || end + length > size) return undefined;
       bytes.set(compressed.subarray(at, at + length), end);
       at += length;
@@ -63,7 +63,7 @@ function unpackBlock(compressed: Uint8Array): Uint8Array | undefined {
       continue;
     }
     const length = kind === 1 ? 4 + ((tag >> 2) & 7) : 1 + (tag >> 2);
-    const distance = kind === 1 ? ((tag >> 5) << 8) + number(1) : number(kind === 2 ? 2 : 4);
+    const distance = kind === 1 ? ((tag >> 5) << 8) + readNumber(1) : readNumber(kind === 2 ? 2 : 4);
     if (distance === 0 || distance > end || end + length > size) return undefined;
     // Copy byte by byte, because source and target may overlap.
     for (const stop = end + length; end < stop; end++) bytes[end] = bytes[end - distance] ?? 0;

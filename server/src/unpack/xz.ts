@@ -11,8 +11,8 @@ import { Damaged, LimitReached } from './limits.ts';
  * The input piece size, which is smaller near the end. The decoder discards the output of a piece in which it
  * finds damage.
  */
-const PIECE = 4 << 10;
-const LAST_PIECES = 64;
+const PIECE_BYTES = 4 << 10;
+const LAST_PIECE_BYTES = 64;
 
 /**
  * Decompresses all streams of xz data. Throws {@link Damaged} or {@link LimitReached} after the last intact
@@ -50,7 +50,7 @@ class CompressedPieces {
         const remaining = end - reader.position;
         try {
           const piece = (
-            await reader.peek(Math.min(remaining, remaining > PIECE ? PIECE : LAST_PIECES))
+            await reader.peek(Math.min(remaining, remaining > PIECE_BYTES ? PIECE_BYTES : LAST_PIECE_BYTES))
           ).slice();
           reader.position += piece.length;
           progress?.(reader.position);

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { crc32 } from 'node:zlib';
-import { type Entry as Listed, fromRandomAccessReaderPromise, RandomAccessReader } from 'yauzl';
+import { type Entry as DirectoryEntry, fromRandomAccessReaderPromise, RandomAccessReader } from 'yauzl';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
@@ -35,14 +35,14 @@ export async function* zipEntries(
   onSkipped: OnSkipped = () => undefined,
 ): AsyncGenerator<ZipEntry> {
   const yielder = new Yielder(control);
-  const files: Listed[] = [];
+  const files: DirectoryEntry[] = [];
   let problem: Error | undefined;
   try {
     const options = { lazyEntries: true, decodeStrings: false, validateEntrySizes: false, autoClose: false };
     const zip = await fromRandomAccessReaderPromise(new ReadAheadReader(source), source.size, options);
-    for await (const listed of zip.eachEntry()) {
+    for await (const entry of zip.eachEntry()) {
       await yielder.yieldIfDue();
-      if (isFolder(listed)) {
+      if (isFolder(entry)) {
         if (zip.entriesRead <= MAX_FOLDERS_PER_FILE * limits.entries) continue;
         problem = new LimitReached(
           t('the archive contains more than {0} folders', MAX_FOLDERS_PER_FILE * limits.entries),
@@ -53,27 +53,27 @@ export async function* zipEntries(
         problem = new LimitReached(t('the archive contains more than {0} files', limits.entries));
         break;
       }
-      files.push(listed);
+      files.push(entry);
     }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== undefined) throw error;
     yielder.throwIfAborted();
     problem = new Damaged(t('the zip directory is corrupt or truncated, so files may be missing'));
   }
-  const shared = overlapping(files);
+  const overlaps = findOverlaps(files);
   const nameOf = zipNames(files);
-  for (const listed of files) {
-    const name = nameOf(listed);
-    const reason = shared.has(listed) ? 'overlap' : skipReasonOf(listed);
+  for (const entry of files) {
+    const name = nameOf(entry);
+    const reason = overlaps.has(entry) ? 'overlap' : skipReasonOf(entry);
     if (reason) onSkipped(reason, name);
     else
       yield {
         name,
-        size: listed.uncompressedSize,
-        isDeflated: listed.compressionMethod === DEFLATED,
-        offset: listed.relativeOffsetOfLocalHeader,
-        compressedSize: listed.compressedSize,
-        crc: listed.crc32,
+        size: entry.uncompressedSize,
+        isDeflated: entry.compressionMethod === DEFLATED,
+        offset: entry.relativeOffsetOfLocalHeader,
+        compressedSize: entry.compressedSize,
+        crc: entry.crc32,
       };
   }
   if (problem) throw problem;
@@ -86,26 +86,26 @@ const STORED = 0;
 /** Bytes of a file's header before its name (APPNOTE.TXT 6.3.10, 4.3.7). */
 const HEADER_BYTES = 30;
 
-function skipReasonOf(listed: Listed): SkipReason | undefined {
+function skipReasonOf(entry: DirectoryEntry): SkipReason | undefined {
   // A zip made on Unix has the mode of stat(2) in the upper half.
-  const fileType = (listed.externalFileAttributes >>> 16) & 0o170000;
+  const fileType = (entry.externalFileAttributes >>> 16) & 0o170000;
   if (fileType === 0o120000) return 'link';
   if (fileType !== 0 && fileType !== 0o100000) return 'device';
-  if (listed.isEncrypted()) return 'encrypted';
-  if (listed.compressionMethod !== DEFLATED && listed.compressionMethod !== STORED) return 'method';
+  if (entry.isEncrypted()) return 'encrypted';
+  if (entry.compressionMethod !== DEFLATED && entry.compressionMethod !== STORED) return 'method';
   return undefined;
 }
 
 /** Finds the files that share bytes with another one, headers included. */
-function overlapping(files: readonly Listed[]): Set<Listed> {
-  const overlaps = new Set<Listed>();
+function findOverlaps(files: readonly DirectoryEntry[]): Set<DirectoryEntry> {
+  const overlaps = new Set<DirectoryEntry>();
   const sorted = [...files].sort((a, b) => a.relativeOffsetOfLocalHeader - b.relativeOffsetOfLocalHeader);
-  let reach: { end: number; of: Listed } | undefined;
+  let furthest: { end: number; file: DirectoryEntry } | undefined;
   for (const file of sorted) {
     const start = file.relativeOffsetOfLocalHeader;
-    if (reach && start < reach.end) overlaps.add(file).add(reach.of);
+    if (furthest && start < furthest.end) overlaps.add(file).add(furthest.file);
     const end = start + HEADER_BYTES + file.fileNameLength + file.compressedSize;
-    if (!reach || end > reach.end) reach = { end, of: file };
+    if (!furthest || end > furthest.end) furthest = { end, file };
   }
   return overlaps;
 }

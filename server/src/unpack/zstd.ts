@@ -46,21 +46,21 @@ async function* unpackFrame(
   limits: Limits,
   { progress }: TaskControl,
 ): AsyncGenerator<Uint8Array> {
-  const head = parseFrameHeader(await reader.peek(18));
-  if (head.window > limits.window) {
+  const header = parseFrameHeader(await reader.peek(18));
+  if (header.window > limits.window) {
     const limit = mebibytes(limits.window);
     throw new LimitReached(
-      t('the compression window of {0} exceeds the limit of {1}', mebibytes(head.window), limit),
+      t('the compression window of {0} exceeds the limit of {1}', mebibytes(header.window), limit),
     );
   }
   const unpacked: Uint8Array[] = [];
   const decoder = new Decompress((bytes) => void unpacked.push(bytes));
   const checksum = new Checksum();
-  let size = head.size;
+  let size = header.size;
   for (let isLast = false; !isLast;) {
     const block = parseBlockHeader((await reader.peek(size + 3)).subarray(size));
     isLast = block.isLast;
-    const totalBytes = size + 3 + block.size + (isLast ? head.checksum : 0);
+    const totalBytes = size + 3 + block.size + (isLast ? header.checksum : 0);
     const bytes = await reader.peek(totalBytes);
     if (bytes.length < totalBytes)
       throw new Damaged(t('the {0} data is truncated in the middle of a block', 'zstd'));
@@ -70,10 +70,10 @@ async function* unpackFrame(
       throw new Damaged(t('the {0} data is corrupt at byte {1}', 'zstd', reader.position));
     }
     for (const piece of unpacked.splice(0)) {
-      if (head.checksum > 0) checksum.add(piece);
+      if (header.checksum > 0) checksum.add(piece);
       yield piece;
     }
-    if (isLast && head.checksum > 0 && littleEndian(bytes.subarray(-4)) !== checksum.low)
+    if (isLast && header.checksum > 0 && littleEndian(bytes.subarray(-4)) !== checksum.low)
       throw new Damaged(t('checksum mismatch in zstd frame {0}, so some values may be corrupt', index + 1));
     reader.position += totalBytes;
     progress?.(reader.position);
@@ -93,23 +93,23 @@ interface ZstdFrameHeader {
 /** Reads a frame's header (RFC 8878, 3.1.1.1). */
 function parseFrameHeader(bytes: Uint8Array): ZstdFrameHeader {
   const descriptor = bytes[4] ?? 0;
-  const isSingle = (descriptor & 0x20) !== 0;
+  const isSingleSegment = (descriptor & 0x20) !== 0;
   const dictionary = [0, 1, 2, 4][descriptor & 3] ?? 0;
   const flag = descriptor >> 6;
-  const contentSizeBytes = flag === 0 ? Number(isSingle) : 1 << flag;
-  const size = 5 + Number(!isSingle) + dictionary + contentSizeBytes;
+  const contentSizeBytes = flag === 0 ? Number(isSingleSegment) : 1 << flag;
+  const size = 5 + Number(!isSingleSegment) + dictionary + contentSizeBytes;
   if (bytes.length < size) throw new Damaged(t('the zstd data is truncated in a frame header'));
   if ((descriptor & 8) !== 0) throw new Damaged(t('invalid zstd frame header'));
   if (dictionary > 0) throw new Damaged(t('the {0} data needs an external dictionary', 'zstd'));
   return {
     size,
     checksum: (descriptor & 4) === 0 ? 0 : 4,
-    window: windowOf(bytes, isSingle, contentSizeBytes),
+    window: windowOf(bytes, isSingleSegment, contentSizeBytes),
   };
 }
 
-function windowOf(bytes: Uint8Array, isSingle: boolean, contentSizeBytes: number): number {
-  if (!isSingle) {
+function windowOf(bytes: Uint8Array, isSingleSegment: boolean, contentSizeBytes: number): number {
+  if (!isSingleSegment) {
     const base = 2 ** (10 + ((bytes[5] ?? 0) >> 3));
     return base + (base / 8) * ((bytes[5] ?? 0) & 7);
   }
@@ -121,10 +121,10 @@ function windowOf(bytes: Uint8Array, isSingle: boolean, contentSizeBytes: number
 /** Reads a block's header (RFC 8878, 3.1.1.2). */
 function parseBlockHeader(bytes: Uint8Array): { isLast: boolean; size: number } {
   if (bytes.length < 3) throw new Damaged(t('the zstd data is truncated between two blocks'));
-  const head = (bytes[0] ?? 0) | ((bytes[1] ?? 0) << 8) | ((bytes[2] ?? 0) << 16);
-  const type = (head >> 1) & 3;
-  if (type === 3 || head >> 3 > MAX_BLOCK_BYTES) throw new Damaged(t('invalid zstd block header'));
-  return { isLast: (head & 1) === 1, size: type === 1 ? 1 : head >> 3 };
+  const header = (bytes[0] ?? 0) | ((bytes[1] ?? 0) << 8) | ((bytes[2] ?? 0) << 16);
+  const type = (header >> 1) & 3;
+  if (type === 3 || header >> 3 > MAX_BLOCK_BYTES) throw new Damaged(t('invalid zstd block header'));
+  return { isLast: (header & 1) === 1, size: type === 1 ? 1 : header >> 3 };
 }
 
 function littleEndian(bytes: Uint8Array): number | undefined {

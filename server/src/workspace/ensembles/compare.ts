@@ -76,7 +76,7 @@ const areTwoStandalones: PairTest = (a, b) =>
   (areTwoProcesses(a, b) || (a.folder !== b.folder && areOnDifferentHosts(a.activity, b.activity)));
 
 const shareHostName: PairTest = (a, b) =>
-  a.activity.place[0]?.some((host) => b.activity.place[0]?.includes(host)) === true;
+  a.activity.hostValues[0]?.some((host) => b.activity.hostValues[0]?.includes(host)) === true;
 
 const isNumeric = (address: string): boolean => /^(?:\[|[\d.:]+$)/.test(address);
 
