@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { parseAddress, showAddress } from '../../server/src/formats/tcpmon/address.ts';
+import { parseAddress, formatAddress } from '../../server/src/formats/tcpmon/address.ts';
 import { fieldsOf } from '../../server/src/formats/tcpmon/fields.ts';
 import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
-import { readable } from '../../server/src/formats/tcpmon/readable.ts';
+import { formatValue } from '../../server/src/formats/tcpmon/values.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import type { Explanation } from '../../server/src/log/token.ts';
 import { dialectOf, headOf, sectionOf, stampsOf } from '../support/section.ts';
@@ -352,28 +352,29 @@ describe('tcpmon explanations', () => {
   });
 
   it('makes values readable', () => {
-    assert.equal(readable('22333829.400000', 'kbit/s'), '22,333,829.4 kbit/s (22.3 Gbit/s)');
-    assert.equal(readable('18446744073299846897', 'bytes'), '18,446,744,073,299,846,897 bytes (16 EiB)');
-    assert.equal(readable('3254000', 'ms'), '3,254,000 ms (54 min 14 s)');
-    assert.equal(readable('1', 'bool'), '1 (yes)');
+    assert.equal(formatValue('22333829.400000', 'kbit/s'), '22,333,829.4 kbit/s (22.3 Gbit/s)');
+    assert.equal(formatValue('18446744073299846897', 'bytes'), '18,446,744,073,299,846,897 bytes (16 EiB)');
+    assert.equal(formatValue('3254000', 'ms'), '3,254,000 ms (54 min 14 s)');
+    assert.equal(formatValue('1', 'bool'), '1 (yes)');
   });
 
   it('splits addresses at the last colon', () => {
     assert.deepEqual(parseAddress('[::ffff:10.0.0.1]:2888'), {
       host: '10.0.0.1',
       port: 2888,
-      mapped: true,
-      wildcard: false,
+      isMapped: true,
+      isWildcard: false,
     });
     assert.deepEqual(parseAddress('127.0.0.1%lo:53'), {
       host: '127.0.0.1',
       port: 53,
       zone: 'lo',
-      mapped: false,
-      wildcard: false,
+      isMapped: false,
+      isWildcard: false,
     });
-    for (const any of ['*:22', ':::22', '[::]:22', '0.0.0.0:22']) assert.ok(parseAddress(any)?.wildcard, any);
-    assert.equal(showAddress('::1:2181'), '[::1]:2181');
+    for (const any of ['*:22', ':::22', '[::]:22', '0.0.0.0:22'])
+      assert.ok(parseAddress(any)?.isWildcard, any);
+    assert.equal(formatAddress('::1:2181'), '[::1]:2181');
     assert.equal(parseAddress('nothing'), undefined);
   });
 });

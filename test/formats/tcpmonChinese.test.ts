@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { KNOWN_MESSAGES } from '../../server/src/formats/tcpmonLog/meanings.ts';
+import { FIELD_TITLES } from '../../server/src/formats/tcpmonLog/tokens.ts';
 import { PORTS } from '../../server/src/formats/tcpmon/address.ts';
 import { BUILDS } from '../../server/src/formats/tcpmon/clues.ts';
-import { COLLECTED, TAIL_LOST, UNKNOWN } from '../../server/src/formats/tcpmon/describeChange.ts';
-import { AMBIGUOUS } from '../../server/src/formats/tcpmon/ends.ts';
+import { fieldOf } from '../../server/src/formats/tcpmon/currentNames.ts';
+import {
+  MEASUREMENT_LABELS,
+  LOST_TAIL_EXPLANATION,
+  GAP_EXPLANATION,
+} from '../../server/src/formats/tcpmon/describeChange.ts';
+import { AMBIGUOUS_ADDRESS_NOTE } from '../../server/src/formats/tcpmon/endpoints.ts';
 import { MEASUREMENTS } from '../../server/src/formats/tcpmon/explain.ts';
 import { fieldsOf, STATES, TIMERS } from '../../server/src/formats/tcpmon/fields.ts';
-import { readable } from '../../server/src/formats/tcpmon/readable.ts';
-import { fieldOf } from '../../server/src/formats/tcpmon/currentNames.ts';
-import { KNOWN_MESSAGES } from '../../server/src/formats/tcpmonLog/meanings.ts';
-import { NAMES } from '../../server/src/formats/tcpmonLog/tokens.ts';
+import { formatValue } from '../../server/src/formats/tcpmon/values.ts';
 import { checkTranslated, inChinese } from '../support/inChinese.ts';
 
 const fields = (['tcp', 'nic', 'net'] as const).flatMap((measurement) => [...fieldsOf(measurement).values()]);
@@ -21,7 +25,7 @@ describe('Chinese translations of tcpmon texts', () => {
   it('cover every unit, in singular and plural', async () => {
     const units = new Set(fields.map(({ unit }) => unit));
     const { missing } = await inChinese(() =>
-      [...units].flatMap((unit) => ['0', '1', '3', '4096'].map((text) => readable(text, unit))),
+      [...units].flatMap((unit) => ['0', '1', '3', '4096'].map((text) => formatValue(text, unit))),
     );
     assert.deepEqual(missing, []);
   });
@@ -29,7 +33,13 @@ describe('Chinese translations of tcpmon texts', () => {
   it('cover states, timers, ports, builds and gaps', () =>
     checkTranslated([
       ...[...STATES.values(), ...TIMERS.values(), ...PORTS.values()],
-      ...[...Object.values(BUILDS), ...Object.values(COLLECTED), TAIL_LOST, UNKNOWN, AMBIGUOUS],
+      ...[
+        ...Object.values(BUILDS),
+        ...Object.values(MEASUREMENT_LABELS),
+        LOST_TAIL_EXPLANATION,
+        GAP_EXPLANATION,
+        AMBIGUOUS_ADDRESS_NOTE,
+      ],
       ...Object.values(MEASUREMENTS).flatMap(({ title, source }) => [title, source]),
     ]));
 
@@ -46,6 +56,6 @@ describe('Chinese translations of tcpmon texts', () => {
       ),
     );
     assert.deepEqual(missing, []);
-    await checkTranslated(Object.values(NAMES));
+    await checkTranslated(Object.values(FIELD_TITLES));
   });
 });

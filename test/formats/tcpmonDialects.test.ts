@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { parseAddress, underscoredAddress } from '../../server/src/formats/tcpmon/address.ts';
+import { parseAddress, restoreUnderscoredAddress } from '../../server/src/formats/tcpmon/address.ts';
 import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
@@ -199,7 +199,7 @@ describe('addresses of tcpmon dialect B', () => {
       'fe80__1ff_fe23_4567%port_internal_5354': 'fe80::1ff:fe23:4567%port_internal:5354',
     };
     for (const [text, address] of Object.entries(written)) {
-      assert.equal(underscoredAddress(text), address);
+      assert.equal(restoreUnderscoredAddress(text), address);
       assert.ok(parseAddress(address), address);
     }
   });

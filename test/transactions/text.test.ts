@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { transactionHeads } from '../../server/src/formats/transactions/heads.ts';
+import { transactionHeaderFinder } from '../../server/src/formats/transactions/headerFinders.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { bytesSource } from '../../server/src/reading/source/byteSource.ts';
 import { adler32, fastAdler32For } from '../../server/src/transactions/adler32.ts';
@@ -31,7 +31,7 @@ async function read(bytes: Uint8Array): Promise<{ text: string; damage: string |
     await source.read(text.subarray(at, Math.min(at + READ_BYTES, source.size)), at);
   // The block offsets are known before any text is printed.
   if (index.damage === undefined)
-    assert.deepEqual(index.timeIndex, await buildTimeIndex(bytesSource(text), transactionHeads));
+    assert.deepEqual(index.timeIndex, await buildTimeIndex(bytesSource(text), transactionHeaderFinder));
   return { text: text.toString(), damage: index.damage };
 }
 

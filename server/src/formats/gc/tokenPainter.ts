@@ -8,9 +8,8 @@ export type SpanMeaning = Token extends infer T
   : never;
 
 /**
- * Builds the tokens of a line from spans that may overlap. A later span covers an earlier one, so an event can
- * be painted whole, and the dates and
- brackets inside it afterwards:
+ * Builds the tokens of a line from spans that may overlap. A later span covers an earlier one, so an event
+ * can be painted whole, and the dates and brackets inside it afterwards:
  * ```
  * [GC (Allocation Failure) 85165.817: [DefNew: 1K->0K(2K), 0.1 secs] 3K->1K(4K), 0.2 secs]
  * ^^^^^^^^^^^^^^^^^^^^^^^^ pause                                      ^^^^^^^^^^^^^^^^^^^^^ pause

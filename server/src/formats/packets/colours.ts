@@ -1,12 +1,12 @@
 import type { Colour } from '../../log/colour.ts';
 import { paint, colouredPart, rule } from '../colourRules.ts';
 
-const END = String.raw`(?:\d[\d.]{6,14}|\[[\da-f:.]{2,45}\]):\d{1,5}`;
+const ENDPOINT = String.raw`(?:\d[\d.]{6,14}|\[[\da-f:.]{2,45}\]):\d{1,5}`;
 
 const RULES = [
   rule(
     new RegExp(
-      String.raw`^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z) (${END}) {1,20}(>) (${END}) {1,20}\[(?:([SFRP.]{0,4}R[SFRP.]{0,4})|([SFRP.]{1,5}|none))\] {1,6}(length) (\d{1,7}) {1,6}(win) (?:(0)|(\d{1,5}))(?= |$)`,
+      String.raw`^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z) (${ENDPOINT}) {1,20}(>) (${ENDPOINT}) {1,20}\[(?:([SFRP.]{0,4}R[SFRP.]{0,4})|([SFRP.]{1,5}|none))\] {1,6}(length) (\d{1,7}) {1,6}(win) (?:(0)|(\d{1,5}))(?= |$)`,
       'dg',
     ),
     ...(['timestamp', 'address', 'operator', 'address', 'error', 'keyword'] as const),

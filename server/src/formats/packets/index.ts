@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { type Measure, RETRANSMISSIONS } from '../../log/measure.ts';
 import { coloursOf } from './colours.ts';
-import { heads, stampOf } from './head.ts';
+import { heads, stampOf } from './headerFinder.ts';
 import { recordsOf, segmentOn } from './records.ts';
 import { idsOf, tokensOf } from './tokens.ts';
 

@@ -1,4 +1,4 @@
-/** Parts of a line, by the names of the groups below. */
+/** Patterns for the parts of a line. */
 const PARTS = {
   time: String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z`,
   from: String.raw`(?:\d[\d.]{6,14}|\[[\da-f:.]{2,45}\]):\d{1,5}`,
@@ -8,8 +8,8 @@ const PARTS = {
 
 const PATTERN =
   `^(?<time>${PARTS.time}) (?<from>${PARTS.from}) {1,20}> (?<to>${PARTS.from}) {1,20}` +
-  String.raw`\[(?<flags>[SFRP.]{1,5}|none)\] {1,6}length (?<length>\d{1,7}) {1,6}win (?<window>\d{1,5})(?: {1,6}(?:(?<again>retransmission)|duplicate))?` +
-  `(?: {1,6}(?<message>${PARTS.message})(?: (?<more>(?:server|LOOKING|FOLLOWING|LEADING|OBSERVING)(?: [a-z]{1,6}| \\d{1,10}){1,5}))?` +
+  String.raw`\[(?<flags>[SFRP.]{1,5}|none)\] {1,6}length (?<length>\d{1,7}) {1,6}win (?<window>\d{1,5})(?: {1,6}(?:(?<retransmission>retransmission)|duplicate))?` +
+  `(?: {1,6}(?<message>${PARTS.message})(?: (?<details>(?:server|LOOKING|FOLLOWING|LEADING|OBSERVING)(?: [a-z]{1,6}| \\d{1,10}){1,5}))?` +
   `(?: zxid (?<zxid>${PARTS.id}))?(?: session (?<session>${PARTS.id}))?)? *$`;
 
 const LINE = new RegExp(PATTERN);
@@ -19,14 +19,15 @@ const LINE_WITH_INDICES = new RegExp(PATTERN, 'd');
 export interface SegmentLine {
   readonly from: string;
   readonly to: string;
-  /** As tcpdump prints them: `P.`. */
+  /** The TCP flags, as tcpdump prints them: `P.`. */
   readonly flags: string;
   readonly length: number;
   readonly window: number;
   readonly isRetransmission: boolean;
-  /** The first message in it: `PING`. */
+  /** The first ZooKeeper message in the segment: `PING`. */
   readonly message: string | undefined;
-  readonly more: string | undefined;
+  /** The details of an election message, such as its sender, state and vote. */
+  readonly details: string | undefined;
   readonly zxid: string | undefined;
   readonly session: string | undefined;
 }
@@ -35,16 +36,27 @@ export interface SegmentLine {
 export function parseLine(line: string): SegmentLine | undefined {
   const groups = LINE.exec(line)?.groups;
   if (!groups) return undefined;
-  const { from = '', to = '', flags = '', length, window, again, message, more, zxid, session } = groups;
+  const {
+    from = '',
+    to = '',
+    flags = '',
+    length,
+    window,
+    retransmission,
+    message,
+    details,
+    zxid,
+    session,
+  } = groups;
   return {
     from,
     to,
     flags,
     length: Number(length),
     window: Number(window),
-    isRetransmission: again !== undefined,
+    isRetransmission: retransmission !== undefined,
     message,
-    more,
+    details,
     zxid,
     session,
   };
@@ -58,9 +70,9 @@ export type PacketPart =
   | 'flags'
   | 'length'
   | 'window'
-  | 'again'
+  | 'retransmission'
   | 'message'
-  | 'more'
+  | 'details'
   | 'zxid'
   | 'session';
 

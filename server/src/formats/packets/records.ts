@@ -1,7 +1,7 @@
 import type { TcpSegment } from '../../log/connection.ts';
 import type { Purpose, Section } from '../../log/format.ts';
 import type { Fields, FieldValue, Level, LogRecord } from '../../log/record.ts';
-import { stampOf } from './head.ts';
+import { stampOf } from './headerFinder.ts';
 import { type SegmentLine, parseLine } from './line.ts';
 
 /** The names of flags, in the order in which records list them. */
@@ -23,21 +23,21 @@ export function recordsOf(
   lines.forEach((text, index) => {
     const stamp = (stamps?.[index] as LogRecord['stamp'] | undefined) ?? stampOf(text);
     if (Number.isNaN(stamp)) return;
-    const [place, byteOffset] = [firstLine + index, offsets[index] ?? 0];
+    const [line, byteOffset] = [firstLine + index, offsets[index] ?? 0];
     const isRow = purpose === 'row';
-    const whole = isRow ? undefined : parseLine(text);
-    const trouble = isRow ? troubleOn(text) : whole;
+    const segment = isRow ? undefined : parseLine(text);
+    const trouble = isRow ? troubleOn(text) : segment;
     const level = trouble && levelOf(trouble);
-    const fields = whole ? fieldsOf(whole) : {};
+    const fields = segment ? fieldsOf(segment) : {};
     const message = messageOf(text);
     const kind = 'packet';
     // No object spread: a busy second has thousands of records, and spreading would dominate the time.
     records.push(
       level
-        ? { line: place, endLine: place, byteOffset, stamp, level, kind, message, fields }
+        ? { line, endLine: line, byteOffset, stamp, level, kind, message, fields }
         : {
-            line: place,
-            endLine: place,
+            line,
+            endLine: line,
             byteOffset,
             stamp,
             detail: trouble !== undefined,
@@ -103,15 +103,15 @@ const SEGMENT = /^\S+ (\S+) +> (\S+) +\[([^\]]+)\] +length (\d+) +win (\d+)( +re
 export function segmentOn(text: string): TcpSegment | undefined {
   const match = SEGMENT.exec(text);
   if (!match || text.includes(' duplicate', match[0].length)) return undefined;
-  const [, from = '', to = '', flags = '', length, window, again] = match;
+  const [, from = '', to = '', flags = '', length, window, retransmission] = match;
   const isReset = flags.includes('R');
   return {
     from,
     to,
     bytes: Number(length),
-    // A reset has window 0, which means nothing.
+    // A reset always has window 0, which does not mean a full buffer.
     isFull: window === '0' && !isReset,
-    isRetransmission: again !== undefined,
+    isRetransmission: retransmission !== undefined,
     ends: isReset ? 'RST' : flags.includes('F') ? 'FIN' : undefined,
   };
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { stampOf } from './head.ts';
+import { stampOf } from './headerFinder.ts';
 import { type SegmentLine, parseLine, type PacketPart, partPositions } from './line.ts';
 import { flagMeaning, messageMeaning } from './meanings.ts';
 import { flagNames } from './records.ts';
@@ -11,21 +11,21 @@ export function tokensOf(lines: readonly string[], index: number): Token[] {
   const text = lines[index] ?? '';
   const line = parseLine(text);
   if (!line) return [];
-  const places = partPositions(text);
+  const positions = partPositions(text);
   const tokens: Token[] = [];
   const add = (
     part: PacketPart,
-    token: (place: { start: number; end: number }) => Token | undefined,
+    token: (range: { start: number; end: number }) => Token | undefined,
   ): void => {
-    const [start, end] = places[part] ?? [0, 0];
+    const [start, end] = positions[part] ?? [0, 0];
     const created = end > start ? token({ start, end }) : undefined;
     if (created) tokens.push(created);
   };
-  add('time', (place) => ({ kind: 'timestamp', ...place, stamp: stampOf(text) }));
-  add('from', (place) => endToken(place, line.from, line.to, t('Sender')));
-  add('to', (place) => endToken(place, line.to, line.from, t('Receiver')));
-  for (const [part, explanation] of facts(line))
-    add(part, (place) => ({ kind: 'fact', ...place, explanation }));
+  add('time', (range) => ({ kind: 'timestamp', ...range, stamp: stampOf(text) }));
+  add('from', (range) => endpointToken(range, line.from, line.to, t('Sender')));
+  add('to', (range) => endpointToken(range, line.to, line.from, t('Receiver')));
+  for (const [part, explanation] of explainParts(line))
+    add(part, (range) => ({ kind: 'fact', ...range, explanation }));
   return [...tokens, ...idsOf(text)];
 }
 
@@ -40,25 +40,25 @@ export function idsOf(text: string): Token[] {
   ];
 }
 
-function endToken(
-  place: { readonly start: number; readonly end: number },
-  own: string,
-  other: string,
+function endpointToken(
+  range: { readonly start: number; readonly end: number },
+  address: string,
+  peerAddress: string,
   title: string,
 ): Token | undefined {
-  const endpoint = parseEndpoint(own);
-  const peer = parseEndpoint(other);
+  const endpoint = parseEndpoint(address);
+  const peer = parseEndpoint(peerAddress);
   if (!endpoint) return undefined;
   return {
     kind: 'endpoint',
-    ...place,
+    ...range,
     endpoint,
     ...(peer ? { peer } : {}),
     explanation: { title, rows: [] },
   };
 }
 
-function* facts(line: SegmentLine): Generator<readonly [PacketPart, Explanation]> {
+function* explainParts(line: SegmentLine): Generator<readonly [PacketPart, Explanation]> {
   const names = flagNames(line.flags);
   yield [
     'flags',
@@ -67,7 +67,7 @@ function* facts(line: SegmentLine): Generator<readonly [PacketPart, Explanation]
   yield ['length', { title: t('TCP payload: {0} bytes', line.length), rows: [] }];
   yield ['window', explainWindow(line)];
   yield [
-    'again',
+    'retransmission',
     {
       title: t('Retransmission'),
       rows: [],
@@ -78,14 +78,18 @@ function* facts(line: SegmentLine): Generator<readonly [PacketPart, Explanation]
   if (line.message !== undefined)
     yield [
       'message',
-      { title: line.message, rows: [], notes: [...(meaning === undefined ? [] : [meaning]), ONLY_FIRST()] },
+      {
+        title: line.message,
+        rows: [],
+        notes: [...(meaning === undefined ? [] : [meaning]), onlyFirstNote()],
+      },
     ];
-  if (line.more !== undefined) yield ['more', { title: line.more, rows: [] }];
+  if (line.details !== undefined) yield ['details', { title: line.details, rows: [] }];
 }
 
-const ONLY_FIRST = (): string => t('Only the first message that starts in this segment is shown.');
+const onlyFirstNote = (): string => t('Only the first message that starts in this segment is shown.');
 
-/** A reset has window 0, which means nothing. */
+/** Explains the receive window. A reset always has window 0, which does not mean a full buffer. */
 const explainWindow = ({ window, flags }: SegmentLine): Explanation =>
   window === 0 && !flags.includes('R')
     ? {

@@ -3,17 +3,18 @@ import { t } from '@vscode/l10n';
 /** One end of a socket as ss prints it. */
 export interface SocketAddress {
   /**
-   * Without brackets and zone. An IPv4 address that ss printed as `::ffff:a.b.c.d` is stored as `a.b.c.d`.
+   * The address without brackets and zone. An IPv4 address that ss printed as `::ffff:a.b.c.d` is stored as
+   * `a.b.c.d`.
    */
   readonly host: string;
   /** 0 to 65535; undefined for `*`, any port. */
   readonly port: number | undefined;
   /** The interface after `%`, such as `lo`. */
   readonly zone?: string;
-  /** True when it was written IPv4-mapped: a dual-stack socket, as Java's are. */
-  readonly mapped: boolean;
+  /** True if ss printed an IPv4-mapped address. That indicates a dual-stack socket, as Java's are. */
+  readonly isMapped: boolean;
   /** True for `*`, `0.0.0.0` and `::`: any address. */
-  readonly wildcard: boolean;
+  readonly isWildcard: boolean;
 }
 
 const MAPPED = /^::ffff:(\d{1,3}(?:\.\d{1,3}){3})$/i;
@@ -26,15 +27,15 @@ export function parseAddress(text: string): SocketAddress | undefined {
   const colon = text.lastIndexOf(':');
   const port = text.slice(colon + 1);
   if (colon < 1 || !/^(?:\*|\d{1,5})$/.test(port)) return undefined;
-  const [written = '', zone] = text.slice(0, colon).replace(/[[\]]/g, '').split('%', 2);
-  const mapped = MAPPED.exec(written)?.[1];
-  const host = mapped ?? written;
+  const [printedHost = '', zone] = text.slice(0, colon).replace(/[[\]]/g, '').split('%', 2);
+  const mapped = MAPPED.exec(printedHost)?.[1];
+  const host = mapped ?? printedHost;
   return {
     host,
     port: port === '*' ? undefined : Number(port),
     ...(zone ? { zone } : {}),
-    mapped: mapped !== undefined,
-    wildcard: host === '*' || host === '0.0.0.0' || host === '::',
+    isMapped: mapped !== undefined,
+    isWildcard: host === '*' || host === '0.0.0.0' || host === '::',
   };
 }
 
@@ -42,7 +43,7 @@ export function parseAddress(text: string): SocketAddress | undefined {
  * Formats an address as `10.255.0.143:2888`, `[fe80::1%eth0]:5354` or `*:22`. Other text is returned
  * unchanged.
  */
-export function showAddress(text: string): string {
+export function formatAddress(text: string): string {
   const address = parseAddress(text);
   if (!address) return text;
   const host = address.zone ? `${address.host}%${address.zone}` : address.host;
@@ -54,7 +55,7 @@ export function showAddress(text: string): string {
  * `__ffff_10.255.0.143_2888`, `all_22`. The port follows the last `_`. The rest is unambiguous unless an
  * interface name contains `_`.
  */
-export function underscoredAddress(text: string): string {
+export function restoreUnderscoredAddress(text: string): string {
   const [address = '', zone] = text.replaceAll('all', '*').split('%', 2);
   if (zone === undefined) return address.replaceAll('_', ':');
   // In a zone, only the last underscore is certain to be a colon: `fe80__1%port_a_5354`.
@@ -72,7 +73,7 @@ export const PORTS: ReadonlyMap<number, string> = new Map([
 /**
  * Describes ZooKeeper's default use of a port. Undefined for other ports, although sites may configure them.
  */
-export const portUse = (port: number | undefined): string | undefined => {
+export const describePort = (port: number | undefined): string | undefined => {
   const use = port === undefined ? undefined : PORTS.get(port);
   return use && t(use);
 };

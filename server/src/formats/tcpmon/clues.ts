@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { Clue } from '../../log/format.ts';
-import type { ExportForm, Parser } from './form.ts';
+import type { ExportSyntax, Parser } from './exportSyntax.ts';
 
-/** The commits of tcpmon between which each form was written. */
+/** The range of tcpmon commits that wrote each dialect. */
 export const BUILDS: Readonly<Record<string, string>> = {
   A: 'from 7e0d7ca (2023-09-11) to 9d2d4f8 (2023-09-13)',
   B: 'from 9d2d4f8 (2023-09-13) to 0636262 (2023-09-15)',
@@ -14,9 +14,9 @@ export const BUILDS: Readonly<Record<string, string>> = {
   L: '41b88f9 (2023-10-19) or later, exported through InfluxDB',
 };
 
-/** Identifies the tcpmon build that wrote an export, citing the first line in its form. */
-export function cluesIn(lines: readonly string[], form: ExportForm, parse: Parser): Clue[] {
-  const value = BUILDS[form.id];
+/** Identifies the tcpmon build that wrote an export, citing the first line in its dialect. */
+export function cluesIn(lines: readonly string[], syntax: ExportSyntax, parse: Parser): Clue[] {
+  const value = BUILDS[syntax.id];
   const line = lines.findIndex((text) => parse(text) !== undefined);
   return value === undefined || line < 0 ? [] : [{ what: 'tcpmon', value: t(value), line }];
 }

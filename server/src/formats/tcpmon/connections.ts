@@ -1,10 +1,10 @@
 import type { ConnectionReader, ConnectionValues, SocketSample } from '../../log/connection.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
-import type { Parser } from './form.ts';
-import { unquoted } from './readable.ts';
-import { type Sample, tag } from './sample.ts';
-import { stateName } from './currentNames.ts';
 import { lookUp } from '../lookUp.ts';
+import { stateName } from './currentNames.ts';
+import type { Parser } from './exportSyntax.ts';
+import { type Sample, tagValue } from './sample.ts';
+import { unquoted } from './values.ts';
 
 /**
  * Reads a host's connections, second by second. `isSelfContained` means that each line can be parsed alone.
@@ -14,7 +14,7 @@ export const connectionReader = (parser: () => Parser, isSelfContained: boolean)
     const parse = parser();
     return (line) => {
       // Only eight of a socket's 53 lines are needed, and searching for a word is cheaper than parsing.
-      if (isSelfContained && !WANTED.test(line)) return undefined;
+      if (isSelfContained && !NEEDED_FIELD.test(line)) return undefined;
       const sample = parse(line);
       return sample?.measurement === 'tcp' && sample.tags.length > 0 ? socketOf(sample) : undefined;
     };
@@ -30,12 +30,13 @@ function socketOf(sample: Sample): SocketSample {
     const number = Number(value);
     if (name === 'State') values.state = stateName(unquoted(value)).replace(/^TCP_/, '');
     // Values that ss did not print are exported as 0. None of these fields is ever 0 on a live connection.
-    else if (field && Number.isFinite(number) && (number > 0 || REAL_ZERO.has(field))) values[field] = number;
+    else if (field && Number.isFinite(number) && (number > 0 || FIELDS_WITH_REAL_ZERO.has(field)))
+      values[field] = number;
   }
   return {
     stamp: sample.stamp,
-    local: parseEndpoint(tag(sample, 'LocalAddr') ?? ''),
-    peer: parseEndpoint(tag(sample, 'PeerAddr') ?? ''),
+    local: parseEndpoint(tagValue(sample, 'LocalAddr') ?? ''),
+    peer: parseEndpoint(tagValue(sample, 'PeerAddr') ?? ''),
     values,
   };
 }
@@ -50,10 +51,14 @@ const FIELDS: Readonly<Record<string, Exclude<keyof ConnectionValues, 'state'>>>
   Lastrcv: 'lastReceivedMs',
 };
 
-const WANTED = new RegExp(`\\b(?:State|${Object.keys(FIELDS).join('|')})\\b`);
+const NEEDED_FIELD = new RegExp(`\\b(?:State|${Object.keys(FIELDS).join('|')})\\b`);
 
 /**
  * Fields for which 0 is a real value. ss prints the queues of every socket, and a counter needs its starting
  * value.
  */
-const REAL_ZERO = new Set<keyof ConnectionValues>(['unackedBytes', 'unreadBytes', 'retransmitted']);
+const FIELDS_WITH_REAL_ZERO = new Set<keyof ConnectionValues>([
+  'unackedBytes',
+  'unreadBytes',
+  'retransmitted',
+]);

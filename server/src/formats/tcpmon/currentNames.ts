@@ -59,24 +59,24 @@ const PROCESS_FIELDS: ReadonlyMap<string, Field> = new Map(
   [
     { name: 'Pid', meaning: 'ID of a process that has the socket open' },
     { name: 'Fd', meaning: 'File descriptor of the socket in that process' },
-  ].map((field) => [field.name, { ...field, unit: 'code', counter: false }]),
+  ].map((field) => [field.name, { ...field, unit: 'code', isCounter: false }]),
 );
 
 /** Looks up the meaning of a field, also by its older names; undefined when tcpmon has no such field. */
 export const fieldOf = (measurement: Measurement, name: string): Field | undefined =>
   fieldsOf(measurement).get(name) ?? (measurement === 'tcp' ? PROCESS_FIELDS.get(name) : undefined);
 
-/** Converts a field to its current name, and a numbered state to its name. `written` keeps the original. */
+/** Converts a field to its current name, and a numbered state to its name. `original` keeps the original. */
 export function toCurrentValue(pair: Pair): Pair {
   const { name, value } = pair;
   const currentName = NET_NAMES.get(name);
-  if (currentName !== undefined) return merged(pair, { name: currentName, written: name });
+  if (currentName !== undefined) return merged(pair, { name: currentName, original: name });
   const state = name === 'State' && /^\d{1,2}$/.test(value) ? STATE_NAMES[Number(value)] : undefined;
-  return state === undefined ? pair : merged(pair, { value: state, written: value });
+  return state === undefined ? pair : merged(pair, { value: state, original: value });
 }
 
 /** Converts a tag to its current name. */
 export function toCurrentTag(pair: Pair): Pair {
   const name = TAG_NAMES.get(pair.name);
-  return name === undefined ? pair : merged(pair, { name, written: pair.name });
+  return name === undefined ? pair : merged(pair, { name, original: pair.name });
 }

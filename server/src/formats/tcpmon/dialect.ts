@@ -1,15 +1,15 @@
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
+import { ChangeTracker } from './changeTracker.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
 import type { Precision } from './epoch.ts';
 import { tokensOf } from './explain.ts';
-import type { ExportForm, Parser } from './form.ts';
-import { serverReader } from './servers.ts';
+import type { ExportSyntax, Parser } from './exportSyntax.ts';
+import { mayMatter } from './mayMatter.ts';
 import { measureOfField } from './measures.ts';
 import { recordsOf } from './records.ts';
-import { mayMatter } from './mayMatter.ts';
-import { Watch } from './watch.ts';
+import { serverReader } from './servers.ts';
 
 const PRECISIONS: Readonly<Record<Precision, string>> = {
   10: 'whole seconds',
@@ -19,45 +19,45 @@ const PRECISIONS: Readonly<Record<Precision, string>> = {
 };
 
 /**
- * Creates the dialect for one export form. `precision` is the number of timestamp digits, and `resolution` is
- * in milliseconds.
+ * Creates the dialect for one export syntax. `precision` is the number of timestamp digits, and `resolution`
+ * is in milliseconds.
  */
-export function exportDialect(form: ExportForm, precision: Precision, resolution: number): Dialect {
+export function exportDialect(syntax: ExportSyntax, precision: Precision, resolution: number): Dialect {
   const finder: HeaderFinder = {
-    stampAt: (bytes, start, end) => form.stampAt(bytes, start, end, precision),
+    stampAt: (bytes, start, end) => syntax.stampAt(bytes, start, end, precision),
   };
   const parser = (): Parser => {
-    const parse = form.parser();
+    const parse = syntax.parser();
     return (line) => {
       const sample = parse(line);
       return sample && sample.stampEnd - sample.stampStart === precision ? sample : undefined;
     };
   };
   return {
-    name: `${form.name} (dialect ${form.id}), ${PRECISIONS[precision]}`,
+    name: `${syntax.name} (dialect ${syntax.id}), ${PRECISIONS[precision]}`,
     timeBase: 'utc',
     resolution,
     headerFinder: () => finder,
     hasTrouble: true,
     memory: () => new ParseState(parser()),
     // If a sample can span several lines, its relevance cannot be judged from the end of one line.
-    ...(form.continues ? {} : { mayMatter }),
-    ...(form.sieve ? { sieve: form.sieve } : {}),
+    ...(syntax.isPartOfSample ? {} : { mayMatter }),
+    ...(syntax.sieve ? { sieve: syntax.sieve } : {}),
     read: (section, memory) => {
       const pass = memory instanceof ParseState ? memory : undefined;
-      return recordsOf(section, pass?.parse ?? parser(), pass?.watch ?? new Watch(true));
+      return recordsOf(section, pass?.parse ?? parser(), pass?.tracker ?? new ChangeTracker(true));
     },
     tokens: (lines, index) => {
       const line = lines[index] ?? '';
       const parse = parser();
       const sample = parse(line);
-      return sample ? tokensOf(sample, line, parser()) : (form.tokens?.(line) ?? []);
+      return sample ? tokensOf(sample, line, parser()) : (syntax.tokens?.(line) ?? []);
     },
     colours: (lines) => coloursOf(lines, parser()),
     servers: serverReader,
-    connections: connectionReader(parser, !form.continues),
+    connections: connectionReader(parser, !syntax.isPartOfSample),
     measure: measureOfField,
-    clues: (lines) => cluesIn(lines, form, parser()),
+    clues: (lines) => cluesIn(lines, syntax, parser()),
   };
 }
 
@@ -66,7 +66,7 @@ export function exportDialect(form: ExportForm, precision: Precision, resolution
  */
 class ParseState {
   readonly parse: Parser;
-  readonly watch = new Watch(false);
+  readonly tracker = new ChangeTracker(false);
 
   constructor(parse: Parser) {
     this.parse = parse;

@@ -1,10 +1,10 @@
 import { NO_STAMP } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
-import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
-import type { ExportForm } from './form.ts';
-import { matches, cachingTags, type TagReader, tagsInOrder } from './lineProtocol.ts';
-import type { Measurement, Pair } from './sample.ts';
 import { toCurrentTag, toCurrentValue } from './currentNames.ts';
+import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
+import { matchesAt, cachingTags, type TagReader, tagsInOrder } from './lineProtocol.ts';
+import type { Measurement, Pair } from './sample.ts';
 
 const SPACE = 32;
 const TYPE = ' type=';
@@ -15,11 +15,10 @@ const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE
 const LAST_TAGS = ['ProcessName', 'TimerName'];
 
 /**
- * The first text export (7e0d7ca, 2023-09-11), in OpenTSDB style: field, comma-separated tags, timestamp,
- * value.
- * `RetransTotal type=tcp,hostname=H,LocalAddr=L,PeerAddr=P 1698114690 488`
+ * Dialect A, the first text export (7e0d7ca, 2023-09-11), in OpenTSDB style: field, comma-separated tags,
+ * timestamp, value. `RetransTotal type=tcp,hostname=H,LocalAddr=L,PeerAddr=P 1698114690 488`
  */
-export const formA: ExportForm = {
+export const syntaxA: ExportSyntax = {
   id: 'A',
   name: 'tcpmon text in the manner of OpenTSDB, 2023-09-11 to 2023-09-13',
 
@@ -39,13 +38,13 @@ export const formA: ExportForm = {
       if (Number.isNaN(stamp) || !measurement) return undefined;
       const start = nameEnd + TYPE.length;
       const name = { name: line.slice(0, nameEnd), start: 0, end: nameEnd };
-      const apart = { start: valueSpace + 1, end };
+      const valueRange = { start: valueSpace + 1, end };
       return {
         measurement,
         start,
         // The text before the tags differs on every line, but a socket's tags repeat.
         tags: shiftTags(readTags(line.slice(start, stampSpace), measurement, 0, stampSpace - start), start),
-        values: [toCurrentValue(merged(name, { value: line.slice(valueSpace + 1, end), apart }))],
+        values: [toCurrentValue(merged(name, { value: line.slice(valueSpace + 1, end), valueRange }))],
         stamp,
         stampStart: stampSpace + 1,
         stampEnd: valueSpace,
@@ -62,7 +61,7 @@ export const formA: ExportForm = {
     let nameEnd = start;
     while (nameEnd < first && bytes[nameEnd] !== SPACE) nameEnd++;
     if (nameEnd === start || nameEnd >= first - 1) return NO_STAMP;
-    for (const type of TYPES) if (matches(bytes, nameEnd, type)) return epochAt(bytes, first, precision);
+    for (const type of TYPES) if (matchesAt(bytes, nameEnd, type)) return epochAt(bytes, first, precision);
     return NO_STAMP;
   },
 };
@@ -70,9 +69,11 @@ export const formA: ExportForm = {
 const tagsOf: TagReader = (line, measurement, start, end) =>
   openTsdbTags(line, measurement, start + measurement.length + 1, end, ',');
 
-/** Shifts tags that were parsed from part of a line by `by` columns, to their position in the whole line. */
-export const shiftTags = (tags: readonly Pair[], by: number): Pair[] =>
-  tags.map((pair) => ({ ...pair, start: pair.start + by, end: pair.end + by }));
+/**
+ * Shifts tags that were parsed from part of a line by `columns` columns, to their position in the whole line.
+ */
+export const shiftTags = (tags: readonly Pair[], columns: number): Pair[] =>
+  tags.map((pair) => ({ ...pair, start: pair.start + columns, end: pair.end + columns }));
 
 /** Parses the tags after the type in dialects A and B, under their current names. */
 export function openTsdbTags(

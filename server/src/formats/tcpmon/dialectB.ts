@@ -1,12 +1,12 @@
 import { NO_STAMP } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
-import { underscoredAddress } from './address.ts';
+import { restoreUnderscoredAddress } from './address.ts';
+import { toCurrentValue } from './currentNames.ts';
 import { shiftTags, openTsdbTags } from './dialectA.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
-import type { ExportForm } from './form.ts';
-import { matches, cachingTags, type TagReader } from './lineProtocol.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
+import { matchesAt, cachingTags, type TagReader } from './lineProtocol.ts';
 import type { Measurement } from './sample.ts';
-import { toCurrentValue } from './currentNames.ts';
 
 const SPACE = 32;
 const TYPE = ' type=';
@@ -14,11 +14,11 @@ const MEASUREMENTS: readonly Measurement[] = ['tcp', 'nic', 'net'];
 const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE}${measurement} hostname=`));
 
 /**
- * An OpenTSDB import file (9d2d4f8, 2023-09-13, until 0636262, 2023-09-15): field, timestamp, value,
- * space-separated tags.
- * `RetransTotal 1698114690 488 type=tcp hostname=H LocalAddr=__ffff_10.0.0.1_2888 PeerAddr=all_all`
+ * Dialect B, an OpenTSDB import file (9d2d4f8, 2023-09-13, until 0636262, 2023-09-15): field, timestamp,
+ * value, space-separated tags. `RetransTotal 1698114690 488 type=tcp hostname=H
+ * LocalAddr=__ffff_10.0.0.1_2888 PeerAddr=all_all`
  */
-export const formB: ExportForm = {
+export const syntaxB: ExportSyntax = {
   id: 'B',
   name: 'tcpmon import file for OpenTSDB, 2023-09-13 to 2023-09-15',
 
@@ -38,13 +38,13 @@ export const formB: ExportForm = {
       if (Number.isNaN(stamp) || !measurement) return undefined;
       const start = valueEnd + TYPE.length;
       const name = { name: line.slice(0, nameEnd), start: 0, end: nameEnd };
-      const apart = { start: stampEnd + 1, end: valueEnd };
+      const valueRange = { start: stampEnd + 1, end: valueEnd };
       return {
         measurement,
         start,
         // The text before the tags differs on every line, but a socket's tags repeat.
         tags: shiftTags(readTags(line.slice(start, end), measurement, 0, end - start), start),
-        values: [toCurrentValue(merged(name, { value: line.slice(stampEnd + 1, valueEnd), apart }))],
+        values: [toCurrentValue(merged(name, { value: line.slice(stampEnd + 1, valueEnd), valueRange }))],
         stamp,
         stampStart: nameEnd + 1,
         stampEnd,
@@ -62,7 +62,7 @@ export const formB: ExportForm = {
     while (valueEnd < end && bytes[valueEnd] !== SPACE) valueEnd++;
     if (valueEnd === stampEnd + 1) return NO_STAMP;
     for (const type of TYPES) {
-      if (valueEnd + type.length <= end && matches(bytes, valueEnd, type)) {
+      if (valueEnd + type.length <= end && matchesAt(bytes, valueEnd, type)) {
         return epochAt(bytes, nameEnd + 1, precision);
       }
     }
@@ -73,6 +73,6 @@ export const formB: ExportForm = {
 const tagsOf: TagReader = (line, measurement, start, end) =>
   openTsdbTags(line, measurement, start + measurement.length + 1, end, ' ').map((pair) =>
     pair.name === 'LocalAddr' || pair.name === 'PeerAddr'
-      ? { ...pair, value: underscoredAddress(pair.value), written: pair.value }
+      ? { ...pair, value: restoreUnderscoredAddress(pair.value), original: pair.value }
       : pair,
   );

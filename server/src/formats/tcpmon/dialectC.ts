@@ -1,7 +1,7 @@
-import { endStampParser } from './dialectF.ts';
-import type { ExportForm } from './form.ts';
-import { endStampFinder, type LinePrefixes, type TagReader, tagsInOrder } from './lineProtocol.ts';
 import { toCurrentTag, toCurrentValue } from './currentNames.ts';
+import { endStampParser } from './dialectF.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
+import { endStampFinder, type LinePrefixes, type TagReader, tagsInOrder } from './lineProtocol.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
   ['tcp', 'tcp,LocalAddr='],
@@ -10,13 +10,14 @@ const LINE_PREFIXES: LinePrefixes = [
 ];
 
 /** Tags that appear between the addresses and the host, on the lines of a process or timer. */
-const OPTIONAL = ['ProcessName', 'TimerName'];
+const OPTIONAL_TAGS = ['ProcessName', 'TimerName'];
 
 /**
- * The first line protocol (0636262, 2023-09-15, until 91c4bc1, 2023-10-09). It has lower-case tags, a numeric
- * State, Pid and Fd on lines with a ProcessName, timers on lines with a TimerName, and 22 host fields.
+ * Dialect C, the first line protocol (0636262, 2023-09-15, until 91c4bc1, 2023-10-09). It has lower-case
+ * tags, a numeric State, Pid and Fd on lines with a ProcessName, timers on lines with a TimerName, and 22
+ * host fields.
  */
-export const formC: ExportForm = {
+export const syntaxC: ExportSyntax = {
   id: 'C',
   name: 'tcpmon line protocol, 2023-09-15 to 2023-10-09',
   parser: () => endStampParser(LINE_PREFIXES, tagsOf, toCurrentValue),
@@ -25,14 +26,14 @@ export const formC: ExportForm = {
 
 const tagsOf: TagReader = (line, measurement, start, end) => {
   const at = start + measurement.length + 1;
-  return tagsInOrder(line, at, end, orderOf(line, measurement, at)).map(toCurrentTag);
+  return tagsInOrder(line, at, end, tagOrderOf(line, measurement, at)).map(toCurrentTag);
 };
 
-function orderOf(line: string, measurement: 'tcp' | 'nic' | 'net', at: number): readonly string[] {
+function tagOrderOf(line: string, measurement: 'tcp' | 'nic' | 'net', at: number): readonly string[] {
   if (measurement === 'net') return ['hostname'];
   if (measurement === 'nic') return ['name', 'hostname'];
   const host = line.indexOf(',hostname=', at);
-  const optional = OPTIONAL.filter((name) => {
+  const optional = OPTIONAL_TAGS.filter((name) => {
     const tagStart = line.indexOf(`,${name}=`, at);
     return tagStart >= 0 && tagStart < host;
   });

@@ -3,17 +3,24 @@ import { NO_STAMP } from '../../log/instant.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { endStampParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
 import { epochAt, textEnd } from './epoch.ts';
-import { explainBrokenTimer, fact, tagTokens } from './explain.ts';
-import type { ExportForm, Parser } from './form.ts';
-import { endOf, endStampFinder, fieldSpaceAt, openingOf, type TagReader, valuesIn } from './lineProtocol.ts';
+import { explainBrokenTimer, factToken, tagTokens } from './explain.ts';
+import type { ExportSyntax, Parser } from './exportSyntax.ts';
+import {
+  parseLineEnd,
+  endStampFinder,
+  fieldSpaceAt,
+  findMeasurement,
+  type TagReader,
+  valuesIn,
+} from './lineProtocol.ts';
 import type { Pair, Sample } from './sample.ts';
 
 const QUOTE = 39;
-const PROCESS = ",Process='";
+const PROCESS_START = ",Process='";
 
 /** The start of the last line of a Process: its closing quote, and the space before the field. */
-const CLOSING = "' ";
-const PROTOBUF = /^(name|pid|fd):\s+(\S.*)$/;
+const PROCESS_END = "' ";
+const PROTOBUF_FIELD = /^(name|pid|fd):\s+(\S.*)$/;
 const BROKEN_TIMER = /(Timer=\S{1,64},ExpireTimeUs=\d{1,20}),(Retrans=\$v %!s\(uint32=(\d{1,20})\))\r?$/;
 
 /**
@@ -23,7 +30,7 @@ const BROKEN_TIMER = /(Timer=\S{1,64},ExpireTimeUs=\d{1,20}),(Retrans=\$v %!s\(u
 export const isBrokenTimer = (line: string): boolean => BROKEN_TIMER.test(line);
 
 /** Recognises a line with a socket's tags, unquoted addresses, and a Process that starts with `opening`. */
-export function namesProcess(line: string, opening: string): boolean {
+export function hasProcessTag(line: string, opening: string): boolean {
   const start = line.indexOf('tcp,LocalAddr=');
   const peer = start < 0 ? -1 : line.indexOf(',PeerAddr=', start);
   const host = peer < 0 ? -1 : line.indexOf(',Hostname=', peer);
@@ -32,15 +39,15 @@ export function namesProcess(line: string, opening: string): boolean {
 }
 
 /** Recognises a value of the builds of 2023-10-09 to 10-11, which did not quote state and timer names. */
-export const isBareValue = (written: string): boolean =>
-  /^(?:-?\d+(?:\.\d+)?|"[^"]*"|[A-Za-z][\w-]*)$/.test(written);
+export const isBareValue = (text: string): boolean =>
+  /^(?:-?\d+(?:\.\d+)?|"[^"]*"|[A-Za-z][\w-]*)$/.test(text);
 
 /**
- * The first form with 216 host fields (91c4bc1, 2023-10-09, until 3d01971, 2023-10-11 16:30). Its Process is
- * protobuf text over several lines, and its timer lines are broken. A sample's head is the line with its
- * field and timestamp. The lines before it name its socket.
+ * Dialect D, the first with 216 host fields (91c4bc1, 2023-10-09, until 3d01971, 2023-10-11 16:30). Its
+ * Process tag is protobuf text over several lines, and its timer lines are malformed. A record starts at the
+ * line with the field and timestamp. The lines before it name the socket.
  */
-export const formD: ExportForm = {
+export const syntaxD: ExportSyntax = {
   id: 'D',
   name: 'tcpmon line protocol of 2023-10-09 to 2023-10-11, a build that broke its lines',
   parser: parserD,
@@ -51,16 +58,17 @@ export const formD: ExportForm = {
     if (fieldSpaceAt(bytes, start, end, precision) !== start + 1) return NO_STAMP;
     return epochAt(bytes, end - precision, precision);
   },
-  continues: (line) => unclosedTags(line) !== undefined || PROTOBUF.test(line) || isBrokenTimer(line),
-  marks: (line) => namesProcess(line, PROCESS),
+  isPartOfSample: (line) =>
+    unclosedTags(line) !== undefined || PROTOBUF_FIELD.test(line) || isBrokenTimer(line),
+  isDistinctiveLine: (line) => hasProcessTag(line, PROCESS_START),
   isValue: isBareValue,
-  tokens: tokensBetween,
+  tokens: tokensBetweenSamples,
 };
 
 const findEndStamp = endStampFinder(LINE_PREFIXES);
 
 const tagsOf: TagReader = (line, measurement, start, end) =>
-  tagsWithProcess(line, measurement, start, end, PROCESS).filter(
+  tagsWithProcess(line, measurement, start, end, PROCESS_START).filter(
     ({ name, value }) => name !== 'Process' || value !== "''",
   );
 
@@ -68,12 +76,12 @@ function parserD(): Parser {
   const parseWholeLine = endStampParser(LINE_PREFIXES, tagsOf);
   let socket: { readonly tags: readonly Pair[]; readonly process: string[] } | undefined;
   return (line) => {
-    if (line.startsWith(CLOSING)) {
-      const closed = closedSample(line, socket ? inheritedTags(socket) : []);
+    if (line.startsWith(PROCESS_END)) {
+      const closed = sampleAfterProcess(line, socket ? inheritedTags(socket) : []);
       socket = undefined;
       return closed;
     }
-    const part = PROTOBUF.exec(line.trimEnd());
+    const part = PROTOBUF_FIELD.exec(line.trimEnd());
     if (part) {
       socket?.process.push(`${part[1]}:${part[2]}`);
       return undefined;
@@ -88,11 +96,11 @@ function parserD(): Parser {
 /** Returns the tags of a line that ends inside its Process tag. Undefined for other lines. */
 function unclosedTags(line: string): readonly Pair[] | undefined {
   const text = line.trimEnd();
-  const at = text.lastIndexOf(PROCESS);
-  if (at < 0 || !PROTOBUF.test(text.slice(at + PROCESS.length))) return undefined;
-  const opening = openingOf(text, at, LINE_PREFIXES);
+  const at = text.lastIndexOf(PROCESS_START);
+  if (at < 0 || !PROTOBUF_FIELD.test(text.slice(at + PROCESS_START.length))) return undefined;
+  const opening = findMeasurement(text, at, LINE_PREFIXES);
   if (opening?.measurement !== 'tcp') return undefined;
-  const tags = tagsWithProcess(text, 'tcp', opening.start, text.length, PROCESS);
+  const tags = tagsWithProcess(text, 'tcp', opening.start, text.length, PROCESS_START);
   return tags.length > 0 ? tags : undefined;
 }
 
@@ -110,27 +118,27 @@ function inheritedTags({ tags, process }: { tags: readonly Pair[]; process: read
 }
 
 /** Reads a sample whose line begins with the end of its Process. Its socket was named on the lines before. */
-function closedSample(line: string, tags: readonly Pair[]): Sample | undefined {
-  const end = endOf(line);
+function sampleAfterProcess(line: string, tags: readonly Pair[]): Sample | undefined {
+  const end = parseLineEnd(line);
   if (end?.fieldSpace !== 1) return undefined;
   const { stamp, stampStart, stampEnd } = end;
-  const values = valuesIn(line, CLOSING.length, stampStart - 1);
+  const values = valuesIn(line, PROCESS_END.length, stampStart - 1);
   return { measurement: 'tcp', start: -1, tags, values, stamp, stampStart, stampEnd };
 }
 
 /** Finds the tokens on a line between samples: a socket, its process, or a timer. */
-export function tokensBetween(line: string): Token[] {
-  const part = PROTOBUF.exec(line.trimEnd());
+export function tokensBetweenSamples(line: string): Token[] {
+  const part = PROTOBUF_FIELD.exec(line.trimEnd());
   if (part)
-    return [fact({ start: 0, end: line.trimEnd().length }, explainPart(part[1] ?? '', part[2] ?? ''))];
+    return [factToken({ start: 0, end: line.trimEnd().length }, explainPart(part[1] ?? '', part[2] ?? ''))];
   const tags = unclosedTags(line);
-  const start = openingOf(line, line.length, LINE_PREFIXES)?.start ?? -1;
+  const start = findMeasurement(line, line.length, LINE_PREFIXES)?.start ?? -1;
   if (tags) return tagTokens('tcp', start, tags);
   const timer = BROKEN_TIMER.exec(line);
   return timer
     ? [
         ...(start < 0 ? [] : tagTokens('tcp', start, tagsBefore(line, start, timer.index - 1))),
-        fact(
+        factToken(
           { start: timer.index, end: line.trimEnd().length },
           explainBrokenTimer(timer[1] ?? '', timer[3] ?? ''),
         ),
@@ -140,7 +148,7 @@ export function tokensBetween(line: string): Token[] {
 
 /** Returns the tags except the Process, which either build may have quoted in its own way. */
 function tagsBefore(line: string, start: number, end: number): readonly Pair[] {
-  const opening = line.indexOf(PROCESS, start) < 0 ? ',Process="' : PROCESS;
+  const opening = line.indexOf(PROCESS_START, start) < 0 ? ',Process="' : PROCESS_START;
   return tagsWithProcess(line, 'tcp', start, end, opening).filter(({ name }) => name !== 'Process');
 }
 

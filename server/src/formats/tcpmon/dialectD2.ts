@@ -1,33 +1,33 @@
-import { isBareValue, isBrokenTimer, namesProcess, tokensBetween } from './dialectD.ts';
 import { merged } from '../../log/merged.ts';
+import { isBareValue, isBrokenTimer, hasProcessTag, tokensBetweenSamples } from './dialectD.ts';
 import { endStampParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
-import type { ExportForm } from './form.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
 import { endStampFinder, type TagReader } from './lineProtocol.ts';
 
-const PROCESS = ',Process="';
+const PROCESS_START = ',Process="';
 
 /**
- * A form that existed for one hour (3d01971, 2023-10-11 16:30, until b60616b, 17:24). It is D with the
+ * Dialect D2, which existed for one hour (3d01971, 2023-10-11 16:30, until b60616b, 17:24). It is D with the
  * Process on one line, `Process="cmd=java,pid=5283,fd=167"`, and timer lines are still broken.
  */
-export const formD2: ExportForm = {
+export const syntaxD2: ExportSyntax = {
   id: 'D2',
   name: 'tcpmon line protocol of 2023-10-11 16:30, a build that broke its timer lines',
   parser: () => endStampParser(LINE_PREFIXES, tagsOf),
   stampAt: endStampFinder(LINE_PREFIXES),
-  continues: isBrokenTimer,
-  marks: (line) => namesProcess(line, PROCESS),
+  isPartOfSample: isBrokenTimer,
+  isDistinctiveLine: (line) => hasProcessTag(line, PROCESS_START),
   isValue: isBareValue,
-  tokens: tokensBetween,
+  tokens: tokensBetweenSamples,
 };
 
 const tagsOf: TagReader = (line, measurement, start, end) =>
-  tagsWithProcess(line, measurement, start, end, PROCESS).flatMap((pair) => {
+  tagsWithProcess(line, measurement, start, end, PROCESS_START).flatMap((pair) => {
     if (pair.name !== 'Process') return [pair];
-    const written = pair.value.replace(/^"|"$/g, '');
-    const value = written.replace(
+    const original = pair.value.replace(/^"|"$/g, '');
+    const value = original.replace(
       /(^|;)cmd=(.{0,255}?),pid=(\d{1,20}),fd=(\d{1,20})/g,
       '$1cmd:$2;pid:$3;fd:$4',
     );
-    return value === '' ? [] : [merged(pair, { value, written })];
+    return value === '' ? [] : [merged(pair, { value, original })];
   });

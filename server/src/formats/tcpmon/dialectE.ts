@@ -1,5 +1,5 @@
 import { endStampParser, tagsWithProcess } from './dialectF.ts';
-import type { ExportForm } from './form.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
 import { endStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
@@ -9,10 +9,10 @@ const LINE_PREFIXES: LinePrefixes = [
 ];
 
 /**
- * A form that existed for two hours (b60616b, 2023-10-11 17:24, until c5d6cc9, 19:06): F with tags in double
- * quotes.
+ * Dialect E, which existed for two hours (b60616b, 2023-10-11 17:24, until c5d6cc9, 19:06): F with tags in
+ * double quotes.
  */
-export const formE: ExportForm = {
+export const syntaxE: ExportSyntax = {
   id: 'E',
   name: 'tcpmon line protocol of 2023-10-11 afternoon, tags in quotes',
   parser: () => endStampParser(LINE_PREFIXES, tagsOf),

@@ -1,16 +1,16 @@
-import type { ExportForm, Parser } from './form.ts';
+import { ConstantValueFilter } from './constantValueFilter.ts';
+import { toCurrentValue } from './currentNames.ts';
+import type { ExportSyntax, Parser } from './exportSyntax.ts';
 import {
   endStampFinder,
   type LinePrefixes,
-  partsOf,
+  parseParts,
   cachingTags,
   type TagReader,
   tagsInOrder,
   valuesIn,
 } from './lineProtocol.ts';
 import type { Measurement, Pair, Sample } from './sample.ts';
-import { SteadySieve } from './steady.ts';
-import { toCurrentValue } from './currentNames.ts';
 
 /** How lines start since the tags were capitalised (91c4bc1, 2023-10-09). */
 export const LINE_PREFIXES: LinePrefixes = [
@@ -27,27 +27,30 @@ export const TAG_ORDER: Readonly<Record<Measurement, readonly string[]>> = {
 };
 
 /**
- * The form that tcpmon exports from 2023-10-11 19:06 (c5d6cc9) to its last version (7f441dd, 2023-11-10):
+ * Dialect F, which tcpmon exports from 2023-10-11 19:06 (c5d6cc9) to its last version (7f441dd, 2023-11-10):
  * measurement and tags, one field (three on a timer line), and the timestamp.
  */
-export const formF: ExportForm = {
+export const syntaxF: ExportSyntax = {
   id: 'F',
   name: 'tcpmon line protocol since 2023-10-11',
   // Raw data from builds before 91c4bc1 is also read in this dialect, with its old field names.
   parser: () => endStampParser(LINE_PREFIXES, tagsOf, toCurrentValue),
   stampAt: endStampFinder(LINE_PREFIXES),
-  sieve: (min) => new SteadySieve(min),
+  sieve: (min) => new ConstantValueFilter(min),
 };
 
-/** Creates a parser for lines that end in their timestamp. `pair` converts a field to its current form. */
+/**
+ * Creates a parser for lines that end in their timestamp. `convertField` converts a field to its current
+ * form.
+ */
 export function endStampParser(
   linePrefixes: LinePrefixes,
   read: TagReader,
-  pair?: (pair: Pair) => Pair,
+  convertField?: (convertField: Pair) => Pair,
 ): Parser {
   const readTags = cachingTags(read);
   return (line): Sample | undefined => {
-    const parts = partsOf(line, linePrefixes);
+    const parts = parseParts(line, linePrefixes);
     if (!parts) return undefined;
     const { measurement, start, fieldSpace, stamp, stampStart, stampEnd } = parts;
     const tags = readTags(line, measurement, start, fieldSpace);
@@ -56,7 +59,7 @@ export function endStampParser(
       measurement,
       start,
       tags,
-      values: pair ? values.map(pair) : values,
+      values: convertField ? values.map(convertField) : values,
       stamp,
       stampStart,
       stampEnd,

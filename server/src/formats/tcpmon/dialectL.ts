@@ -1,6 +1,6 @@
-import { endStampParser } from './dialectF.ts';
 import { merged } from '../../log/merged.ts';
-import type { ExportForm } from './form.ts';
+import { endStampParser } from './dialectF.ts';
+import type { ExportSyntax } from './exportSyntax.ts';
 import { endStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
 import type { Measurement, Pair } from './sample.ts';
 
@@ -11,24 +11,24 @@ const LINE_PREFIXES: LinePrefixes = [
 ];
 
 /** The tags that every undamaged line has. */
-const NEEDED: Readonly<Record<Measurement, readonly string[]>> = {
+const REQUIRED_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
   tcp: ['Hostname', 'LocalAddr', 'PeerAddr'],
   nic: ['Hostname', 'Name'],
   net: ['Hostname'],
 };
 
 /**
- * Data read back from InfluxDB after `export --token` (since 41b88f9, 2023-10-19). Tags are sorted and
- * escaped, integers end in `u` or `i`, and timestamps are nanoseconds. Ports were added in a415327, and
+ * Dialect L: data read back from InfluxDB after `export --token` (since 41b88f9, 2023-10-19). Tags are sorted
+ * and escaped, integers end in `u` or `i`, and timestamps are nanoseconds. Ports were added in a415327, and
  * ProcessName in 7f441dd (2023-11-10).
  */
-export const formL: ExportForm = {
+export const syntaxL: ExportSyntax = {
   id: 'L',
   name: 'line protocol of InfluxDB from tcpmon since 2023-10-19',
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf, plain),
+  parser: () => endStampParser(LINE_PREFIXES, tagsOf, toDialectFValue),
   stampAt: endStampFinder(LINE_PREFIXES),
   // Hosts and interfaces have only integers. Without the suffix, the line is tcpmon's own export.
-  isValue: (written) => /^(?:-?\d+[ui]|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[^"]*")$/.test(written),
+  isValue: (text) => /^(?:-?\d+[ui]|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[^"]*")$/.test(text),
 };
 
 const tagsOf: TagReader = (line, measurement, start, end) => {
@@ -41,7 +41,7 @@ const tagsOf: TagReader = (line, measurement, start, end) => {
     tags.push({ name: line.slice(at, equals), value, start: at, end: stop });
     at = stop + 1;
   }
-  return NEEDED[measurement].every((name) => tags.some((pair) => pair.name === name)) ? tags : [];
+  return REQUIRED_TAGS[measurement].every((name) => tags.some((pair) => pair.name === name)) ? tags : [];
 };
 
 /** Returns the column of the next unescaped `wanted`, or `end` if there is none. */
@@ -54,11 +54,11 @@ function indexOfUnescaped(line: string, wanted: string, from: number, end: numbe
 }
 
 /** Converts a value to the form of F without losing digits: no integer suffix, and booleans as 0 or 1. */
-function plain(pair: Pair): Pair {
+function toDialectFValue(pair: Pair): Pair {
   const { value } = pair;
-  if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), written: value });
+  if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), original: value });
   if (value === 'true' || value === 'false')
-    return merged(pair, { value: value === 'true' ? '1' : '0', written: value });
+    return merged(pair, { value: value === 'true' ? '1' : '0', original: value });
   if (!/^-?\d+(?:\.\d+)?e[+-]?\d+$/.test(value)) return pair;
-  return merged(pair, { value: String(Number(value)), written: value });
+  return merged(pair, { value: String(Number(value)), original: value });
 }

@@ -21,29 +21,31 @@ export const textEnd = (bytes: Uint8Array, start: number, end: number): number =
 /** Parses the `precision` digits at `bytes[first]` as epoch milliseconds. NaN if any is not a digit. */
 export function epochAt(bytes: Uint8Array, first: number, precision: Precision): Stamp {
   // A double cannot hold the longer numbers, so digits after the 13th are kept separately as a fraction.
-  const whole = precision < MS_DIGITS ? precision : MS_DIGITS;
+  const integerDigits = precision < MS_DIGITS ? precision : MS_DIGITS;
   let ms = 0;
-  for (let i = first; i < first + whole; i++) {
+  for (let i = first; i < first + integerDigits; i++) {
     const digit = (bytes[i] ?? 0) - ZERO;
     if (digit < 0 || digit > 9) return NO_STAMP;
     ms = ms * 10 + digit;
   }
   if (precision === 10) return stamp(ms * 1000);
-  let part = 0;
+  let fraction = 0;
   let scale = 1;
-  for (let i = first + whole; i < first + precision; i++) {
+  for (let i = first + integerDigits; i < first + precision; i++) {
     const digit = (bytes[i] ?? 0) - ZERO;
     if (digit < 0 || digit > 9) return NO_STAMP;
-    part = part * 10 + digit;
+    fraction = fraction * 10 + digit;
     scale *= 10;
   }
-  return stamp(ms + part / scale);
+  return stamp(ms + fraction / scale);
 }
 
 /** Parses a string of digits as epoch milliseconds. NaN if its precision is unknown. */
 export function epochOf(digits: string): Stamp {
   if (!precisionOf(digits.length) || !/^\d+$/.test(digits)) return NO_STAMP;
   if (digits.length === 10) return stamp(Number(digits) * 1000);
-  const part = digits.slice(MS_DIGITS);
-  return stamp(Number(digits.slice(0, MS_DIGITS)) + (part ? Number(part) / 10 ** part.length : 0));
+  const fraction = digits.slice(MS_DIGITS);
+  return stamp(
+    Number(digits.slice(0, MS_DIGITS)) + (fraction ? Number(fraction) / 10 ** fraction.length : 0),
+  );
 }

@@ -1,15 +1,15 @@
 import { t } from '@vscode/l10n';
 import type { Explanation, Token } from '../../log/token.ts';
-import { isUnconnected, parseAddress, portUse } from './address.ts';
-import { endToken, explainAddress } from './ends.ts';
+import { isUnconnected, parseAddress, describePort } from './address.ts';
+import { fieldOf } from './currentNames.ts';
+import { endpointToken, explainAddress } from './endpoints.ts';
+import type { Parser } from './exportSyntax.ts';
 import type { Field } from './field.ts';
 import { stateMeaning, timerMeaning } from './fields.ts';
-import type { Parser } from './form.ts';
-import { owners, ownerNames } from './process.ts';
-import { expiryMicroseconds, readable, unquoted, readableExpiry } from './readable.ts';
-import { type Measurement, type Pair, type Sample, tag } from './sample.ts';
+import { parseOwners, ownerNames } from './process.ts';
+import { type Measurement, type Pair, type Sample, tagValue } from './sample.ts';
 import { seriesOf } from './seriesValue.ts';
-import { fieldOf } from './currentNames.ts';
+import { expiryMicroseconds, formatValue, unquoted, formatExpiry } from './values.ts';
 
 export const MEASUREMENTS: Readonly<
   Record<Measurement, { readonly title: string; readonly source: string }>
@@ -39,7 +39,10 @@ const NOT_ON_EL7 = new Set(
 );
 
 /** Creates a token that explains a range of columns. */
-export const fact = ({ start, end }: { start: number; end: number }, explanation: Explanation): Token => ({
+export const factToken = (
+  { start, end }: { start: number; end: number },
+  explanation: Explanation,
+): Token => ({
   kind: 'fact',
   start,
   end,
@@ -53,7 +56,9 @@ export function tokensOf(sample: Sample, line: string, parse: Parser): Token[] {
     ...tagTokens(measurement, start, sample.tags),
     ...sample.values.flatMap((pair) => {
       const explanation = { ...explainValue(pair, sample), ...seriesOf(pair, sample, line, parse) };
-      return [pair, ...(pair.apart ? [pair.apart] : [])].map((place) => fact(place, explanation));
+      return [pair, ...(pair.valueRange ? [pair.valueRange] : [])].map((range) =>
+        factToken(range, explanation),
+      );
     }),
     { kind: 'timestamp', start: stampStart, end: stampEnd, stamp } as const,
   ];
@@ -63,10 +68,12 @@ export function tokensOf(sample: Sample, line: string, parse: Parser): Token[] {
 
 /** Explains the measurement at `start`, and its tags that are on this line. */
 export function tagTokens(measurement: Measurement, start: number, tags: readonly Pair[]): Token[] {
-  const here = tags.filter((pair) => pair.end > pair.start);
-  const tokens = here.map((pair) => endToken(pair, tags, explainTag) ?? fact(pair, explainTag(pair)));
+  const onThisLine = tags.filter((pair) => pair.end > pair.start);
+  const tokens = onThisLine.map(
+    (pair) => endpointToken(pair, tags, explainTag) ?? factToken(pair, explainTag(pair)),
+  );
   if (start >= 0)
-    tokens.unshift(fact({ start, end: start + measurement.length }, explainMeasurement(measurement)));
+    tokens.unshift(factToken({ start, end: start + measurement.length }, explainMeasurement(measurement)));
   return tokens;
 }
 
@@ -112,7 +119,7 @@ function explainTag(pair: Pair): Explanation {
 }
 
 function explainPort(name: string, value: string): Explanation {
-  const use = portUse(Number(value));
+  const use = describePort(Number(value));
   return {
     title: t(name === 'LocalPort' ? 'Local port {0}' : 'Peer port {0}', value),
     rows: use ? [[t('Port'), t('{0}: {1} (default)', value, use)]] : [],
@@ -133,7 +140,7 @@ export function explainBrokenTimer(text: string, retrans: string): Explanation {
     title: t('Timer {0}', timer),
     rows: [
       ...(meaning ? ([[t('Meaning'), meaning]] as const) : []),
-      [t('Expires in'), readableExpiry(expires)],
+      [t('Expires in'), formatExpiry(expires)],
       ['Retrans', retrans],
     ],
     notes: [
@@ -143,36 +150,36 @@ export function explainBrokenTimer(text: string, retrans: string): Explanation {
 }
 
 function explainProcess(text: string): Explanation {
-  const processes = owners(text);
-  const cut = processes.some(({ name }) => new TextEncoder().encode(name).length >= 15);
+  const processes = parseOwners(text);
+  const mayBeTruncated = processes.some(({ name }) => new TextEncoder().encode(name).length >= 15);
   return {
     title: t('Process {0}', ownerNames(text) ?? text),
     rows: processes.map(({ name, pid, fd }) => [name, t('pid {0}, file descriptor {1}', pid, fd)]),
-    notes: cut ? [t('The kernel truncates process names to 15 bytes.')] : [],
+    notes: mayBeTruncated ? [t('The kernel truncates process names to 15 bytes.')] : [],
   };
 }
 
-function explainValue({ name, value, written }: Pair, sample: Sample): Explanation {
+function explainValue({ name, value, original }: Pair, sample: Sample): Explanation {
   const text = unquoted(value);
   const field = fieldOf(sample.measurement, name);
   if (!field) return { title: t('{0}: {1}', name, text), rows: [], notes: [t('Unknown tcpmon field.')] };
-  const unconnected = isUnconnected(tag(sample, 'PeerAddr'));
+  const unconnected = isUnconnected(tagValue(sample, 'PeerAddr'));
   if (unconnected && (name === 'RecvQ' || name === 'SendQ')) return explainAcceptQueue(name, text);
   if (name === 'ExpireTimeUs') return explainExpiry(field, text);
   const meaning = name === 'State' ? stateMeaning(text) : name === 'Timer' ? timerMeaning(text) : undefined;
   return {
-    title: t('{0}: {1}', name, meaning ? text : readable(text, field.unit)),
+    title: t('{0}: {1}', name, meaning ? text : formatValue(text, field.unit)),
     rows: [
       [t('Meaning'), meaning ?? t(field.meaning)],
       ...kindRow(field, sample.measurement),
-      ...(written === undefined ? [] : [[t('Written as'), written] as const]),
+      ...(original === undefined ? [] : [[t('Written as'), original] as const]),
     ],
     notes: notesOn(name, text, sample),
   };
 }
 
 function kindRow(field: Field, measurement: Measurement): [string, string][] {
-  if (!field.counter) return [[t('Kind'), t('gauge (current value)')]];
+  if (!field.isCounter) return [[t('Kind'), t('gauge (current value)')]];
   return [
     [
       t('Kind'),
@@ -185,13 +192,13 @@ function kindRow(field: Field, measurement: Measurement): [string, string][] {
 
 /** Explains RecvQ and SendQ of a listening socket, which is identified by having no peer. */
 function explainAcceptQueue(name: 'RecvQ' | 'SendQ', text: string): Explanation {
-  const waiting = name === 'RecvQ';
+  const isWaitingCount = name === 'RecvQ';
   return {
-    title: t('{0}: {1}', name, readable(text, 'connections')),
+    title: t('{0}: {1}', name, formatValue(text, 'connections')),
     rows: [
       [
         t('Meaning'),
-        waiting
+        isWaitingCount
           ? t('Connections waiting in the accept queue')
           : t('Size limit of the accept queue (backlog), not unsent bytes'),
       ],
@@ -203,14 +210,14 @@ function explainAcceptQueue(name: 'RecvQ' | 'SendQ', text: string): Explanation 
 
 function explainExpiry(field: Field, text: string): Explanation {
   const corrected = expiryMicroseconds(text);
-  const wrong = corrected !== undefined && corrected !== Number(text);
+  const isWrong = corrected !== undefined && corrected !== Number(text);
   return {
-    title: t('{0}: {1}', field.name, wrong ? readableExpiry(text) : readable(text, field.unit)),
+    title: t('{0}: {1}', field.name, isWrong ? formatExpiry(text) : formatValue(text, field.unit)),
     rows: [
       [t('Meaning'), t(field.meaning)],
       [t('Kind'), t('gauge (current value)')],
     ],
-    notes: wrong
+    notes: isWrong
       ? [
           t(
             'The file says {0} µs, which is 1000 times too small. tcpmon misreads ss timers between 1 and 10 s.',
@@ -225,7 +232,7 @@ function notesOn(name: string, text: string, sample: Sample): string[] {
   const { measurement } = sample;
   const notes: string[] = [];
   if (/^Last(?:snd|rcv|ack)$/.test(name)) notes.push(t('A high value is normal on an idle connection.'));
-  if (name === 'Lastrcv' && isQuorum(sample)) {
+  if (name === 'Lastrcv' && isQuorumConnection(sample)) {
     notes.push(t('A quorum connection is never idle. It times out after tickTime × syncLimit without data.'));
   }
   const isZero = /^0(?:\.0+)?$/.test(text);
@@ -242,5 +249,5 @@ function notesOn(name: string, text: string, sample: Sample): string[] {
   return notes;
 }
 
-const isQuorum = (sample: Sample): boolean =>
-  ['LocalAddr', 'PeerAddr'].some((name) => parseAddress(tag(sample, name) ?? '')?.port === 2888);
+const isQuorumConnection = (sample: Sample): boolean =>
+  ['LocalAddr', 'PeerAddr'].some((name) => parseAddress(tagValue(sample, name) ?? '')?.port === 2888);

@@ -21,7 +21,7 @@ export interface Field {
   readonly name: string;
   readonly unit: Unit;
   /** True for a count that only grows. A new connection (tcp) or a reboot (nic, net) resets it to 0. */
-  readonly counter: boolean;
+  readonly isCounter: boolean;
   /** One sentence without its full stop. */
   readonly meaning: string;
 }

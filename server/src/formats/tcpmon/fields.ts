@@ -8,7 +8,7 @@ export function fieldTable(text: string): Map<string, Field> {
   const table = new Map<string, Field>();
   for (const line of text.trim().split('\n')) {
     const [name = '', unit, kind, ...words] = line.trim().split(' ');
-    table.set(name, { name, unit: unit as Unit, counter: kind === 'c', meaning: words.join(' ') });
+    table.set(name, { name, unit: unit as Unit, isCounter: kind === 'c', meaning: words.join(' ') });
   }
   return table;
 }
@@ -90,7 +90,9 @@ const FIELDS: Readonly<Record<Measurement, ReadonlyMap<string, Field>>> = {
   net: netFields(fieldTable),
 };
 
-/** The fields of a measurement by name: 53 and 3 timer fields of a socket, 9 of an interface, 216 of a host. */
+/**
+ * The fields of a measurement by name: 53 and 3 timer fields of a socket, 9 of an interface, 216 of a host.
+ */
 export const fieldsOf = (measurement: Measurement): ReadonlyMap<string, Field> => FIELDS[measurement];
 
 export const STATES: ReadonlyMap<string, string> = new Map([

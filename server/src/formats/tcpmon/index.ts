@@ -10,7 +10,7 @@ export const tcpmon: LogFormat = {
   recognise(head) {
     const { confidence, reason, dialect } = recogniseExport(head);
     if (!dialect) return { format: tcpmon, confidence, reason };
-    const { form, precision, resolution } = dialect;
-    return { format: tcpmon, confidence, reason, dialect: exportDialect(form, precision, resolution) };
+    const { syntax, precision, resolution } = dialect;
+    return { format: tcpmon, confidence, reason, dialect: exportDialect(syntax, precision, resolution) };
   },
 };

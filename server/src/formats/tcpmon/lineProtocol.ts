@@ -29,16 +29,16 @@ export interface ProtocolParts extends LineEnd {
 
 /**
  * Parses a line from the right, because host names may contain unescaped spaces, commas and equals signs.
- * Undefined if the line has no opening, no field, or a timestamp of unknown length.
+ * Undefined if the line has no measurement, no field, or a timestamp of unknown length.
  */
-export function partsOf(line: string, linePrefixes: LinePrefixes): ProtocolParts | undefined {
-  const end = endOf(line);
-  const opening = end && openingOf(line, end.fieldSpace, linePrefixes);
+export function parseParts(line: string, linePrefixes: LinePrefixes): ProtocolParts | undefined {
+  const end = parseLineEnd(line);
+  const opening = end && findMeasurement(line, end.fieldSpace, linePrefixes);
   return opening && merged(opening, end);
 }
 
 /** Parses the field and timestamp at the end of a line. Undefined if they are missing. */
-export function endOf(line: string): LineEnd | undefined {
+export function parseLineEnd(line: string): LineEnd | undefined {
   const end = line.endsWith('\r') ? line.length - 1 : line.length;
   const stampSpace = line.lastIndexOf(' ', end - 1);
   if (stampSpace < 1 || !precisionOf(end - stampSpace - 1)) return undefined;
@@ -52,7 +52,7 @@ export function endOf(line: string): LineEnd | undefined {
 }
 
 /** Finds the measurement of a line; undefined when none begins before column `before`. */
-export function openingOf(
+export function findMeasurement(
   line: string,
   before: number,
   linePrefixes: LinePrefixes,
@@ -70,7 +70,8 @@ export function openingOf(
 }
 
 /**
- * Creates a function that reads only the timestamp, from bytes. It accepts the same lines as {@link partsOf}.
+ * Creates a function that reads only the timestamp, from bytes. It accepts the same lines as
+ * {@link parseParts}.
  */
 export function endStampFinder(
   linePrefixes: LinePrefixes,
@@ -79,7 +80,7 @@ export function endStampFinder(
   return (bytes, start, lineEnd, precision) => {
     const end = textEnd(bytes, start, lineEnd);
     const space = fieldSpaceAt(bytes, start, end, precision);
-    if (space < start || !opens(bytes, start, space, wanted)) return NO_STAMP;
+    if (space < start || !hasLinePrefix(bytes, start, space, wanted)) return NO_STAMP;
     return epochAt(bytes, end - precision, precision);
   };
 }
@@ -98,7 +99,7 @@ export function fieldSpaceAt(bytes: Uint8Array, start: number, end: number, prec
   return hasEquals && at >= start ? at : -1;
 }
 
-function opens(
+function hasLinePrefix(
   bytes: Uint8Array,
   start: number,
   before: number,
@@ -106,14 +107,14 @@ function opens(
 ): boolean {
   for (let at = start; at < before; at++) {
     for (const opening of linePrefixes) {
-      if (at + opening.length <= before && matches(bytes, at, opening)) return true;
+      if (at + opening.length <= before && matchesAt(bytes, at, opening)) return true;
     }
   }
   return false;
 }
 
 /** Whether `wanted` occurs at `bytes[at]`. */
-export function matches(bytes: Uint8Array, at: number, wanted: Uint8Array): boolean {
+export function matchesAt(bytes: Uint8Array, at: number, wanted: Uint8Array): boolean {
   for (let i = 0; i < wanted.length; i++) if (bytes[at + i] !== wanted[i]) return false;
   return true;
 }

@@ -22,7 +22,7 @@ function isTrackedAt(bytes: Uint8Array, start: number, end: number): boolean {
   let hash = 0;
   for (let at = start; at < end && at - start <= MAX_NAME_LENGTH; at++) {
     const byte = bytes[at] ?? 0;
-    if (byte === EQUALS || byte === SPACE) return FINGERPRINTS.has(hash);
+    if (byte === EQUALS || byte === SPACE) return NAME_HASHES.has(hash);
     hash = addToHash(hash, byte);
   }
   return false;
@@ -31,9 +31,9 @@ function isTrackedAt(bytes: Uint8Array, start: number, end: number): boolean {
 const addToHash = (hash: number, byte: number): number => (Math.imul(hash, 31) + byte) | 0;
 
 const NAMES = TRACKED_NAMES.flatMap(allNamesOf);
-/** The former names of tracked fields. */
+/** The names that tracked fields had in older builds. */
 export const OLD_NAMES: ReadonlySet<string> = new Set(NAMES.filter((name) => !TRACKED_NAMES.includes(name)));
 const MAX_NAME_LENGTH = Math.max(...NAMES.map(({ length }) => length));
-const FINGERPRINTS = new Set(
+const NAME_HASHES = new Set(
   NAMES.map((name) => new TextEncoder().encode(name).reduce((hash, byte) => addToHash(hash, byte), 0)),
 );

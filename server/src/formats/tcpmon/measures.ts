@@ -14,14 +14,14 @@ export function measureOfField(name: string): Measure | undefined {
   const measurement = MEASUREMENTS.find((candidate) => fieldsOf(candidate).has(name));
   const field = measurement && fieldsOf(measurement).get(name);
   if (!field || field.unit === 'code' || field.unit === 'bool') return undefined;
-  const owners = IDENTIFYING_TAGS[measurement];
+  const tagNames = IDENTIFYING_TAGS[measurement];
   return {
     unit: field.unit,
-    kind: field.counter ? 'counter' : 'level',
+    kind: field.isCounter ? 'counter' : 'level',
     texts: allNamesOf(name),
     read({ fields }) {
       const value = Number(fields[name] ?? NaN);
-      const of = owners.map((owner) => fields[owner]);
+      const of = tagNames.map((tagName) => fields[tagName]);
       if (fields['measurement'] !== measurement || !Number.isFinite(value) || of.includes(undefined))
         return undefined;
       return { subject: of.join(' '), value };

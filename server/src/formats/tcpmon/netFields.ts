@@ -230,11 +230,13 @@ const ICMP_TYPES: Readonly<Record<string, string>> = {
   AddrMaskReps: 'address mask reply',
 };
 
-/** The 216 fields of a host since 2023-10-09 (91c4bc1), by name; `table` reads the lines above. */
-export function netFields(table: (text: string) => Map<string, Field>): Map<string, Field> {
+/** The 216 fields of a host since 2023-10-09 (91c4bc1), by name; `parseTable` reads the tables above. */
+export function netFields(parseTable: (text: string) => Map<string, Field>): Map<string, Field> {
   const types = Object.entries(ICMP_TYPES).flatMap(([suffix, type]) => [
     `IcmpIn${suffix} messages c Received: ${type}`,
     `IcmpOut${suffix} messages c Sent: ${type}`,
   ]);
-  return table([IP, UDP, TCP, TCP_EXTENDED, ICMP, types.join('\n')].map((part) => part.trim()).join('\n'));
+  return parseTable(
+    [IP, UDP, TCP, TCP_EXTENDED, ICMP, types.join('\n')].map((part) => part.trim()).join('\n'),
+  );
 }

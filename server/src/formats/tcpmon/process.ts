@@ -10,19 +10,21 @@ export interface SocketOwner {
  * Parses a Process tag: `cmd:java;pid:5283;fd:167`, repeated with `;` in between. Empty if the tag is
  * damaged.
  */
-export function owners(text: string): SocketOwner[] {
-  const all: SocketOwner[] = [];
+export function parseOwners(text: string): SocketOwner[] {
+  const owners: SocketOwner[] = [];
   for (const match of text.matchAll(/(?:^|;)cmd:(.{0,255}?);pid:(\d{1,20});fd:(\d{1,20})(?=;cmd:|$)/g)) {
-    all.push({ name: match[1] ?? '', pid: Number(match[2]), fd: Number(match[3]) });
+    owners.push({ name: match[1] ?? '', pid: Number(match[2]), fd: Number(match[3]) });
   }
-  return all;
+  return owners;
 }
 
-/** `java`, or `nginx ×4` for a socket that four workers share; undefined without an owner. */
+/**
+ * Lists a socket's processes: `java`, or `nginx ×4` if four workers share it. Undefined if there are none.
+ */
 export function ownerNames(text: string | undefined): string | undefined {
   if (!text) return undefined;
   const counts = new Map<string, number>();
-  for (const { name } of owners(text)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const { name } of parseOwners(text)) counts.set(name, (counts.get(name) ?? 0) + 1);
   if (counts.size === 0) return undefined;
   return [...counts].map(([name, count]) => (count > 1 ? `${name} ×${count}` : name)).join(', ');
 }

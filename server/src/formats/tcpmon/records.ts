@@ -1,18 +1,18 @@
 import { t } from '@vscode/l10n';
 import type { Section } from '../../log/format.ts';
-import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
 import { merged } from '../../log/merged.ts';
-import type { Parser } from './form.ts';
-import { fieldValue, unquoted, readableExpiry } from './readable.ts';
-import { type Measurement, type Sample, tag, value } from './sample.ts';
+import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
+import type { SeriesChange, ChangeTracker } from './changeTracker.ts';
 import {
   describeAfterGap,
   withSubject,
-  subject,
+  subjectOf,
   type ChangeDescription,
   describeChange,
 } from './describeChange.ts';
-import type { SeriesChange, Watch } from './watch.ts';
+import type { Parser } from './exportSyntax.ts';
+import { type Measurement, type Sample, tagValue, fieldText } from './sample.ts';
+import { parseFieldValue, unquoted, formatExpiry } from './values.ts';
 
 const KINDS: Readonly<Record<Measurement, string>> = { tcp: 'socket', nic: 'interface', net: 'host' };
 
@@ -23,9 +23,9 @@ const KINDS: Readonly<Record<Measurement, string>> = { tcp: 'socket', nic: 'inte
  * A change may become known only after the line of its second was read. It then gets a separate record on the
  * current line, with the timestamp of its own second.
  */
-export function recordsOf(section: Section, parse: Parser, watch: Watch): LogRecord[] {
+export function recordsOf(section: Section, parse: Parser, tracker: ChangeTracker): LogRecord[] {
   const samples = section.lines.map(parse);
-  const changes = byLine(watch.changes(samples));
+  const changes = byLine(tracker.changes(samples));
   const records: LogRecord[] = [];
   let tags: Sample['tags'] | undefined;
   let subjectText = '';
@@ -35,20 +35,20 @@ export function recordsOf(section: Section, parse: Parser, watch: Watch): LogRec
     if (!sample) continue;
     if (sample.tags !== tags) {
       tags = sample.tags;
-      subjectText = subject(sample, true);
+      subjectText = subjectOf(sample, true);
     }
-    const place = {
+    const position = {
       line: section.firstLine + i,
       endLine: section.firstLine + end,
       byteOffset: section.offsets[i] ?? 0,
     };
-    const shown = changes.get(i) ?? [];
+    const lineChanges = changes.get(i) ?? [];
     // The records are collected in reverse order.
-    for (const change of shown.filter(({ isOnThisLine }) => !isOnThisLine))
-      records.push(...lateRecord(place, change));
-    const { added, ...description } = describeSample(sample, subjectText, shown);
-    const fields = Object.assign(fieldsOfSample(sample), added);
-    records.push(merged(place, { stamp: sample.stamp, ...description, fields }));
+    for (const change of lineChanges.filter(({ isOnThisLine }) => !isOnThisLine))
+      records.push(...lateRecord(position, change));
+    const { extraFields, ...description } = describeSample(sample, subjectText, lineChanges);
+    const fields = Object.assign(fieldsOfSample(sample), extraFields);
+    records.push(merged(position, { stamp: sample.stamp, ...description, fields }));
     end = i - 1;
   }
   return records.reverse();
@@ -65,19 +65,19 @@ function byLine(changes: readonly SeriesChange[]): Map<number, SeriesChange[]> {
 }
 
 function lateRecord(
-  place: Pick<LogRecord, 'line' | 'endLine' | 'byteOffset'>,
+  position: Pick<LogRecord, 'line' | 'endLine' | 'byteOffset'>,
   change: SeriesChange,
 ): LogRecord[] {
   const description = describeChange(change);
   if (!description) return [];
-  const { added, ...rest } = description;
+  const { extraFields, ...rest } = description;
   const { series, sample, to } = change;
-  const fields = { ...fieldsOfSample({ ...sample, values: [] }), ...added };
-  const shown = series.field === '' ? {} : { [series.field]: fieldValue(String(to.value)) };
-  return [{ ...place, stamp: to.stamp, ...rest, fields: { ...fields, ...shown } }];
+  const fields = { ...fieldsOfSample({ ...sample, values: [] }), ...extraFields };
+  const changedField = series.field === '' ? {} : { [series.field]: parseFieldValue(String(to.value)) };
+  return [{ ...position, stamp: to.stamp, ...rest, fields: { ...fields, ...changedField } }];
 }
 
-/** `subjectText` names the sample's subject, including its process. */
+/** Describes the record of a sample. `subjectText` names the socket, interface or host, with its process. */
 function describeSample(
   sample: Sample,
   subjectText: string,
@@ -95,26 +95,26 @@ function describeSample(
 }
 
 function messageOf(sample: Sample): string {
-  const timer = value(sample, 'Timer') ?? tag(sample, 'Timer');
-  const expiry = value(sample, 'ExpireTimeUs');
-  if (timer === undefined || (expiry === undefined && value(sample, 'Retrans') === undefined))
-    return sample.values.map(shownValue).join(', ');
+  const timer = fieldText(sample, 'Timer') ?? tagValue(sample, 'Timer');
+  const expiry = fieldText(sample, 'ExpireTimeUs');
+  if (timer === undefined || (expiry === undefined && fieldText(sample, 'Retrans') === undefined))
+    return sample.values.map(formatField).join(', ');
   const parts = [`Timer ${unquoted(timer)}`];
-  if (expiry !== undefined) parts.push(t('expires in {0}', readableExpiry(expiry)));
-  const retrans = value(sample, 'Retrans');
+  if (expiry !== undefined) parts.push(t('expires in {0}', formatExpiry(expiry)));
+  const retrans = fieldText(sample, 'Retrans');
   if (retrans !== undefined) parts.push(`Retrans ${retrans}`);
   return parts.join(', ');
 }
 
-/** Formats a field under its current name, and also under its written name if that differs. */
-function shownValue({ name, value, written }: Sample['values'][number]): string {
-  const old = written !== undefined && /^[A-Z][A-Za-z]{6,}$/.test(written) ? ` (${written})` : '';
-  return `${name}${old} ${fieldValue(value)}`;
+/** Formats a field under its current name, and also under its original name if that differs. */
+function formatField({ name, value, original }: Sample['values'][number]): string {
+  const oldName = original !== undefined && /^[A-Z][A-Za-z]{6,}$/.test(original) ? ` (${original})` : '';
+  return `${name}${oldName} ${parseFieldValue(value)}`;
 }
 
 function fieldsOfSample(sample: Sample): Fields {
   const fields: Record<string, FieldValue> = { measurement: sample.measurement };
   for (const { name, value } of sample.tags) fields[name] = value;
-  for (const { name, value } of sample.values) fields[name] = fieldValue(value);
+  for (const { name, value } of sample.values) fields[name] = parseFieldValue(value);
   return fields;
 }

@@ -15,19 +15,19 @@ export interface SeriesReading {
  * - `held`: to be reported if no reading fills it.
  * - `reported`: the change across it has been reported.
  */
-export interface Hole {
+export interface Gap {
   state: 'open' | 'held' | 'reported';
 }
 
-/** Two readings of a series with no known reading between them: in consecutive seconds, or across a hole. */
+/** Two readings of a series with no known reading between them: in consecutive seconds, or across a gap. */
 export interface ReadingPair {
   readonly from: SeriesReading;
   readonly to: SeriesReading;
-  readonly hole?: Hole;
+  readonly gap?: Gap;
 }
 
 /** tcpmon takes its samples once a second. */
-const SECOND = 1000;
+const SECOND_MS = 1000;
 /** The maximum number of runs kept per series. The least recently extended one is dropped. */
 const MAX_RUNS = 16;
 
@@ -41,9 +41,9 @@ interface SeriesRun {
   last: Stamp;
   lastValue: ReadingValue;
   /** The value one second before the last. */
-  before: ReadingValue | undefined;
-  /** The hole between this run and the previous one. */
-  readonly hole: Hole;
+  secondLastValue: ReadingValue | undefined;
+  /** The gap between this run and the previous one. */
+  readonly gap: Gap;
   lastExtended: number;
 }
 
@@ -52,32 +52,32 @@ interface SeriesRun {
  *
  * Two neighbouring seconds are paired exactly once, when the second of them is read. A step is therefore
  * reported once, however late its block appears in the file. Seconds that are not neighbours are paired only
- * across a hole.
+ * across a gap.
  */
-export class Runs {
+export class SeriesRuns {
   #runs: SeriesRun[] = [];
-  #readings = 0;
+  #readingCount = 0;
 
   /**
    * Adds a reading and returns the pairs that it completes. A repeated second completes none, unless its
    * value is higher.
    */
   add(stamp: Stamp, value: ReadingValue): ReadingPair[] {
-    this.#readings++;
+    this.#readingCount++;
     const at = this.#runs.findLastIndex((run) => run.first <= stamp);
     const left = this.#runs[at];
-    if (left && stamp <= left.last) return repeated(left, stamp, value);
+    if (left && stamp <= left.last) return addRepeatedSecond(left, stamp, value);
     const right = this.#runs[at + 1];
     const now = { stamp, value };
-    // A change reported across a hole covers later readings inside it, unless their value is outside its
+    // A change reported across a gap covers later readings inside it, unless their value is outside its
     // bounds.
     const isReported =
-      left !== undefined && right?.hole.state === 'reported' && isBetween(left.lastValue, value, right);
+      left !== undefined && right?.gap.state === 'reported' && isBetween(left.lastValue, value, right);
     const pairs: ReadingPair[] = [];
     let run = left;
-    if (left && stamp - left.last <= SECOND) {
+    if (left && stamp - left.last <= SECOND_MS) {
       pairs.push({ from: lastOf(left), to: now });
-      left.before = left.lastValue;
+      left.secondLastValue = left.lastValue;
       left.last = stamp;
       left.lastValue = value;
     } else {
@@ -90,23 +90,23 @@ export class Runs {
       };
       // Most series have only one run, and an array grown in place would take four times the memory.
       this.#runs = [...this.#runs.slice(0, at + 1), run, ...this.#runs.slice(at + 1)];
-      if (left) pairs.push({ from: lastOf(left), to: now, hole: run.hole });
+      if (left) pairs.push({ from: lastOf(left), to: now, gap: run.gap });
     }
-    if (run) run.lastExtended = this.#readings;
+    if (run) run.lastExtended = this.#readingCount;
     if (run && right) {
-      const joined = right.first - stamp <= SECOND;
-      pairs.push({ from: now, to: firstOf(right), ...(joined ? {} : { hole: right.hole }) });
+      const joined = right.first - stamp <= SECOND_MS;
+      pairs.push({ from: now, to: firstOf(right), ...(joined ? {} : { gap: right.gap }) });
       if (joined) this.#join(run, right);
     }
-    this.#forget();
+    this.#dropOldestRun();
     return isReported ? [] : pairs;
   }
 
-  /** Returns the readings on both sides of a hole. Undefined if it was filled or dropped. */
-  across(hole: Hole): ReadingPair | undefined {
-    const at = this.#runs.findIndex((run) => run.hole === hole);
+  /** Returns the readings on both sides of a gap. Undefined if it was filled or dropped. */
+  across(gap: Gap): ReadingPair | undefined {
+    const at = this.#runs.findIndex((run) => run.gap === gap);
     const [left, right] = [this.#runs[at - 1], this.#runs[at]];
-    return left && right && { from: lastOf(left), to: firstOf(right), hole };
+    return left && right && { from: lastOf(left), to: firstOf(right), gap };
   }
 
   /** True while no later second has been read. */
@@ -114,22 +114,22 @@ export class Runs {
     return this.#runs.at(-1)?.last === stamp;
   }
 
-  #newRun(isReported: boolean): Pick<SeriesRun, 'before' | 'hole' | 'lastExtended'> {
+  #newRun(isReported: boolean): Pick<SeriesRun, 'secondLastValue' | 'gap' | 'lastExtended'> {
     return {
-      before: undefined,
-      hole: { state: isReported ? 'reported' : 'open' },
-      lastExtended: this.#readings,
+      secondLastValue: undefined,
+      gap: { state: isReported ? 'reported' : 'open' },
+      lastExtended: this.#readingCount,
     };
   }
 
   #join(run: SeriesRun, right: SeriesRun): void {
-    run.before = right.first === right.last ? run.lastValue : right.before;
+    run.secondLastValue = right.first === right.last ? run.lastValue : right.secondLastValue;
     run.last = right.last;
     run.lastValue = right.lastValue;
     this.#runs.splice(this.#runs.indexOf(right), 1);
   }
 
-  #forget(): void {
+  #dropOldestRun(): void {
     if (this.#runs.length <= MAX_RUNS) return;
     const oldest = this.#runs.reduce((a, b) => (b.lastExtended < a.lastExtended ? b : a));
     this.#runs.splice(this.#runs.indexOf(oldest), 1);
@@ -147,7 +147,7 @@ function isBetween(from: ReadingValue, value: ReadingValue, { firstValue: to }: 
   return isHigher(value, from) && isHigher(to, value);
 }
 
-/** True when both are counters and the first is ahead. */
+/** Whether both values are counters and the first is higher. */
 export const isHigher = (a: ReadingValue, b: ReadingValue): boolean =>
   typeof a === 'bigint' && typeof b === 'bigint' && a > b;
 
@@ -155,15 +155,15 @@ export const isHigher = (a: ReadingValue, b: ReadingValue): boolean =>
  * Handles a repeated second, caused by sockets that share their addresses or by duplicated data. The highest
  * value counts, and is compared only with the highest of the previous second.
  */
-function repeated(run: SeriesRun, stamp: Stamp, value: ReadingValue): ReadingPair[] {
+function addRepeatedSecond(run: SeriesRun, stamp: Stamp, value: ReadingValue): ReadingPair[] {
   if (stamp !== run.last) return [];
-  const { before, lastValue } = run;
+  const { secondLastValue, lastValue } = run;
   const isCounter = typeof value === 'bigint';
   if (isCounter && !isHigher(value, lastValue)) return [];
   run.lastValue = value;
   if (run.first === run.last) run.firstValue = value;
-  if (!isCounter || before === undefined) return [];
-  const from = isHigher(before, lastValue) ? before : lastValue;
+  if (!isCounter || secondLastValue === undefined) return [];
+  const from = isHigher(secondLastValue, lastValue) ? secondLastValue : lastValue;
   if (!isHigher(value, from)) return [];
-  return [{ from: { stamp: stampOf(stamp - SECOND), value: from }, to: { stamp, value } }];
+  return [{ from: { stamp: stampOf(stamp - SECOND_MS), value: from }, to: { stamp, value } }];
 }

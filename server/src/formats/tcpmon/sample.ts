@@ -13,9 +13,9 @@ export interface Pair {
   readonly start: number;
   readonly end: number;
   /** The original text, if an older dialect writes another name or form. */
-  readonly written?: string;
+  readonly original?: string;
   /** The position of the value, in a dialect that separates it from its name. */
-  readonly apart?: { readonly start: number; readonly end: number };
+  readonly valueRange?: { readonly start: number; readonly end: number };
 }
 
 /** One parsed export line. All dialects produce this type. */
@@ -26,9 +26,9 @@ export interface Sample {
    * measurement and tags are on an earlier line, as in dialect D.
    */
   readonly start: number;
-  /** Hostname, addresses, process, interface; empty when the line's tags are damaged. */
+  /** The host name, addresses, process or interface. Empty if the line's tags are damaged. */
   readonly tags: readonly Pair[];
-  /** Usually one; three on a timer line. */
+  /** The fields: usually one, and three on a timer line. */
   readonly values: readonly Pair[];
   readonly stamp: Stamp;
   /** Columns of the stamp. */
@@ -37,9 +37,9 @@ export interface Sample {
 }
 
 /** The tag called `name`; undefined when the line has none. */
-export const tag = (sample: Sample, name: string): string | undefined =>
+export const tagValue = (sample: Sample, name: string): string | undefined =>
   sample.tags.find((pair) => pair.name === name)?.value;
 
 /** The field called `name`; undefined when the line has none. */
-export const value = (sample: Sample, name: string): string | undefined =>
+export const fieldText = (sample: Sample, name: string): string | undefined =>
   sample.values.find((pair) => pair.name === name)?.value;

@@ -1,6 +1,6 @@
-import { unquoted } from './readable.ts';
-import { type Measurement, type Sample, tag } from './sample.ts';
 import { stateName } from './currentNames.ts';
+import { type Measurement, type Sample, tagValue } from './sample.ts';
+import { unquoted } from './values.ts';
 
 /** One value of a socket, interface or host that is tracked from second to second. */
 export interface Series {
@@ -45,8 +45,8 @@ export function trackedValue(sample: Sample): { series: Series; value: bigint | 
   return undefined;
 }
 
-/** The series of seconds in which a host's measurement was exported. */
-export const exported = (host: string, measurement: Measurement): Series => ({
+/** Returns the series that tracks in which seconds a host's measurement was exported. */
+export const presenceSeries = (host: string, measurement: Measurement): Series => ({
   key: `${host}\n${measurement}\n`,
   measurement,
   field: '',
@@ -58,9 +58,9 @@ export const exported = (host: string, measurement: Measurement): Series => ({
  */
 function ownerOf(sample: Sample): string[] | undefined {
   const { measurement, tags } = sample;
-  const host = tag(sample, 'Hostname') ?? '';
+  const host = tagValue(sample, 'Hostname') ?? '';
   if (measurement === 'net') return tags.length > 0 ? [host] : undefined;
   const names = measurement === 'tcp' ? ['LocalAddr', 'PeerAddr'] : ['Name'];
-  const values = names.map((name) => tag(sample, name));
+  const values = names.map((name) => tagValue(sample, name));
   return values.every((value) => value !== undefined) ? [host, ...values] : undefined;
 }

@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import type { Explanation } from '../../log/token.ts';
-import type { Field } from './field.ts';
-import type { Parser } from './form.ts';
-import { counted, unquoted } from './readable.ts';
-import { type Measurement, type Pair, type Sample, tag } from './sample.ts';
 import { fieldOf } from './currentNames.ts';
+import type { Parser } from './exportSyntax.ts';
+import type { Field } from './field.ts';
+import { type Measurement, type Pair, type Sample, tagValue } from './sample.ts';
+import { formatCount, unquoted } from './values.ts';
 
 /** The tags that identify the same socket, interface or host a second later. */
-const IDENTITY: Readonly<Record<Measurement, readonly string[]>> = {
+const IDENTIFYING_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
   tcp: ['LocalAddr', 'PeerAddr', 'Hostname'],
   nic: ['Name', 'Hostname'],
   net: ['Hostname'],
@@ -25,38 +25,39 @@ export function seriesOf(
 ): Pick<Explanation, 'series'> {
   const { measurement, stamp } = sample;
   const field = fieldOf(measurement, pair.name);
-  const names = IDENTITY[measurement];
+  const names = IDENTIFYING_TAGS[measurement];
   const [first, second = first] = names
     .slice(0, 2)
     .map((name) => sample.tags.find((candidate) => candidate.name === name));
   if (!field || !first || !second || first.end <= first.start) return {};
   // A socket is searched by both its ends. The host name is no use, because it is on every line.
   const textOnEach =
-    measurement === 'tcp' ? line.slice(first.start, second.end) : (pair.written ?? pair.name);
+    measurement === 'tcp' ? line.slice(first.start, second.end) : (pair.original ?? pair.name);
   const isSame = (other: Sample): boolean =>
-    other.measurement === measurement && names.every((name) => tag(other, name) === tag(sample, name));
+    other.measurement === measurement &&
+    names.every((name) => tagValue(other, name) === tagValue(sample, name));
   return {
     series: {
       stamp,
       textOnEach,
       valueOn: (text) => {
-        if (!text.includes(pair.written ?? pair.name)) return undefined;
+        if (!text.includes(pair.original ?? pair.name)) return undefined;
         const other = parse(text);
         const value = other && isSame(other) && other.values.find(({ name }) => name === pair.name)?.value;
         return other && value !== undefined && value !== false ? { stamp: other.stamp, value } : undefined;
       },
-      changeFrom: (before, span) => change(unquoted(before), unquoted(pair.value), span, field),
+      changeFrom: (before, span) => formatChange(unquoted(before), unquoted(pair.value), span, field),
     },
   };
 }
 
-/** `+3 segments in 1 s (from 488)`. */
-function change(before: string, now: string, span: string, { counter, unit }: Field): string {
+/** Describes the change of a value: `+3 segments in 1 s (from 488)`. */
+function formatChange(before: string, now: string, span: string, { isCounter, unit }: Field): string {
   if (before === now) return t('unchanged in {0}', span);
-  const isWhole = /^\d{1,20}$/.test(before) && /^\d{1,20}$/.test(now);
-  if (!counter || !isWhole) return t('was {0} ({1} earlier)', before, span);
+  const areIntegers = /^\d{1,20}$/.test(before) && /^\d{1,20}$/.test(now);
+  if (!isCounter || !areIntegers) return t('was {0} ({1} earlier)', before, span);
   const rise = BigInt(now) - BigInt(before);
   if (rise < 0n) return t('counter reset (was {0}, {1} earlier)', before, span);
-  const increase = unit === 'code' ? String(rise) : counted(String(rise), unit);
+  const increase = unit === 'code' ? String(rise) : formatCount(String(rise), unit);
   return t('+{0} in {1} (from {2})', increase, span, before);
 }

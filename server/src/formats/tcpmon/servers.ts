@@ -9,12 +9,12 @@ export const serverReader: ServerReader = {
   peerSign: () => undefined,
   linkEvent: () => undefined,
   facts: ({ fields }) => {
-    const all: ServerFact[] = [];
+    const facts: ServerFact[] = [];
     const { Hostname: host, LocalAddr: local } = fields;
-    if (typeof host === 'string' && host !== '') all.push({ trait: 'host', value: host });
+    if (typeof host === 'string' && host !== '') facts.push({ trait: 'host', value: host });
     const address = typeof local === 'string' ? parseAddress(local) : undefined;
-    if (address && !address.wildcard && !LOOPBACK.test(address.host))
-      all.push({ trait: 'seen', value: address.host });
-    return all;
+    if (address && !address.isWildcard && !LOOPBACK.test(address.host))
+      facts.push({ trait: 'seen', value: address.host });
+    return facts;
   },
 };

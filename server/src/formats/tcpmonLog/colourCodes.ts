@@ -4,14 +4,14 @@ const COLOUR = /\u001b\[[\d;]*m/g;
 /** A line without its colour codes, with a mapping back to the original columns. */
 export interface UncolouredLine {
   readonly text: string;
-  /** The column in the line of an index into `text`. */
-  readonly column: (index: number) => number;
+  /** Maps an index in `text` to a column of the original line. */
+  readonly columnOf: (index: number) => number;
 }
 
 /** Removes `ESC[…m` codes, which zerolog writes to the console even when it is redirected. */
-export function uncoloured(line: string): UncolouredLine {
+export function stripColours(line: string): UncolouredLine {
   const codes = [...line.matchAll(COLOUR)];
-  if (codes.length === 0) return { text: line, column: (index) => index };
+  if (codes.length === 0) return { text: line, columnOf: (index) => index };
   // The position of each code in the stripped text, and the total width of the codes up to it.
   const positions: number[] = [];
   const widths: number[] = [];
@@ -21,8 +21,8 @@ export function uncoloured(line: string): UncolouredLine {
     width += code[0].length;
     widths.push(width);
   }
-  const column = (index: number): number => index + (widths[countNotAbove(positions, index) - 1] ?? 0);
-  return { text: line.replace(COLOUR, ''), column };
+  const columnOf = (index: number): number => index + (widths[countNotAbove(positions, index) - 1] ?? 0);
+  return { text: line.replace(COLOUR, ''), columnOf };
 }
 
 /** Counts the numbers that are not above `value`, in an ascending list. */

@@ -3,13 +3,13 @@ import { paint, colouredPart, rule } from '../colourRules.ts';
 
 /* eslint-disable no-control-regex -- colour codes begin with one */
 
-const CODE = String.raw`(?:\x1b\[[\d;]{0,9}m){0,4}`;
+const ESCAPE_CODES = String.raw`(?:\x1b\[[\d;]{0,9}m){0,4}`;
 const DATE = String.raw`\d{4}-\d\d-\d\dT[\d:.]{8,24}(?:Z|[+-]\d\d:\d\d)`;
 
 const HEADS = [
   rule(
     new RegExp(
-      String.raw`^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S{1,255} [\w.@-]{1,255}\[\d{1,10}\]: )?(${CODE})(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d))(${CODE}) (${CODE})(?:(FTL|PNC|ERR)|(WRN)|(INF)|(DBG|TRC)|\?\?\?)(${CODE})(?: (${CODE})([\w./@-]{1,500}):(\d{1,9})(${CODE}) >(${CODE}))?(?= |$)`,
+      String.raw`^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S{1,255} [\w.@-]{1,255}\[\d{1,10}\]: )?(${ESCAPE_CODES})(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d))(${ESCAPE_CODES}) (${ESCAPE_CODES})(?:(FTL|PNC|ERR)|(WRN)|(INF)|(DBG|TRC)|\?\?\?)(${ESCAPE_CODES})(?: (${ESCAPE_CODES})([\w./@-]{1,500}):(\d{1,9})(${ESCAPE_CODES}) >(${ESCAPE_CODES}))?(?= |$)`,
       'dg',
     ),
     ...(['quiet', 'quiet', 'timestamp', 'quiet', 'quiet', 'error', 'warning', 'info', 'quiet'] as const),
@@ -57,7 +57,7 @@ const MEMBERS = [
   ),
   rule(
     new RegExp(
-      String.raw`(?<=[ m])([A-Za-z_][\w.-]{0,63})(=)(${CODE})(?:(-?\d{1,20}(?:\.\d{1,20})?)(?=[ \x1b]|$)|(${DATE})(?=[ \x1b]|$)|("(?:[^"\\]|\\.){0,2000}")|([^\s"\x1b]{1,500})(?=[ \x1b]|$))`,
+      String.raw`(?<=[ m])([A-Za-z_][\w.-]{0,63})(=)(${ESCAPE_CODES})(?:(-?\d{1,20}(?:\.\d{1,20})?)(?=[ \x1b]|$)|(${DATE})(?=[ \x1b]|$)|("(?:[^"\\]|\\.){0,2000}")|([^\s"\x1b]{1,500})(?=[ \x1b]|$))`,
       'dg',
     ),
     ...(['key', 'operator', 'quiet', 'number', 'timestamp', 'string', 'string'] as const),

@@ -1,4 +1,4 @@
-const SIMPLE: Readonly<Record<string, string>> = {
+const SIMPLE_ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
   t: '\t',
   r: '\r',
@@ -8,23 +8,23 @@ const SIMPLE: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-const CODE = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3}))/y;
+const NUMERIC_ESCAPE = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3}))/y;
 
 /** Unquotes a string written by Go's strconv.Quote. Text without quotes is returned unchanged. */
 export function goUnquoted(text: string): string {
   if (text.length < 2 || !text.startsWith('"') || !text.endsWith('"')) return text;
   const end = text.length - 1;
-  let plain = '';
+  let unquoted = '';
   let from = 1;
   for (let at = text.indexOf('\\', from); at >= 0 && at + 1 < end; at = text.indexOf('\\', from)) {
-    plain += text.slice(from, at);
-    CODE.lastIndex = at;
+    unquoted += text.slice(from, at);
+    NUMERIC_ESCAPE.lastIndex = at;
     const next = text.charAt(at + 1);
-    const code = /[xuU0-7]/.test(next) ? CODE.exec(text) : null;
-    plain += code ? characterOf(code) : (SIMPLE[next] ?? next);
+    const code = /[xuU0-7]/.test(next) ? NUMERIC_ESCAPE.exec(text) : null;
+    unquoted += code ? characterOf(code) : (SIMPLE_ESCAPES[next] ?? next);
     from = at + (code?.[0].length ?? 2);
   }
-  return plain + text.slice(from, end);
+  return unquoted + text.slice(from, end);
 }
 
 function characterOf([, x, u, U, octal]: RegExpExecArray): string {

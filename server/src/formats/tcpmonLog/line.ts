@@ -1,5 +1,5 @@
 import type { FieldValue, Level } from '../../log/record.ts';
-import { uncoloured } from './colourCodes.ts';
+import { stripColours } from './colourCodes.ts';
 import { goUnquoted } from './goQuoted.ts';
 import { lookUp } from '../lookUp.ts';
 
@@ -9,23 +9,23 @@ export interface ColumnRange {
   readonly end: number;
 }
 
-/** A field of a line. Its range covers name and value, and `valueAt` covers the value without quotes. */
+/** A field of a line. Its range covers name and value, and `valueRange` covers the value without quotes. */
 export interface LogField extends ColumnRange {
   readonly name: string;
   readonly value: FieldValue;
-  readonly valueAt: ColumnRange;
+  readonly valueRange: ColumnRange;
 }
 
 /** One parsed head line of tcpmon's log, from either the console or the file format. */
 export interface TcpmonLogLine {
   readonly level: Level | undefined;
-  /** `cmd/export2.go:69`, or with the module before it. */
+  /** The source location that logged the line: `cmd/export2.go:69`, possibly with the module before it. */
   readonly caller: string | undefined;
   readonly message: string;
   readonly fields: readonly LogField[];
-  readonly stampAt: ColumnRange;
-  readonly callerAt: ColumnRange | undefined;
-  readonly messageAt: ColumnRange | undefined;
+  readonly stampRange: ColumnRange;
+  readonly callerRange: ColumnRange | undefined;
+  readonly messageRange: ColumnRange | undefined;
 }
 
 const LEVELS: Readonly<Record<string, Level>> = {
@@ -47,23 +47,23 @@ const LEVELS: Readonly<Record<string, Level>> = {
 
 /** Parses a line that the head finder has accepted. */
 export const parseLine = (line: string): TcpmonLogLine =>
-  line.startsWith('{') ? jsonLine(line) : consoleLine(line);
+  line.startsWith('{') ? parseJsonLine(line) : parseConsoleLine(line);
 
 const HEAD = /(?:^|\]: )(\d{4}-\d\d-\d\dT\S+) (\S{3})(?: (\S+:\d+) >)?(?= |$)/;
 
-function consoleLine(line: string): TcpmonLogLine {
-  const { text: whole, column } = uncoloured(line);
-  const text = whole.trimEnd();
+function parseConsoleLine(line: string): TcpmonLogLine {
+  const { text: stripped, columnOf } = stripColours(line);
+  const text = stripped.trimEnd();
   const head = HEAD.exec(text);
-  const [shown = '', stamp = '', level = '', caller] = head ?? [];
-  const from = (head?.index ?? 0) + shown.length;
-  const place = (start: number, end: number): ColumnRange => ({
-    start: column(start),
+  const [headerText = '', stamp = '', level = '', caller] = head ?? [];
+  const from = (head?.index ?? 0) + headerText.length;
+  const rangeOf = (start: number, end: number): ColumnRange => ({
+    start: columnOf(start),
     end: lastColumn(start, end),
   });
   // The end is the column after the last character, so that a following colour code is excluded.
   const lastColumn = (start: number, end: number): number =>
-    end > start ? column(end - 1) + 1 : column(start);
+    end > start ? columnOf(end - 1) + 1 : columnOf(start);
   const stampStart = text.indexOf(stamp);
   const callerStart = caller === undefined ? -1 : text.indexOf(caller, stampStart + stamp.length);
   const { messageEnd, fields } = fieldsFrom(text, from);
@@ -73,24 +73,24 @@ function consoleLine(line: string): TcpmonLogLine {
     level: lookUp(LEVELS, level),
     caller,
     message: hasMessage ? text.slice(messageStart, messageEnd) : '',
-    fields: fields.map(({ name, written, start, end }) => {
-      const quote = written.startsWith('"') ? 1 : 0;
+    fields: fields.map(({ name, rawValue, start, end }) => {
+      const quote = rawValue.startsWith('"') ? 1 : 0;
       return {
         name,
-        value: valueOf(goUnquoted(written), quote > 0),
-        ...place(start, end),
-        valueAt: place(end - written.length + quote, end - quote),
+        value: valueOf(goUnquoted(rawValue), quote > 0),
+        ...rangeOf(start, end),
+        valueRange: rangeOf(end - rawValue.length + quote, end - quote),
       };
     }),
-    stampAt: place(stampStart, stampStart + stamp.length),
-    callerAt: caller === undefined ? undefined : place(callerStart, callerStart + caller.length),
-    messageAt: hasMessage ? place(messageStart, messageEnd) : undefined,
+    stampRange: rangeOf(stampStart, stampStart + stamp.length),
+    callerRange: caller === undefined ? undefined : rangeOf(callerStart, callerStart + caller.length),
+    messageRange: hasMessage ? rangeOf(messageStart, messageEnd) : undefined,
   };
 }
 
-interface Written extends ColumnRange {
+interface RawField extends ColumnRange {
   readonly name: string;
-  readonly written: string;
+  readonly rawValue: string;
 }
 
 const FIELD = / ([A-Za-z_][\w.-]*)=("(?:[^"\\]|\\.)*"|[^\s"\\]*)(?= |$)/y;
@@ -99,8 +99,8 @@ const FIELD = / ([A-Za-z_][\w.-]*)=("(?:[^"\\]|\\.)*"|[^\s"\\]*)(?= |$)/y;
  * Finds the fields at the end of a line, and where the message before them ends. Fields must continue to the
  * end.
  */
-function fieldsFrom(text: string, from: number): { messageEnd: number; fields: Written[] } {
-  let fields: Written[] = [];
+function fieldsFrom(text: string, from: number): { messageEnd: number; fields: RawField[] } {
+  let fields: RawField[] = [];
   let messageEnd = text.length;
   for (let at = from; at < text.length;) {
     FIELD.lastIndex = at;
@@ -108,7 +108,7 @@ function fieldsFrom(text: string, from: number): { messageEnd: number; fields: W
     if (match) {
       if (fields.length === 0) messageEnd = at;
       const end = at + match[0].length;
-      fields.push({ name: match[1] ?? '', written: match[2] ?? '', start: at + 1, end });
+      fields.push({ name: match[1] ?? '', rawValue: match[2] ?? '', start: at + 1, end });
       at = end;
     } else {
       // What looked like fields was part of the message.
@@ -123,26 +123,26 @@ function fieldsFrom(text: string, from: number): { messageEnd: number; fields: W
 
 const MEMBER = /[{,]"((?:[^"\\]|\\.)*)":("(?:[^"\\]|\\.)*"|[^",{}[\]]+)/g;
 
-function jsonLine(line: string): TcpmonLogLine {
+function parseJsonLine(line: string): TcpmonLogLine {
   const fields: LogField[] = [];
-  const ownFields = new Map<string, LogField>();
+  const standardFields = new Map<string, LogField>();
   for (const match of line.matchAll(MEMBER)) {
-    const [, name = '', written = ''] = match;
+    const [, name = '', rawValue = ''] = match;
     const [start, end] = [match.index + 1, match.index + match[0].length];
-    const quote = written.startsWith('"') ? 1 : 0;
-    const value = jsonValue(written);
+    const quote = rawValue.startsWith('"') ? 1 : 0;
+    const value = jsonValue(rawValue);
     const field = {
       name,
       value,
       start,
       end,
-      valueAt: { start: end - written.length + quote, end: end - quote },
+      valueRange: { start: end - rawValue.length + quote, end: end - quote },
     };
-    if (/^(?:level|time|caller|message)$/.test(name)) ownFields.set(name, field);
+    if (/^(?:level|time|caller|message)$/.test(name)) standardFields.set(name, field);
     else fields.push(field);
   }
   const text = (name: string): string | undefined => {
-    const value = ownFields.get(name)?.value;
+    const value = standardFields.get(name)?.value;
     return value === undefined ? undefined : String(value);
   };
   return {
@@ -150,21 +150,21 @@ function jsonLine(line: string): TcpmonLogLine {
     caller: text('caller'),
     message: text('message') ?? '',
     fields,
-    stampAt: ownFields.get('time')?.valueAt ?? { start: 0, end: 0 },
-    callerAt: ownFields.get('caller')?.valueAt,
-    messageAt: ownFields.get('message')?.valueAt,
+    stampRange: standardFields.get('time')?.valueRange ?? { start: 0, end: 0 },
+    callerRange: standardFields.get('caller')?.valueRange,
+    messageRange: standardFields.get('message')?.valueRange,
   };
 }
 
-function jsonValue(written: string): FieldValue {
+function jsonValue(rawValue: string): FieldValue {
   try {
-    const value: unknown = JSON.parse(written);
+    const value: unknown = JSON.parse(rawValue);
     if (typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value))
       return value as FieldValue;
   } catch {
     // A damaged value is shown unchanged.
   }
-  return written;
+  return rawValue;
 }
 
 function valueOf(text: string, quoted: boolean): FieldValue {

@@ -20,18 +20,18 @@ interface KnownTcpmonMessage {
   readonly meaning: (values: Values, match: RegExpExecArray) => LineMeaning;
 }
 
-const COLLECTED: Readonly<Record<string, string>> = {
+const METRIC_LABELS: Readonly<Record<string, string>> = {
   socket: 'sockets',
   nic: 'interfaces',
   net: 'host counters',
 };
 
-function collected(what: string): string {
-  const words = lookUp(COLLECTED, what);
-  return words === undefined ? what : t(words);
+function labelOf(metric: string): string {
+  const label = lookUp(METRIC_LABELS, metric);
+  return label === undefined ? metric : t(label);
 }
 
-const always = (kind: string, explanation: string, landmark?: string) => (): LineMeaning => ({
+const fixedMeaning = (kind: string, explanation: string, landmark?: string) => (): LineMeaning => ({
   kind,
   explanation: t(explanation),
   ...(landmark === undefined ? {} : { landmark: t(landmark) }),
@@ -42,16 +42,16 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^collect (socket|nic|net) metrics failed$/,
     isDistinctive: true,
-    meaning: ({ error }, [, what = '']) => ({
+    meaning: ({ error }, [, metric = '']) => ({
       kind: 'collection',
       explanation: t(
         'tcpmon stored no {0} for this second, which leaves a gap in the export.',
-        collected(what),
+        labelOf(metric),
       ),
       landmark:
         error === undefined
-          ? t('No {0} collected', collected(what))
-          : t('No {0} collected: {1}', collected(what), error),
+          ? t('No {0} collected', labelOf(metric))
+          : t('No {0} collected: {1}', labelOf(metric), error),
     }),
   },
   {
@@ -70,7 +70,7 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^File ignored since there is no target time point in it$/,
     isDistinctive: true,
-    meaning: always(
+    meaning: fixedMeaning(
       'export',
       'The export skipped this data file because it does not contain the requested time.',
     ),
@@ -78,17 +78,23 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^File exported with target time point$/,
     isDistinctive: true,
-    meaning: always('export', 'This data file contains the requested time. It is the only file exported.'),
+    meaning: fixedMeaning(
+      'export',
+      'This data file contains the requested time. It is the only file exported.',
+    ),
   },
   {
     message: /^ignored$/,
     isDistinctive: false,
-    meaning: always('export', 'The export skipped this data file because it covers a different period.'),
+    meaning: fixedMeaning(
+      'export',
+      'The export skipped this data file because it covers a different period.',
+    ),
   },
   {
     message: /^Get job timeout$/,
     isDistinctive: true,
-    meaning: always('export', 'An export worker timed out waiting for a record.'),
+    meaning: fixedMeaning('export', 'An export worker timed out waiting for a record.'),
   },
   {
     message: /^Datastore config loaded$/,
@@ -117,17 +123,20 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^Compressed$/,
     isDistinctive: false,
-    meaning: always('rotation', 'A completed data file was compressed.'),
+    meaning: fixedMeaning('rotation', 'A completed data file was compressed.'),
   },
   {
     message: /^Reclaiming\.\.\.$/,
     isDistinctive: true,
-    meaning: always('rotation', 'The data files exceed the size limit, so tcpmon deletes the oldest ones.'),
+    meaning: fixedMeaning(
+      'rotation',
+      'The data files exceed the size limit, so tcpmon deletes the oldest ones.',
+    ),
   },
   {
     message: /^Deleted file$/,
     isDistinctive: false,
-    meaning: always('rotation', 'The samples in this data file were deleted.', 'Data file deleted'),
+    meaning: fixedMeaning('rotation', 'The samples in this data file were deleted.', 'Data file deleted'),
   },
   {
     message: /^GET$/,
@@ -146,7 +155,7 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^Shutting down monitor\.\.\.$/,
     isDistinctive: true,
-    meaning: always('stop', 'tcpmon shut down and stopped collecting data.', 'tcpmon stopped'),
+    meaning: fixedMeaning('stop', 'tcpmon shut down and stopped collecting data.', 'tcpmon stopped'),
   },
   {
     message: /^invalid field$/,
@@ -163,7 +172,7 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^unrecognizable snmp field$/,
     isDistinctive: true,
-    meaning: always(
+    meaning: fixedMeaning(
       'stop',
       'tcpmon exited because the kernel reports a counter that tcpmon does not know.',
       'tcpmon exited with an error',
@@ -172,7 +181,7 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
   {
     message: /^Command 'ss' outputs empty$/,
     isDistinctive: true,
-    meaning: always('stop', 'tcpmon exited because ss printed nothing.', 'tcpmon exited with an error'),
+    meaning: fixedMeaning('stop', 'tcpmon exited because ss printed nothing.', 'tcpmon exited with an error'),
   },
 ];
 
@@ -180,7 +189,7 @@ export const KNOWN_MESSAGES: readonly KnownTcpmonMessage[] = [
 export function meaningOf(line: TcpmonLogLine): LineMeaning | undefined {
   const values = Object.fromEntries(line.fields.map(({ name, value }) => [name, value]));
   if (line.message === '')
-    return values['start'] !== undefined && values['end'] !== undefined ? exportOf(values) : undefined;
+    return values['start'] !== undefined && values['end'] !== undefined ? meaningOfExport(values) : undefined;
   for (const { message, meaning } of KNOWN_MESSAGES) {
     const match = message.exec(line.message);
     if (match) return meaning(values, match);
@@ -189,7 +198,7 @@ export function meaningOf(line: TcpmonLogLine): LineMeaning | undefined {
 }
 
 /** Explains the line of `export -p`, which has no message. */
-const exportOf = ({ start, end, file }: Values): LineMeaning => ({
+const meaningOfExport = ({ start, end, file }: Values): LineMeaning => ({
   kind: 'export',
   explanation: t(
     'Exported data file {0}, which covers {1} to {2}.',

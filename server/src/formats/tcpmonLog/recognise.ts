@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { FileHead } from '../../log/format.ts';
-import { uncoloured } from './colourCodes.ts';
-import { stampOf } from './head.ts';
+import { stripColours } from './colourCodes.ts';
+import { stampOf } from './headerFinder.ts';
 import { type TcpmonLogLine, parseLine } from './line.ts';
 import { isFromTcpmon } from './meanings.ts';
 
@@ -31,17 +31,17 @@ export interface TcpmonLogDetection {
  */
 export function recogniseTcpmonLog(head: FileHead): TcpmonLogDetection {
   const lines = head.lines.map((line) => line.replace(/^\uFEFF/, '')).filter((line) => line.trim() !== '');
-  if (lines.length === 0) return refused(t('the file is empty'));
+  if (lines.length === 0) return refusal(t('the file is empty'));
   const heads = lines.filter((line) => !Number.isNaN(stampOf(line)));
-  if (heads.length === 0) return refused(t('no lines in tcpmon’s log format (zerolog console or JSON)'));
+  if (heads.length === 0) return refusal(t('no lines in tcpmon’s log format (zerolog console or JSON)'));
   if (heads.length < MIN_SHARE * lines.length) {
-    return refused(
+    return refusal(
       t('only {0} of {1} lines are in tcpmon’s log format (zerolog)', heads.length, lines.length),
     );
   }
   const parsed = heads.map(parseLine);
   const tcpmonLines = parsed.filter(isFromTcpmon);
-  if (tcpmonLines.length === 0) return refused(t('the format is zerolog, but no message is from tcpmon'));
+  if (tcpmonLines.length === 0) return refusal(t('the format is zerolog, but no message is from tcpmon'));
   const dates = heads.map((line, at) => dateOf(line, parsed[at]));
   const offsets = new Set(dates.map((date) => /(?:Z|[+-]\d\d:\d\d)$/.exec(date)?.[0] ?? ''));
   const [offset = ''] = offsets;
@@ -57,14 +57,14 @@ export function recogniseTcpmonLog(head: FileHead): TcpmonLogDetection {
   };
 }
 
-const refused = (reason: string): TcpmonLogDetection => ({ confidence: 0, reason });
+const refusal = (reason: string): TcpmonLogDetection => ({ confidence: 0, reason });
 
 const dateOf = (line: string, parsed: TcpmonLogLine | undefined): string =>
-  line.slice(parsed?.stampAt.start, parsed?.stampAt.end);
+  line.slice(parsed?.stampRange.start, parsed?.stampRange.end);
 
 function nameOf(heads: readonly string[]): string {
   const json = heads.filter((line) => line.startsWith('{')).length;
   if (json > heads.length / 2) return 'tcpmon log file, JSON lines';
-  const coloured = heads.some((line) => uncoloured(line).text !== line);
+  const coloured = heads.some((line) => stripColours(line).text !== line);
   return coloured ? 'tcpmon console log with colour codes' : 'tcpmon console log';
 }

@@ -1,6 +1,6 @@
 import type { Section } from '../../log/format.ts';
 import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
-import { stampOf } from './head.ts';
+import { stampOf } from './headerFinder.ts';
 import { type TcpmonLogLine, parseLine } from './line.ts';
 import { meaningOf } from './meanings.ts';
 
@@ -47,8 +47,8 @@ function messageOf({ message, fields }: TcpmonLogLine): string {
 }
 
 function fieldsOf({ caller, fields }: TcpmonLogLine): Fields {
-  const all: Record<string, FieldValue> = {};
-  if (caller !== undefined) all['caller'] = caller;
-  for (const { name, value } of fields) all[name] = value;
-  return all;
+  const values: Record<string, FieldValue> = {};
+  if (caller !== undefined) values['caller'] = caller;
+  for (const { name, value } of fields) values[name] = value;
+  return values;
 }

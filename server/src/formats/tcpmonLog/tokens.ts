@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { endpointsIn } from '../../log/endpoint.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { lookUp } from '../lookUp.ts';
-import { stampOf } from './head.ts';
+import { stampOf } from './headerFinder.ts';
 import { type LogField, type TcpmonLogLine, parseLine, type ColumnRange } from './line.ts';
 import { meaningOf } from './meanings.ts';
 
@@ -14,11 +14,11 @@ export function tokensOf(lines: readonly string[], index: number): Token[] {
   const stamp = stampOf(text);
   if (Number.isNaN(stamp)) return [];
   const line = parseLine(text);
-  const { stampAt, callerAt, caller, messageAt } = line;
-  const tokens: Token[] = [{ kind: 'timestamp', ...stampAt, stamp }];
-  if (callerAt && caller !== undefined) tokens.push(fact(callerAt, explainCaller(caller)));
+  const { stampRange, callerRange, caller, messageRange } = line;
+  const tokens: Token[] = [{ kind: 'timestamp', ...stampRange, stamp }];
+  if (callerRange && caller !== undefined) tokens.push(fact(callerRange, explainCaller(caller)));
   const message = explainMessage(line);
-  if (messageAt && message) tokens.push(fact(messageAt, message));
+  if (messageRange && message) tokens.push(fact(messageRange, message));
   for (const field of line.fields) tokens.push(...fieldTokens(field));
   const ordered = tokens.filter(({ start, end }) => end > start).sort((a, b) => a.start - b.start);
   return withEndpoints(ordered, text);
@@ -26,21 +26,21 @@ export function tokensOf(lines: readonly string[], index: number): Token[] {
 
 /** Adds connection endpoints to the tokens of a line, splitting the fact token around each. */
 function withEndpoints(tokens: readonly Token[], text: string): Token[] {
-  const named = endpointsIn(text);
-  const all: Token[] = [];
+  const endpoints = endpointsIn(text);
+  const result: Token[] = [];
   let next = 0;
   for (const token of tokens) {
     let { start: from } = token;
-    for (; (named[next]?.start ?? Infinity) < token.end; next++) {
-      const endpoint = named[next];
+    for (; (endpoints[next]?.start ?? Infinity) < token.end; next++) {
+      const endpoint = endpoints[next];
       if (token.kind !== 'fact' || !endpoint || endpoint.start < from || endpoint.end > token.end) continue;
-      if (endpoint.start > from) all.push({ ...token, start: from, end: endpoint.start });
-      all.push({ ...endpoint, kind: 'endpoint', explanation: token.explanation });
+      if (endpoint.start > from) result.push({ ...token, start: from, end: endpoint.start });
+      result.push({ ...endpoint, kind: 'endpoint', explanation: token.explanation });
       from = endpoint.end;
     }
-    if (from < token.end) all.push({ ...token, start: from });
+    if (from < token.end) result.push({ ...token, start: from });
   }
-  return all;
+  return result;
 }
 
 const fact = ({ start, end }: ColumnRange, explanation: Explanation): Token => ({
@@ -66,11 +66,11 @@ function explainMessage(line: TcpmonLogLine): Explanation | undefined {
 
 function fieldTokens(field: LogField): Token[] {
   const text = String(field.value);
-  const moment = /^\d{4}-\d\d-\d\dT/.test(text) ? dateOf(text) : NaN;
-  if (!Number.isNaN(moment))
+  const time = /^\d{4}-\d\d-\d\dT/.test(text) ? dateOf(text) : NaN;
+  if (!Number.isNaN(time))
     return [
-      fact({ start: field.start, end: field.valueAt.start }, explainField(field.name, text)),
-      { kind: 'timestamp', ...field.valueAt, stamp: moment as ReturnType<typeof stampOf> },
+      fact({ start: field.start, end: field.valueRange.start }, explainField(field.name, text)),
+      { kind: 'timestamp', ...field.valueRange, stamp: time as ReturnType<typeof stampOf> },
     ];
   return [fact(field, explainField(field.name, text))];
 }
@@ -86,7 +86,7 @@ const UNITS: Readonly<Record<string, (value: string) => string>> = {
   EntriesPerFile: (value) => t('{0} records (3 per second)', value),
 };
 
-export const NAMES: Readonly<Record<string, string>> = {
+export const FIELD_TITLES: Readonly<Record<string, string>> = {
   lat: 'Response time',
   code: 'HTTP status',
   path: 'HTTP request path',
@@ -113,6 +113,6 @@ function explainField(name: string, text: string): Explanation {
     };
   }
   const shown = name === 'stack' ? text.trim() : (lookUp(UNITS, name)?.(text) ?? text);
-  const title = lookUp(NAMES, name);
+  const title = lookUp(FIELD_TITLES, name);
   return { title: title === undefined ? name : t(title), rows: [[t('Value'), shown]] };
 }

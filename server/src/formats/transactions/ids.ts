@@ -1,12 +1,12 @@
 import type { Token } from '../../log/token.ts';
 
-const HEAD = /^(\S{24} session )(0x[0-9a-f]{1,16})( cxid 0x[0-9a-f]{1,8} zxid )(0x[0-9a-f]{1,16}) /;
+const TRANSACTION = /^(\S{24} session )(0x[0-9a-f]{1,16})( cxid 0x[0-9a-f]{1,8} zxid )(0x[0-9a-f]{1,16}) /;
 const SNAPSHOT = /^(snapshot of zxid )(0x[0-9a-f]{1,16})(?=,)/;
-const ALIVE = /^(session )(0x[0-9a-f]{1,16})(?= timeout )/;
+const LIVE_SESSION = /^(session )(0x[0-9a-f]{1,16})(?= timeout )/;
 
 /** Finds the session id and zxid on a transaction line. */
 export function idsOn(line: string): Token[] {
-  const [, before = '', session = '', between = '', zxid = ''] = HEAD.exec(line) ?? [];
+  const [, before = '', session = '', between = '', zxid = ''] = TRANSACTION.exec(line) ?? [];
   if (zxid === '') return [];
   const start = before.length;
   const end = start + session.length;
@@ -20,9 +20,16 @@ export function idsOn(line: string): Token[] {
 /** Finds the session id or zxid on a snapshot line. */
 export function idsInSnapshot(line: string): Token[] {
   const [, before = '', zxid] = SNAPSHOT.exec(line) ?? [];
-  const [, begin = '', session] = ALIVE.exec(line) ?? [];
+  const [, sessionPrefix = '', session] = LIVE_SESSION.exec(line) ?? [];
   if (zxid !== undefined)
     return [{ kind: 'zxid', start: before.length, end: before.length + zxid.length, zxid: BigInt(zxid) }];
   if (session === undefined) return [];
-  return [{ kind: 'session', start: begin.length, end: begin.length + session.length, id: BigInt(session) }];
+  return [
+    {
+      kind: 'session',
+      start: sessionPrefix.length,
+      end: sessionPrefix.length + session.length,
+      id: BigInt(session),
+    },
+  ];
 }

@@ -3,13 +3,13 @@ import type { Colour } from '../../log/colour.ts';
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
 import { type Measure, TRANSACTIONS } from '../../log/measure.ts';
 import { coloursOn } from './colours.ts';
-import { transactionHeads } from './heads.ts';
+import { transactionHeaderFinder } from './headerFinders.ts';
 import { idsOn } from './ids.ts';
 import { parseLine } from './line.ts';
 import { transactionsIn } from './records.ts';
+import { sessions } from './sessions.ts';
 import { sharedMoments } from './sharedMoments.ts';
 import { beginsSnapshot, snapshotDialect } from './snapshot.ts';
-import { sessions } from './sessions.ts';
 import { tokensOn } from './tokens.ts';
 
 /** ZooKeeper's transaction logs and snapshots, as `transactions/` prints them. */
@@ -30,7 +30,7 @@ const dialect: Dialect = {
   name: 'transactions',
   timeBase: 'utc',
   resolution: 1,
-  headerFinder: () => transactionHeads,
+  headerFinder: () => transactionHeaderFinder,
   read: transactionsIn,
   tokens: (lines, index) => tokensOn(lines[index] ?? ''),
   ids: idsOn,
@@ -54,7 +54,7 @@ const MIN_SHARE = 0.5;
 
 function recognise({ lines }: FileHead): Recognition {
   const nonBlank = lines.filter((line) => line.trim() !== '');
-  const found = nonBlank.filter((line) => parseLine(line) !== undefined).length;
+  const count = nonBlank.filter((line) => parseLine(line) !== undefined).length;
   if (beginsSnapshot(nonBlank[0] ?? ''))
     return {
       format: transactionLog,
@@ -62,18 +62,18 @@ function recognise({ lines }: FileHead): Recognition {
       reason: t('the lines list the sessions in a snapshot'),
       dialect: { ...snapshotDialect, colours },
     };
-  if (found === 0) return { format: transactionLog, confidence: 0, reason: t('no transactions found') };
-  if (found < MIN_SHARE * nonBlank.length)
+  if (count === 0) return { format: transactionLog, confidence: 0, reason: t('no transactions found') };
+  if (count < MIN_SHARE * nonBlank.length)
     return {
       format: transactionLog,
       confidence: 0,
-      reason: t('only {0} of {1} lines are transactions', found, nonBlank.length),
+      reason: t('only {0} of {1} lines are transactions', count, nonBlank.length),
       isPartialMatch: true,
     };
   return {
     format: transactionLog,
     confidence: 1,
-    reason: t('{0} of {1} lines are transactions', found, nonBlank.length),
+    reason: t('{0} of {1} lines are transactions', count, nonBlank.length),
     dialect,
   };
 }

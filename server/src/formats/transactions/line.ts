@@ -4,7 +4,7 @@
  * is unbounded, which keeps the time linear.
  */
 const TRANSACTION =
-  /^(?<time>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) session (?<session>0x[0-9a-f]{1,16}) cxid (?<cxid>0x[0-9a-f]{1,8}) zxid (?<zxid>0x[0-9a-f]{1,16}) (?<operation>\w{1,40})(?: (?<object>.*))?, (?<bytes>\d{1,9}) bytes(?:, timeout (?<timeout>-?\d{1,10}) ms)?(?<unsound>, wrong checksum)?$/;
+  /^(?<time>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) session (?<session>0x[0-9a-f]{1,16}) cxid (?<cxid>0x[0-9a-f]{1,8}) zxid (?<zxid>0x[0-9a-f]{1,16}) (?<operation>\w{1,40})(?: (?<object>.*))?, (?<bytes>\d{1,9}) bytes(?:, timeout (?<timeout>-?\d{1,10}) ms)?(?<badChecksum>, wrong checksum)?$/;
 const WITH_INDICES = new RegExp(TRANSACTION.source, 'd');
 
 /** A parsed transaction line. */
@@ -40,18 +40,18 @@ export function parseLine(line: string): TransactionLine | undefined {
     object: parts['object'] ?? '',
     bytes: Number(parts['bytes']),
     timeoutMs: parts['timeout'] === undefined ? undefined : Number(parts['timeout']),
-    hasValidChecksum: parts['unsound'] === undefined,
+    hasValidChecksum: parts['badChecksum'] === undefined,
   };
 }
 
 /** Returns the columns of a line's parts. */
 export function partPositions(line: string): Partial<Readonly<Record<TransactionPart, ColumnRange>>> {
-  const places: Partial<Record<TransactionPart, ColumnRange>> = {};
-  const found: Readonly<Record<string, readonly [number, number] | undefined>> =
+  const positions: Partial<Record<TransactionPart, ColumnRange>> = {};
+  const groups: Readonly<Record<string, readonly [number, number] | undefined>> =
     WITH_INDICES.exec(line)?.indices?.groups ?? {};
-  for (const [part, place] of Object.entries(found))
-    if (place) places[part as TransactionPart] = { start: place[0], end: place[1] };
-  return places;
+  for (const [part, range] of Object.entries(groups))
+    if (range) positions[part as TransactionPart] = { start: range[0], end: range[1] };
+  return positions;
 }
 
 /** The names of the parts of a line. */
@@ -64,7 +64,7 @@ export type TransactionPart =
   | 'object'
   | 'bytes'
   | 'timeout'
-  | 'unsound';
+  | 'badChecksum';
 
 /** Whether the operation's object is a znode path. */
 export const hasPath = ({ operation, object }: TransactionLine): boolean =>

@@ -5,8 +5,8 @@ import type { Fields, LogRecord } from '../../log/record.ts';
 import { hasPath, parseLine, type TransactionLine } from './line.ts';
 
 /**
- * Operations that matter next to server logs. All others are client writes, which occur many times per
- * second.
+ * The operations that are worth showing next to server logs. All others are client writes, which occur many
+ * times per second.
  */
 const NOTABLE_OPERATIONS: ReadonlySet<string> = new Set(['createSession', 'closeSession', 'reconfig']);
 
@@ -24,7 +24,7 @@ export function transactionsIn({ lines, firstLine, offsets }: Section): LogRecor
         stamp: stamp(Date.parse(text.slice(0, text.indexOf(' ')))),
         kind: 'transaction',
         message: messageOf(transaction),
-        ...(isEndedByServer(transaction) ? { explanation: endedByServer() } : {}),
+        ...(isEndedByServer(transaction) ? { explanation: explainExpiry() } : {}),
         ...(NOTABLE_OPERATIONS.has(transaction.operation) ? { level: 'INFO' } : { detail: true }),
         fields: fieldsOf(transaction),
       },
@@ -36,7 +36,7 @@ const isEndedByServer = ({ operation, cxid }: TransactionLine): boolean =>
   operation === 'closeSession' && cxid === '0x0';
 
 /** Explains a `closeSession` that no client requested. */
-export const endedByServer = (): string =>
+export const explainExpiry = (): string =>
   t('The session expired, so the server closed it and deleted its ephemeral znodes.');
 
 /**

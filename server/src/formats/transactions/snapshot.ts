@@ -1,7 +1,7 @@
 import type { Dialect, Section } from '../../log/format.ts';
 import { UNDATED } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { snapshotHeads } from './heads.ts';
+import { snapshotHeaderFinder } from './headerFinders.ts';
 import { idsInSnapshot } from './ids.ts';
 
 const SESSION = /^session (0x[0-9a-f]{1,16}) timeout (-?\d{1,10}) ms$/;
@@ -19,7 +19,7 @@ export const snapshotDialect: Dialect = {
   timeBase: 'none',
   resolution: 1,
   describesState: true,
-  headerFinder: () => snapshotHeads,
+  headerFinder: () => snapshotHeaderFinder,
   read: recordsIn,
   tokens: (lines, index) => idsInSnapshot(lines[index] ?? ''),
   ids: idsInSnapshot,

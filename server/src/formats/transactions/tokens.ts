@@ -4,22 +4,22 @@ import type { Explanation, Token } from '../../log/token.ts';
 import { explainCxid, explainError, explainNode, explainOperation } from '../zookeeper/words/requests.ts';
 import { idsOn } from './ids.ts';
 import { hasPath, parseLine, type TransactionPart, partPositions, type TransactionLine } from './line.ts';
-import { endedByServer } from './records.ts';
+import { explainExpiry } from './records.ts';
 
 /** Finds the tokens on a transaction line, sorted by column. */
 export function tokensOn(line: string): Token[] {
   const transaction = parseLine(line);
   if (!transaction) return [];
   const tokens = idsOn(line);
-  for (const [part, place] of Object.entries(partPositions(line))) {
+  for (const [part, range] of Object.entries(partPositions(line))) {
     const explanation = explain(part as TransactionPart, transaction);
     if (part === 'time')
       tokens.push({
         kind: 'timestamp',
-        ...place,
-        stamp: stamp(Date.parse(line.slice(place.start, place.end))),
+        ...range,
+        stamp: stamp(Date.parse(line.slice(range.start, range.end))),
       });
-    else if (explanation) tokens.push({ kind: 'fact', ...place, explanation });
+    else if (explanation) tokens.push({ kind: 'fact', ...range, explanation });
   }
   return tokens.sort((a, b) => a.start - b.start);
 }
@@ -34,7 +34,7 @@ function explain(part: TransactionPart, transaction: TransactionLine): Explanati
     case 'object':
       if (operation === 'error') return explainError(object);
       if (operation === 'closeSession' && cxid === '0x0')
-        return { title: t('Session expired (closed by the server)'), rows: [], notes: [endedByServer()] };
+        return { title: t('Session expired (closed by the server)'), rows: [], notes: [explainExpiry()] };
       return hasPath(transaction) ? explainNode(object, t('Target of this transaction')) : undefined;
     case 'bytes':
       return {
@@ -50,7 +50,7 @@ function explain(part: TransactionPart, transaction: TransactionLine): Explanati
           t('The session expires if the ensemble receives no request or ping from the client for this long.'),
         ],
       };
-    case 'unsound':
+    case 'badChecksum':
       return {
         title: t('Wrong checksum'),
         rows: [],

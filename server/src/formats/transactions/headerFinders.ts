@@ -8,7 +8,7 @@ const AFTER_TIME = new TextEncoder().encode(' session 0x');
 const TIME_END = ISO_SECONDS + 5;
 
 /** Finds transactions: `2026-12-18T00:49:57.123Z session 0x…`. */
-export const transactionHeads: HeaderFinder = {
+export const transactionHeaderFinder: HeaderFinder = {
   stampAt(bytes, start, end) {
     if (bytes[start + ISO_SECONDS] !== POINT || bytes[start + TIME_END - 1] !== Z) return NO_STAMP;
     if (!matchesAt(bytes, start + TIME_END, end, AFTER_TIME)) return NO_STAMP;
@@ -16,12 +16,12 @@ export const transactionHeads: HeaderFinder = {
   },
 };
 
-const SNAPSHOT_HEADS = ['snapshot', 'session 0x'].map((text) => new TextEncoder().encode(text));
+const SNAPSHOT_LINE_STARTS = ['snapshot', 'session 0x'].map((text) => new TextEncoder().encode(text));
 
 /** Finds the lines of a snapshot, none of which has a time. */
-export const snapshotHeads: HeaderFinder = {
+export const snapshotHeaderFinder: HeaderFinder = {
   stampAt: (bytes, start, end) =>
-    SNAPSHOT_HEADS.some((head) => matchesAt(bytes, start, end, head)) ? UNDATED : NO_STAMP,
+    SNAPSHOT_LINE_STARTS.some((lineStart) => matchesAt(bytes, start, end, lineStart)) ? UNDATED : NO_STAMP,
 };
 
 function matchesAt(bytes: Uint8Array, at: number, end: number, wanted: Uint8Array): boolean {

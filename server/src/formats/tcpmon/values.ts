@@ -6,7 +6,7 @@ import type { Unit } from './field.ts';
  * Parses a field's value. Integers too large for a double stay text, because the kernel counts in unsigned 64
  * bits. Quoted words lose their quotes.
  */
-export function fieldValue(text: string): FieldValue {
+export function parseFieldValue(text: string): FieldValue {
   if (/^-?\d+$/.test(text)) return Number.isSafeInteger(Number(text)) ? Number(text) : text;
   if (/^-?\d+\.\d+$/.test(text)) return Number.isFinite(Number(text)) ? Number(text) : text;
   return unquoted(text);
@@ -16,33 +16,35 @@ export function fieldValue(text: string): FieldValue {
 export const unquoted = (text: string): string => /^"(.*)"$/.exec(text)?.[1] ?? text;
 
 /** Formats a value with its unit: `1,478,123 bytes (1.41 MiB)`. Non-numeric text is returned unchanged. */
-export function readable(text: string, unit: Unit): string {
-  const value = fieldValue(text);
-  const plain = grouped(text);
+export function formatValue(text: string, unit: Unit): string {
+  const value = parseFieldValue(text);
+  const digits = groupDigits(text);
   const size = Number(text);
-  if (plain === undefined) return String(value);
+  if (digits === undefined) return String(value);
   // Too many digits for any real quantity.
-  if (!Number.isFinite(size)) return plain;
+  if (!Number.isFinite(size)) return digits;
   switch (unit) {
     case 'bool':
-      return size === 0 ? t('0 (no)') : t('{0} (yes)', plain);
+      return size === 0 ? t('0 (no)') : t('{0} (yes)', digits);
     case 'code':
-      return plain;
+      return digits;
     case 'bytes':
-      return size < 1024 ? t('{0} bytes', plain) : t('{0} bytes ({1})', plain, scaled(size, 1024, BINARY));
+      return size < 1024
+        ? t('{0} bytes', digits)
+        : t('{0} bytes ({1})', digits, scaled(size, 1024, BYTE_UNITS));
     case 'kbit/s':
-      return size < 1000 ? `${plain} ${unit}` : `${plain} kbit/s (${scaled(size, 1000, RATES)})`;
+      return size < 1000 ? `${digits} ${unit}` : `${digits} kbit/s (${scaled(size, 1000, RATE_UNITS)})`;
     case 'ms':
-      return size < 1000 ? `${plain} ms` : `${plain} ms (${duration(size)})`;
+      return size < 1000 ? `${digits} ms` : `${digits} ms (${formatDuration(size)})`;
     case 'µs':
-      return `${plain} µs (${duration(size / 1000)})`;
+      return `${digits} µs (${formatDuration(size / 1000)})`;
     default:
-      return counted(plain, unit);
+      return formatCount(digits, unit);
   }
 }
 
 /** Formats a count: `3 segments`, `1 segment`. Time units have no singular. */
-export function counted(count: string, unit: Unit): string {
+export function formatCount(count: string, unit: Unit): string {
   if (unit === 'ms') return `${count} ms`;
   return t(`{0} ${count === '1' ? unit.replace(/s$/, '') : unit}`, count);
 }
@@ -50,7 +52,7 @@ export function counted(count: string, unit: Unit): string {
 /**
  * Formats milliseconds in their two largest units: `54 min 14 s`. Below a minute it shows fractional seconds.
  */
-export function duration(ms: number): string {
+export function formatDuration(ms: number): string {
   if (ms < 1000) return `${round(ms, 3)} ms`;
   const seconds = ms / 1000;
   if (seconds < 60) return `${round(seconds, 3)} s`;
@@ -67,8 +69,8 @@ export function duration(ms: number): string {
   return `${Math.floor(seconds / bigLength)} ${big}${rest ? ` ${rest} ${small}` : ''}`;
 }
 
-const BINARY = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
-const RATES = ['kbit/s', 'Mbit/s', 'Gbit/s', 'Tbit/s'];
+const BYTE_UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
+const RATE_UNITS = ['kbit/s', 'Mbit/s', 'Gbit/s', 'Tbit/s'];
 
 function scaled(size: number, step: number, names: readonly string[]): string {
   let at = 0;
@@ -81,7 +83,7 @@ function scaled(size: number, step: number, names: readonly string[]): string {
 }
 
 /** Groups digits in threes and drops trailing zeros after the point. Undefined for non-numeric text. */
-function grouped(text: string): string | undefined {
+function groupDigits(text: string): string | undefined {
   const parts = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text);
   if (!parts) return undefined;
   const [, sign = '', whole = '', fraction = ''] = parts;
@@ -104,7 +106,7 @@ export function expiryMicroseconds(text: string): number | undefined {
 }
 
 /** Formats the time until a timer fires: `4.125 s`. Non-numeric text is returned unchanged. */
-export function readableExpiry(text: string): string {
+export function formatExpiry(text: string): string {
   const us = expiryMicroseconds(text);
-  return us === undefined || !Number.isFinite(us) ? text : duration(us / 1000);
+  return us === undefined || !Number.isFinite(us) ? text : formatDuration(us / 1000);
 }

@@ -2,32 +2,32 @@ import type { ChangeFilter } from '../../log/format.ts';
 import { OLD_NAMES } from './mayMatter.ts';
 
 /** A tracked value, and whether it has stayed the same so far. */
-interface Steady {
+interface TrackedValue {
   readonly value: string;
-  isSteady: boolean;
+  isConstant: boolean;
 }
 
 /**
  * Finds lines of dialect F whose value never changes for their socket, interface or host.
- *
- * {@link Watch} reports nothing about such lines and does not depend on them, except for the first line of
- * each second of a measurement. Values are distinguished by all tags except the Process, as in
+ * {@link ChangeTracker} reports nothing about such lines and does not depend on them, except for the first
+ * line of each second of a measurement. Values are distinguished by all tags except the Process, as in
  * {@link trackedValue}. If any line is not plain (non-ASCII, damaged, with an old name, or from another
- * host), all lines are needed.
- *
- * It works on strings, because a loop over bytes is slow until the JIT has optimised it, and this runs only
- * once per answer.
+ * host), all lines are needed. It works on strings, because a loop over bytes is slow until the JIT has
+ * optimised it, and this runs only once per answer.
  */
-export class SteadySieve implements ChangeFilter {
+export class ConstantValueFilter implements ChangeFilter {
   readonly #minLines: number;
-  readonly #values = new Map<string, Steady>();
+  readonly #values = new Map<string, TrackedValue>();
   /** The value of each line. Undefined for a line that is always needed. */
-  readonly #lines: (Steady | undefined)[] = [];
+  readonly #lines: (TrackedValue | undefined)[] = [];
   #isPlain = true;
   #bytes: Uint8Array | undefined;
   #view: Buffer = Buffer.alloc(0);
   #host: string | undefined;
-  /** The previous line's tags and their owner, cached because the lines of a socket are consecutive. */
+  /**
+   * The previous line's tags, and the socket, interface or host that they name. Cached, because the lines of
+   * a socket are consecutive.
+   */
   #tags = '';
   #owner = '';
   #measurement = 0;
@@ -53,11 +53,11 @@ export class SteadySieve implements ChangeFilter {
   }
 
   needed(): Uint8Array {
-    return Uint8Array.from(this.#lines, (value) => (this.#isPlain && value?.isSteady ? 0 : 1));
+    return Uint8Array.from(this.#lines, (value) => (this.#isPlain && value?.isConstant ? 0 : 1));
   }
 
-  /** Returns the value on a line, and marks it unsteady if it changed. Undefined if the line is not plain. */
-  #valueOn(line: string): Steady | undefined {
+  /** Returns the value on a line, and notes if it changed. Undefined if the line is not plain. */
+  #valueOn(line: string): TrackedValue | undefined {
     const stampSpace = line.lastIndexOf(' ');
     const fieldSpace = line.lastIndexOf(' ', stampSpace - 1);
     const equals = line.indexOf('=', fieldSpace);
@@ -76,15 +76,17 @@ export class SteadySieve implements ChangeFilter {
     const key = `${this.#owner} ${name}`;
     const earlier = this.#values.get(key);
     if (earlier) {
-      if (earlier.value !== value) earlier.isSteady = false;
+      if (earlier.value !== value) earlier.isConstant = false;
       return earlier;
     }
-    const first = { value, isSteady: true };
+    const first = { value, isConstant: true };
     this.#values.set(key, first);
     return first;
   }
 
-  /** Returns the tags without the Process, which name the owner of a value; undefined when they are not plain. */
+  /**
+   * Returns the tags without the Process, which name the owner of a value; undefined when they are not plain.
+   */
   #ownerOf(tags: string): string | undefined {
     // eslint-disable-next-line no-control-regex
     if (/[^\x00-\x7f]/.test(tags)) return undefined;

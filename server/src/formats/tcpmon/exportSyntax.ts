@@ -7,11 +7,14 @@ import type { Sample } from './sample.ts';
 /** Parses the lines of one file, in order. Undefined for a line without a complete sample. */
 export type Parser = (line: string) => Sample | undefined;
 
-/** How one dialect of tcpmon's text writes a sample. */
-export interface ExportForm {
-  /** The letter that identifies it. */
+/**
+ * The syntax of one dialect of tcpmon's text export. Successive tcpmon builds wrote different dialects, which
+ * are named by letters.
+ */
+export interface ExportSyntax {
+  /** The dialect's letter. */
   readonly id: string;
-  /** A description of what wrote it and when: `tcpmon line protocol since 2023-10-11`. */
+  /** A description of the dialect and its period: `tcpmon line protocol since 2023-10-11`. */
   readonly name: string;
   /** Creates a parser for one pass. It may remember earlier lines. */
   parser(): Parser;
@@ -21,15 +24,16 @@ export interface ExportForm {
    */
   stampAt(bytes: Uint8Array, start: number, end: number, precision: Precision): Stamp;
   /**
-   * True for a line that is part of a sample but not its head, such as the first lines of a multi-line tag.
+   * True for a line that is part of a sample but has no timestamp, such as the first lines of a multi-line
+   * tag.
    */
-  continues?(line: string): boolean;
+  isPartOfSample?(line: string): boolean;
   /** True for a line that only this dialect writes. One such line identifies a file from a broken build. */
-  marks?(line: string): boolean;
+  isDistinctiveLine?(line: string): boolean;
   /** True if a value is written in this dialect's style. The default accepts numbers and quoted words. */
-  readonly isValue?: (written: string) => boolean;
+  readonly isValue?: (text: string) => boolean;
   /** Set if lines can be checked for changes without parsing them. See `Dialect.sieve`. */
-  readonly sieve?: (min: number) => ChangeFilter;
+  readonly sieve?: (minLines: number) => ChangeFilter;
   /** Finds the tokens on a line that is not a sample, if the dialect has such lines. */
   tokens?(line: string): Token[];
 }

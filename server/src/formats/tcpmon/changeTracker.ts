@@ -1,15 +1,15 @@
 import type { Stamp } from '../../log/instant.ts';
 import {
-  type Hole,
+  type Gap,
   isHigher,
   type ReadingPair,
   type SeriesReading,
-  Runs,
+  SeriesRuns,
   type ReadingValue,
 } from './runs.ts';
 import { RecentValues } from './recentValues.ts';
-import { type Measurement, type Sample, tag } from './sample.ts';
-import { exported, trackedValue, type Series } from './series.ts';
+import { type Measurement, type Sample, tagValue } from './sample.ts';
+import { presenceSeries, trackedValue, type Series } from './series.ts';
 
 /** A change between two readings, which is shown with one line. */
 export interface SeriesChange {
@@ -25,8 +25,8 @@ export interface SeriesChange {
    */
   readonly isOnThisLine: boolean;
   /**
-   * False if it must not be counted: the missing seconds may still come, or the hole is too wide to place the
-   * change.
+   * False if it must not be counted: the missing seconds may still come, or the gap is too wide to say when
+   * the change happened.
    */
   readonly hasKnownTime: boolean;
 }
@@ -36,41 +36,44 @@ export interface SeriesChange {
  * recently read are dropped first.
  */
 const MAX_SERIES = 300_000;
-/** The maximum number of held changes. */
+/** The maximum number of changes that wait for a gap to be filled. */
 const MAX_HELD = 10_000;
 /**
- * How many blocks late a block of a measurement may arrive. After that, a hole is considered final. tcpmon's
+ * How many blocks late a block of a measurement may arrive. After that, a gap is considered final. tcpmon's
  * concurrent writer with 40 workers was seen up to 57 seconds behind.
  */
 const MAX_LATE_BLOCKS = 64;
 /**
- * The widest hole across which a step is still placed. It exceeds the 256 records (85 s) that the concurrent
- * writer loses at the end of each data file. It is less than a whole file (166 s), which may appear elsewhere
- * because files are exported in name order.
+ * The widest gap across which a step still counts as having a known time. It exceeds the 256 records (85 s)
+ * that the concurrent writer loses at the end of each data file. It is less than a whole file (166 s), which
+ * may appear elsewhere because files are exported in name order.
  */
-const MAX_HOLE_MS = 120_000;
+const MAX_GAP_MS = 120_000;
 
-interface Host {
+interface HostState {
+  /** The number of blocks read of each measurement. A block is the lines of one measurement in one second. */
   readonly blocks: Record<Measurement, number>;
-  current: string;
-  newest: number;
+  /** The measurement and second of the block being read. */
+  currentBlock: string;
+  newestStamp: number;
   /** True once a block came after a later one. */
-  disordered: boolean;
+  isOutOfOrder: boolean;
 }
 
-interface LastReading {
+interface LineReading {
   readonly series: Series;
   readonly index: number;
   readonly sample: Sample;
   readonly value: ReadingValue;
-  readonly host: Host;
+  readonly host: HostState;
   /** The number of blocks of its measurement up to this one. */
   readonly block: number;
 }
 
-interface Held extends LastReading {
-  readonly runs: Runs;
-  readonly hole: Hole;
+/** A reading after a gap that a late block may still fill. */
+interface HeldReading extends LineReading {
+  readonly runs: SeriesRuns;
+  readonly gap: Gap;
 }
 
 /**
@@ -78,30 +81,30 @@ interface Held extends LastReading {
  *
  * Blocks of a concurrent export come in any order, and a section's answer cannot be revised later. These
  * rules ensure that no step is false or reported twice:
- * - A step between neighbouring seconds is reported once both are read ({@link Runs}), on the later line.
- * - A step across a hole is reported immediately only if the file has been in order so far, because then
- *   nothing will fill the hole.
+ * - A step between neighbouring seconds is reported once both are read ({@link SeriesRuns}), on the later line.
+ * - A step across a gap is reported immediately only if the file has been in order so far, because then
+ *   nothing will fill the gap.
  * - Otherwise it is held until enough blocks have passed, and reported on the line current at that point.
- * - After it is reported, late readings inside the hole report nothing that it already covers.
+ * - After it is reported, late readings inside the gap report nothing that it already covers.
  *
- * The first block that arrives early cannot be distinguished from the end of a hole. The step reported across
+ * The first block that arrives early cannot be distinguished from the end of a gap. The step reported across
  * it is correct, but spans more seconds than necessary. Held retransmissions are mentioned without being
  * counted, because the file may end before they are released.
  */
-export class Watch {
-  readonly #isWhole: boolean;
-  readonly #series = new RecentValues(MAX_SERIES, () => new Runs());
-  readonly #hosts = new Map<string, Host>();
-  #held: Held[] = [];
+export class ChangeTracker {
+  readonly #isSingleSection: boolean;
+  readonly #series = new RecentValues(MAX_SERIES, () => new SeriesRuns());
+  readonly #hosts = new Map<string, HostState>();
+  #held: HeldReading[] = [];
 
-  /** `isWhole` means that there is only one section, and nothing is known before or after it. */
-  constructor(isWhole: boolean) {
-    this.#isWhole = isWhole;
+  /** `isSingleSection` means that there is only one section, and nothing is known before or after it. */
+  constructor(isSingleSection: boolean) {
+    this.#isSingleSection = isSingleSection;
   }
 
   /** Returns the changes shown on the lines of the next section, unordered. */
   changes(samples: readonly (Sample | undefined)[]): SeriesChange[] {
-    if (this.#isWhole) return this.#changesIn(samples);
+    if (this.#isSingleSection) return this.#changesIn(samples);
     // Work block by block, so that the result does not depend on section boundaries.
     const changes: SeriesChange[] = [];
     for (let from = 0; from < samples.length;) {
@@ -115,18 +118,18 @@ export class Watch {
   }
 
   #changesIn(samples: readonly (Sample | undefined)[]): SeriesChange[] {
-    const seen = new Map<string, LastReading[]>();
-    for (const reading of this.#see(samples)) {
-      const others = seen.get(reading.series.key);
+    const readingsByKey = new Map<string, LineReading[]>();
+    for (const reading of this.#readingsIn(samples)) {
+      const others = readingsByKey.get(reading.series.key);
       if (others) others.push(reading);
-      else seen.set(reading.series.key, [reading]);
+      else readingsByKey.set(reading.series.key, [reading]);
     }
     const changes: SeriesChange[] = [];
-    for (const [key, readings] of seen) {
+    for (const [key, readings] of readingsByKey) {
       const runs = this.#series.get(key);
       for (const reading of highestPerSecond(readings)) {
         for (const pair of runs.add(reading.sample.stamp, reading.value)) {
-          const change = this.#judge(pair, reading, runs);
+          const change = this.#changeFor(pair, reading, runs);
           if (change) changes.push(change);
         }
       }
@@ -135,72 +138,77 @@ export class Watch {
     return last < 0 ? changes : [...changes, ...this.#release(last)];
   }
 
-  *#see(samples: readonly (Sample | undefined)[]): Generator<LastReading> {
+  *#readingsIn(samples: readonly (Sample | undefined)[]): Generator<LineReading> {
     for (const [index, sample] of samples.entries()) {
       if (!sample || sample.tags.length === 0) continue;
       const { measurement, stamp } = sample;
-      const name = tag(sample, 'Hostname') ?? '';
+      const name = tagValue(sample, 'Hostname') ?? '';
       const host = this.#hostOf(name);
-      const current = `${measurement} ${stamp}`;
-      const begins = current !== host.current;
-      if (begins) {
-        host.current = current;
+      const currentBlock = `${measurement} ${stamp}`;
+      const startsBlock = currentBlock !== host.currentBlock;
+      if (startsBlock) {
+        host.currentBlock = currentBlock;
         host.blocks[measurement]++;
-        host.disordered ||= stamp < host.newest;
-        host.newest = Math.max(host.newest, stamp);
+        host.isOutOfOrder ||= stamp < host.newestStamp;
+        host.newestStamp = Math.max(host.newestStamp, stamp);
       }
       const block = host.blocks[measurement];
-      if (begins && !this.#isWhole) {
-        yield { series: exported(name, measurement), value: '', index, sample, host, block };
+      if (startsBlock && !this.#isSingleSection) {
+        yield { series: presenceSeries(name, measurement), value: '', index, sample, host, block };
       }
       const reading = trackedValue(sample);
       if (reading) yield { index, sample, host, block, ...reading };
     }
   }
 
-  #judge(pair: ReadingPair, seen: LastReading, runs: Runs): SeriesChange | undefined {
-    const { from, to, hole } = pair;
-    const { series, sample, index, host, block } = seen;
-    const isOwn = to.stamp === sample.stamp;
-    const change = { series, from, to, index, sample, isOnThisLine: isOwn, hasKnownTime: true };
-    if (!hole) return isChange(pair) ? change : undefined;
-    if (hole.state !== 'open' || !(isChange(pair) || series.field === '')) return undefined;
-    const isHinted = series.field === 'RetransTotal' && isOwn && runs.isNewest(to.stamp);
-    const unplaced = isHinted ? { ...change, hasKnownTime: false } : undefined;
-    if (isWide(pair) && series.field !== '') return unplaced;
+  #changeFor(pair: ReadingPair, reading: LineReading, runs: SeriesRuns): SeriesChange | undefined {
+    const { from, to, gap } = pair;
+    const { series, sample, index, host, block } = reading;
+    const isOnThisLine = to.stamp === sample.stamp;
+    const change = { series, from, to, index, sample, isOnThisLine, hasKnownTime: true };
+    if (!gap) return isChange(pair) ? change : undefined;
+    if (gap.state !== 'open' || !(isChange(pair) || series.field === '')) return undefined;
+    const isWorthMentioning = series.field === 'RetransTotal' && isOnThisLine && runs.isNewest(to.stamp);
+    const atUnknownTime = isWorthMentioning ? { ...change, hasKnownTime: false } : undefined;
+    if (isWide(pair) && series.field !== '') return atUnknownTime;
     const age = host.blocks[series.measurement] - block;
-    if (this.#isWhole || !host.disordered || age >= MAX_LATE_BLOCKS) {
-      hole.state = 'reported';
+    if (this.#isSingleSection || !host.isOutOfOrder || age >= MAX_LATE_BLOCKS) {
+      gap.state = 'reported';
       return change;
     }
-    hole.state = 'held';
-    this.#held.push({ ...seen, runs, hole });
-    return unplaced;
+    gap.state = 'held';
+    this.#held.push({ ...reading, runs, gap });
+    return atUnknownTime;
   }
 
   /** Returns the changes that were held long enough, to be shown with line `index`. */
   #release(index: number): SeriesChange[] {
     if (this.#held.length > MAX_HELD) this.#held = this.#held.slice(-MAX_HELD);
-    const due = ({ series, host, block }: Held): boolean =>
+    const isDue = ({ series, host, block }: HeldReading): boolean =>
       host.blocks[series.measurement] - block >= MAX_LATE_BLOCKS;
-    const released = this.#held.filter(due);
-    if (released.length > 0) this.#held = this.#held.filter((held) => !due(held));
-    return released.flatMap(({ series, sample, runs, hole }) => {
-      const pair = runs.across(hole);
-      hole.state = 'open';
+    const released = this.#held.filter(isDue);
+    if (released.length > 0) this.#held = this.#held.filter((held) => !isDue(held));
+    return released.flatMap(({ series, sample, runs, gap }) => {
+      const pair = runs.across(gap);
+      gap.state = 'open';
       if (!pair) return [];
       if (series.field !== '' && (!isChange(pair) || isWide(pair))) return [];
-      hole.state = 'reported';
+      gap.state = 'reported';
       return [
         { series, from: pair.from, to: pair.to, index, sample, isOnThisLine: false, hasKnownTime: true },
       ];
     });
   }
 
-  #hostOf(name: string): Host {
+  #hostOf(name: string): HostState {
     let host = this.#hosts.get(name);
     if (!host) {
-      host = { blocks: { tcp: 0, nic: 0, net: 0 }, current: '', newest: -Infinity, disordered: false };
+      host = {
+        blocks: { tcp: 0, nic: 0, net: 0 },
+        currentBlock: '',
+        newestStamp: -Infinity,
+        isOutOfOrder: false,
+      };
       this.#hosts.set(name, host);
     }
     return host;
@@ -213,16 +221,16 @@ const beginsBlock = (sample: Sample | undefined, first: Sample | undefined): boo
 
 const isChange = ({ from, to }: ReadingPair): boolean => from.value !== to.value;
 
-const isWide = ({ from, to }: ReadingPair): boolean => to.stamp - from.stamp > MAX_HOLE_MS;
+const isWide = ({ from, to }: ReadingPair): boolean => to.stamp - from.stamp > MAX_GAP_MS;
 
 /**
  * Returns one reading per second in time order, taking the highest value of a counter. Different states
  * within a second come from two sockets with the same addresses. They cannot be told apart, so the last one
  * is used.
  */
-function highestPerSecond(readings: readonly LastReading[]): LastReading[] {
+function highestPerSecond(readings: readonly LineReading[]): LineReading[] {
   const sorted = [...readings].sort((a, b) => a.sample.stamp - b.sample.stamp || a.index - b.index);
-  const highest: LastReading[] = [];
+  const highest: LineReading[] = [];
   let second: Stamp | undefined;
   for (const reading of sorted) {
     const last = highest.at(-1);
