@@ -168,7 +168,7 @@ node9 unknown: no GC log found for this server
     const timeIndex = await found.timeIndex();
     const { min, max } = timeIndex.range ?? assert.fail();
     const first = await findPauses(counted, timeIndex, { from: min, to: max });
-    assert.deepEqual([first.pauses.length, first.seen, reads], [1, 2, 1]);
+    assert.deepEqual([first.pauses.length, first.examinedCount, reads], [1, 2, 1]);
     assert.deepEqual(await findPauses(counted, timeIndex, { from: min, to: max }), first);
     assert.equal(reads, 1);
   });

@@ -66,6 +66,9 @@ describe('occurrences at random times', () => {
 describe('the chance', () => {
   it('agrees with counting by hand', () => {
     assert.equal(chanceOfAtMost(1, 4, 0.5).toFixed(4), (5 / 16).toFixed(4));
-    assert.equal(chanceOfExcess({ hits: 3, of: 4 }, { hits: 1, of: 4 }).toFixed(4), (17 / 70).toFixed(4));
+    assert.equal(
+      chanceOfExcess({ hits: 3, total: 4 }, { hits: 1, total: 4 }).toFixed(4),
+      (17 / 70).toFixed(4),
+    );
   });
 });

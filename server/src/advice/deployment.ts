@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type ServerMetrics, serverMetrics } from '../facts/attachments/serverMetrics.ts';
 import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
 import { formatServerList } from '../facts/names.ts';
-import { outagesOf, withoutTheEnd } from '../facts/outages/outages.ts';
+import { outagesOf, withoutFinalShutdown } from '../facts/outages/outages.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
 import { allServers } from '../facts/roles/leaders.ts';
 import { type Installation, installationOf } from '../facts/setup/installation.ts';
@@ -46,7 +46,7 @@ const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => 
 const isSameServer = (a: Server, b: Server): boolean => a.node === b.node;
 
 function stateOf(server: Server, cluster: Cluster): ServerState {
-  if (withoutTheEnd(outagesOf(server).slice(-1), cluster).some(({ isOpen }) => isOpen)) return 'out';
+  if (withoutFinalShutdown(outagesOf(server).slice(-1), cluster).some(({ isOpen }) => isOpen)) return 'out';
   if (server.hasOnlyExcerpts) return 'unknown';
   const lastServing = server.periods.findLast(isServing);
   if (lastServing) return lastServing.role === 'leading' ? 'leader' : 'up';

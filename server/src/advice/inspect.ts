@@ -129,8 +129,8 @@ export const checkLauncherLog = (
 ): AdviceStep => ({
   text,
   command: commonValue(deployment, servers, ({ launcher }) => {
-    if (launcher?.is === 'systemd') return shell`journalctl -u ${nameArg(launcher.unit)}`;
-    return launcher?.is === 'pod'
+    if (launcher?.kind === 'systemd') return shell`journalctl -u ${nameArg(launcher.unit)}`;
+    return launcher?.kind === 'pod'
       ? shell`kubectl -n ${nameArg(launcher.namespace)} describe pod ${nameArg(launcher.name)}`
       : undefined;
   }),

@@ -53,7 +53,7 @@ export function restartIfStillOut(
 /** Stops servers before their files are touched. */
 export function stop(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const warning = outageWarning(deployment, membersIn(deployment, servers));
-  const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.is === 'pod');
+  const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.kind === 'pod');
   return {
     text: sentences(
       t('Stop {0}, and prevent automatic restarts.', formatTargets(deployment, servers)),
@@ -157,7 +157,7 @@ function launchCommand(
   verb: 'start' | 'stop' | 'restart',
 ): string | undefined {
   return commonValue(deployment, servers, ({ launcher, configPath }) => {
-    switch (launcher?.is) {
+    switch (launcher?.kind) {
       case 'systemd':
         return shell`systemctl ${verb} ${nameArg(launcher.unit)}`;
       case 'script':

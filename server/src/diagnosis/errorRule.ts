@@ -8,7 +8,12 @@ import { parseLineTime } from '../facts/ends/timeOn.ts';
 import { type Evidence, asEvidence } from '../facts/evidence.ts';
 import { isPasted } from '../facts/excerpts/shortExcerpts.ts';
 import { capitalised, serverName } from '../facts/names.ts';
-import { errorsAtOnset, errorsDuring, type FatalError, isOvercome } from '../facts/outages/fatalErrors.ts';
+import {
+  errorsAtOnset,
+  errorsDuring,
+  type FatalError,
+  isErrorSuperseded,
+} from '../facts/outages/fatalErrors.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import type { Finding, ProblemFinding, Rule } from './rule.ts';
@@ -99,7 +104,7 @@ export function errorRule({
           isAlsoInConsoleOutput && (await lastOutputOf(outage, cluster)).map(findInConsole).find(Boolean);
         return line && explain(outage, cluster, { reason: line.text, line });
       }
-      if (isOvercome(last, errors, outage)) return undefined;
+      if (isErrorSuperseded(last, errors, outage)) return undefined;
       // A start that fails logs its error twice, and the first record says more.
       const error = matching.findLast(({ kind }) => kind !== 'start-failed') ?? last;
       const count = new Set(matching.filter(({ kind }) => kind === error.kind).map(({ at }) => at)).size;

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { quotedLine } from '../facts/attachments/attachments.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import type { EndReport } from '../facts/ends/endReport.ts';
-import { endReports, endsTheLog, momentOf, reportedEndOf } from '../facts/ends/reportedEnds.ts';
+import { endReports, coincidesWithLogEnd, timeOfReport, reportedEndOf } from '../facts/ends/reportedEnds.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import { serverName } from '../facts/names.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
@@ -53,11 +53,11 @@ export function fromEndReports(
     },
     async problems(cluster: Cluster) {
       const reports = (await endReports(cluster)).filter(
-        (report) => report.how === how && (report.isAboutZooKeeper || endsTheLog(report)),
+        (report) => report.how === how && (report.isAboutZooKeeper || coincidesWithLogEnd(report)),
       );
       const problems: ProblemFinding[] = [];
       for (const serverReports of listsBy(reports, ({ server, pod }) => server?.node ?? pod?.name).values()) {
-        const times = (await Promise.all(serverReports.map((report) => momentOf(report, cluster)))).sort(
+        const times = (await Promise.all(serverReports.map((report) => timeOfReport(report, cluster)))).sort(
           (a, b) => a - b,
         );
         const [report, from, to] = [

@@ -81,7 +81,7 @@ export interface ServerPause extends Interval {
 }
 
 /** The leader that a server followed during one period. */
-export interface Followed {
+export interface FollowedLeader {
   readonly period: RolePeriod;
   /** Undefined if its votes do not identify the leader. */
   readonly leader: number | undefined;
@@ -100,7 +100,7 @@ export interface Cluster {
   /** Servers that have only excerpts. They may also be in `servers` or `serversWithoutLogs`. */
   readonly excerptServers: readonly Server[];
   /** The leaders that servers followed, inferred from votes. Not needed if all servers have complete logs. */
-  readonly followed: ReadonlyMap<RolePeriod, Followed>;
+  readonly followedLeaders: ReadonlyMap<RolePeriod, FollowedLeader>;
   /**
    * How many servers vote at any time, including those without logs. To test for a quorum, use
    * `facts/quorum.ts`.
@@ -139,7 +139,7 @@ export const isServing = ({ role, servingFrom, beganBefore, isSplitBrain }: Role
     (servingFrom !== undefined || beganBefore === true));
 
 /** Whether no log shows a server starting, so that the logs may be windows cut from longer ones. */
-export const mayBeCut = ({ servers }: Cluster): boolean =>
+export const mayBeTruncated = ({ servers }: Cluster): boolean =>
   !servers.some(({ periods }) => periods.some(({ role }) => role === 'starting'));
 
 /** Whether a server counts for the quorum. */

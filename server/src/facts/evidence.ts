@@ -23,7 +23,7 @@ export interface Evidence extends LineLocation {
 export const asEvidence = (at: LineLocation | undefined, title: string, count = 1): Evidence | undefined =>
   at && { uri: at.uri, line: at.line, title, ...(count > 1 && { count }) };
 
-export const placeOf = ({ uri, line }: LineLocation): LineLocation => ({ uri, line });
+export const lineLocationOf = ({ uri, line }: LineLocation): LineLocation => ({ uri, line });
 
 export const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
   a.uri === b?.uri && a.line === b.line;

@@ -30,7 +30,7 @@ export class Omissions {
     note: () => string,
   ): Item[] {
     const older = items.slice(0, -max);
-    if (older.length > 0) this.add(note(), hullOf(older.map(spanOf)));
+    if (older.length > 0) this.add(note(), enclosingSpan(older.map(spanOf)));
     return items.slice(-max);
   }
 
@@ -38,7 +38,7 @@ export class Omissions {
   within({ from, to }: Span): Omission[] {
     return [...this.#spansByNote].flatMap(([note, spans]) => {
       const overlapping = [...spans.values()].filter((span) => span.from <= to && span.to >= from);
-      return overlapping.length === 0 ? [] : [{ note, span: hullOf(overlapping) }];
+      return overlapping.length === 0 ? [] : [{ note, span: enclosingSpan(overlapping) }];
     });
   }
 }
@@ -54,7 +54,7 @@ export const keepNewest = <Item extends Span>(
 ): Item[] => omissions.keepNewest(items, max, (item) => item, note);
 
 /** The span from the first to the last of some spans. There must be one. */
-export const hullOf = (spans: readonly Span[]): Span =>
+export const enclosingSpan = (spans: readonly Span[]): Span =>
   spans.reduce((a, b) => ({ from: Math.min(a.from, b.from), to: Math.max(a.to, b.to) }), {
     from: Infinity,
     to: -Infinity,

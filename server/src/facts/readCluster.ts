@@ -14,7 +14,7 @@ import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
-import { byProcess } from './pauses/otherProcesses.ts';
+import { splitGcLogsByProcess } from './pauses/otherProcesses.ts';
 import { inferFromPeers } from './roles/inferFromPeers.ts';
 import { timingsOf } from './setup/timings.ts';
 
@@ -89,7 +89,7 @@ export async function readCluster(
       isObserver: isObserver(member),
       isUnnamed: realMembers.length === 1 && serverLogs.length > 0 && !HOST_LIKE.test(node.name),
       hasOnlyExcerpts: hasOnlyExcerpts(member),
-      gcLogs: byProcess(logs).own,
+      gcLogs: splitGcLogsByProcess(logs).own,
       troubles,
       pauses: troubles.filter(({ category }) => category === 'paused'),
       timeoutMs: tick * (syncLimit?.value ?? DEFAULTS.syncLimit),

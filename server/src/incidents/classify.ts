@@ -116,7 +116,7 @@ function incidentFrom(
     outages.some(({ isEndUnknown, dropout }) => isEndUnknown ?? dropout) ||
     areOthersUnobserved(outages, cluster);
   const hasLeaderKeptLeading = outages.every(
-    ({ lostRole }) => cluster.followed.get(lostRole)?.keptLeading === true,
+    ({ lostRole }) => cluster.followedLeaders.get(lostRole)?.keptLeading === true,
   );
   const noWritesMs =
     isQuorumUnknown || hasLeaderKeptLeading
@@ -178,7 +178,7 @@ export async function withoutDisprovedQuorumLoss(
 /** Whether some servers have no logs, and all servers with logs were unavailable and so could not observe them. */
 function areOthersUnobserved(
   outages: readonly DiagnosedOutage[],
-  { servers, size, voters, followed }: Cluster,
+  { servers, size, voters, followedLeaders }: Cluster,
 ): boolean {
   const areAllStandalone = servers.every((server) => periodsInRole(server, 'standalone').length > 0);
   if (servers.length >= size && (areAllStandalone || voters > 1)) return false;
@@ -188,7 +188,7 @@ function areOthersUnobserved(
   return servers.every((server) =>
     outages.some(({ server: outageServer, nextRole, lostRole, cause }) => {
       if (outageServer !== server) return false;
-      const { keptLeading } = followed.get(lostRole) ?? {};
+      const { keptLeading } = followedLeaders.get(lostRole) ?? {};
       const couldObserve = nextRole.role === 'looking' && cause.pause === undefined && isLeaderLossObserved;
       return !couldObserve && keptLeading !== true;
     }),

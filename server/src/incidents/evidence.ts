@@ -16,7 +16,7 @@ import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../facts/messages/troubleTexts.ts';
 import { serverName } from '../facts/names.ts';
-import { failureMeanwhile, lastFailure } from '../facts/outages/failedStarts.ts';
+import { exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
 import { allServers } from '../facts/roles/leaders.ts';
 import { nextServing, periodsBegunIn } from '../facts/roles/periods.ts';
 import { wroteText } from '../facts/storage/writes.ts';
@@ -125,7 +125,7 @@ async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Pro
     ...otherFaultLines,
     ...outages
       .slice(0, MAX_LINES)
-      .map((outage) => asEvidence(failureMeanwhile(outage), t('{0} exited', serverName(outage.server)))),
+      .map((outage) => asEvidence(exitFailureDuring(outage), t('{0} exited', serverName(outage.server)))),
     busiestWriter && asEvidence(busiestWriter.first, wroteText(busiestWriter)),
     ...cluster.servers.map((server) => leaderDetectionLine(server, incident, cluster)),
     ...(await otherServerLines(incident, cluster)),

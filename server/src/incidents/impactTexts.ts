@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { type OutageState, stateOf } from '../facts/outages/outageState.ts';
+import { type OutageState, outageStateOf } from '../facts/outages/outageState.ts';
 import { shift } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
@@ -139,7 +139,7 @@ function flappingImpact(incident: DiagnosedIncident, subject: string | undefined
 
 /** Reports the state, at the end of the logs, of the servers that did not rejoin. */
 function stillOutImpact(stillOut: readonly Server[], subject: string | undefined): Impact {
-  const states = listsBy(stillOut, (server) => stateOf(server, server.periods.at(-1)));
+  const states = listsBy(stillOut, (server) => outageStateOf(server, server.periods.at(-1)));
   const impacts = [...states].map(([state, servers]) =>
     stateImpact(
       state,

@@ -4,8 +4,8 @@ import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, periodAt, type Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
-import { failedStartText, failureMeanwhile, lastFailure } from '../facts/outages/failedStarts.ts';
-import { stateOf } from '../facts/outages/outageState.ts';
+import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
+import { outageStateOf } from '../facts/outages/outageState.ts';
 import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
@@ -261,7 +261,7 @@ function electionText(incident: DiagnosedIncident): string | undefined {
 /** Names the first server whose process exited while it was unavailable for another reason. */
 function exitDuringOutageText({ outages }: DiagnosedIncident): string | undefined {
   for (const outage of outages) {
-    const why = failureMeanwhile(outage)?.text.replace(/\.$/, '');
+    const why = exitFailureDuring(outage)?.text.replace(/\.$/, '');
     if (why !== undefined)
       return t('{0} exited during the outage: {1}.', capitalised(serverName(outage.server)), quoteLog(why));
   }
@@ -329,7 +329,7 @@ function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined
   const servers = distinctServers(stillOut);
   if (servers.length === 0) return undefined;
   const names = capitalised(formatServerList(servers));
-  if (servers.some((server) => stateOf(server, periodAt(server, from)) !== 'down'))
+  if (servers.some((server) => outageStateOf(server, periodAt(server, from)) !== 'down'))
     return servers.length === 1
       ? t('{0} was already outside the quorum.', names)
       : t('{0} were already outside the quorum.', names);

@@ -2,9 +2,14 @@ import { t } from '@vscode/l10n';
 import { diagnoseOutage, diagnoseTogether } from '../diagnosis/diagnose.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { findExcerptOutages, leaderOutageOf } from '../facts/links/excerptOutages.ts';
-import { hullOf, type Omission } from '../facts/omissions.ts';
+import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { withUnloggedElection } from '../facts/outages/elections.ts';
-import { outagesOf, type ServerOutage, withoutTheEnd, withUnknownEnd } from '../facts/outages/outages.ts';
+import {
+  outagesOf,
+  type ServerOutage,
+  withoutFinalShutdown,
+  withUnknownEnd,
+} from '../facts/outages/outages.ts';
 import { findStalls } from '../facts/outages/stalls.ts';
 import { type Clusters, readCluster } from '../facts/readCluster.ts';
 import { allServers } from '../facts/roles/leaders.ts';
@@ -87,7 +92,9 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
   const clusters = await clusterOf(snapshot);
   const { complete: cluster } = clusters;
-  const outages = withoutTheEnd(allServers(cluster).flatMap(outagesOf), cluster).sort((a, b) => a.to - b.to);
+  const outages = withoutFinalShutdown(allServers(cluster).flatMap(outagesOf), cluster).sort(
+    (a, b) => a.to - b.to,
+  );
   for (const note of [...partlyReadNotes(snapshot), ...(await skippedFileNotes(snapshot))])
     cluster.omissions.add(note);
   /** The cached result for the most recently requested span. */
@@ -146,7 +153,7 @@ async function incidentsWithin(
     serverIncidents: serverIncidents.sort((a, b) => a.from - b.from),
     expiryIncidents: await findExpiredSessions(cluster, [...roleIncidents, ...excerptIncidents]),
     notes: excerpts.notes,
-    omissions: omitted.length > 0 ? [{ note, span: hullOf(omitted) }] : [],
+    omissions: omitted.length > 0 ? [{ note, span: enclosingSpan(omitted) }] : [],
     ...(omitted.length > 0 && { totalOutages }),
   };
 }

@@ -3,7 +3,7 @@ import { diagnoseWait } from '../diagnosis/diagnose.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { failedStarts, lastFailure } from '../facts/outages/failedStarts.ts';
-import { type Wait, waitsToJoin } from '../facts/outages/joining.ts';
+import { type JoinWait, waitsToJoin } from '../facts/outages/joining.ts';
 import { failuresIn } from '../facts/outages/outages.ts';
 import { endOfLeadership, leaderDuring, leadershipsOf, leadershipOverlaps } from '../facts/roles/leaders.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
@@ -19,7 +19,7 @@ export async function withNotJoined(
   existingIncidents: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): Promise<DiagnosedIncident[]> {
-  const waits: Wait[] = [];
+  const waits: JoinWait[] = [];
   const complete = cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
   const servers = [...complete, ...cluster.excerptServers];
   if (servers.length > MAX_SERVERS)
@@ -90,7 +90,7 @@ const isPartOf = (outage: DiagnosedOutage, wait: Interval & { readonly server: S
 
 /** Diagnoses waits to join. Keeps those that have a cause, are too long, or end in a failure. */
 async function diagnoseWaits(
-  waits: readonly Wait[],
+  waits: readonly JoinWait[],
   existingIncidents: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): Promise<DiagnosedOutage[]> {
@@ -113,7 +113,7 @@ async function diagnoseWaits(
   return diagnosedWaits;
 }
 
-function isNotableWait(wait: Wait): boolean {
+function isNotableWait(wait: JoinWait): boolean {
   const { server, from, to, isOpen, isStartUnknown, shownBy, nextRole } = wait;
   if (shownBy === 'nothing') return false;
   if (isOpen ? lastFailure(wait) : failedStarts(wait)[0]) return true;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { compareVersions, parseVersion } from '../../cluster/version.ts';
-import { type Evidence, placeOf } from '../../facts/evidence.ts';
+import { type Evidence, lineLocationOf } from '../../facts/evidence.ts';
 import { isVersion } from '../../facts/setup/banners.ts';
 import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from '../rule.ts';
 import type { SearchScope } from './bug.ts';
@@ -33,7 +33,7 @@ function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
   const line = evidenceOf(match);
   const { fix, prevention } = finding;
   const added: Partial<Finding> = {
-    knownBug: { id, fixedIn: [...fixedIn], words: text, at: placeOf(line) },
+    knownBug: { id, fixedIn: [...fixedIn], words: text, at: lineLocationOf(line) },
     ...('count' in finding
       ? { text: sentences(finding.text, text) }
       : { detail: sentences(finding.detail, text) }),

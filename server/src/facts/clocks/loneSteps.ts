@@ -10,7 +10,7 @@ import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
 import type { Omissions } from '../omissions.ts';
 
 /** A clock step that is visible in a single log. */
-export interface LoneStep {
+export interface SingleLogStep {
   /** Negative if the clock was set back. */
   readonly byMs: number;
   /** The last record before the step, and the first one after it. */
@@ -30,7 +30,7 @@ const MAX_JUMPS = 32;
 const MAX_SLEW = 1 / 12;
 
 /** Finds where the dates of a GC log jump relative to the JVM's uptime, which no clock change affects. Never rejects. */
-export async function uptimeSteps(log: LogFile, clock: Clock): Promise<LoneStep[]> {
+export async function uptimeSteps(log: LogFile, clock: Clock): Promise<SingleLogStep[]> {
   if (!log.dialect.hasPauses || log.dating || log.quoted || log.dialect.timeBase !== 'utc') return [];
   const blocks = await blocksWithJumps(log).catch(() => []);
   const records = blocks.flatMap((block) => block.records());
@@ -103,7 +103,7 @@ async function jvmStartAt(log: LogFile, index: number, count: number): Promise<n
 const MAX_STEP_BACK_MS = 14 * 60_000;
 
 /** Finds where the timestamps of a server log go back. Never rejects. */
-export async function stepsBack(log: LogFile, clock: Clock, omissions?: Omissions): Promise<LoneStep[]> {
+export async function stepsBack(log: LogFile, clock: Clock, omissions?: Omissions): Promise<SingleLogStep[]> {
   if (log.quoted) return [];
   const { steps = [], searchedFrom } = (await stepsBackIn(log).catch(() => undefined)) ?? {};
   if (searchedFrom !== undefined)

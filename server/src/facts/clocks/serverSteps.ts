@@ -5,7 +5,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
-import { type LoneStep, stepsBack, uptimeSteps } from './loneSteps.ts';
+import { type SingleLogStep, stepsBack, uptimeSteps } from './loneSteps.ts';
 
 /**
  * A step of a server's clock. `source` is the evidence: a comparison with other servers' commits, the uptime
@@ -13,7 +13,7 @@ import { type LoneStep, stepsBack, uptimeSteps } from './loneSteps.ts';
  */
 export type ServerStep =
   | (MeasuredStep & { readonly source: 'commits'; readonly clock: Clock; readonly isCorrected: boolean })
-  | (LoneStep & { readonly source: 'uptime' | 'timestamps' });
+  | (SingleLogStep & { readonly source: 'uptime' | 'timestamps' });
 
 /** Finds the steps of a server's clock from the best source that shows any. Never rejects. */
 export async function serverSteps(
@@ -46,7 +46,7 @@ const NOTICE_MS = 10_000;
  * Whether a forward jump has another explanation: the next JVM writes to the same file, or a suspended
  * virtual machine resumes.
  */
-const isInterruption = ({ byMs, after, before }: LoneStep, periods: readonly RolePeriod[]): boolean =>
+const isInterruption = ({ byMs, after, before }: SingleLogStep, periods: readonly RolePeriod[]): boolean =>
   byMs > 0 &&
   periods.some(
     ({ role, from }) =>

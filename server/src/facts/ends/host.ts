@@ -18,7 +18,7 @@ export async function endsOnHosts(cluster: Cluster): Promise<EndReport[]> {
 }
 
 /** Parses how a process ended from a line of systemd. */
-export function signalIn(text: string): EndReport['how'] | undefined {
+export function parseSystemdEnd(text: string): EndReport['how'] | undefined {
   if (/oom-kill['")]|by the OOM killer|systemd-oomd(?: killed|\[\d+\]: Killed) /.test(text))
     return 'oom-kill';
   if (/code=killed, (?:status=9\/|signal=)KILL|status=137\b/.test(text)) return 'sigkill';
@@ -32,8 +32,8 @@ function endInStatus(file: AttachedFile, cluster: Cluster): EndReport[] {
   const unit = lines.map(({ text }) => unitIn(text)).find(Boolean) ?? '';
   const active = lines.find(({ text }) => /^ +Active: (?:failed|inactive|activating)/.test(text));
   const main = lines.find(({ text }) => /^ +Main PID: /.test(text));
-  const line = [active, main].find((raw) => signalIn(raw?.text ?? ''));
-  const how = signalIn(line?.text ?? '');
+  const line = [active, main].find((raw) => parseSystemdEnd(raw?.text ?? ''));
+  const how = parseSystemdEnd(line?.text ?? '');
   if (!active || !line || !how || !ZOOKEEPER_NAME.test(unit)) return [];
   return [
     {
@@ -69,7 +69,7 @@ function endsInLog(file: AttachedFile, unitEnds: readonly EndReport[], cluster: 
     });
     const pid = /Killed process (\d+)(?:, UID \d+,)? \(java\)/.exec(line.text)?.[1];
     if (pid === undefined) {
-      const how = SYSTEMD.test(line.text) ? signalIn(line.text) : undefined;
+      const how = SYSTEMD.test(line.text) ? parseSystemdEnd(line.text) : undefined;
       return how && ZOOKEEPER_NAME.test(unitIn(line.text))
         ? [{ ...origin(), how, isAboutZooKeeper: true }]
         : [];

@@ -5,7 +5,7 @@ import type { EndReport } from './endReport.ts';
 import { parseLineTime } from './timeOn.ts';
 
 /** Finds the process ends in the JVM's console output and crash reports. */
-export async function endsOfJvms(cluster: Cluster): Promise<EndReport[]> {
+export async function endsInJvmOutput(cluster: Cluster): Promise<EndReport[]> {
   const crashes = (await attachmentsOf(cluster, 'jvm-crash')).flatMap((file) => {
     const command = file.lines.find(({ text }) => /^(?:Command Line|java_command): /.test(text));
     const isOurs = file.lines.some(({ text }) => /QuorumPeerMain|ZooKeeperServerMain/.test(text));

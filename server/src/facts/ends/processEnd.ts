@@ -11,7 +11,7 @@ import { troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { pauseUntil } from '../pauses/serverPauses.ts';
 import { nextPeriod, periodsBegunIn } from '../roles/periods.ts';
-import { silentSinceFor, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
+import { lastHeardByWitness, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
 
 type JvmEnd = LineLocation & { readonly at: Instant };
 
@@ -78,7 +78,9 @@ async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise
   const witness = witnessAfter(pause?.from ?? from, server, cluster);
   if (!witness || witness.trouble.at > nextRole.to) return {};
   if (pause && witness.trouble.at <= from) return { pause, timeout: witness.trouble };
-  return nextRole.startsAtLastRecord ? { silentSince: instant(Math.max(from, silentSinceFor(witness))) } : {};
+  return nextRole.startsAtLastRecord
+    ? { silentSince: instant(Math.max(from, lastHeardByWitness(witness))) }
+    : {};
 }
 
 /** Whether the log reports the end of its process. Otherwise only the next start shows it. */

@@ -8,8 +8,8 @@ import { findFullHeap } from '../pauses/fullHeap.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import { outputAtEnd } from './consoleOutput.ts';
 import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
-import { endsOnHosts, signalIn } from './host.ts';
-import { endInOutput, endsOfJvms } from './jvm.ts';
+import { endsOnHosts, parseSystemdEnd } from './host.ts';
+import { endInOutput, endsInJvmOutput } from './jvm.ts';
 import { endsInKubernetes } from './kubernetes.ts';
 import { processEndOf } from './processEnd.ts';
 
@@ -36,7 +36,7 @@ const ORDER: readonly EndReport['how'][] = [
 
 /** All reports about ended processes in the files that were collected with the logs. */
 export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> => [
-  ...(await endsOfJvms(cluster)),
+  ...(await endsInJvmOutput(cluster)),
   ...(await endsInKubernetes(cluster)),
   ...(await endsOnHosts(cluster)),
 ]);
@@ -142,7 +142,9 @@ async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
   const jvmReport = endInOutput(lines);
   const signals = lines.flatMap((line) => {
     const how =
-      line.text.includes('.service') && ZOOKEEPER_NAME.test(line.text) ? signalIn(line.text) : undefined;
+      line.text.includes('.service') && ZOOKEEPER_NAME.test(line.text)
+        ? parseSystemdEnd(line.text)
+        : undefined;
     return how ? [{ ...base, how, line }] : [];
   });
   return [...(jvmReport ? [{ ...base, ...jvmReport }] : []), ...signals];
@@ -152,7 +154,7 @@ async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
  * Dates a report by the end of the process that it fits, else by its own time, else after the last line of
  * its server.
  */
-export async function momentOf(report: EndReport, cluster: Cluster): Promise<Instant> {
+export async function timeOfReport(report: EndReport, cluster: Cluster): Promise<Instant> {
   const { server, at = await inferEndTime(report, cluster), modified } = report;
   const down = server?.periods.findLast(
     (period) => period.role === 'down' && matchesEnd(report, server, period, false),
@@ -163,7 +165,7 @@ export async function momentOf(report: EndReport, cluster: Cluster): Promise<Ins
 /**
  * Whether a server's log ends just before the time of a report, so that the report may be about that server.
  */
-export function endsTheLog({ server, at = instant(NaN) }: EndReport): boolean {
+export function coincidesWithLogEnd({ server, at = instant(NaN) }: EndReport): boolean {
   const sinceLastLine = at - (server?.periods.at(-1)?.to ?? NaN);
   return sinceLastLine > -1_000 && sinceLastLine <= SHORT_GAP_MS;
 }

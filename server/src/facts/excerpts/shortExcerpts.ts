@@ -56,7 +56,10 @@ const JOINED: readonly MessageKind[] = [
 ];
 
 /** Finds a server's messages of the given kinds after the last sign that it had joined the ensemble. */
-export async function messagesWhileOut(server: Server, kinds: readonly MessageKind[]): Promise<Message[]> {
+export async function messagesSinceLastJoin(
+  server: Server,
+  kinds: readonly MessageKind[],
+): Promise<Message[]> {
   const joinedAt = (await messagesOf(server, JOINED, ALL_TIME)).at(-1)?.at ?? -Infinity;
   return (await messagesOf(server, kinds, ALL_TIME)).filter(({ at }) => at > joinedAt);
 }

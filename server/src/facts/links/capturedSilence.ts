@@ -20,9 +20,9 @@ export const capturedSilences = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<PacketVerdict[]> => {
     const captures = capturesOf(cluster);
     if (captures.length === 0 || outage.dropout || outage.stall) return [];
-    const { leader, leaderTimeout, leaderWentOn } = leaderLinkOf(outage, cluster);
+    const { leader, leaderTimeout, leaderKeptLeading } = leaderLinkOf(outage, cluster);
     // The leader's own outage explains this one.
-    if (leader && !leaderTimeout && !leaderWentOn) return [];
+    if (leader && !leaderTimeout && !leaderKeptLeading) return [];
     if (budgetOf(cluster).outages-- <= 0) {
       cluster.omissions.add(t('Packet captures were read for only {0} outages.', MAX_OUTAGES), outage);
       return [];
@@ -39,7 +39,7 @@ export const capturedSilences = cached(
  * known server.
  */
 export function capturedFreeze(verdict: PacketVerdict, cluster: Cluster): ServerPause | undefined {
-  const server = serverAt(verdict.silent, cluster);
+  const server = serverAtSocket(verdict.silent, cluster);
   const [, ackLine] = verdict.lines;
   if (verdict.kind !== 'process-stopped' || !server || !ackLine) return undefined;
   const at = { uri: ackLine.uri, line: ackLine.line };
@@ -77,7 +77,7 @@ export const withServerNames = (
   cluster: Cluster,
 ): string =>
   [silent, other].reduce((text, socket) => {
-    const server = serverAt(socket, cluster);
+    const server = serverAtSocket(socket, cluster);
     const annotated = cluster.ensemble.addresses.named(socket);
     return server
       ? text.replace(text.includes(annotated) ? annotated : socket, () => serverName(server))
@@ -85,7 +85,7 @@ export const withServerNames = (
   }, original);
 
 /** The server that has an address. */
-export function serverAt(address: string, cluster: Cluster): Server | undefined {
+export function serverAtSocket(address: string, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.addresses.serverAt(address);
   return owner && allServers(cluster).find(({ myid }) => myid === owner.myid);
 }

@@ -13,11 +13,11 @@ export interface HistorySide {
   readonly last?: DatedSegment;
   readonly next?: DatedSegment;
   /** The number of ACKs without data between `last` and `next`. */
-  readonly answers: number;
+  readonly ackCount: number;
   /** How many of those ACKs had a zero window. */
-  readonly full: number;
+  readonly zeroWindowCount: number;
   /** The number of retransmissions. */
-  readonly resent: number;
+  readonly retransmissionCount: number;
 }
 
 /** The traffic on a connection around a moment, according to a capture. */
@@ -67,7 +67,7 @@ function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant)
   const data = sentSegments.filter(({ bytes, isRetransmission }) => bytes > 0 && !isRetransmission);
   const last = data.findLast(({ at }) => at <= moment);
   const next = data.find(({ at }) => at > moment);
-  const answers = sentSegments.filter(
+  const acks = sentSegments.filter(
     ({ at, bytes, ends }) =>
       bytes === 0 && !ends && at > (last?.at ?? -Infinity) && at < (next?.at ?? Infinity),
   );
@@ -75,9 +75,9 @@ function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant)
     end,
     ...(last ? { last } : {}),
     ...(next ? { next } : {}),
-    answers: answers.length,
-    full: answers.filter(({ isFull }) => isFull).length,
-    resent: sentSegments.filter(({ isRetransmission }) => isRetransmission).length,
+    ackCount: acks.length,
+    zeroWindowCount: acks.filter(({ isFull }) => isFull).length,
+    retransmissionCount: sentSegments.filter(({ isRetransmission }) => isRetransmission).length,
   };
 }
 

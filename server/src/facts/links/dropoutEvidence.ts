@@ -3,7 +3,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
 import type { Evidence } from '../evidence.ts';
 import { serverName } from '../names.ts';
-import { type Dropout, seenAt } from './dropouts.ts';
+import { type Dropout, addressLineOf } from './dropouts.ts';
 import type { LinkLine } from './linkLines.ts';
 
 const MAX_LINES = 12;
@@ -47,7 +47,7 @@ function lineTitle(line: LinkLine, dropouts: readonly Dropout[]): string {
     ({ leaderLines, learnerLines }) => leaderLines.includes(line) || learnerLines.includes(line),
   );
   const learner = line.learner ?? dropout?.myid;
-  const host = (dropout && seenAt(dropout))?.host ?? line.host;
+  const host = (dropout && addressLineOf(dropout))?.host ?? line.host;
   const name = serverName({
     myid: learner,
     node: (side === 'learner' ? node : undefined) ?? host ?? t('a follower'),

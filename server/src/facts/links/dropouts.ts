@@ -113,20 +113,21 @@ function learnerDropouts(lines: readonly LinkLine[]): Dropout[] {
 }
 
 /** Returns the leader's first line that has the learner's address. */
-export const seenAt = ({ leaderLines }: Dropout): LinkLine | undefined =>
+export const addressLineOf = ({ leaderLines }: Dropout): LinkLine | undefined =>
   leaderLines.find(({ host }) => host !== undefined);
 
 /** Links an address to a myid where both ends, and nobody else, logged a lost connection at the same moment. */
 function identifyByCoincidence(onLeader: readonly Dropout[], onLearners: readonly Dropout[]): void {
   const idsByHost = new Map<string, Set<number | undefined>>();
   for (const leader of onLeader) {
-    const host = seenAt(leader)?.host;
+    const host = addressLineOf(leader)?.host;
     if (host === undefined || isLoopback(host) || leader.myid !== undefined) continue;
     const learner = only(dropoutsNear(onLearners, leader.at, COINCIDENCE_MS));
     if (learner && dropoutsNear(onLeader, leader.at, 2 * COINCIDENCE_MS).length === 1)
       idsByHost.set(host, (idsByHost.get(host) ?? new Set()).add(learner.myid));
   }
-  for (const leader of onLeader) leader.myid ??= only([...(idsByHost.get(seenAt(leader)?.host ?? '') ?? [])]);
+  for (const leader of onLeader)
+    leader.myid ??= only([...(idsByHost.get(addressLineOf(leader)?.host ?? '') ?? [])]);
 }
 
 /** How many dropouts on each side of a moment are compared. There may be thousands a minute. */
@@ -173,7 +174,7 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
   )
     return false;
   const lateMs = learner.at - leader.at;
-  const seenHost = seenAt(leader)?.host;
+  const seenHost = addressLineOf(leader)?.host;
   const kinds = new Set(leader.leaderLines.map(({ kind }) => kind));
   const gaveUp = kinds.has('timeout') || kinds.has('no-ack');
   // Clients and servers may use different networks, so different addresses do not rule out a match.

@@ -45,11 +45,14 @@ export async function widenToTrouble(
   ensemble: Ensemble | undefined,
   control: TaskControl = {},
 ): Promise<CorrelationWindow> {
-  const { first, dense } = await troubleBefore(window.from, facts, logs, ensemble, control);
+  const { first, tooDenseLogs } = await troubleBefore(window.from, facts, logs, ensemble, control);
   const notes = [...(window.notes ?? [])];
-  if (dense.length > 0)
+  if (tooDenseLogs.length > 0)
     notes.push(
-      t('{0} not searched for earlier TCP problems (too many samples per second)', dense.join(t(', '))),
+      t(
+        '{0} not searched for earlier TCP problems (too many samples per second)',
+        tooDenseLogs.join(t(', ')),
+      ),
     );
   if (!first) return notes.length === 0 ? window : { ...window, notes };
   return {
@@ -70,13 +73,13 @@ export async function troubleBefore(
   logs: readonly DatedLog[],
   ensemble: Ensemble | undefined,
   control: TaskControl = {},
-): Promise<Beginning> {
+): Promise<TroubleRange> {
   const connection = lostConnectionOf(facts, ensemble);
-  if (!connection) return { dense: [] };
+  if (!connection) return { tooDenseLogs: [] };
   const troubleRange = await findTroubleRange(connection, facts.instant, logs, control);
   return troubleRange.first && troubleRange.first.from < moment
     ? troubleRange
-    : { dense: troubleRange.dense };
+    : { tooDenseLogs: troubleRange.tooDenseLogs };
 }
 
 /** `23 s with retransmissions on …:33556 → …:2888`. */
@@ -112,11 +115,11 @@ export function beganText({ from, ends: [local, peer], kind }: ConnectionTrouble
 }
 
 /** The first and last record of continuous trouble on a connection. */
-export interface Beginning {
+export interface TroubleRange {
   readonly first?: ConnectionTrouble;
   readonly last?: ConnectionTrouble;
   /** Names of the logs that were not read, because they have too many records. */
-  readonly dense: readonly string[];
+  readonly tooDenseLogs: readonly string[];
 }
 
 /**
@@ -128,9 +131,9 @@ async function findTroubleRange(
   pivot: Instant,
   logs: readonly DatedLog[],
   control: TaskControl,
-): Promise<Beginning> {
+): Promise<TroubleRange> {
   const withTrouble = logs.filter(({ log }) => log.dialect.hasTrouble);
-  const dense = new Set<string>();
+  const tooDenseLogs = new Set<string>();
   let first: ConnectionTrouble | undefined;
   let last: ConnectionTrouble | undefined;
   let readFrom = pivot;
@@ -141,7 +144,7 @@ async function findTroubleRange(
     const troubles = await Promise.all(
       withTrouble.map(async (datedLog) => {
         const logTroubles = await troubleIn(datedLog, connection, range, control);
-        if (logTroubles === 'dense') dense.add(nameOf(datedLog.log));
+        if (logTroubles === 'dense') tooDenseLogs.add(nameOf(datedLog.log));
         return logTroubles === 'dense' ? [] : logTroubles;
       }),
     );
@@ -151,7 +154,7 @@ async function findTroubleRange(
     last ??= troubles.flat().reduce((a, b) => (b.from > a.from ? b : a), earliest);
     readFrom = from;
   }
-  return { ...(first && last ? { first, last } : {}), dense: [...dense] };
+  return { ...(first && last ? { first, last } : {}), tooDenseLogs: [...tooDenseLogs] };
 }
 
 const earliestOf = (troubles: readonly ConnectionTrouble[]): ConnectionTrouble | undefined =>

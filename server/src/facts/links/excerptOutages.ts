@@ -12,7 +12,7 @@ import {
   WITHOUT_LOGS,
 } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
-import { type Dropout, findDropouts, linesOf, seenAt } from './dropouts.ts';
+import { type Dropout, findDropouts, linesOf, addressLineOf } from './dropouts.ts';
 import { isLoopback, readLinkLines } from './linkLines.ts';
 import { findPortProbes, isRegular } from './portProbes.ts';
 import { isWarnLog } from './warnLogs.ts';
@@ -128,7 +128,7 @@ const RETRY_MS = 10;
  */
 function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
   const keyOf = (dropout: Dropout): number | string | undefined => {
-    const [learnerLine, host] = [dropout.learnerLines[0], seenAt(dropout)?.host];
+    const [learnerLine, host] = [dropout.learnerLines[0], addressLineOf(dropout)?.host];
     return (
       dropout.myid ?? learnerLine?.node ?? (host !== undefined && !isLoopback(host) ? host : learnerLine?.uri)
     );
@@ -155,7 +155,7 @@ function learnerOf(dropout: Dropout, cluster: Cluster): Server {
     myid,
     learnerLines: [learnerLine],
   } = dropout;
-  const addressLine = seenAt(dropout);
+  const addressLine = addressLineOf(dropout);
   const address =
     addressLine?.host !== undefined && isLoopback(addressLine.host) ? addressLine.address : addressLine?.host;
   const owner = only(

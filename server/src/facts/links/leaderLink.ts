@@ -4,7 +4,7 @@ import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
-import { type Beginning, troubleBefore } from './earlierTrouble.ts';
+import { type TroubleRange, troubleBefore } from './earlierTrouble.ts';
 
 /** The lines about the connection between a server and its leader at the start of an outage. */
 export interface LeaderLink {
@@ -15,12 +15,12 @@ export interface LeaderLink {
   /** The message in which the leader timed out waiting for it. */
   readonly leaderTimeout?: TroubleMessage | undefined;
   /** True if its votes show that the leader remained the leader. */
-  readonly leaderWentOn?: boolean | undefined;
+  readonly leaderKeptLeading?: boolean | undefined;
 }
 
 export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): LeaderLink => {
-  const leaderWentOn = cluster.followed.get(outage.lostRole)?.keptLeading;
-  if (!isInOwnLog(outage)) return { leaderWentOn };
+  const leaderKeptLeading = cluster.followedLeaders.get(outage.lostRole)?.keptLeading;
+  if (!isInOwnLog(outage)) return { leaderKeptLeading };
   // A diagnosed outage begins with its fault, before the lines that report it.
   const loggedOutage = { ...outage, from: instant(Math.max(outage.from, outage.nextRole.from)) };
   const leader = leaderOf(loggedOutage, cluster);
@@ -33,7 +33,7 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
   );
   const disconnect = losses.find(({ category }) => category !== 'learner-hung-up');
   const leaderTimeout = disconnect && leader && findLeaderTimeout(leader, outage, disconnect.at);
-  return { leader, lost: leaderTimeout ? disconnect : losses[0], leaderTimeout, leaderWentOn };
+  return { leader, lost: leaderTimeout ? disconnect : losses[0], leaderTimeout, leaderKeptLeading };
 });
 
 /** When a learner and its leader stopped hearing each other, if a timeout on either side ended their connection. */
@@ -56,7 +56,7 @@ export const retransmissionsBefore = (
   { at, uri }: TroubleMessage,
   { timeoutMs }: Server,
   { logs, ensemble }: Cluster,
-): Promise<Beginning> =>
+): Promise<TroubleRange> =>
   troubleBefore(
     at - timeoutMs,
     { instant: at, uri, timeout: { kind: 'quorum', silent: 'leader' } },

@@ -2,7 +2,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Cluster } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { type Dropout, seenAt } from './dropouts.ts';
+import { type Dropout, addressLineOf } from './dropouts.ts';
 import { hostIn, isLoopback } from './linkLines.ts';
 
 /** Fewer connections may be regular by chance. */
@@ -27,7 +27,7 @@ export function findPortProbes(
       learnerLines.length === 0 &&
       leaderLines.every(({ kind }) => kind === 'closed' || kind === 'goodbye'),
   );
-  const byHost = listsBy(unidentified, (dropout) => seenAt(dropout)?.host ?? '');
+  const byHost = listsBy(unidentified, (dropout) => addressLineOf(dropout)?.host ?? '');
   // A follower behind NAT has an unknown address too, but its own log would show the lost connection.
   const knowsAllServers =
     knowsAllHosts(ensemble) && servers.filter(({ logs }) => logs.length > 0).length >= size;

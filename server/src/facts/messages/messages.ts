@@ -18,7 +18,7 @@ import {
   type ScannedKind,
 } from './logMessage.ts';
 import { recordsInSpan, type WantedKinds } from './messagesInBlocks.ts';
-import { floodNote, spanBefore } from './scannedRows.ts';
+import { samplingNote, spanBefore } from './scannedRows.ts';
 
 export type { JavaException, MessageKind, ScannedKind };
 
@@ -93,7 +93,7 @@ async function findMessages(
     for (const { datedLog, from, to } of sampled)
       if (!span) {
         isSample = true;
-        server.omissions?.add(floodNote(), { from, to });
+        server.omissions?.add(samplingNote(), { from, to });
       } else if (span.from <= to && span.to >= from)
         logsToRead.set(datedLog, [...(logsToRead.get(datedLog) ?? []), name]);
   }

@@ -10,7 +10,7 @@ import { isServing } from '../cluster.ts';
 import { withoutPortProbes } from '../links/portProbes.ts';
 import type { Omissions } from '../omissions.ts';
 import { messageOf } from './logMessage.ts';
-import { floodNote, spanBefore } from './scannedRows.ts';
+import { samplingNote, spanBefore } from './scannedRows.ts';
 import { findTroubles, TROUBLE_KINDS, type TroubleMessage } from './troubleMessage.ts';
 
 /** How many of the latest outages are searched again if the log's message table kept only a sample. */
@@ -30,7 +30,7 @@ export async function readTroubles(
   let rows = rowsOf(table, TROUBLE_KINDS);
   if (truncation) {
     const sampledSpan = spanBefore(truncation, datedLog);
-    omissions.add(floodNote(), sampledSpan);
+    omissions.add(samplingNote(), sampledSpan);
     const moments = outageStarts(ensemble)
       .filter((at) => at + REACH_MS >= sampledSpan.from && at - REACH_MS <= sampledSpan.to)
       .slice(-MAX_OUTAGES);

@@ -18,7 +18,7 @@ export async function scannedRows(
   const table = (await readOnce(datedLog.log, 'scanLog').catch(() => undefined))?.table;
   if (!table) return [];
   const truncation = truncationOf(table, kinds);
-  if (truncation) omissions?.add(floodNote(), spanBefore(truncation, datedLog));
+  if (truncation) omissions?.add(samplingNote(), spanBefore(truncation, datedLog));
   return rowsOf(table, kinds).filter(({ stamp }) => Number.isFinite(stamp));
 }
 
@@ -41,5 +41,5 @@ export const sampledSpans = (logs: readonly DatedLog[], kind: ScannedKind): Inte
   });
 
 /** The note for a message that has more rows than a table keeps. */
-export const floodNote = (): string =>
+export const samplingNote = (): string =>
   t('Some messages repeat thousands of times. Their older lines were only sampled.');

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cluster } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import { readCluster } from '../readCluster.ts';
-import { peerReportOf, outagesOf, withoutTheEnd } from './outages.ts';
+import { peerReportOf, outagesOf, withoutFinalShutdown } from './outages.ts';
 
 const clusters = new WeakMap<Ensemble, Cluster>();
 
@@ -37,7 +37,7 @@ export async function findAbsences(
   const cluster = await clusterOf(snapshot, ensemble, control);
   const absences = new Map<number | undefined, Absence>();
   if (!cluster) return absences;
-  for (const { server, isOpen } of withoutTheEnd(cluster.servers.flatMap(outagesOf), cluster)) {
+  for (const { server, isOpen } of withoutFinalShutdown(cluster.servers.flatMap(outagesOf), cluster)) {
     const { myid, periods, peerReports, timeoutMs } = server;
     const last = periods.at(-1);
     const how = last && peerReports?.get(last)?.how;
@@ -59,7 +59,8 @@ export async function withInferredRoles(
 ): Promise<Member> {
   const cluster = await clusterOf(snapshot, await snapshot.ensemble(control.signal), control);
   const server = cluster?.servers.find(({ node }) => node === member.node.name);
-  if (!cluster || !server || !withoutTheEnd(outagesOf(server), cluster).some(peerReportOf)) return member;
+  if (!cluster || !server || !withoutFinalShutdown(outagesOf(server), cluster).some(peerReportOf))
+    return member;
   const periods = server.periods.map((period): RolePeriod => {
     const { reporter, how } = server.peerReports?.get(period) ?? {};
     if (!reporter) return period;

@@ -53,7 +53,7 @@ export const isFailedFollowAttempt = (period: RolePeriod, { timeoutMs }: Server)
 const ENDING_MS = 2_000;
 
 /** The failure with which a process exited, while its server was unavailable for another cause. */
-export function failureMeanwhile({ server, nextRole, from, to }: ServerOutage): TroubleMessage | undefined {
+export function exitFailureDuring({ server, nextRole, from, to }: ServerOutage): TroubleMessage | undefined {
   if (nextRole.role === 'down' || nextRole.role === 'starting') return undefined;
   const down = periodsBegunIn(server, 'down', { from, to }).find((period) => period.from > from);
   if (!down || down.startsAtLastRecord) return undefined;
@@ -72,10 +72,10 @@ export function failedStartText(outage: ServerOutage): string | undefined {
   const starts = failedStarts(outage).length;
   return starts === 0
     ? t('Repeated attempts to follow the leader failed: {0}.', quoteLog(exceptionOf(text)))
-    : startText(starts, exceptionOf(text));
+    : startFailuresText(starts, exceptionOf(text));
 }
 
-export const startText = (count: number, reason: string): string =>
+export const startFailuresText = (count: number, reason: string): string =>
   count === 1
     ? t('One start attempt failed: {0}.', quoteLog(reason))
     : t('{0} start attempts failed: {1}.', count, quoteLog(reason));

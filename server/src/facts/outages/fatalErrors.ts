@@ -63,7 +63,11 @@ const SAME_FAILURE_MS = 2_000;
  * Whether an error no longer explains an outage, because a later start failed differently or ran for a long
  * time.
  */
-export function isOvercome(error: FatalError, errors: readonly FatalError[], outage: ServerOutage): boolean {
+export function isErrorSuperseded(
+  error: FatalError,
+  errors: readonly FatalError[],
+  outage: ServerOutage,
+): boolean {
   const { server, isOpen } = outage;
   const after = (error.kind === 'snapshot-invalid' ? Infinity : error.at) + SAME_FAILURE_MS;
   const start = server.periods.find(({ role, from }) => role === 'starting' && from > error.at);

@@ -11,13 +11,13 @@ import { failedJoins } from './failedStarts.ts';
 import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 
 /** A period in which a server has not yet joined, as opposed to an outage after it lost a role. */
-export interface Wait extends ServerOutage {
+export interface JoinWait extends ServerOutage {
   /** The evidence that it was unavailable: its roles, messages that only such a server logs, or nothing. */
   readonly shownBy: 'roles' | 'messages' | 'nothing';
 }
 
 /** Finds the times in which a server may have been failing to start or to join. */
-export async function waitsToJoin(server: Server, cluster: Cluster): Promise<Wait[]> {
+export async function waitsToJoin(server: Server, cluster: Cluster): Promise<JoinWait[]> {
   const hasRoles = !server.hasOnlyExcerpts && server.periods.some(({ role }) => role !== 'unknown');
   if (!hasRoles) return waitsByMessages(server, cluster);
   const wait = waitByRoles(server);
@@ -27,7 +27,7 @@ export async function waitsToJoin(server: Server, cluster: Cluster): Promise<Wai
 const ACTIVE_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'leading', 'observing']);
 
 /** The time from the first role in a server's logs until it was first available. */
-function waitByRoles(server: Server): Wait | undefined {
+function waitByRoles(server: Server): JoinWait | undefined {
   const { timeoutMs } = server;
   const [first, second] = server.periods;
   const periods = server.periods.slice(first?.role === 'unknown' ? 1 : 0);
@@ -41,7 +41,7 @@ function waitByRoles(server: Server): Wait | undefined {
     nextRole === second && nextRole.from - first.from < timeoutMs && nextRole.role !== 'starting'
       ? first.from
       : nextRole.from;
-  const wait: Wait = {
+  const wait: JoinWait = {
     server,
     lostRole: { role: 'unknown', from, to: from },
     nextRole,
@@ -167,7 +167,7 @@ function signsIn(run: readonly Message[]): { signs: Message[]; shownMs: number }
 }
 
 /** Finds the waits in a log without roles by its warnings. */
-async function waitsByMessages(server: Server, cluster: Cluster): Promise<Wait[]> {
+async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWait[]> {
   const { span } = cluster;
   const { timeoutMs } = server;
   const stateMessages = await messagesOf(server, [...AVAILABLE, ...UNAVAILABLE], ALL_TIME);
@@ -177,7 +177,7 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<Wait[]
   const runs = runsOf(await withLeaderships(messages, server, cluster), server);
   const wasAvailable = stateMessages.some(showsAvailable);
   const logSpan = loggedSpan(server, messages);
-  const waits = runs.flatMap((run): Wait[] => {
+  const waits = runs.flatMap((run): JoinWait[] => {
     const [first, last] = [run[0], run.at(-1)];
     if (!first || !last) return [];
     const { signs, shownMs } = signsIn(run);

@@ -8,7 +8,7 @@ import type { Server } from '../cluster.ts';
 export type OutageState = 'down' | 'outside' | 'read-only' | 'standalone';
 
 /** The state of a server in one period of an outage. */
-export function stateOf({ peerReports }: Server, period: RolePeriod | undefined): OutageState {
+export function outageStateOf({ peerReports }: Server, period: RolePeriod | undefined): OutageState {
   if (!period || period.role === 'down' || period.role === 'starting') return 'down';
   if (period.isSplitBrain) return 'standalone';
   if (period.role === 'read-only') return 'read-only';

@@ -4,7 +4,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
   isServing,
-  mayBeCut,
+  mayBeTruncated,
   type PeerReport,
   type Server,
   type ServerPause,
@@ -98,7 +98,7 @@ const ranUntilDown = (
  * Removes outages that only mark the end of the logs. If all servers stop at once and none comes back, they
  * were shut down or the logs were collected then.
  */
-export function withoutTheEnd(outages: readonly ServerOutage[], cluster: Cluster): ServerOutage[] {
+export function withoutFinalShutdown(outages: readonly ServerOutage[], cluster: Cluster): ServerOutage[] {
   return outages.filter(
     (outage) =>
       !outage.isOpen ||
@@ -125,7 +125,7 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
   cluster.servers.length === 1 &&
   cluster.servers[0] === server &&
   lostRole.role !== 'leading' &&
-  mayBeCut(cluster) &&
+  mayBeTruncated(cluster) &&
   server.periods.at(-1)?.role !== 'down';
 
 /**
@@ -135,7 +135,7 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
 export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, cluster: Cluster): Outage {
   const { server, nextRole, isOpen } = outage;
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
-  if (!mayBeCut(cluster)) return outage;
+  if (!mayBeTruncated(cluster)) return outage;
   // A server that was silent dropped out one timeout before others logged it.
   const loggedAt =
     nextRole.from + (server.peerReports?.get(nextRole)?.how === 'silence' ? server.timeoutMs : 0);

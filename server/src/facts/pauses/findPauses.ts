@@ -21,11 +21,11 @@ export interface LoggedPause {
 }
 
 /** Pauses in a span of one log. */
-export interface FoundPauses {
+export interface PauseSearchResult {
   /** Those that are long enough, in time order. Only stalls of single threads overlap. */
   readonly pauses: readonly LoggedPause[];
   /** How many pauses of any length were read. */
-  readonly seen: number;
+  readonly examinedCount: number;
   /** False when the span was too wide, and only its middle was read. */
   readonly isComplete: boolean;
 }
@@ -43,7 +43,7 @@ const TOLERANCE_MS = 5;
 
 interface BlockPauses {
   readonly pauses: readonly LoggedPause[];
-  readonly seen: number;
+  readonly examinedCount: number;
   /** Whether it prints a long duration, of a pause or of anything else. */
   readonly isCandidate: boolean;
 }
@@ -59,7 +59,7 @@ export async function findPauses(
   log: LogFile,
   timeIndex: TimeIndex,
   { from, to }: { readonly from: number; readonly to: number },
-): Promise<FoundPauses> {
+): Promise<PauseSearchResult> {
   const blocks = blocksAround(timeIndex, from, to);
   const middle = (from + to) / 2;
   const chosenBlocks = blocks.length <= MAX_BLOCKS ? blocks : nearest(blocks, timeIndex, middle);
@@ -68,10 +68,10 @@ export async function findPauses(
     results.push(
       pausesByBlock(timeIndex).get(index) ?? decodePauses(await blockAt(log, index), timeIndex, index),
     );
-  const seen = results.reduce((sum, block) => sum + block.seen, 0);
+  const examinedCount = results.reduce((sum, block) => sum + block.examinedCount, 0);
   return {
     pauses: pausesBetween(results, from, to),
-    seen,
+    examinedCount,
     isComplete: chosenBlocks.length === blocks.length,
   };
 }
@@ -159,11 +159,11 @@ function nearest(blocks: readonly number[], { min, max }: TimeIndex, stamp: numb
 
 /** Decodes the pauses of a block, and caches them. */
 function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): BlockPauses {
-  let seen = 0;
+  let examinedCount = 0;
   const pauses: LoggedPause[] = [];
   for (const record of block.collections()) {
     const thread = record.kind === 'other' ? STALL.exec(record.message)?.[1] : undefined;
-    if (isPause(record)) seen++;
+    if (isPause(record)) examinedCount++;
     else if (thread === undefined) continue;
     const { eventPeriod, title, message, line, byteOffset } = record;
     if (!eventPeriod || eventPeriod.end - eventPeriod.start < MIN_PAUSE_MS || record.detail) continue;
@@ -181,7 +181,7 @@ function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): 
       byteOffset,
     });
   }
-  const blockPauses = { pauses, seen, isCandidate: hasLongDuration(block) };
+  const blockPauses = { pauses, examinedCount, isCandidate: hasLongDuration(block) };
   const blocks = pausesByBlock(timeIndex);
   if (blocks.size >= MAX_CACHED) blocks.clear();
   blocks.set(index, blockPauses);

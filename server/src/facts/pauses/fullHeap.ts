@@ -15,7 +15,7 @@ import type { ServerOutage } from '../outages/outages.ts';
 export interface FullHeap extends Interval, LineLocation {
   readonly count: number;
   /** True if the run began before the part of the log that was read. */
-  readonly isCut: boolean;
+  readonly beganEarlier: boolean;
   readonly usedMb: number;
   readonly capacityMb: number;
 }
@@ -53,7 +53,7 @@ async function fullHeapIn({ log, clock }: DatedLog, until?: Instant): Promise<Fu
   const run: LogRecord[] = [];
   const all = blocksWhere(timeIndex, (min) => min <= end);
   const indexes = all.slice(-MAX_BLOCKS);
-  let isCut = all.length > MAX_BLOCKS;
+  let beganEarlier = all.length > MAX_BLOCKS;
   const blocks = await mapConcurrently(indexes, 1, (index) => blockAt(log, index));
   // Most GC logs have no full GC, and need not be parsed.
   if (!blocks.some((block) => FULL_GC.some((text) => block.headsWith(text).length > 0))) return undefined;
@@ -64,7 +64,7 @@ async function fullHeapIn({ log, clock }: DatedLog, until?: Instant): Promise<Fu
     const lastFreed = collections.findLastIndex((record) => !leavesFull(record));
     run.unshift(...collections.slice(lastFreed + 1).filter(({ fields }) => fields['full'] === true));
     if (lastFreed < 0) continue;
-    isCut = false;
+    beganEarlier = false;
     break;
   }
   const [first, last] = [run[0], run.at(-1)];
@@ -75,7 +75,7 @@ async function fullHeapIn({ log, clock }: DatedLog, until?: Instant): Promise<Fu
     from: clock.toInstant(first.stamp),
     to: clock.toInstant(last.stamp),
     count: run.length,
-    isCut,
+    beganEarlier,
     usedMb: Math.round(Number(last.fields['afterKb']) / 1024),
     capacityMb: Math.round(Number(last.fields['capacityKb']) / 1024),
   };

@@ -1,7 +1,7 @@
 import { cachedByArguments } from '../../log/cached.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ServerOfLog } from '../../workspace/clocks/zones.ts';
-import { byProcess } from './otherProcesses.ts';
+import { splitGcLogsByProcess } from './otherProcesses.ts';
 
 /** A server with its GC logs. */
 export interface GcNode {
@@ -38,7 +38,7 @@ export const gcNodes = cachedByArguments(
     const assigned = [...byServer.values()].flatMap(({ names, hostLogs }): GcNode[] => {
       const [node] = names.sort(compareNames);
       const serverLogs = hostLogs.filter(({ log }) => log.dialect.catalogue);
-      const separated = byProcess(hostLogs);
+      const separated = splitGcLogsByProcess(hostLogs);
       // A host without a ZooKeeper server is listed with the GC logs that it has.
       const isOtherHost = separated.own.length === 0 && serverLogs.length === 0;
       const { own: logs, others } = isOtherHost ? { own: separated.others, others: [] } : separated;

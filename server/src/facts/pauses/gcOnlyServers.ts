@@ -3,7 +3,7 @@ import type { Interval } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type Cluster, type Server, type ServerPause, USUAL_TIMING } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
-import { byProcess } from './otherProcesses.ts';
+import { splitGcLogsByProcess } from './otherProcesses.ts';
 import { gcPausesOf } from './serverPauses.ts';
 
 /** The long GC pauses of the servers that have no other log. */
@@ -22,7 +22,7 @@ function serversWithoutOtherLogs({ ensemble, logs, servers, excerptServers, omis
     const uris = new Set(node.logs.map(({ uri }) => uri));
     const serverLogs = logs.filter(({ log }) => uris.has(log.uri));
     const hasNoServerLog = !serverLogs.some(({ log }) => log.dialect.catalogue);
-    const gcLogs = hasNoServerLog ? byProcess(serverLogs).own : [];
+    const gcLogs = hasNoServerLog ? splitGcLogsByProcess(serverLogs).own : [];
     if (gcLogs.length === 0) return [];
     const { name, myid } = node;
     return [

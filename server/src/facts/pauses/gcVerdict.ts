@@ -8,7 +8,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ServerOfLog } from '../../workspace/clocks/zones.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
-import { findPauses, type FoundPauses } from './findPauses.ts';
+import { findPauses, type PauseSearchResult } from './findPauses.ts';
 import { type GcNode, gcNodes } from './gcNodes.ts';
 import { monitorPauses } from './monitorPauses.ts';
 import { decidePause, MAX_PAUSES } from './pauseVerdict.ts';
@@ -151,7 +151,7 @@ function verdictWithoutPause(
     const words = [coverage.gapText, ...problems].filter((part) => part !== '');
     return { verdict: 'unknown', words: t('no GC log covers this time: {0}', words.join(t('; '))) };
   }
-  if (results.every(({ seen }) => seen === 0))
+  if (results.every(({ examinedCount }) => examinedCount === 0))
     return {
       verdict: 'unknown',
       words: t('the GC log has no pause durations around this time, so a pause cannot be ruled out'),
@@ -170,14 +170,14 @@ interface LogPauses {
   readonly state: 'read' | 'reading' | 'closed';
   readonly pauses: readonly Pause[];
   /** How many pauses of any length were read. */
-  readonly seen: number;
+  readonly examinedCount: number;
   readonly isComplete: boolean;
   readonly span?: LogSpan;
   /** Why some pauses may be missing. */
   readonly problem?: string;
 }
 
-const UNREAD: LogPauses = { state: 'closed', pauses: [], seen: 0, isComplete: true };
+const UNREAD: LogPauses = { state: 'closed', pauses: [], examinedCount: 0, isComplete: true };
 
 /** Reads the pauses of one log. */
 async function pausesOf(
@@ -213,8 +213,8 @@ async function pausesOf(
     const from = shift(question.window.from as Instant, -MAX_PRECEDING_MS - slack);
     const to = shift(question.window.to as Instant, slack);
     const isFar = span.from > to || span.to < from;
-    const nearby: FoundPauses = isFar
-      ? { pauses: [], seen: 0, isComplete: true }
+    const nearby: PauseSearchResult = isFar
+      ? { pauses: [], examinedCount: 0, isComplete: true }
       : await findPauses(log, timeIndex, { from: clock.toStamp(from), to: clock.toStamp(to) });
     const pauses = nearby.pauses.map((pause): Pause => ({
       uri: log.uri,
@@ -229,7 +229,14 @@ async function pausesOf(
     const problem = nearby.isComplete
       ? {}
       : { problem: t('{0} was only partly searched, because the window is too wide', name) };
-    return { state: 'read', pauses, seen: nearby.seen, isComplete: nearby.isComplete, span, ...problem };
+    return {
+      state: 'read',
+      pauses,
+      examinedCount: nearby.examinedCount,
+      isComplete: nearby.isComplete,
+      span,
+      ...problem,
+    };
   } catch (error) {
     control.signal?.throwIfAborted();
     return { ...UNREAD, problem: t('{0} cannot be read: {1}', name, readingProblem(error)) };

@@ -14,8 +14,8 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
 import {
-  lossOfSuccessor,
-  silentSinceFor,
+  lossSeenByNextLeader,
+  lastHeardByWitness,
   type Witness,
   witnessAfter,
   witnessBefore,
@@ -73,7 +73,7 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Log
   const [first, next] = server.periods;
   if (!first?.beganBefore || !next || next.from - first.from > server.timeoutMs || first.from < span.from)
     return [];
-  const timeout = witnessBefore(first.from, server, cluster)?.trouble ?? lossOfSuccessor(first, cluster);
+  const timeout = witnessBefore(first.from, server, cluster)?.trouble ?? lossSeenByNextLeader(first, cluster);
   if (!timeout || timeout.at > first.from || first.from - timeout.at > MAX_UNLOGGED_MS) return [];
   const from = shift(timeout.at, -server.timeoutMs);
   return from <= span.to ? [{ from, to: first.from, isUnusual: false, usualMs: 0 }] : [];
@@ -83,7 +83,7 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Log
 function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster): Inference | undefined {
   const witness = witnessAfter(silence.from, server, cluster);
   if (!witness || witness.trouble.at > silence.to + SLACK_MS) return inferFromVotes(server, silence, cluster);
-  const { other, trouble } = witness;
+  const { peer, trouble } = witness;
   if (
     loggedWhileAwaited(silence, witness, cluster) ||
     timedOutToo(server, silence, witness) ||
@@ -94,8 +94,8 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
   )
     return undefined;
   return {
-    from: instant(Math.max(silence.from, silentSinceFor(witness))),
-    how: t('its log is silent, and {0} timed out waiting for it', serverName(other)),
+    from: instant(Math.max(silence.from, lastHeardByWitness(witness))),
+    how: t('its log is silent, and {0} timed out waiting for it', serverName(peer)),
   };
 }
 
@@ -105,22 +105,22 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
  */
 function loggedWhileAwaited(
   { from }: LogSilence,
-  { other, trouble }: Witness,
+  { peer, trouble }: Witness,
   { ensemble }: Cluster,
 ): boolean {
   const { tickTime, syncLimit } = timingsOf(ensemble.memberOf(trouble.uri), ensemble);
   // The Docker image sets syncLimit to 2.
-  const waitedMs = tickTime && syncLimit ? other.timeoutMs : Math.min(other.timeoutMs, 4 * other.pingMs);
-  return from > trouble.at - waitedMs + Math.min(2 * other.pingMs + SLACK_MS, waitedMs / 2);
+  const waitedMs = tickTime && syncLimit ? peer.timeoutMs : Math.min(peer.timeoutMs, 4 * peer.pingMs);
+  return from > trouble.at - waitedMs + Math.min(2 * peer.pingMs + SLACK_MS, waitedMs / 2);
 }
 
 /**
  * Whether the silent server timed out as well, which shows that it was cut off. A learner that froze finds
  * the leader's pings in its socket instead.
  */
-function timedOutToo(server: Server, { to }: LogSilence, { other, trouble }: Witness): boolean {
+function timedOutToo(server: Server, { to }: LogSilence, { peer, trouble }: Witness): boolean {
   // On a lossy link, the leader's last packets still arrive after it gave up.
-  const maxLaterMs = trouble.category === 'learner-silence' ? 2 * server.timeoutMs : 2 * other.pingMs;
+  const maxLaterMs = trouble.category === 'learner-silence' ? 2 * server.timeoutMs : 2 * peer.pingMs;
   return to - trouble.at <= maxLaterMs && timedOutAt(server, to);
 }
 
@@ -161,7 +161,7 @@ function inferFromLateLoss(server: Server, silence: LogSilence, cluster: Cluster
     rolePeriod === periods.at(-1)
   )
     return undefined;
-  const loss = lossOfSuccessor(rolePeriod, cluster);
+  const loss = lossSeenByNextLeader(rolePeriod, cluster);
   if (!loss || loss.at < silence.from) return undefined;
   const lateMs = silence.to - loss.at - 4 * pingMs;
   // A leader that is silent for others may have kept pinging this one, unless that timed out as well.

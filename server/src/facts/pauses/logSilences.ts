@@ -7,7 +7,7 @@ import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import { hullOf } from '../omissions.ts';
+import { enclosingSpan } from '../omissions.ts';
 
 /** A period in which nothing was logged: from one record to the next. */
 export interface LogSilence extends Interval {
@@ -50,7 +50,7 @@ export async function silencesIn(
   };
   const { sorted: times, unread } = await instantsBetween(span.from, span.to);
   const hidden = unread.filter((block) => overlaps(block, span));
-  if (hidden.length > 0) onUnread?.(hullOf(hidden));
+  if (hidden.length > 0) onUnread?.(enclosingSpan(hidden));
   const silences: LogSilence[] = [];
   for (let index = 1; index < times.length; index++) {
     const [from, to] = [times[index - 1] ?? 0, times[index] ?? 0];

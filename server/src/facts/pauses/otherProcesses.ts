@@ -13,7 +13,7 @@ export interface GcLogs {
  * belongs to another process if it is named after another program. It also does if only a second GC log has a
  * name like the server log's: `app-gc.log` next to `zookeeper-gc.log`.
  */
-export function byProcess(logs: readonly DatedLog[]): GcLogs {
+export function splitGcLogsByProcess(logs: readonly DatedLog[]): GcLogs {
   const gcLogs = logs.filter(({ log }) => log.dialect.hasPauses);
   const serverWords = new Set(logs.filter(({ log }) => log.dialect.servers).flatMap(wordsOf));
   const hasSimilarName = (gcLog: DatedLog): boolean => wordsOf(gcLog).some((word) => serverWords.has(word));

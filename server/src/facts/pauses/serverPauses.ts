@@ -51,7 +51,7 @@ export async function serverPausesIn(
         });
   await yielder.yieldIfDue();
   const pauses: ServerPause[] = [];
-  for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinct))
+  for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinctPauses))
     if (pause.at || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
   return pauses.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
@@ -191,7 +191,7 @@ function isExplained(
 export const overlap = (a: Interval, b: Interval): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
 
 /** Keeps one pause of a server for each time: from the GC log, else reported, else inferred. Longest first within each. */
-export function distinct(candidates: readonly ServerPause[]): ServerPause[] {
+export function distinctPauses(candidates: readonly ServerPause[]): ServerPause[] {
   const kept: ServerPause[] = [];
   const rank = ({ cause, at }: ServerPause): number => (cause === 'gc' ? 0 : at ? 1 : 2);
   for (const pause of candidates.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from)))

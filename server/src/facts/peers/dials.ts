@@ -14,7 +14,7 @@ import {
   persists,
   fullText,
 } from './joinLog.ts';
-import { isRunning, ownRoleAt, serverAt, serverWithId } from './peers.ts';
+import { isRunning, ownRoleAt, serverOnHost, serverWithId } from './peers.ts';
 
 /** A dial: one server's failed attempt to connect to another. */
 export interface Dial extends Message {
@@ -76,7 +76,7 @@ export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Pr
       message.at - leaderVote.at > outage.server.timeoutMs &&
       vote?.fields['votedMyid'] !== leaderVote.fields['votedMyid'];
     const id = peerIdOf(message) ?? (leaderVote && !isOutdated ? peerIdOf(leaderVote) : undefined);
-    const peer = id === undefined ? serverAt(address, cluster) : serverWithId(id, cluster);
+    const peer = id === undefined ? serverOnHost(address, cluster) : serverWithId(id, cluster);
     const dial = { ...message, peer, address, failure: failureOf(message) };
     return neverJoined(outage) || !isSettling(dial, outage) ? [dial] : [];
   };

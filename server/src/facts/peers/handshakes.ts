@@ -4,7 +4,7 @@ import type { Message, MessageKind } from '../messages/messages.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { lastAddressIn } from './addresses.ts';
 import { isOnlySuspected, joinLogOf, filterByKind, peerIdOf, persists, fullText } from './joinLog.ts';
-import { serverAt, serverWithId } from './peers.ts';
+import { serverOnHost, serverWithId } from './peers.ts';
 
 /** A failure on a connection between two servers, as one of them logged it. */
 export interface HandshakeFailure extends Message {
@@ -51,7 +51,7 @@ export const handshakeFailuresOf = cached(
       const acceptedText =
         accepted?.server === line.server && line.at - accepted.at < HANDSHAKE_MS ? accepted.text : '';
       const address = lastAddressIn(line.text) ?? lastAddressIn(acceptedText);
-      const peer = id === undefined ? address && serverAt(address, cluster) : serverWithId(id, cluster);
+      const peer = id === undefined ? address && serverOnHost(address, cluster) : serverWithId(id, cluster);
       const isOutgoing =
         /^(?:\w+-unreachable|learner-lost-leader)$/.test(line.kind ?? '') ||
         line.text.includes('while connecting');

@@ -89,11 +89,11 @@ export const fullText = cached(({ text, exceptions }: Message): string =>
   [text, ...exceptions.map(({ type, message }) => `${type}: ${message}`)].join('\n'),
 );
 
-export const matching = <Line extends Message>(lines: readonly Line[], pattern: RegExp): Line[] =>
+export const filterByPattern = <Line extends Message>(lines: readonly Line[], pattern: RegExp): Line[] =>
   lines.filter((line) => pattern.test(fullText(line)));
 
 /** The time from the first of some lines to the last, in ms. */
-export const spanOf = (lines: readonly Message[]): number => (lines.at(-1)?.at ?? 0) - (lines[0]?.at ?? 0);
+export const elapsedMs = (lines: readonly Message[]): number => (lines.at(-1)?.at ?? 0) - (lines[0]?.at ?? 0);
 
 /** Whether the logs never show the server joining. */
 export const neverJoined = ({ isOpen, isEndUnknown }: ServerOutage): boolean =>
@@ -118,9 +118,9 @@ export function persists(failures: readonly Message[], outage: ServerOutage): bo
   const { server, to } = outage;
   const last = failures.at(-1);
   if (!last || isSuperseded(last, outage)) return false;
-  if (!neverJoined(outage) && spanOf(failures) < server.timeoutMs / 2) return false;
+  if (!neverJoined(outage) && elapsedMs(failures) < server.timeoutMs / 2) return false;
   const exit = server.periods.find(({ role, from }) => role === 'down' && from >= last.at)?.from ?? to;
-  return Math.min(to, exit) - last.at <= Math.max(3 * server.timeoutMs, 2 * spanOf(failures));
+  return Math.min(to, exit) - last.at <= Math.max(3 * server.timeoutMs, 2 * elapsedMs(failures));
 }
 
 /** The errors with which a server failed to start or to open a port, if they match a pattern and prevented it from joining. */
@@ -130,7 +130,7 @@ export async function startErrors(
   pattern: RegExp,
 ): Promise<Message[]> {
   const { own } = await joinLogOf(outage, cluster);
-  const errors = matching(
+  const errors = filterByPattern(
     filterByKind(own, 'start-failed', 'election-listener-failed', 'quorum-port-taken'),
     pattern,
   );

@@ -18,7 +18,7 @@ export function serverWithId(myid: number, cluster: Cluster): Server {
 }
 
 /** The server on the host of an address, if that is known. */
-export function serverAt({ name, ip }: PeerAddress, cluster: Cluster): Server | undefined {
+export function serverOnHost({ name, ip }: PeerAddress, cluster: Cluster): Server | undefined {
   const [owner] = [ip, name].flatMap((host) => (host && cluster.ensemble.addresses.serverAt(host)) || []);
   return owner && serverWithId(owner.myid, cluster);
 }

@@ -27,8 +27,8 @@ export const firstExtra = ({ entries }: VoterList, other: VoterList): ServerEntr
 export function findOutliers<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => string,
-): { readonly usual: Item | undefined; readonly odd: Item[] } {
+): { readonly usual: Item | undefined; readonly outliers: Item[] } {
   const count = (item: Item): number => items.filter((other) => valueOf(other) === valueOf(item)).length;
   const [usual] = [...items].sort((a, b) => count(b) - count(a));
-  return { usual, odd: items.filter((item) => usual && valueOf(item) !== valueOf(usual)) };
+  return { usual, outliers: items.filter((item) => usual && valueOf(item) !== valueOf(usual)) };
 }

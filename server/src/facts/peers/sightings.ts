@@ -4,7 +4,7 @@ import { type Message, messagesOf } from '../messages/messages.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { isLoopback, lastAddressIn, WILDCARD } from './addresses.ts';
 import type { Dial } from './dials.ts';
-import { joinLogOf, matching, NOT_LOCAL, filterByKind, peerIdOf, fullText } from './joinLog.ts';
+import { joinLogOf, filterByPattern, NOT_LOCAL, filterByKind, peerIdOf, fullText } from './joinLog.ts';
 import { isRunning, listenerOf } from './peers.ts';
 
 /** A line that shows the IP address of a server. */
@@ -85,10 +85,10 @@ export async function claimedId(
  * Finds the other servers that ran with the same myid during an outage. A server that only moved does not
  * count, because its logs do not overlap.
  */
-export async function twinsOf(outage: ServerOutage, cluster: Cluster): Promise<Server[]> {
+export async function findServersWithSameId(outage: ServerOutage, cluster: Cluster): Promise<Server[]> {
   const { own } = await joinLogOf(outage, cluster);
   const { myid } = await claimedId(outage, cluster);
-  const [bindError] = matching(own, NOT_LOCAL);
+  const [bindError] = filterByPattern(own, NOT_LOCAL);
   return cluster.servers.filter((other) => {
     if (myid === undefined || other.myid !== myid || other.node === outage.server.node) return false;
     const end = other.periods.at(-1)?.to ?? -Infinity;

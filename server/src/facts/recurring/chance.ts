@@ -20,16 +20,18 @@ export function chanceOfAtMost(hits: number, tries: number, share: number): numb
 /** How many of a number of trials were hits. */
 export interface Tally {
   readonly hits: number;
-  readonly of: number;
+  readonly total: number;
 }
 
 /** The chance that a group has so many of the hits, if it does not differ from the others (Fisher's exact test, one-sided). */
 export function chanceOfExcess(group: Tally, others: Tally): number {
-  const [hits, total] = [group.hits + others.hits, group.of + others.of];
+  const [hits, total] = [group.hits + others.hits, group.total + others.total];
   let sum = 0;
-  for (let groupHits = group.hits; groupHits <= Math.min(hits, group.of); groupHits++)
+  for (let groupHits = group.hits; groupHits <= Math.min(hits, group.total); groupHits++)
     sum += Math.exp(
-      logChoose(hits, groupHits) + logChoose(total - hits, group.of - groupHits) - logChoose(total, group.of),
+      logChoose(hits, groupHits) +
+        logChoose(total - hits, group.total - groupHits) -
+        logChoose(total, group.total),
     );
   return Math.min(1, sum);
 }

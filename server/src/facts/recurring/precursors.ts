@@ -58,7 +58,7 @@ export const evenSample = <Item>(items: readonly Item[], max: number): Item[] =>
   );
 
 /** When a message was logged, within the times of a {@link ComparedTimes}. */
-export interface Sightings {
+export interface MessageTimes {
   /** In order. */
   readonly times: readonly number[];
   /** The times that the logs with this message cover. */
@@ -74,7 +74,7 @@ export interface Precursor<Message> {
   readonly occurrences: Tally;
   readonly ordinary: Tally;
   /** Its last time before each occurrence that has it, and its lead time in ms. */
-  readonly leads: readonly { readonly at: number; readonly ms: number }[];
+  readonly leadTimes: readonly { readonly at: number; readonly ms: number }[];
   /** The probability that chance alone gives such counts. */
   readonly chance: number;
 }
@@ -86,7 +86,7 @@ const MAX_ORDINARY_SHARE = 0.2;
 const MAX_CHANCE = 0.02;
 
 /** Finds the precursors among some messages, the strongest first. */
-export function findPrecursors<Message extends Sightings>(
+export function findPrecursors<Message extends MessageTimes>(
   messages: readonly Message[],
   comparison: ComparedTimes,
 ): Precursor<Message>[] {
@@ -101,24 +101,24 @@ export function findPrecursors<Message extends Sightings>(
       return time !== undefined && time >= from ? time : undefined;
     };
     const fits = scales.flatMap(({ windowMs, before, ordinary }) => {
-      const leads = before.flatMap((window) => {
+      const leadTimes = before.flatMap((window) => {
         const at = lastIn(window);
         return at === undefined ? [] : { at, ms: window.to - at };
       });
       const minHits = Math.max(MIN_HITS, MIN_SHARE * before.length, comparison.starts.length / 2);
-      if (windowMs > readMs || leads.length < minHits) return [];
+      if (windowMs > readMs || leadTimes.length < minHits) return [];
       const coveredWindows = ordinary.filter(
         ({ from, to, minuteEnd }) =>
           from >= minuteEnd - readMs && covered.some((log) => log.from <= from && to <= log.to),
       );
-      const occurrences = { hits: leads.length, of: before.length };
+      const occurrences = { hits: leadTimes.length, total: before.length };
       const others = {
         hits: coveredWindows.filter((window) => lastIn(window) !== undefined).length,
-        of: coveredWindows.length,
+        total: coveredWindows.length,
       };
       const chance = chanceOfExcess(occurrences, others);
-      return others.hits <= MAX_ORDINARY_SHARE * others.of && chance <= maxChance
-        ? { message, windowMs, occurrences, ordinary: others, leads, chance }
+      return others.hits <= MAX_ORDINARY_SHARE * others.total && chance <= maxChance
+        ? { message, windowMs, occurrences, ordinary: others, leadTimes, chance }
         : [];
     });
     return fits.sort(byChance).slice(0, 1);

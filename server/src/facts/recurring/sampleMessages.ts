@@ -5,13 +5,13 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { maskedText } from '../messages/repeatedWarnings.ts';
-import { type ComparedTimes, type Sightings, WINDOWS_MS } from './precursors.ts';
+import { type ComparedTimes, type MessageTimes, WINDOWS_MS } from './precursors.ts';
 
 /** Events that are known to disturb a server, however they are worded in the log. */
 export type KnownEvent = 'snapshot' | 'purge' | 'slow-ping' | 'retransmission';
 
 /** The records of one host that differ only in numbers, ids and addresses. */
-export interface SampledMessage extends Sightings {
+export interface SampledMessage extends MessageTimes {
   readonly template: string;
   readonly event: KnownEvent | undefined;
   /** The first log that has it. */
@@ -20,7 +20,7 @@ export interface SampledMessage extends Sightings {
   readonly covered: Span[];
   readMs: number;
   /** Its line at each of `times`. */
-  readonly places: Map<number, LineLocation>;
+  readonly locations: Map<number, LineLocation>;
 }
 
 /** The maximum bytes that are read from one log, and from all logs. */
@@ -92,18 +92,18 @@ export async function sampleMessages(
         times: [],
         covered: [],
         readMs: Infinity,
-        places: new Map(),
+        locations: new Map(),
       };
       messages.set(key, message);
       if (!message.covered.includes(covered)) message.covered.push(covered);
       message.readMs = Math.min(message.readMs, plan.readMs);
-      message.places.set(clock.toInstant(record.stamp), { uri: log.uri, line: record.line });
+      message.locations.set(clock.toInstant(record.stamp), { uri: log.uri, line: record.line });
     }
   }
   return {
     messages: [...messages.values()].map((message) => ({
       ...message,
-      times: [...message.places.keys()].sort((a, b) => a - b),
+      times: [...message.locations.keys()].sort((a, b) => a - b),
     })),
     skipped,
   };

@@ -4,7 +4,7 @@ import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { only } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Followed, isSameEpoch, MAX_UNLOGGED_MS, type Server } from '../cluster.ts';
+import { type FollowedLeader, isSameEpoch, MAX_UNLOGGED_MS, type Server } from '../cluster.ts';
 
 /** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
@@ -19,7 +19,7 @@ export function followedLeaders(
   periods: readonly RolePeriod[],
   signs: readonly DatedPeerSign[],
   myid: number | undefined,
-): Followed[] {
+): FollowedLeader[] {
   const votes = signs.filter(({ leader }) => leader !== undefined);
   const times = votes.map(({ at }) => at);
   const between = (from: number, to: number): DatedPeerSign[] =>
@@ -27,7 +27,7 @@ export function followedLeaders(
       countBelow(times, from),
       bisect(times.length, (index) => (times[index] ?? Infinity) > to + LATE_MS),
     );
-  return periods.flatMap((period, index): Followed[] => {
+  return periods.flatMap((period, index): FollowedLeader[] => {
     if (period.role !== 'following' && period.role !== 'observing') return [];
     const previous = periods[index - 1];
     const elected =
@@ -51,10 +51,10 @@ export function followedLeaders(
  * only server of unknown role that sent no vote.
  */
 export function withLostLeaders(
-  followed: readonly Followed[],
+  followed: readonly FollowedLeader[],
   signs: readonly DatedPeerSign[],
   servers: readonly Pick<Server, 'myid' | 'periods'>[],
-): Followed[] {
+): FollowedLeader[] {
   const leading = servers.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
   const times = signs.map(({ at }) => at);
   return followed.map((entry) => {

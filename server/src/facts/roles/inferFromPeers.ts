@@ -22,7 +22,7 @@ export async function inferFromPeers(
   serversWithLogs: readonly Server[],
   control: TaskControl,
   reconfiguredAt: readonly number[] = [],
-): Promise<Pick<Cluster, 'servers' | 'serversWithoutLogs' | 'followed'>> {
+): Promise<Pick<Cluster, 'servers' | 'serversWithoutLogs' | 'followedLeaders'>> {
   const servers = await mapConcurrently(serversWithLogs, 1, (server) =>
     endRoleAtDrop(server, serversWithLogs, control),
   );
@@ -42,7 +42,7 @@ export async function inferFromPeers(
       beginsAfter(losses.first, server) || lostUnknownRole(server) || endsBefore(losses.last, server),
   );
   if (haveAllLogs && partlyLogged.length === 0)
-    return { servers, serversWithoutLogs: [], followed: new Map() };
+    return { servers, serversWithoutLogs: [], followedLeaders: new Map() };
   const peers: Peer[] = [];
   const all = [...servers, ...unloggedServers.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
@@ -59,7 +59,7 @@ export async function inferFromPeers(
   const extendedServers = await mapConcurrently(servers, 1, (server) =>
     partlyLogged.includes(server) ? withPeriodsOutsideLog(server, peers) : server,
   );
-  if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followed: new Map() };
+  if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followedLeaders: new Map() };
   const knownIds = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the port for elections seem to have ids as well, but never vote.
   const voterIds = new Set(
@@ -76,7 +76,7 @@ export async function inferFromPeers(
       ...inferServer(node, myid, peers),
       isObserver: observers.has(myid),
     })),
-    followed: new Map(
+    followedLeaders: new Map(
       peers.flatMap(({ followed }) => followed.map((entry) => [entry.period, entry] as const)),
     ),
   };

@@ -3,7 +3,7 @@ import { type Instant, instant, shift } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
-  type Followed,
+  type FollowedLeader,
   isSameEpoch,
   isServing,
   type PeerReport,
@@ -26,7 +26,7 @@ export interface PeerObservation {
 export interface Peer {
   readonly server: Server;
   readonly signs: readonly DatedPeerSign[];
-  readonly followed: readonly Followed[];
+  readonly followed: readonly FollowedLeader[];
 }
 
 /** The lines of one event are logged within this time, in ms. */

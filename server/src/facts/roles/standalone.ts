@@ -8,7 +8,7 @@ import { periodsInRole } from './periods.ts';
 export interface StandaloneRun {
   readonly period: RolePeriod;
   /** Its last role in the ensemble, if its log shows one. */
-  readonly was: RolePeriod | undefined;
+  readonly lastMemberRole: RolePeriod | undefined;
   /** The other servers whose logs show that they were available meanwhile. */
   readonly availableOthers: readonly Server[];
 }
@@ -19,7 +19,9 @@ export const standaloneRuns = (server: Server, { servers }: Cluster, span?: Inte
     .filter(({ isSplitBrain, from }) => isSplitBrain && (!span || (span.from <= from && from <= span.to)))
     .map((period) => ({
       period,
-      was: server.periods.findLast((earlier) => earlier.from < period.from && isMemberRole(earlier)),
+      lastMemberRole: server.periods.findLast(
+        (earlier) => earlier.from < period.from && isMemberRole(earlier),
+      ),
       availableOthers: servers.filter(
         (other) =>
           other !== server &&

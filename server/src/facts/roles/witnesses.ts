@@ -8,7 +8,7 @@ import { lastPeriod } from './periods.ts';
 
 /** A peer that timed out waiting for a server, and the line on which it logged that. */
 export interface Witness {
-  readonly other: Server;
+  readonly peer: Server;
   readonly trouble: TroubleMessage;
 }
 
@@ -18,10 +18,10 @@ const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[
     ...cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
     ...cluster.excerptServers,
   ];
-  const witnessesIn = (other: Server): Witness[] =>
-    other.troubles
-      .filter((trouble) => other !== server && isTimeoutOn(other, trouble, server))
-      .map((trouble) => ({ other, trouble }));
+  const witnessesIn = (peer: Server): Witness[] =>
+    peer.troubles
+      .filter((trouble) => peer !== server && isTimeoutOn(peer, trouble, server))
+      .map((trouble) => ({ peer, trouble }));
   return servers.flatMap(witnessesIn).sort((a, b) => a.trouble.at - b.trouble.at);
 });
 
@@ -59,8 +59,8 @@ const countBefore = (all: readonly Witness[], at: number): number =>
  * Estimates when a witness last heard from a server: one timeout before its message, halfway between two
  * pings.
  */
-export const silentSinceFor = ({ other, trouble }: Witness): Instant =>
-  shift(trouble.at, other.pingMs / 2 - other.timeoutMs);
+export const lastHeardByWitness = ({ peer, trouble }: Witness): Instant =>
+  shift(trouble.at, peer.pingMs / 2 - peer.timeoutMs);
 
 /** Finds the last peer that timed out waiting for a server before a moment. */
 export function witnessBefore(at: Instant, server: Server, cluster: Cluster): Witness | undefined {
@@ -76,7 +76,7 @@ const followedBeforeLeading = cached(({ periods }: Server) =>
 /**
  * Finds the line on which the next leader, while still a follower, lost the leader of the period `followed`.
  */
-export function lossOfSuccessor(followed: RolePeriod, { servers }: Cluster): TroubleMessage | undefined {
+export function lossSeenByNextLeader(followed: RolePeriod, { servers }: Cluster): TroubleMessage | undefined {
   for (const server of servers) {
     const { to } = followedBeforeLeading(server).find((period) => isSameEpoch(period, followed)) ?? {};
     if (to !== undefined)

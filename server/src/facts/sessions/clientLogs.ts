@@ -10,7 +10,7 @@ export const hasServerLogs = ({ servers, excerptLogs }: Cluster): boolean =>
   servers.length + excerptLogs.excerpts.length > 0;
 
 /** Returns the clients if theirs are the only logs. Empty if there is a server log too. */
-export const clientsAlone = (cluster: Cluster): readonly ClientLog[] =>
+export const clientsWithoutServerLogs = (cluster: Cluster): readonly ClientLog[] =>
   hasServerLogs(cluster) ? [] : (cluster.ensemble.clients ?? []);
 
 /** Finds the applications' logs with lines of a ZooKeeper client. Rejects with the signal's reason. */

@@ -52,7 +52,7 @@ export async function findDisruptions(
     events,
     life,
     end,
-    server: events[0] ? serverAt(events[0], cluster) : serverBefore(span, records, cluster),
+    server: events[0] ? serverOfEvent(events[0], cluster) : serverBefore(span, records, cluster),
     outages: outages.filter(({ from, to }) => from <= span.to + SLACK_MS && to >= span.from - 2 * SLACK_MS),
   });
 
@@ -116,7 +116,7 @@ const isUnintended = ({ events }: Episode): boolean =>
   );
 
 /** The server that a client's line names. */
-export function serverAt({ server }: ClientEvent, cluster: Cluster): Server | undefined {
+export function serverOfEvent({ server }: ClientEvent, cluster: Cluster): Server | undefined {
   const myid = server === undefined ? undefined : cluster.ensemble.addresses.serverAt(server)?.myid;
   return myid === undefined ? undefined : allServers(cluster).find((other) => other.myid === myid);
 }

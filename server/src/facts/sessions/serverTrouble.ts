@@ -4,7 +4,7 @@ import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
 import { overlap, serverPausesIn } from '../pauses/serverPauses.ts';
 import { leadershipsOf } from '../roles/leaders.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE, TICK_MS } from './disruption.ts';
-import { serverAt } from './findDisruptions.ts';
+import { serverOfEvent } from './findDisruptions.ts';
 
 /** How much the times in the logs of two servers may differ, in ms. */
 const SLACK_MS = 250;
@@ -47,7 +47,7 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
         const isLoss = event === events[0] || (event.wasConnected && event.kind === 'connection-closed');
         const isDuring =
           event.at >= outage.from - OUTAGE_SLACK_MS - event.resolutionMs && event.at <= outage.to;
-        return isLoss && isDuring && (serverAt(event, cluster) ?? outage.server) === outage.server;
+        return isLoss && isDuring && (serverOfEvent(event, cluster) ?? outage.server) === outage.server;
       }),
     );
   if (!expiry) return [];

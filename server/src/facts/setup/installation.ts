@@ -9,9 +9,9 @@ import { versionOf } from './versions.ts';
 
 /** The service manager or script that starts and stops a server. */
 export type Launcher =
-  | { readonly is: 'systemd'; readonly unit: string }
-  | { readonly is: 'pod'; readonly name: string | undefined; readonly namespace: string | undefined }
-  | { readonly is: 'script' };
+  | { readonly kind: 'systemd'; readonly unit: string }
+  | { readonly kind: 'pod'; readonly name: string | undefined; readonly namespace: string | undefined }
+  | { readonly kind: 'script' };
 
 /** How one server is installed when its logs end. Whatever the files do not show is absent. All texts are untrusted. */
 export interface Installation {
@@ -145,10 +145,10 @@ async function launcherOf(
     name = firstMatch(podLines, /^Name: +(\S+)$/),
     namespace = firstMatch(podLines, /^Namespace: +(\S+)$/),
   ] = /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host.name') ?? '') ?? [];
-  if (name !== undefined || podLines.length > 0) return { is: 'pod', name, namespace };
+  if (name !== undefined || podLines.length > 0) return { kind: 'pod', name, namespace };
   const unit = firstMatch(await linesOf('unit-status'), /^.{0,4}?([\w@.-]{1,80})\.service\b/);
-  if (unit !== undefined && /zoo|zk/i.test(unit)) return { is: 'systemd', unit };
+  if (unit !== undefined && /zoo|zk/i.test(unit)) return { kind: 'systemd', unit };
   // Only `zkServer.sh start` prints this. A service manager runs the server in the foreground.
   const isScript = (await linesOf('output')).some((line) => line.startsWith('Starting zookeeper ...'));
-  return isScript ? { is: 'script' } : undefined;
+  return isScript ? { kind: 'script' } : undefined;
 }

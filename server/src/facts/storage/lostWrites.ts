@@ -5,15 +5,15 @@ import { isQuorum } from '../quorum.ts';
 import { nextPeriod } from '../roles/periods.ts';
 
 /** A line that shows the latest zxid in its server's data. */
-export interface Position {
+export interface ZxidPosition {
   readonly line: Message;
   readonly zxid: bigint;
 }
 
 /** A server resumed from data that lacks a transaction which it had committed. */
 export interface Rollback {
-  readonly committed: Position;
-  readonly resumed: Position;
+  readonly committed: ZxidPosition;
+  readonly resumed: ZxidPosition;
   /** `own` if it served its own older data, as the leader or standalone. Otherwise it took over the leader's. */
   readonly source: 'own' | 'leader';
 }
@@ -34,17 +34,17 @@ const KINDS = [
  * clocks that differ do not matter.
  */
 export async function rollbacksOf(cluster: Cluster): Promise<Rollback[]> {
-  const positions = new Map<Server, Position[]>();
+  const positions = new Map<Server, ZxidPosition[]>();
   for (const server of cluster.servers) positions.set(server, await positionsOf(server));
   const serversByZxid = serversByFirstZxid([...positions.values()].flat());
-  const isOnQuorum = ({ zxid, line }: Position): boolean =>
+  const isOnQuorum = ({ zxid, line }: ZxidPosition): boolean =>
     cluster.voters > 1 && isQuorum([...(serversByZxid.get(zxid) ?? [])], line.at, cluster);
   return [...positions.values()]
     .flatMap((group) => rollbacksAmong(group, isOnQuorum))
     .sort((a, b) => a.resumed.line.at - b.resumed.line.at);
 }
 
-async function positionsOf(server: Server): Promise<Position[]> {
+async function positionsOf(server: Server): Promise<ZxidPosition[]> {
   return (await messagesOf(server, KINDS)).flatMap((line) => {
     const field = line.kind === 'learner-synchronising' ? 'maxCommittedLog' : 'zxid';
     const zxid = parseZxid(String(line.fields[field]), 16);
@@ -54,7 +54,7 @@ async function positionsOf(server: Server): Promise<Position[]> {
 }
 
 /** The servers that began a transaction log with each zxid. */
-function serversByFirstZxid(positions: readonly Position[]): Map<bigint, Set<Server>> {
+function serversByFirstZxid(positions: readonly ZxidPosition[]): Map<bigint, Set<Server>> {
   const servers = new Map<bigint, Set<Server>>();
   for (const { line, zxid } of positions)
     if (line.kind === 'transaction-log-created')
@@ -63,11 +63,11 @@ function serversByFirstZxid(positions: readonly Position[]): Map<bigint, Set<Ser
 }
 
 function rollbacksAmong(
-  positions: readonly Position[],
-  isOnQuorum: (position: Position) => boolean,
+  positions: readonly ZxidPosition[],
+  isOnQuorum: (position: ZxidPosition) => boolean,
 ): Rollback[] {
   const rollbacks: Rollback[] = [];
-  let committed: Position | undefined;
+  let committed: ZxidPosition | undefined;
   for (const position of positions) {
     const resumption = resumptionAt(position, committed);
     if (
@@ -87,13 +87,13 @@ function rollbacksAmong(
 }
 
 /** Compares by file order, because a clock that was set back makes later lines sort before earlier ones. */
-const isWrittenAfter = ({ line }: Position, { line: other }: Position): boolean =>
+const isWrittenAfter = ({ line }: ZxidPosition, { line: other }: ZxidPosition): boolean =>
   line.uri !== other.uri || line.line > other.line;
 
 /** The data with which a server resumes serving, if a line shows that. */
 function resumptionAt(
-  position: Position,
-  committed: Position | undefined,
+  position: ZxidPosition,
+  committed: ZxidPosition | undefined,
 ): Omit<Rollback, 'committed'> | undefined {
   const { line, zxid } = position;
   if (isSync(line)) return { resumed: position, source: 'leader' };
@@ -123,7 +123,7 @@ function isWinningVote({ kind, server, at }: Message): boolean {
 /** A transaction is on disk within this time after its log was created, in ms. */
 const WRITING_MS = 1_000;
 
-function isCommitted(position: Position, isOnQuorum: (position: Position) => boolean): boolean {
+function isCommitted(position: ZxidPosition, isOnQuorum: (position: ZxidPosition) => boolean): boolean {
   const { server, at, kind } = position.line;
   if (kind === 'vote-proposed') return isWinningVote(position.line);
   const period = periodAt(server, at);

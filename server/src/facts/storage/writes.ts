@@ -107,7 +107,7 @@ class WriteCounter {
 }
 
 /** Whether a session wrote most of the bytes under heavy write load. */
-export const isLoad = ({ ofAll, bytes, allBytes }: Writer, { from, to }: Interval): boolean =>
+export const isHeavyWriter = ({ ofAll, bytes, allBytes }: Writer, { from, to }: Interval): boolean =>
   ofAll >= MIN_PER_SECOND * Math.max(1, (to - from) / 1000) && bytes > allBytes / 2;
 
 /** Whether there are transaction logs for a span. */
@@ -117,7 +117,7 @@ export const hasTransactions = (span: Interval, { logs }: Cluster): boolean =>
 /** Finds the session that wrote most of the bytes in the second before a moment, under heavy write load. Never rejects. */
 export async function writerBefore(at: Instant, { logs }: Cluster): Promise<Writer | undefined> {
   const second = { from: shift(at, -1_000), to: at };
-  return (await writersIn(second, logs)).find((writer) => isLoad(writer, second));
+  return (await writersIn(second, logs)).find((writer) => isHeavyWriter(writer, second));
 }
 
 /** Whether a session wrote more in the second before a moment than all did in ten seconds, half a minute earlier. */
@@ -133,7 +133,7 @@ const MAX_SEARCH_BYTES = 64 << 20;
  * Adds the addresses of clients, where the log of a server has them on one line with their sessions. Never
  * rejects.
  */
-export async function withClients<Item extends Pick<Writer, 'session' | 'client'>>(
+export async function withClientAddresses<Item extends Pick<Writer, 'session' | 'client'>>(
   writers: readonly Item[],
   { servers, ensemble }: Cluster,
 ): Promise<readonly Item[]> {

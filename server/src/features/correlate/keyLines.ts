@@ -3,7 +3,7 @@ import { hitOf } from '../../correlation/logAnswer.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { namedLines, withServerNames } from '../../facts/links/capturedSilence.ts';
 import { serverName } from '../../facts/names.ts';
-import { isLoad, writerHighlight } from '../../facts/storage/writes.ts';
+import { isHeavyWriter, writerHighlight } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -61,7 +61,7 @@ export async function chooseKeyLines(
     ...overlapCandidates(answer, context),
     ...packetCandidates(answer, context),
     ...writers
-      .filter((writer) => isLoad(writer, context.window))
+      .filter((writer) => isHeavyWriter(writer, context.window))
       .map((writer) => writerHighlight(writer, at))
       .map((line) => ({ weight: WEIGHTS.writer, highlight: { ...line, brief: line.title } })),
     ...rankHighlights(cluster, span, { instant: at, at: pivotLine }, notablePauses(context)),

@@ -3,7 +3,7 @@ import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
-import { withClients, writersIn } from '../../facts/storage/writes.ts';
+import { withClientAddresses, writersIn } from '../../facts/storage/writes.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -51,7 +51,7 @@ export async function withWhatHappened(
   const still = await mapConcurrently(pauses, 1, toProtocolPause);
   const yielder = new Yielder(control);
   const windowSpan = { from: instant(window.from), to: instant(window.to) };
-  const writers = await withClients(await writersIn(windowSpan, cluster.logs), cluster);
+  const writers = await withClientAddresses(await writersIn(windowSpan, cluster.logs), cluster);
   const quiet = quietNodes(answer.logs, cluster);
   await yielder.yieldIfDue();
   const extended: Correlation = {

@@ -50,13 +50,13 @@ export async function findCommonTraits(
   const evidence = new Set(
     occurrences.flatMap(({ lines }) => lines).map(({ uri, line }) => `${line} ${uri}`),
   );
-  const isPartOfIncident = ({ message, leads }: Precursor<SampledMessage>): boolean =>
+  const isPartOfIncident = ({ message, leadTimes }: Precursor<SampledMessage>): boolean =>
     message.event === undefined &&
-    leads.filter(({ at, ms }) => {
-      const { uri, line } = message.places.get(at) ?? {};
+    leadTimes.filter(({ at, ms }) => {
+      const { uri, line } = message.locations.get(at) ?? {};
       return evidence.has(`${line} ${uri}`) || (ms < LAST_LINE_MS && server?.logs.includes(message.log));
     }).length >
-      leads.length / 2;
+      leadTimes.length / 2;
   const precursors = findPrecursors(messages, comparison)
     .filter((precursor) => !isPartOfIncident(precursor))
     // One job logs many lines, so keep one precursor per log, besides the known events.
@@ -102,23 +102,23 @@ const eventName = (event: KnownEvent): string =>
   })[event];
 
 function messageTrait(
-  { message, occurrences, ordinary, leads, windowMs }: Precursor<SampledMessage>,
+  { message, occurrences, ordinary, leadTimes, windowMs }: Precursor<SampledMessage>,
   total: number,
 ): CommonTrait {
-  const { event, template, log, places } = message;
+  const { event, template, log, locations } = message;
   const quoted = isSummarised(log.log.recognition.format.id)
     ? t('{0} (decoded)', quoteLog(template))
     : quoteLog(template);
   const subject = event ? eventName(event) : quoted;
-  const maxLead = formatDuration(Math.ceil(Math.max(...leads.map(({ ms }) => ms)) / 1000) * 1000);
-  const { hits, of } = occurrences;
+  const maxLead = formatDuration(Math.ceil(Math.max(...leadTimes.map(({ ms }) => ms)) / 1000) * 1000);
+  const { hits, total: compared } = occurrences;
   const frequency =
-    of < total
-      ? t('{0} of {1} occurrences compared', hits, of)
-      : hits === of
-        ? t('all {0}', of)
-        : t('{0} of {1}', hits, of);
-  const at = places.get(leads[0]?.at ?? 0);
+    compared < total
+      ? t('{0} of {1} occurrences compared', hits, compared)
+      : hits === compared
+        ? t('all {0}', compared)
+        : t('{0} of {1}', hits, compared);
+  const at = locations.get(leadTimes[0]?.at ?? 0);
   return {
     words: t(
       '{0} came at most {1} before {2}, and in {3} of {4} ordinary periods of {5}. This is a correlation, not a proven cause.',
@@ -126,7 +126,7 @@ function messageTrait(
       maxLead,
       frequency,
       ordinary.hits,
-      ordinary.of,
+      ordinary.total,
       formatDuration(windowMs),
     ),
     template,

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { mayBePlanned } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
-import { placeOf } from '../../facts/evidence.ts';
+import { lineLocationOf } from '../../facts/evidence.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { DatedChange } from '../../workspace/notedChanges.ts';
@@ -59,7 +59,7 @@ export function withPlannedRestarts(
 
 function asPlanned(incident: Incident, note: DatedChange): Incident {
   const { title, words, cause, open, kind } = incident;
-  const planned = placeOf(note);
+  const planned = lineLocationOf(note);
   // A command on one host does not explain why several servers stopped together. A server that stays down
   // keeps its advice.
   if (kind !== 'rolling-restart' && cause.servers.length > 1) return incident;

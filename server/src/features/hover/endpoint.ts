@@ -75,7 +75,9 @@ export function explainEndpoint(
 function retransmissionText({ connections, packets }: ConnectionDetails): string {
   const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
   const steps = connections.flatMap(({ sides }) => sides).flatMap(({ retransmitted }) => retransmitted);
-  const count = sum(steps.map(({ by }) => by)) || sum(packets?.sides.map(({ resent }) => resent) ?? []);
+  const count =
+    sum(steps.map(({ by }) => by)) ||
+    sum(packets?.sides.map(({ retransmissionCount }) => retransmissionCount) ?? []);
   if (count === 0) return '';
   return count === 1 ? t('1 TCP retransmission') : t('{0} TCP retransmissions', count);
 }

@@ -27,24 +27,24 @@ export function packetRows(
 }
 
 function sideText(
-  { last, next, answers, full, resent }: HistorySide,
+  { last, next, ackCount, zeroWindowCount, retransmissionCount }: HistorySide,
   at: Instant,
   { zone }: DisplayOptions,
 ): string {
-  const isQuiet = answers > 0 && (next?.at ?? at) - (last?.at ?? at) >= QUIET_MS;
+  const isQuiet = ackCount > 0 && (next?.at ?? at) - (last?.at ?? at) >= QUIET_MS;
   return [
     last
       ? t('last data {0} earlier, at {1}', formatSpan(at - last.at), formatTime(last.at, zone))
       : t('no data in the previous 20 s'),
     ...(isQuiet
       ? [
-          full > 0
-            ? t('TCP ACKs since then: {0} ({1} with zero window)', answers, full)
-            : t('TCP ACKs since then: {0}', answers),
+          zeroWindowCount > 0
+            ? t('TCP ACKs since then: {0} ({1} with zero window)', ackCount, zeroWindowCount)
+            : t('TCP ACKs since then: {0}', ackCount),
         ]
       : []),
     ...(next ? [t('next data {0} later', formatSpan(next.at - at))] : [t('no data in the next 10 s')]),
-    ...(resent > 0 ? [t('{0} retransmitted', resent)] : []),
+    ...(retransmissionCount > 0 ? [t('{0} retransmitted', retransmissionCount)] : []),
   ].join(' · ');
 }
 

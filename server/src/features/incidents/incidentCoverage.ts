@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
-import { clientsAlone } from '../../facts/sessions/clientLogs.ts';
+import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
@@ -24,7 +24,8 @@ interface Outcome {
 export function coverageNotes(cluster: Cluster, outcome: Outcome, requestedSpan: TimeRange): string[] {
   const count = outcome.incidents;
   const { servers, span } = cluster;
-  if (!span && count === 0 && clientsAlone(cluster).length > 0) return clientNotes(cluster, outcome);
+  if (!span && count === 0 && clientsWithoutServerLogs(cluster).length > 0)
+    return clientNotes(cluster, outcome);
   if (!span) return [noSpanNote(cluster, count)];
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
   const complete = servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
@@ -109,14 +110,14 @@ function availableSpan({ periods }: Server): TimeRange {
 
 /** Says what the logs of clients can show without those of the servers. */
 function clientNotes(cluster: Cluster, { problems }: Outcome): string[] {
-  const notices = clientsAlone(cluster).flatMap((client) => client.notices);
+  const notices = clientsWithoutServerLogs(cluster).flatMap((client) => client.notices);
   const isWithoutSasl =
     notices.some(({ kind }) => kind === 'sasl-not-configured') &&
     !notices.some(({ code }) => code === 'NoAuth' || code === 'AuthFailed');
-  const mentionsSasl = clientsAlone(cluster).some(({ events }) =>
+  const mentionsSasl = clientsWithoutServerLogs(cluster).some(({ events }) =>
     events.some(({ text }) => text.includes('Will not attempt to authenticate using SASL')),
   );
-  const ranLate = clientsAlone(cluster).some(({ events }) =>
+  const ranLate = clientsWithoutServerLogs(cluster).some(({ events }) =>
     events.some(({ kind }) => kind === 'deadline-exceeded'),
   );
   return [

@@ -7,7 +7,7 @@ import { diagnoseExcerpts } from '../../diagnosis/diagnoseExcerpts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding } from '../../diagnosis/rule.ts';
 import { faultKey } from '../../diagnosis/traits.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
-import { placeOf, readEvidence } from '../../facts/evidence.ts';
+import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
 import { isPastedText } from '../../facts/excerpts/shortExcerpts.ts';
 import { serverName } from '../../facts/names.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
@@ -226,7 +226,7 @@ const toProtocolOutage = (outage: DiagnosedOutage): Outage => ({
 });
 
 const decidingLine = ({ evidence: [line] }: Pick<Finding, 'evidence'>): Pick<IncidentCause, 'at'> =>
-  line ? { at: placeOf(line) } : {};
+  line ? { at: lineLocationOf(line) } : {};
 
 const toProtocolCause = async (
   cause: Diagnosed<Finding | ProblemFinding>,

@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import { advise } from '../../advice/advise.ts';
 import { parseSessionId } from '../../cluster/ids.ts';
 import type { Cluster } from '../../facts/cluster.ts';
-import { placeOf, readEvidence } from '../../facts/evidence.ts';
-import { hullOf, type Omission, omissionText } from '../../facts/omissions.ts';
+import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
+import { enclosingSpan, type Omission, omissionText } from '../../facts/omissions.ts';
 import { type ClientLog, clientLogsOf, type ClientSession } from '../../facts/sessions/clientLogs.ts';
 import { negotiatedTimeout, type SessionRecords } from '../../facts/sessions/findDisruptions.ts';
 import {
@@ -101,7 +101,7 @@ export async function withDisruptions(
     ...(earlier.length > 0 && {
       earlierDisruptions: {
         count: earlier.length,
-        ...hullOf(earlier),
+        ...enclosingSpan(earlier),
         ...(dropped.length > 0 && { atLeast: true }),
       },
     }),
@@ -155,7 +155,7 @@ export async function toProtocolDisruption(
       certainty,
       words: text,
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
-      ...(deciding && { at: placeOf(deciding) }),
+      ...(deciding && { at: lineLocationOf(deciding) }),
       ...(await advise(fix, servers, cluster)),
       ...(knownBug && { knownBug }),
     },

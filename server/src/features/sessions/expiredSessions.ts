@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { formatSessionId } from '../../cluster/ids.ts';
 import { categoryOf, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
-import { hullOf, type Omission } from '../../facts/omissions.ts';
+import { enclosingSpan, type Omission } from '../../facts/omissions.ts';
 import { hasServerLogs } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf } from '../../facts/sessions/episodes.ts';
@@ -123,7 +123,7 @@ export async function expiryProblems(
     problems,
     omissions: [
       ...partial.flatMap(droppedLines),
-      ...(older.length > 0 ? [{ note, span: hullOf(older) }] : []),
+      ...(older.length > 0 ? [{ note, span: enclosingSpan(older) }] : []),
     ],
   };
 }

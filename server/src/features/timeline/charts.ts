@@ -1,5 +1,5 @@
 import type { Cluster, Server } from '../../facts/cluster.ts';
-import { clientText, withClients } from '../../facts/storage/writes.ts';
+import { clientText, withClientAddresses } from '../../facts/storage/writes.ts';
 import { measuredIn } from '../../files/measured.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -62,7 +62,7 @@ async function chartOf(name: string, cluster: Cluster, control: TaskControl): Pr
     const shown = values.filter(({ at }) => at >= span.from && at <= span.to).sort((a, b) => a.at - b.at);
     if (shown.length > 0) lines.push({ node: server.node, values: shown });
   }
-  const busiest = await withClients(busiestSessions(lines.flatMap(({ values }) => values)), cluster);
+  const busiest = await withClientAddresses(busiestSessions(lines.flatMap(({ values }) => values)), cluster);
   if (busiest.length > 0) chart.clients = busiest.map(clientText);
   chart.lines = lines.map(({ node, values }) => {
     const times = values.map(({ at }) => at);

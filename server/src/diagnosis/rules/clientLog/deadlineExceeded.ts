@@ -1,5 +1,9 @@
 import { t } from '@vscode/l10n';
-import { type ClientEvent, type ClientLog, clientsAlone } from '../../../facts/sessions/clientLogs.ts';
+import {
+  type ClientEvent,
+  type ClientLog,
+  clientsWithoutServerLogs,
+} from '../../../facts/sessions/clientLogs.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
@@ -19,7 +23,7 @@ export const clientDeadlineExceeded: Rule = {
     fix: "Check the client's host for a suspended VM, swapping, CPU throttling and clock steps.",
   },
   problems: (cluster) =>
-    clientsAlone(cluster).flatMap((client) => {
+    clientsWithoutServerLogs(cluster).flatMap((client) => {
       const delays = delaysOf(client);
       const longest = formatDuration(delays.reduce((max, { ms = 0 }) => Math.max(max, ms), 0));
       return clientProblem(client, delays, t('the client runs again'), () => ({

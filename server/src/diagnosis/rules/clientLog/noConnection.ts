@@ -1,7 +1,11 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
-import { type ClientLog, type ClientNotice, clientsAlone } from '../../../facts/sessions/clientLogs.ts';
+import {
+  type ClientLog,
+  type ClientNotice,
+  clientsWithoutServerLogs,
+} from '../../../facts/sessions/clientLogs.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -17,7 +21,7 @@ export const clientNoConnection: Rule = {
     fix: "Send `srvr` from the client's host. Add the lines of `ClientCnxn` from the application's log, and the servers' logs.",
   },
   problems: (cluster) =>
-    clientsAlone(cluster)
+    clientsWithoutServerLogs(cluster)
       .filter(({ events }) => !events.some(({ kind }) => FAILURES.has(kind)))
       .flatMap(findProblem),
 };

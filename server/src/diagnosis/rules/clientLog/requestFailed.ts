@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { clientsAlone } from '../../../facts/sessions/clientLogs.ts';
+import { clientsWithoutServerLogs } from '../../../facts/sessions/clientLogs.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
@@ -87,7 +87,7 @@ export const clientRequestFailed: Rule = {
     fix: 'Check the path, the versions or the credentials, depending on the code.',
   },
   problems: (cluster) =>
-    clientsAlone(cluster).flatMap((client) =>
+    clientsWithoutServerLogs(cluster).flatMap((client) =>
       [...listsBy(client.notices, ({ code = '' }) => code)].flatMap(([code, lines]) => {
         const textsFor = Object.hasOwn(ERROR_CODE_TEXTS, code) ? ERROR_CODE_TEXTS[code] : undefined;
         if (!textsFor) return [];

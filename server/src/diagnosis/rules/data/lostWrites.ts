@@ -8,7 +8,7 @@ import type { Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/roles/periods.ts';
-import { type Position, type Rollback, rollbacksOf } from '../../../facts/storage/lostWrites.ts';
+import { type ZxidPosition, type Rollback, rollbacksOf } from '../../../facts/storage/lostWrites.ts';
 import type { Rule } from '../../rule.ts';
 
 export const lostWrites: Rule = {
@@ -61,7 +61,7 @@ const serversIn = (rollbacks: readonly Rollback[]): Server[] =>
     (a, b) => (a.myid ?? 0) - (b.myid ?? 0),
   );
 
-const zxidOf = ({ zxid }: Position): string => readZxid(zxid).zxid;
+const zxidOf = ({ zxid }: ZxidPosition): string => readZxid(zxid).zxid;
 
 function rollbackText({ committed, resumed, source }: Rollback): string {
   const name = capitalised(serverName(resumed.line.server));

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { exceptionOf, failedStarts, startText } from '../../../facts/outages/failedStarts.ts';
+import { exceptionOf, failedStarts, startFailuresText } from '../../../facts/outages/failedStarts.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import type { Rule } from '../../rule.ts';
 
@@ -29,7 +29,7 @@ export const startFailed: Rule = {
       servers: [outage.server],
       label: t('Failed to start'),
       verbPhrase: t('could not start'),
-      detail: startText(failures.length, reason),
+      detail: startFailuresText(failures.length, reason),
       fix: (deployment, servers) => [
         t(
           "Correct what that error names on {0}. If it is unclear, search ZooKeeper's issue tracker for it.",

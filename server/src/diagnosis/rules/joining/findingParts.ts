@@ -117,7 +117,7 @@ export const openPortsFix =
 export const podNameNote = (deployment: Deployment, hosts: readonly string[]): string | false =>
   (hosts.length === 0 ||
     hosts.some((host) => /\.svc\b|-\d+\./.test(host)) ||
-    deployment.members.some(({ launcher }) => launcher?.is === 'pod')) &&
+    deployment.members.some(({ launcher }) => launcher?.kind === 'pod')) &&
   t(
     'In Kubernetes, check the cluster domain and set publishNotReadyAddresses: true on the headless service.',
   );

@@ -83,7 +83,7 @@ const STARTING_MS = 30_000;
 
 async function findingOf(
   server: Server,
-  { period, was, availableOthers }: StandaloneRun,
+  { period, lastMemberRole, availableOthers }: StandaloneRun,
   cluster: Cluster,
 ): Promise<Finding> {
   const name = serverName(server);
@@ -106,7 +106,8 @@ async function findingOf(
     ],
     evidence: [
       asEvidence(warning ?? (await lineOfRole(period, cluster)), t('{0} started in standalone mode', name)),
-      was && asEvidence(await lineOfRole(was, cluster), t('{0} was a member of the ensemble', name)),
+      lastMemberRole &&
+        asEvidence(await lineOfRole(lastMemberRole, cluster), t('{0} was a member of the ensemble', name)),
     ],
   };
 }

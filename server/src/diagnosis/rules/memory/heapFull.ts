@@ -52,7 +52,7 @@ export const heapFull: Rule = {
         from,
         to,
         count,
-        ...(heap.isCut && { atLeast: true }),
+        ...(heap.beganEarlier && { atLeast: true }),
         ...(await repairByLargerHeap(heap.to, server)),
         label: t('Heap full'),
         text: t('{0} {1}', serverSentence(name, t('had almost no free heap')), heapDetail(heap)),
@@ -64,7 +64,7 @@ export const heapFull: Rule = {
   },
 };
 
-const heapDetail = ({ count, isCut, usedMb, capacityMb }: FullHeap): string =>
-  isCut
+const heapDetail = ({ count, beganEarlier, usedMb, capacityMb }: FullHeap): string =>
+  beganEarlier
     ? t('After at least {0} full GCs in a row, {1} of {2} MB were still in use.', count, usedMb, capacityMb)
     : t('After {0} full GCs in a row, {1} of {2} MB were still in use.', count, usedMb, capacityMb);

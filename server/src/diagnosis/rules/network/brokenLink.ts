@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
-import { capturedSilences, namedLines, serverAt } from '../../../facts/links/capturedSilence.ts';
+import { capturedSilences, namedLines, serverAtSocket } from '../../../facts/links/capturedSilence.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
@@ -43,11 +43,11 @@ export async function findCapturedFailure(
   cluster: Cluster,
 ): Promise<CapturedFailure | undefined> {
   if (!(await keptRunning(outage, cluster))) return undefined;
-  const { lost, leaderWentOn } = leaderLinkOf(outage, cluster);
-  const wasRunning = leaderWentOn === true || (await findTimedOutLink(outage, cluster)) !== undefined;
+  const { lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
+  const wasRunning = leaderKeptLeading === true || (await findTimedOutLink(outage, cluster)) !== undefined;
   for (const silence of await capturedSilences(outage, cluster)) {
     if (silence.kind === 'process-stopped') continue;
-    const [silent, other] = [serverAt(silence.silent, cluster), serverAt(silence.other, cluster)];
+    const [silent, other] = [serverAtSocket(silence.silent, cluster), serverAtSocket(silence.other, cluster)];
     const isLinkCut = silence.kind !== 'link-cut-or-host-gone' || wasRunning;
     const peer = silent === outage.server ? other : isLinkCut && other === outage.server ? silent : undefined;
     if (!peer) continue;

@@ -10,7 +10,7 @@ import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { matching } from '../../../facts/peers/joinLog.ts';
+import { filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Rule } from '../../rule.ts';
@@ -31,11 +31,11 @@ async function findResetLine(lost: TroubleMessage, server: Server): Promise<Line
   if (wasReset(lost)) return lost;
   if (!/EOFException|Socket closed/.test(lost.text)) return undefined;
   const span = { from: shift(lost.at, -SAME_RESET_MS), to: shift(lost.at, SAME_RESET_MS) };
-  const writes = matching(
+  const writes = filterByPattern(
     await messagesOf(server, 'warnings', span),
     /during packet send|from thread : Follower/,
   );
-  return matching(writes, /Connection reset/)[0];
+  return filterByPattern(writes, /Connection reset/)[0];
 }
 
 /** A learner's leader, and the error with which each of them lost the connection. */

@@ -20,7 +20,7 @@ export const lostConnection: Rule = {
   whyDown(outage, cluster) {
     const { server, lostRole, dropout } = outage;
     const { lost, leader } = leaderLinkOf(outage, cluster);
-    const { leader: leaderId, keptLeading } = cluster.followed.get(lostRole) ?? {};
+    const { leader: leaderId, keptLeading } = cluster.followedLeaders.get(lostRole) ?? {};
     const isLeader = lostRole.role === 'leading';
     const reason = isLeader ? undefined : /java\.lang\.\w{0,60}Exception: (.+)/.exec(lost?.text ?? '')?.[1];
     const peers = allServers(cluster).filter((other) => other !== server);

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { checkServing } from '../../../advice/restart.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { messagesWhileOut } from '../../../facts/excerpts/shortExcerpts.ts';
+import { messagesSinceLastJoin } from '../../../facts/excerpts/shortExcerpts.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
 import { firstWarning, longestElection } from '../../../facts/outages/elections.ts';
@@ -62,7 +62,7 @@ export const notJoined: ExcerptRule = {
     };
   },
   async inExcerpt(server, cluster) {
-    const closed = await messagesWhileOut(server, [
+    const closed = await messagesSinceLastJoin(server, [
       'client-connection-failed',
       'client-hung-up',
       'client-channel-error',

@@ -4,7 +4,7 @@ import { restart } from '../../../../advice/restart.ts';
 import { isServing } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { isSuperseded, neverJoined, joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
-import { claimedId, twinsOf } from '../../../../facts/peers/sightings.ts';
+import { claimedId, findServersWithSameId } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
 import { lastLineEvidence } from '../findingParts.ts';
 
@@ -24,7 +24,7 @@ export const duplicateId: Rule = {
     const { own } = await joinLogOf(outage, cluster);
     const warnings = filterByKind(own, 'duplicate-myid').filter((line) => !isSuperseded(line, outage));
     const { myid, line: myidLine } = await claimedId(outage, cluster);
-    const serversWithSameId = await twinsOf(outage, cluster);
+    const serversWithSameId = await findServersWithSameId(outage, cluster);
     const hasIdChanged = myid !== server.myid;
     if (warnings.length === 0 && (serversWithSameId.length === 0 || !(hasIdChanged || neverJoined(outage))))
       return undefined;

@@ -14,7 +14,7 @@ import {
   filterByKind,
   peerIdOf,
   persists,
-  spanOf,
+  elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { firstExtra, findOutliers, type VoterList, voterLists } from '../../../../facts/peers/serverLists.ts';
 import { nextPeriod } from '../../../../facts/roles/periods.ts';
@@ -58,7 +58,7 @@ async function ignoredLeaderVotes(outage: ServerOutage, cluster: Cluster): Promi
   const showsLongerList = votingIds.size > 1 && lacksQuorum && missing.every(({ logs }) => logs.length === 0);
   return showsLongerList &&
     !hasFollowed &&
-    spanOf(leaderVotes) >= server.timeoutMs &&
+    elapsedMs(leaderVotes) >= server.timeoutMs &&
     persists(leaderVotes, outage)
     ? leaderVotes
     : [];
@@ -97,7 +97,8 @@ export const serverLists: Rule = {
     const listsDiffer = ownList && otherList;
     const isLogged = rejected.length + ignored.length > 0;
     const isCurrent = outage.isOpen && !outage.isEarlierRun;
-    const isOutlier = listsDiffer && isCurrent && findOutliers(lists, ({ ids }) => ids).odd.includes(ownList);
+    const isOutlier =
+      listsDiffer && isCurrent && findOutliers(lists, ({ ids }) => ids).outliers.includes(ownList);
     const areEqual = ownList && lists.length > 1 && !otherList;
     if (!isOutlier && (!isLogged || (areEqual && isCurrent && rejected.length === 0))) return undefined;
     const rejectingServers = rejected
@@ -124,15 +125,15 @@ export const serverLists: Rule = {
   problems(cluster) {
     // For a server that is unavailable, the lists are the cause of an incident.
     const lists = voterLists(cluster).filter(({ server }) => server.periods.slice(-1).some(isServing));
-    const { usual, odd } = findOutliers(lists, ({ ids }) => ids);
-    const [first] = odd;
+    const { usual, outliers } = findOutliers(lists, ({ ids }) => ids);
+    const [first] = outliers;
     if (!usual || !first || !cluster.span) return [];
     return [
       {
         ...cluster.span,
         certainty: 'proven',
         count: 1,
-        servers: odd.map(({ server }) => server),
+        servers: outliers.map(({ server }) => server),
         label: t('Server lists differ'),
         text: listsSentence(first, usual),
         fix,

@@ -25,14 +25,14 @@ export const timingsDiffer: Rule = {
         const value = Number(settings?.values.get(key)?.value);
         return settings?.isOwn && settings.servers.length > 1 && value > 0 ? { server, value } : [];
       });
-      const { usual, odd } = findOutliers(values, ({ value }) => String(value));
-      const [first] = odd;
+      const { usual, outliers } = findOutliers(values, ({ value }) => String(value));
+      const [first] = outliers;
       if (!usual || !first || !cluster.span) return [];
       return {
         ...cluster.span,
         certainty: 'proven' as const,
         count: 1,
-        servers: odd.map(({ server }) => server),
+        servers: outliers.map(({ server }) => server),
         label: t('{0} differs', key),
         text: t(
           'The zoo.cfg of {0} sets {1}, but that of {2} sets {3}.',

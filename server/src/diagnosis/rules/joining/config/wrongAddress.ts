@@ -13,7 +13,7 @@ import {
   WILDCARD,
 } from '../../../../facts/peers/addresses.ts';
 import { type Dial, dialsToLivePeers } from '../../../../facts/peers/dials.ts';
-import { isFromLeader, joinLogOf, peerIdOf, persists, spanOf } from '../../../../facts/peers/joinLog.ts';
+import { isFromLeader, joinLogOf, peerIdOf, persists, elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import { isSameNetwork } from '../../../../facts/peers/sightings.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
@@ -47,7 +47,7 @@ export const wrongAddress: Rule = {
     for (const dial of new Map(dials.map((attempt) => [attempt.peer, attempt])).values()) {
       const { server, peer, address, kind } = dial;
       const failed = dials.filter((other) => other.peer === peer);
-      if (!peer || spanOf(failed) < server.timeoutMs) continue;
+      if (!peer || elapsedMs(failed) < server.timeoutMs) continue;
       const listener = await listenerOf(peer, dial.at);
       const actual = listener?.address ?? configuredAddress(peer, cluster);
       if (!actual) continue;
@@ -118,7 +118,7 @@ async function findSwappedAddresses(outage: ServerOutage, cluster: Cluster): Pro
   const [dialedId, answeringId] = [last && peerIdOf(last), last?.fields['votedMyid']];
   if (dialedId === undefined || typeof answeringId !== 'number') return undefined;
   // A server that has just won may still send its previous vote.
-  if (spanOf(mismatchedVotes) < server.timeoutMs || !persists(mismatchedVotes, outage)) return undefined;
+  if (elapsedMs(mismatchedVotes) < server.timeoutMs || !persists(mismatchedVotes, outage)) return undefined;
   return {
     certainty: 'likely',
     servers: [server],

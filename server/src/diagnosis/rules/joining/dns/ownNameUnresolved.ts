@@ -4,11 +4,17 @@ import { supports } from '../../../../advice/names.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { changeSetting } from '../../../../advice/settings.ts';
 import { type Advice, sentences } from '../../../../advice/step.ts';
-import { messagesWhileOut } from '../../../../facts/excerpts/shortExcerpts.ts';
+import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { capitalised, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { DNS_SETTLING_MS, failedCallbacks } from '../../../../facts/peers/dials.ts';
-import { boundAddress, neverJoined, matching, spanOf, startErrors } from '../../../../facts/peers/joinLog.ts';
+import {
+  boundAddress,
+  neverJoined,
+  filterByPattern,
+  elapsedMs,
+  startErrors,
+} from '../../../../facts/peers/joinLog.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findingParts.ts';
@@ -50,8 +56,8 @@ export const ownNameUnresolved: ExcerptRule = {
     fix: 'Make the name in its `server.N` line resolve, and [restart](#restart) the server: it gives up after a few tries. From 3.5.6, `electionPortBindRetry=0` keeps it trying. In Kubernetes, check the cluster domain and set `publishNotReadyAddresses: true` on the headless service.',
   },
   async inExcerpt(server) {
-    const errors = await messagesWhileOut(server, ['quorum-port-taken']);
-    const unresolved = messageGroupOf(matching(errors, /Unresolved ?[Aa]ddress/), false);
+    const errors = await messagesSinceLastJoin(server, ['quorum-port-taken']);
+    const unresolved = messageGroupOf(filterByPattern(errors, /Unresolved ?[Aa]ddress/), false);
     if (!unresolved) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
@@ -72,7 +78,7 @@ export const ownNameUnresolved: ExcerptRule = {
     const hasRetried =
       error &&
       !neverJoined(outage) &&
-      spanOf(errors) < DNS_SETTLING_MS &&
+      elapsedMs(errors) < DNS_SETTLING_MS &&
       !server.periods.some(({ role, from }) => role === 'starting' && from > error.at && from <= outage.to);
     if (error && !hasRetried)
       return {
@@ -86,7 +92,7 @@ export const ownNameUnresolved: ExcerptRule = {
     const last = dials.at(-1);
     return (
       last && {
-        certainty: spanOf(dials) >= server.timeoutMs ? 'proven' : 'possible',
+        certainty: elapsedMs(dials) >= server.timeoutMs ? 'proven' : 'possible',
         servers: [server],
         label,
         verbPhrase: t(

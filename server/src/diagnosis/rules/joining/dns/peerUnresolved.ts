@@ -6,7 +6,7 @@ import { type Advice, sentences } from '../../../../advice/step.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, dialsToLivePeers, peersOf } from '../../../../facts/peers/dials.ts';
-import { spanOf } from '../../../../facts/peers/joinLog.ts';
+import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
@@ -31,7 +31,7 @@ export const peerUnresolved: Rule = {
     const dials = [...(await blockingDials(outage, cluster, 'unresolved')), ...toLeader];
     const last = dials.at(-1);
     if (!last) return undefined;
-    const isLong = spanOf(dials) >= server.timeoutMs;
+    const isLong = elapsedMs(dials) >= server.timeoutMs;
     const werePeersUp = dials.some(({ peer, at }) => isRunning(peer, at));
     const peers = peersOf(dials);
 

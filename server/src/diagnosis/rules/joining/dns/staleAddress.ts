@@ -5,7 +5,7 @@ import { sentences } from '../../../../advice/step.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { dialsToLivePeers } from '../../../../facts/peers/dials.ts';
-import { persists, spanOf } from '../../../../facts/peers/joinLog.ts';
+import { persists, elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { isSameNetwork, sightingOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence } from '../findingParts.ts';
@@ -45,7 +45,7 @@ export const staleAddress: Rule = {
           ),
       );
       const mayBeNat = !hasMoved && !isSameNetwork(ip, current.ip);
-      const isProven = hasMoved && current.line.server === peer && spanOf(stale) >= server.timeoutMs;
+      const isProven = hasMoved && current.line.server === peer && elapsedMs(stale) >= server.timeoutMs;
       return {
         certainty: isProven ? 'proven' : mayBeNat ? 'possible' : 'likely',
         servers: [server],

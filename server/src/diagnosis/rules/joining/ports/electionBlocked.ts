@@ -4,7 +4,7 @@ import { capitalised, formatServerList, serverName } from '../../../../facts/nam
 import { beganWithSilence } from '../../../../facts/outages/failures.ts';
 import { lastAddressIn, showAddress, WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, type Dial, failedCallbacks, peersOf } from '../../../../facts/peers/dials.ts';
-import { spanOf } from '../../../../facts/peers/joinLog.ts';
+import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import { shift } from '../../../../log/instant.ts';
@@ -31,7 +31,7 @@ export const electionBlocked: Rule = {
       if (isRunning(dial.peer, dial.at) && (await isListening(dial))) refused.push(dial);
     const outgoing = [
       ...(await blockingDials(outage, cluster, 'blocked')),
-      ...(spanOf(refused) >= server.timeoutMs ? refused : []),
+      ...(elapsedMs(refused) >= server.timeoutMs ? refused : []),
     ];
     const dials = outgoing.length > 0 ? outgoing : await failedCallbacks(outage, cluster, 'blocked');
     const last = dials.at(-1);
@@ -39,7 +39,7 @@ export const electionBlocked: Rule = {
     const { port } = last.address;
     const peers = peersOf(outgoing);
     const werePeersRunning = outgoing.length === 0 || peers.every((peer) => isRunning(peer, last.at));
-    const isLikely = werePeersRunning && spanOf(dials) >= server.timeoutMs;
+    const isLikely = werePeersRunning && elapsedMs(dials) >= server.timeoutMs;
     const reason = isLikely ? t('probably because of a firewall') : t('possibly because of a firewall');
     return {
       certainty: isLikely ? 'likely' : 'possible',

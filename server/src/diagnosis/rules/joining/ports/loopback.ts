@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { lookUpHosts } from '../../../../advice/inspect.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
-import { messagesWhileOut } from '../../../../facts/excerpts/shortExcerpts.ts';
+import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { isLoopback, lastAddressIn, showAddress } from '../../../../facts/peers/addresses.ts';
 import { dialsOf, dialsToLivePeers, peersOf, unansweredCalls } from '../../../../facts/peers/dials.ts';
@@ -92,10 +92,10 @@ export const loopback: ExcerptRule = {
     return undefined;
   },
   async inExcerpt(server) {
-    const bound = (await messagesWhileOut(server, ['election-port-bound'])).at(-1);
+    const bound = (await messagesSinceLastJoin(server, ['election-port-bound'])).at(-1);
     const address = bound && lastAddressIn(bound.text);
     const lines = messageGroupOf(bound ? [bound] : [], false);
-    const dials = await messagesWhileOut(server, ['peer-unreachable', 'peer-connecting']);
+    const dials = await messagesSinceLastJoin(server, ['peer-unreachable', 'peer-connecting']);
     const peers = dials.flatMap(({ text }) => lastAddressIn(text) ?? []);
     // Servers on one host reach each other over loopback.
     if (!lines || !address || !isLoopback(address.ip) || peers.some(({ ip }) => isLoopback(ip)))

@@ -4,7 +4,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { changeSetting } from '../../../../advice/settings.ts';
 import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { boundAddress, NOT_LOCAL, startErrors } from '../../../../facts/peers/joinLog.ts';
-import { twinsOf } from '../../../../facts/peers/sightings.ts';
+import { findServersWithSameId } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, failedStartFields } from '../findingParts.ts';
 
@@ -22,7 +22,7 @@ export const notLocal: Rule = {
     const last = errors.at(-1);
     // A server with another server's myid tries to bind that server's address. `duplicate-id/myid` reports
     // that.
-    if (!last || (await twinsOf(outage, cluster)).length > 0) return undefined;
+    if (!last || (await findServersWithSameId(outage, cluster)).length > 0) return undefined;
     const address = await boundAddress(last, outage, cluster);
     const isClientPort = last.kind === 'start-failed';
     return {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { findListener } from '../../../../advice/inspect.ts';
 import { checkServing } from '../../../../advice/restart.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
-import { messagesWhileOut } from '../../../../facts/excerpts/shortExcerpts.ts';
+import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn, showAddress } from '../../../../facts/peers/addresses.ts';
@@ -12,7 +12,7 @@ import {
   joinLogOf,
   filterByKind,
   peerIdOf,
-  spanOf,
+  elapsedMs,
   fullText,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
@@ -37,7 +37,7 @@ export const peersRefuse: ExcerptRule = {
     const dials = await blockingDials(outage, cluster, 'refused');
     const peers = peersOf(dials);
     const last = dials.at(-1);
-    const isLong = spanOf(dials) >= 2 * outage.server.timeoutMs;
+    const isLong = elapsedMs(dials) >= 2 * outage.server.timeoutMs;
     if (!last || !isLong || !neverJoined(outage)) return undefined;
     // The peers' own errors say more.
     const { others } = await joinLogOf(outage, cluster);
@@ -76,7 +76,10 @@ export const peersRefuse: ExcerptRule = {
     };
   },
   async inExcerpt(server, cluster) {
-    const dials = await withoutThoseBeforeJoin(await messagesWhileOut(server, ['peer-unreachable']), cluster);
+    const dials = await withoutThoseBeforeJoin(
+      await messagesSinceLastJoin(server, ['peer-unreachable']),
+      cluster,
+    );
     const refused = messageGroupOf(
       dials.filter((dial) => REFUSED.test(fullText(dial))),
       false,

@@ -9,7 +9,7 @@ import {
   filterByKind,
   peerIdOf,
   persists,
-  spanOf,
+  elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 import type { Rule } from '../../../rule.ts';
@@ -56,7 +56,7 @@ export const quorumBlocked: Rule = {
     // INFO lines.
     const wasElectedAgain =
       first.address.ip === address.ip &&
-      spanOf(dials) >= server.timeoutMs &&
+      elapsedMs(dials) >= server.timeoutMs &&
       filterByKind(own, 'learner-lost-leader').some(({ at }) => at > first.at && at < last.at);
     if (!(didVotesArrive || wasElectedAgain) || hasConnected || isWholeHostUnreachable) return undefined;
     // A name may lead to an old address, and a refusal may come from a wrong port.

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { checkServing } from '../../../../advice/restart.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../../facts/names.ts';
-import { matching } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import { collectMessages, problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 
@@ -30,7 +30,7 @@ export const secondStart: Rule = {
       isWhileServerRuns,
     );
     const portConflicts = messageGroupOf(
-      matching(failures?.all ?? [], PORT_TAKEN),
+      filterByPattern(failures?.all ?? [], PORT_TAKEN),
       failures?.isSample ?? false,
     );
     if (!portConflicts) return [];

@@ -5,7 +5,7 @@ import { hasChange } from '../../../../cluster/version.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { longestElection } from '../../../../facts/outages/elections.ts';
 import { dialsOf, peersOf } from '../../../../facts/peers/dials.ts';
-import { joinLogOf, matching, peerIdOf, spanOf } from '../../../../facts/peers/joinLog.ts';
+import { joinLogOf, filterByPattern, peerIdOf, elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { versionOf } from '../../../../facts/setup/versions.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence } from '../findingParts.ts';
@@ -29,11 +29,11 @@ export const slowElection: Rule = {
     const { server } = outage;
     const election = longestElection(outage);
     if (!election) return undefined;
-    const timeouts = matching((await dialsOf(outage, cluster)).election, /connect timed out/i).filter(
+    const timeouts = filterByPattern((await dialsOf(outage, cluster)).election, /connect timed out/i).filter(
       ({ at }) => election.from <= at && at <= election.to,
     );
     const [first] = timeouts;
-    if (!first || timeouts.length < MIN_TIMEOUTS || spanOf(timeouts) < server.timeoutMs) return undefined;
+    if (!first || timeouts.length < MIN_TIMEOUTS || elapsedMs(timeouts) < server.timeoutMs) return undefined;
     const version = await versionOf(server, cluster, first.at);
     if (!version || hasChange(version, PARALLEL_DIALS)) return undefined;
     // Votes that arrive only as the election ends come from peers that were missing until then.

@@ -3,7 +3,7 @@ import { listCertificates } from '../../../../advice/inspect.ts';
 import { restart, restartChangedServers } from '../../../../advice/restart.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
-import { matching, fullText } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
@@ -17,7 +17,7 @@ export const certificateExpired: Rule = {
     fix: 'Check the clocks, renew the certificate in `ssl.quorum.keyStore.location`, and [restart](#restart) that server.',
   },
   async whyNotJoined(outage, cluster) {
-    const lines = matching(
+    const lines = filterByPattern(
       await tlsFailures(outage, cluster),
       /CertificateExpired|NotYetValid|certificate_expired|validity check failed/,
     );

@@ -3,7 +3,7 @@ import { listCertificates } from '../../../../advice/inspect.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
-import { matching } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, errorSentence, handshakeEvidence } from '../findingParts.ts';
 
@@ -20,9 +20,9 @@ export const certificateRejected: Rule = {
   },
   async whyNotJoined(outage, cluster) {
     const failures = await tlsFailures(outage, cluster);
-    const alerts = matching(failures, /fatal alert: \w*certificate/);
-    const aborted = matching(failures, /SSL_NULL| - NONE - /);
-    const broken = matching(failures, /Broken pipe/);
+    const alerts = filterByPattern(failures, /fatal alert: \w*certificate/);
+    const aborted = filterByPattern(failures, /SSL_NULL| - NONE - /);
+    const broken = filterByPattern(failures, /Broken pipe/);
     const last =
       alerts.at(-1) ?? (aborted.length + broken.length > 1 ? (broken.at(-1) ?? aborted.at(-1)) : undefined);
     if (!last) return undefined;

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
-import { matching } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import {
   configEvidence,
@@ -21,7 +21,7 @@ export const certificateUntrusted: Rule = {
     fix: 'Give the server that is out a certificate from the common CA, or put that CA into its `ssl.quorum.trustStore.location`. Then [restart](#restart) the servers that changed.',
   },
   async whyNotJoined(outage, cluster) {
-    const lines = matching(
+    const lines = filterByPattern(
       await tlsFailures(outage, cluster),
       /PKIX path building|signature check failed|unknown_ca|No trusted certificate|trust anchor/,
     );

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
-import { matching, filterByKind } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { quoteLog } from '../../../../protocol/quoteLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
@@ -16,7 +16,7 @@ export const hostNameMismatch: Rule = {
     fix: 'Add that address or name to the subject alternative names, and [restart](#restart) the server with the new certificate. Or correct reverse DNS.',
   },
   async whyNotJoined(outage, cluster) {
-    const lines = matching(
+    const lines = filterByPattern(
       await tlsFailures(outage, cluster),
       /Failed to verify|subject alternative|No name matching/,
     );

@@ -4,7 +4,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { serverName } from '../../../../facts/names.ts';
 import {
   joinLogOf,
-  matching,
+  filterByPattern,
   filterByKind,
   persists,
   startErrors,
@@ -28,7 +28,7 @@ export const keystore: Rule = {
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own } = await joinLogOf(outage, cluster);
-    const failures = matching(
+    const failures = filterByPattern(
       filterByKind(own, 'peer-unreachable', 'leader-unreachable', 'election-handshake-failed'),
       UNUSABLE_STORE,
     );

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
 import { handshakeFailuresOf } from '../../../../facts/peers/handshakes.ts';
-import { matching, persists, fullText } from '../../../../facts/peers/joinLog.ts';
+import { filterByPattern, persists, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
@@ -31,7 +31,7 @@ export const quorumSasl: Rule = {
     fix: 'Give all servers the same `quorum.auth.*` settings and matching JAAS credentials or keytabs. Change the server that is out to match those in the quorum, and [restart](#restart) it.',
   },
   async whyNotJoined(outage, cluster) {
-    const lines = matching(
+    const lines = filterByPattern(
       await handshakeFailuresOf(outage, cluster),
       /SaslException|authenticate quorum learner/,
     ).filter(
@@ -41,7 +41,7 @@ export const quorumSasl: Rule = {
         (line.level === 'ERROR' && (line.peer !== undefined || /DIGEST|GSS/.test(fullText(line)))),
     );
     if (!persists(lines, outage)) return undefined;
-    const reasons = matching(lines, /DIGEST|GSS|Kerberos|not trying/);
+    const reasons = filterByPattern(lines, /DIGEST|GSS|Kerberos|not trying/);
     const [outgoing, reason] = [lines.filter(({ isOutgoing }) => isOutgoing), reasons.at(-1)];
     return {
       certainty: 'proven',
