@@ -6,7 +6,7 @@ import { hostArg, pathArg, windowsPathArg } from '../../server/src/advice/shell.
 import type { Step } from '../../server/src/protocol/incidents.ts';
 import { diagnose, ensemble, type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 async function stepsOf(id: string, files: Files): Promise<Step[]> {
   const { incidents, problems } = await diagnose(files);
@@ -188,11 +188,11 @@ describe('a command', () => {
   it('is formatted as code in every output, after the warning of its step', async () => {
     const cwd = new LogFolder(failingServers([1], OLD_EPOCH_ERROR, '3.9.5')).path;
     const report = async (name: string): Promise<string> => {
-      await lens(['report', '.', '--output', name], { cwd });
+      await runCli(['report', '.', '--output', name], { cwd });
       return readFileSync(join(cwd, name), 'utf8');
     };
     assert.match(
-      (await lens(['incidents', '.'], { cwd })).out,
+      (await runCli(['incidents', '.'], { cwd })).out,
       /3\. ⚠ Data at risk\. Move[^$]*\n +\$ mv \/srv\/zk\/version-2 /,
     );
     assert.match(await report('report.md'), /3\. ⚠ Data at risk\. Move.* `mv \/srv\/zk\/version-2 .*`\n/);

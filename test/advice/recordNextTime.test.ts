@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { diagnose, ensemble, type Files, follows } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { timeAt, dropsOut, logsWith } from '../support/recurringDropouts.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const DROPS_OUT = `10:01:00.050 WARN Follower: Exception when following the leader
 java.io.EOFException
@@ -61,7 +61,7 @@ ${dropsOut(seconds)}`;
 
   async function incidentsOutput(files: Files, ...options: string[]): Promise<string> {
     const folder = new LogFolder(files);
-    return (await lens(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
+    return (await runCli(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
   }
 
   const AT_THE_END = /\nWhat to record\n {2}Until it happens again, record [^$]*\$ \(d=.*\n$/;
@@ -107,7 +107,7 @@ ${dropsOut(seconds)}`;
 
   it('is in the report once', async () => {
     const { path } = new LogFolder(logsWith(TIMES.map(dropsOut), 3_600));
-    await lens(['report', '.', '--zone', 'UTC', '--output', 'report.md'], { cwd: path });
+    await runCli(['report', '.', '--zone', 'UTC', '--output', 'report.md'], { cwd: path });
     const text = readFileSync(join(path, 'report.md'), 'utf8');
     assert.equal(text.match(/tcpdump/g)?.length, 1);
     assert.match(text, /## What to record\n\nUntil it happens again/);

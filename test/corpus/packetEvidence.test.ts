@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/capture');
@@ -10,7 +10,7 @@ const CORPUS = dataPath('corpus/capture');
 /** Who was at fault in each incident, why, and for how many seconds. */
 async function causesIn(cwd: string, ...paths: readonly string[]): Promise<string[]> {
   const { incidents } = JSON.parse(
-    (await lens(['incidents', '--json', ...paths], { cwd })).out,
+    (await runCli(['incidents', '--json', ...paths], { cwd })).out,
   ) as IncidentsAnswer;
   return incidents.map(
     ({ first, cause, from, to }) => `${first.myid!} ${cause.kind} ${Math.round((to - from) / 1000)}`,

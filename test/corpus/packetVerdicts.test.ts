@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { Correlation, PacketVerdict } from '../../server/src/protocol/correlation.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { dataPath } from './dataFolder.ts';
 
 async function verdictsAt(time: string, ...paths: readonly string[]): Promise<PacketVerdict[]> {
-  const { out, err } = await lens(['correlate', ...paths, '--at', time, '--json']);
+  const { out, err } = await runCli(['correlate', ...paths, '--at', time, '--json']);
   assert.notEqual(out, '', err);
   return (JSON.parse(out) as Correlation).packets ?? [];
 }

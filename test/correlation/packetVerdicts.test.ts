@@ -3,10 +3,10 @@ import { describe, it } from 'node:test';
 import type { Correlation, PacketVerdict } from '../../server/src/protocol/correlation.ts';
 import { ArchiveFolder } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 async function verdictsAt(time: string, ...paths: readonly string[]): Promise<PacketVerdict[]> {
-  const { out, err } = await lens(['correlate', ...paths, '--at', time, '--json']);
+  const { out, err } = await runCli(['correlate', ...paths, '--at', time, '--json']);
   assert.notEqual(out, '', err);
   return (JSON.parse(out) as Correlation).packets ?? [];
 }

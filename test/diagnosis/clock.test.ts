@@ -14,7 +14,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const timeAt = (seconds: number): string =>
   new Date(Date.UTC(2026, 2, 2, 10, 1) + seconds * 1000).toISOString().slice(11, 23);
@@ -41,7 +41,7 @@ const gcLog = (ahead: number): string =>
   }).join('');
 
 async function run<Answer>(files: Files, command: string, ...more: string[]): Promise<Answer> {
-  const { out } = await lens([command, '.', '--json', '--zone', 'UTC', ...more], {
+  const { out } = await runCli([command, '.', '--json', '--zone', 'UTC', ...more], {
     cwd: new LogFolder(files).path,
   });
   return JSON.parse(out) as Answer;

@@ -12,7 +12,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 /** Server 1 logs `last` at about 10:01:00, and starts again at 10:01:20. `files` are in its folder. */
 const restarted = (files: Files = {}, last = runs('10:01:00')): Files => ({
@@ -370,7 +370,7 @@ describe('files collected with the logs', () => {
   };
 
   it('are identified by log-lens detect', async () => {
-    const { out } = await lens(['detect', '--json', ...Object.keys(files)], {
+    const { out } = await runCli(['detect', '--json', ...Object.keys(files)], {
       cwd: new LogFolder(files).path,
     });
     assert.deepEqual(

@@ -12,7 +12,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const RESET = 'java.net.SocketException: Connection reset';
@@ -273,7 +273,7 @@ describe('the warnings that are already reported as a problem', () => {
       ...[1, 2, 3].map((second) => `10:01:0${second} WARN RateLogger: Message: ${exceeded}`),
     ];
     return (
-      await lens(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(ensemble({ 3: lines })).path })
+      await runCli(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(ensemble({ 3: lines })).path })
     ).out;
   };
 

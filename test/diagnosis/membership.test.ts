@@ -16,7 +16,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 type Lines = Readonly<Record<number, readonly string[]>>;
@@ -60,7 +60,7 @@ const LEADER_STEPS_DOWN = [stepsDown('10:02:02'), leads('10:03:02', 2), runs('10
 const reconfigures = (time: string): string => `${time} WARN QuorumPeer: Restarting Leader Election`;
 
 async function nodesOf(files: Files): Promise<NodesAnswer> {
-  const { out } = await lens(['nodes', '.', '--json', '--zone', 'UTC'], { cwd: new LogFolder(files).path });
+  const { out } = await runCli(['nodes', '.', '--json', '--zone', 'UTC'], { cwd: new LogFolder(files).path });
   return JSON.parse(out) as NodesAnswer;
 }
 
@@ -153,7 +153,7 @@ describe('the quorum', () => {
         join(folder.path, 'zk-4/log.100000001'),
         transactionLog(`2026-03-02T${time}.000Z 0x4 0x1 0x100000001 setData /config`),
       );
-      const { out } = await lens(['incidents', folder.path, '--json', '--zone', 'UTC']);
+      const { out } = await runCli(['incidents', folder.path, '--json', '--zone', 'UTC']);
       return (JSON.parse(out) as IncidentsAnswer).incidents.map(({ noWritesMs }) => noWritesMs > 0);
     };
     assert.deepEqual(await noWritesWith('10:02:40'), [false]);
@@ -282,7 +282,7 @@ describe('a reconfiguration', () => {
     }));
 
   it('that hands over the leadership is not an incident in a real recording', async () => {
-    const { out } = await lens([
+    const { out } = await runCli([
       'incidents',
       join(import.meta.dirname, '../fixtures/reconfig'),
       '--zone',

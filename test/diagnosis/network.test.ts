@@ -15,7 +15,7 @@ import {
   serverLog,
   starts,
 } from '../support/diagnosis.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 
@@ -200,7 +200,7 @@ describe('election connections that are reset', () => {
 describe('a recording of packet loss, a frozen leader with an observer, and a kill', () => {
   const RECORDING = join(import.meta.dirname, '../fixtures/incidents/loss-freeze-kill');
   const ask = async <Answer>(...args: readonly string[]): Promise<Answer> =>
-    JSON.parse((await lens([...args, RECORDING, '--json'])).out) as Answer;
+    JSON.parse((await runCli([...args, RECORDING, '--json'])).out) as Answer;
 
   it('has one cause for each', async () => {
     const { incidents, problems } = await ask<IncidentsAnswer>('incidents');

@@ -12,11 +12,11 @@ import {
   serverLog,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 async function correlate(time: string, files: Files): Promise<Correlation> {
   const args = ['correlate', '.', '--json', '--zone', 'UTC', '--at', `2026-03-02T${time}Z`];
-  return JSON.parse((await lens(args, { cwd: new LogFolder(files).path })).out) as Correlation;
+  return JSON.parse((await runCli(args, { cwd: new LogFolder(files).path })).out) as Correlation;
 }
 
 const frozenAt = async (time: string, files: Files): Promise<(number | undefined)[] | undefined> =>

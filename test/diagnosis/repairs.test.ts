@@ -13,7 +13,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 async function onlyIncident(files: Files): Promise<Incident> {
   const { incidents } = await diagnose(files);
@@ -205,7 +205,7 @@ java.lang.OutOfMemoryError: unable to create native thread: possibly out of memo
 describe('an error in the same logs as a restart', () => {
   const incidentsOutput = async (...lines: readonly string[]): Promise<string> => {
     const files = ensemble({ 1: [runs('10:00:58'), starts('10:01:00'), follows('10:01:02')], 3: lines });
-    return (await lens(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
+    return (await runCli(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
   };
 
   it('is shown if no finding accounts for it', async () => {
@@ -306,7 +306,7 @@ describe('two servers that fail to start', () => {
     ),
   });
   const incidentsOutput = async (files: Files): Promise<string> =>
-    (await lens(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
+    (await runCli(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(files).path })).out;
 
   it('each have their cause, evidence and advice', async () => {
     const { cause, alsoSeen, words, lines } = await onlyIncident(failing(NOT_LOCAL));

@@ -12,7 +12,7 @@ import {
 } from '../support/clientLogs.ts';
 import { diagnose, type Files, follows, leads } from '../support/diagnosis.ts';
 import { checkDiagnosisOfSession, checkNoDiagnosisOfSession } from '../support/sessionDiagnosis.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const addressOf = (myid: number): string => `zk${myid}/10.0.0.${myid}:2181`;
 const dials = (time: string, myid: number): string =>
@@ -380,7 +380,7 @@ describe('the recorded samples', () => {
   const ask = async (sample: string, ...args: string[]): Promise<unknown> =>
     JSON.parse(
       (
-        await lens([...args, '.', '--json'], {
+        await runCli([...args, '.', '--json'], {
           cwd: join(import.meta.dirname, '../../samples/recorded', sample),
         })
       ).out,

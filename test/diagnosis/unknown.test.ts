@@ -13,7 +13,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const losesLeader = (time: string): string =>
   `${time}.050 WARN Follower: Exception when following the leader
@@ -157,7 +157,7 @@ describe('a server that does not join', () => {
     'notes.md': `\`\`\`\n${rotated}\`\`\`\n`,
   }))
     it(`was out before ${name} begins`, async () => {
-      const { out } = await lens(['incidents', new LogFolder({ [name]: text }).at(name), '--json']);
+      const { out } = await runCli(['incidents', new LogFolder({ [name]: text }).at(name), '--json']);
       const { incidents } = JSON.parse(out) as IncidentsAnswer;
       assert.match(
         incidents[0]?.words ?? '',

@@ -8,7 +8,7 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Assistant } from '../support/assistant.ts';
 import { kafkaLog } from '../support/clientLogs.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const REFUSED = kafkaLog(
   '10:01:00 Opening socket connection to server zk1/10.0.0.1:2181.',
@@ -53,18 +53,18 @@ describe('explaining a text', () => {
   });
 
   it('works for a Markdown file on the command line', async () => {
-    const { out } = await lens(['incidents', 'notes.md'], {
+    const { out } = await runCli(['incidents', 'notes.md'], {
       cwd: new LogFolder({ 'notes.md': FENCED }).path,
     });
     assert.match(out, /refused the connection[^]*notes\.md:5/);
   });
 
   it('works on standard input, for incidents and for a report', async () => {
-    const { code, out } = await lens(['incidents', '-'], { input: REFUSED });
+    const { code, out } = await runCli(['incidents', '-'], { input: REFUSED });
     assert.equal(code, 0);
     assert.match(out, /refused the connection[^]*stdin:2/);
     const { path } = new LogFolder();
-    await lens(['report', '-', '--output', 'report.md'], { input: REFUSED, cwd: path });
+    await runCli(['report', '-', '--output', 'report.md'], { input: REFUSED, cwd: path });
     assert.match(readFileSync(join(path, 'report.md'), 'utf8'), /refused the connection/);
   });
 
@@ -189,16 +189,16 @@ describe('pasted lines of a server', () => {
         'NIOServerCnxnFactory',
         'Too many connections from /10.0.0.9 - max is 60',
       );
-      const { out } = await lens(['incidents', '-'], { input: `zk-1 | ${tooMany}` });
+      const { out } = await runCli(['incidents', '-'], { input: `zk-1 | ${tooMany}` });
       assert.match(out, /stdin:1 /);
     });
   });
 
   it('get a "not read" warning only if it adds a reason', async () => {
-    const unknown = await lens(['incidents', '-'], { input: 'Dear diary\n' });
+    const unknown = await runCli(['incidents', '-'], { input: 'Dear diary\n' });
     assert.match(unknown.out, /^No line of a ZooKeeper server or client/);
     assert.equal(unknown.err, '');
-    const { err } = await lens(['incidents', '-'], {
+    const { err } = await runCli(['incidents', '-'], {
       input: '<?xml version="1.0"?>\n<verbosegc version="1">\n',
     });
     assert.match(err, /not read: OpenJ9/);
@@ -243,12 +243,12 @@ describe('pasted lines of a server', () => {
 
   it('are explained on standard output if they show no trouble', async () =>
     assert.match(
-      (await lens(['incidents', '-'], { input: OLD_CLIENT })).out,
+      (await runCli(['incidents', '-'], { input: OLD_CLIENT })).out,
       /^“Connection request.* is harmless/,
     ));
 
   it('get no time if they are console output', async () => {
-    const { out } = await lens(['incidents', '-', '--json'], {
+    const { out } = await runCli(['incidents', '-', '--json'], {
       input:
         'Fehler: Hauptklasse org.apache.zookeeper.server.quorum.QuorumPeerMain konnte nicht gefunden werden\n',
     });

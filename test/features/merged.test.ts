@@ -10,7 +10,7 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const SAMPLE = join(import.meta.dirname, '../../samples/recorded/incident');
 
@@ -72,8 +72,8 @@ describe('merged logs', () => {
     const logs = [1, 2, 3].map((myid) => join(SAMPLE, `zk-${myid}/version-2/log.100000001`));
     const at = '2026-12-25T17:49:45.795+08:00';
     const args = ['merge', ...logs, '--from', at, '--to', at];
-    assert.match((await lens(args)).out, /^[^\n]*zxid 0x100000076 \(on 3 servers\)\n$/);
-    assert.equal((await lens([...args, '--json'])).out.trimEnd().split('\n').length, 3);
+    assert.match((await runCli(args)).out, /^[^\n]*zxid 0x100000076 \(on 3 servers\)\n$/);
+    assert.equal((await runCli([...args, '--json'])).out.trimEnd().split('\n').length, 3);
   });
 
   it('are cut at the same instant for all logs if there are too many records', async () => {

@@ -5,7 +5,7 @@ import type { Recurrence } from '../../server/src/protocol/incidents.ts';
 import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { timeAt, dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const TIMES = [410, 1_130, 1_420, 2_610, 3_050];
 const dropouts = logsWith(TIMES.map(dropsOut), 3_600);
@@ -23,7 +23,7 @@ async function recurrenceIn(files: Files): Promise<Recurrence> {
 async function printed(files: Files, ...options: string[]): Promise<string> {
   const folder = new LogFolder();
   for (const [name, text] of Object.entries(files)) folder.write(name, text);
-  return (await lens(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
+  return (await runCli(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
 }
 
 describe('repeats', () => {

@@ -13,7 +13,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { diagnose, ensemble } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const server = { node: 'zk-1', myid: 1 };
 const causeOf = (id: string): IncidentCause => ({
@@ -119,7 +119,7 @@ describe('the summary', () => {
   });
 
   it('says that a lock was held twice', async () => {
-    const { out } = await lens(['incidents', 'samples/recorded/incident', '--json']);
+    const { out } = await runCli(['incidents', 'samples/recorded/incident', '--json']);
     const [first] = (JSON.parse(out) as IncidentsAnswer).summary;
     assert.match(
       first?.words ?? '',
@@ -144,7 +144,7 @@ describe('a machine in notes', () => {
   async function namesIn(text: string): Promise<string[]> {
     const folder = new LogFolder();
     folder.write('notes.md', text);
-    const { out } = await lens(['incidents', 'notes.md', '--json', '--zone', 'UTC'], { cwd: folder.path });
+    const { out } = await runCli(['incidents', 'notes.md', '--json', '--zone', 'UTC'], { cwd: folder.path });
     return (JSON.parse(out) as IncidentsAnswer).incidents.map(({ first }) => first.node);
   }
 

@@ -10,7 +10,7 @@ import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { scopeOf } from '../support/workspace.ts';
 import { type DuckDb, openDuckDb } from './openDuckDb.ts';
 
@@ -69,7 +69,7 @@ describe('the recipe for DuckDB', () => {
   const folder = new LogFolder();
 
   before(async () => {
-    const { code, out } = await lens(
+    const { code, out } = await runCli(
       ['records', 'samples/incident', '--offset', `${OFFSET.pattern}=+${OFFSET.value}ms`],
       { cwd: ROOT },
     );
@@ -114,7 +114,7 @@ describe('the recipe for DuckDB', () => {
     const log = new LogFolder({
       'x/export.txt': `tcp,LocalAddr=10.255.0.143:2888,PeerAddr=10.255.0.141:41168,Hostname=node-9 PacingRate=${counter},Rto=200 ${second}\n`,
     });
-    const { out } = await lens(['records', log.path]);
+    const { out } = await runCli(['records', log.path]);
     log.write('records.jsonl', out);
     const load = createStatementFor('records')
       .replace('TABLE records', 'TABLE wide')

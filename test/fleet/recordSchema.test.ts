@@ -6,7 +6,7 @@ import { detect, headOf } from '../../server/src/formats/detect.ts';
 import { formats } from '../../server/src/formats/index.ts';
 import { gcLog, uptimeGcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { violations, type Schema } from './schemaCheck.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -27,7 +27,7 @@ interface PrintedRecord {
 }
 
 async function recordsOf(paths: readonly string[]): Promise<PrintedRecord[]> {
-  const { code, out } = await lens(['records', ...paths, '--zone', 'Asia/Shanghai']);
+  const { code, out } = await runCli(['records', ...paths, '--zone', 'Asia/Shanghai']);
   assert.equal(code, 0);
   return out
     .trimEnd()
@@ -38,7 +38,7 @@ async function recordsOf(paths: readonly string[]): Promise<PrintedRecord[]> {
 describe('log-lens records --schema', () => {
   let schema: Schema = {};
   before(async () => {
-    const { code, out, err } = await lens(['records', '--schema']);
+    const { code, out, err } = await runCli(['records', '--schema']);
     assert.deepEqual([code, err], [0, '']);
     schema = JSON.parse(out) as Schema;
   });
@@ -120,7 +120,7 @@ describe('log-lens records --schema', () => {
       ['detect', '--schema', 'x'],
       ['records', '--schema', 'x'],
     ]) {
-      const { code, out, err } = await lens(args);
+      const { code, out, err } = await runCli(args);
       assert.deepEqual([code, out], [2, ''], args.join(' '));
       assert.match(err, /^log-lens: [^\n]*--schema[^\n]*\n$/);
     }

@@ -7,7 +7,7 @@ import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { diagnose, ensemble, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { snapshotOf } from '../support/recordedRuns.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 it('"No incident found" covers only the time until the shortest log ends', async () => {
   const short = serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'));
@@ -61,7 +61,7 @@ it('a damaged archive is named in incidents and nodes', async () => {
   const folder = new LogFolder();
   folder.write('zookeeper.log.gz', compressed.subarray(0, -200));
   for (const command of ['incidents', 'nodes']) {
-    const { out } = await lens([command, folder.path, '--json']);
+    const { out } = await runCli([command, folder.path, '--json']);
     assert.match((JSON.parse(out) as { notes: string[] }).notes.join('\n'), /log\.gz.*: only partly read: /);
   }
 });
@@ -108,6 +108,6 @@ it('an archive with a symbolic link is read, and the link is reported as skipped
   tar.finalize();
   const folder = new LogFolder();
   folder.write('logs.tar', await buffer(tar));
-  const { err } = await lens(['incidents', folder.at('logs.tar')]);
+  const { err } = await runCli(['incidents', folder.at('logs.tar')]);
   assert.match(err, /logs\.tar: skipped 1 link/);
 });

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { it } from 'node:test';
 import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 for (const sample of ['incident', 'recorded/incident'])
   it(
@@ -17,7 +17,7 @@ for (const sample of ['incident', 'recorded/incident'])
         .map((name) => [name, readFileSync(join(root, name), 'utf8')] as const);
       const size = logs.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
       const incidents = async (): Promise<void> => {
-        const { out } = await lens(['incidents', new LogFolder(Object.fromEntries(logs)).path]);
+        const { out } = await runCli(['incidents', new LogFolder(Object.fromEntries(logs)).path]);
         assert.match(out, /^\d+ incident/m);
       };
       // The first run also loads code.

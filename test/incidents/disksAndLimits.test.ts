@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { Correlation, Incident, IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 const SLOW = join(FIXTURES, 'stalledDisks/slow');
 
 const incidentsIn = async (folder: string): Promise<Incident[]> =>
-  (JSON.parse((await lens(['incidents', folder, '--zone', 'UTC', '--json'])).out) as IncidentsAnswer)
+  (JSON.parse((await runCli(['incidents', folder, '--zone', 'UTC', '--json'])).out) as IncidentsAnswer)
     .incidents;
 
 /** Copies the logs of a folder, applies a change to each, and returns the new folder. */
@@ -54,7 +54,7 @@ describe('a disk that stalls', () => {
   });
 
   it('is not shown as a freeze in a correlation', async () => {
-    const { out } = await lens(['correlate', SLOW, '--zone', 'UTC', '--at', '19:10:50', '--json']);
+    const { out } = await runCli(['correlate', SLOW, '--zone', 'UTC', '--at', '19:10:50', '--json']);
     assert.deepEqual((JSON.parse(out) as Correlation).still, []);
   });
 

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -11,14 +11,14 @@ const ROOT = join(import.meta.dirname, '../..');
 async function evidenceIn(folder: string, files = ['.']): Promise<string[][]> {
   const path = join(ROOT, folder);
   const paths = files.map((file) => join(path, file));
-  const { incidents } = JSON.parse((await lens(['incidents', ...paths, '--json'])).out) as IncidentsAnswer;
+  const { incidents } = JSON.parse((await runCli(['incidents', ...paths, '--json'])).out) as IncidentsAnswer;
   return incidents.map(({ lines }) =>
     lines.map(({ uri, line, title }) => `${relative(path, fileURLToPath(uri))}:${line}  ${title}`),
   );
 }
 
 it('a session that expires before a cut link times out counts for that incident', async () => {
-  const { out } = await lens(['incidents', join(ROOT, 'samples/recorded/incident'), '--json']);
+  const { out } = await runCli(['incidents', join(ROOT, 'samples/recorded/incident'), '--json']);
   assert.deepEqual(
     (JSON.parse(out) as IncidentsAnswer).incidents.map(({ sessionsExpired }) => sessionsExpired),
     [1, 1],

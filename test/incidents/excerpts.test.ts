@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const SAMPLE = join(import.meta.dirname, '../../samples/recorded/incident');
 
@@ -32,7 +32,7 @@ const followerError = (at: string, myid: number, exception = ''): string =>
   line(at, 'WARN ', peer(myid, 'Follower'), 'Exception when following the leader') + exception;
 
 async function answerFor(files: Record<string, string>, path = '.'): Promise<IncidentsAnswer> {
-  const { out } = await lens(['incidents', path, '--zone', 'UTC', '--json'], {
+  const { out } = await runCli(['incidents', path, '--zone', 'UTC', '--json'], {
     cwd: new LogFolder(files).path,
   });
   return JSON.parse(out) as IncidentsAnswer;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const LOGS = join(import.meta.dirname, '..', 'fixtures', 'failedStarts');
 
@@ -11,7 +11,7 @@ const outputOf = async (command: string): Promise<string> =>
   (
     await (command === 'incidents'
       ? incidentRows([LOGS, '--zone', 'UTC'])
-      : lens([command, LOGS, '--zone', 'UTC']))
+      : runCli([command, LOGS, '--zone', 'UTC']))
   ).out;
 
 it('a second process that finds its port taken is not an outage', async () => {

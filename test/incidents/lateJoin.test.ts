@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const FIXTURES = join(import.meta.dirname, '..', 'fixtures');
 
@@ -84,7 +84,7 @@ it('a server in read-only mode has not joined', async () => {
   ];
   const { path } = new LogFolder({ 'zk1/zookeeper.log': log.join('') });
   assert.match(await outputOf(path), /Server 1 did not join: it found no leader\./);
-  assert.match((await lens(['nodes', path])).out, /looking +2 s .*\n.* read-only +56 s/);
+  assert.match((await runCli(['nodes', path])).out, /looking +2 s .*\n.* read-only +56 s/);
 });
 
 it('shows the unreachable address for a server that ran with wrong ports until a restart', async () => {

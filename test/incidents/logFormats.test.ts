@@ -5,7 +5,7 @@ import { before, describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens, shell } from '../support/terminal.ts';
+import { runCli, shell } from '../support/terminal.ts';
 
 const HEADER =
   /^(?<day>\S+) (?<time>\S+),(?<ms>\d+) (?:\S+ )?- (?<level>\w+) +\[(?<thread>.*):(?<class>[\w$]+)@\d+\] - (?<message>.*)$/;
@@ -73,7 +73,9 @@ function folderOf(files: Files): string {
 }
 
 const incidentsIn = async (files: Files): Promise<IncidentsAnswer> =>
-  JSON.parse((await lens(['incidents', folderOf(files), '--zone', 'UTC', '--json'])).out) as IncidentsAnswer;
+  JSON.parse(
+    (await runCli(['incidents', folderOf(files), '--zone', 'UTC', '--json'])).out,
+  ) as IncidentsAnswer;
 
 const summaryOf = ({ servers, incidents }: IncidentsAnswer): unknown[] => [
   servers,
@@ -278,7 +280,7 @@ describe('the incident of five servers is the same however their logs were writt
 
 it("another program in the servers' file is listed after them", async () => {
   const folder = folderOf({ 'all.log': BROKER_LOG + formatLines(logs().flat(), COMPOSE_PREFIX) });
-  const { out } = await lens([
+  const { out } = await runCli([
     'correlate',
     folder,
     '--at',
@@ -296,7 +298,7 @@ it("another program in the servers' file is listed after them", async () => {
 });
 
 it('servers that are piped in one after the other are distinguished', async () => {
-  const { out } = await lens(['records', '-'], { input: formatLines(logs(200).flat(), COMPOSE_PREFIX) });
+  const { out } = await runCli(['records', '-'], { input: formatLines(logs(200).flat(), COMPOSE_PREFIX) });
   assert.deepEqual(
     [...new Set(out.match(/(?<="node":")[^"]+/g))],
     ['zoo1-1', 'zoo2-1', 'zoo3-1', 'zoo4-1', 'zoo5-1'],
@@ -306,7 +308,7 @@ it('servers that are piped in one after the other are distinguished', async () =
 it('a GC log belongs to its server even if the first GC is long after the start', async () => {
   const gcLine =
     '2026-12-30T18:32:34.980+0800: 86400.228: [Full GC (Ergonomics) 701211K->688120K(1005056K), 3.8810200 secs]\n';
-  const { out } = await lens([
+  const { out } = await runCli([
     'records',
     folderOf({ 'zookeeper.out': formatLines(logOf(1, 300), '') + gcLine }),
   ]);
@@ -363,7 +365,7 @@ it('GELF has numeric levels, and repeats the message before its exception', asyn
     'Exception when following the leader',
     '\njava.net.SocketTimeoutException: Read timed out',
   );
-  const { out } = await lens(['records', folderOf({ 'gelf.json': lost + event(6, 'shutdown Follower') })]);
+  const { out } = await runCli(['records', folderOf({ 'gelf.json': lost + event(6, 'shutdown Follower') })]);
   const records = out
     .trimEnd()
     .split('\n')
@@ -379,6 +381,6 @@ it('GELF has numeric levels, and repeats the message before its exception', asyn
 
 it('a time with PM is not read as AM', async () => {
   const text = 'Oct 24, 2023 12:05:00 AM INFO begins\nOct 24, 2023 03:14:02 PM INFO ends\n';
-  const { out } = await lens(['records', 'a.log', '--zone', 'UTC'], { cwd: folderOf({ 'a.log': text }) });
+  const { out } = await runCli(['records', 'a.log', '--zone', 'UTC'], { cwd: folderOf({ 'a.log': text }) });
   assert.deepEqual(out.match(/T\d\d:\d\d/g), ['T00:05', 'T15:14']);
 });

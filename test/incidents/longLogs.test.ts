@@ -3,7 +3,7 @@ import { it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const START = Date.parse('2023-10-01T00:00:00Z');
 const MINUTES = 6_000;
@@ -40,7 +40,7 @@ it('an incident after thousands of routine warnings has its cause and its sessio
   const folder = new LogFolder({
     'zk-2/zookeeper.log': [joins(0), ...everyday, ...incident, joins(end + 2)].join(''),
   });
-  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const { incidents, notes } = JSON.parse(out) as IncidentsAnswer;
   assert.match(incidents[0]?.words ?? '', /^Server 2 paused or froze for 14 s/);
   assert.equal(incidents[0]?.sessionsExpired, 3);
@@ -60,7 +60,7 @@ it('an incident before thousands of routine warnings has its cause and its sessi
     (_, minute) => paused(60 * minute + 905, 1_100) + expired(60 * minute + 909),
   );
   const folder = new LogFolder({ 'zk-2/zookeeper.log': [joins(0), ...incident, ...everyday].join('') });
-  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const { incidents } = JSON.parse(out) as IncidentsAnswer;
   assert.match(incidents[0]?.words ?? '', /^Server 2 paused or froze for 14 s/);
   assert.equal(incidents[0]?.sessionsExpired, 3);
@@ -74,7 +74,7 @@ it('several logs that repeat a problem thousands of times share one note', async
     'zk-2/zookeeper.log.1': joins(0) + pauses(1),
     'zk-2/zookeeper.log': pauses(1 + MINUTES),
   });
-  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const notes = (JSON.parse(out) as IncidentsAnswer).notes.filter((note) => note.includes('thousands'));
   assert.equal(notes.length, 1);
   assert.match(notes[0] ?? '', /^Some messages repeat thousands of times\..* to 2023-10-05 20:40/);
@@ -87,7 +87,7 @@ it('repeated warnings are sampled from the newest log, not from a compressed old
     'zk-2/zookeeper.log.1.gz': gzipSync(joins(0) + warnings(1, 'Old cache is cold')),
     'zk-2/zookeeper.log': warnings(30_001, 'New cache is cold'),
   });
-  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const { patterns } = JSON.parse(out) as IncidentsAnswer;
   assert.deepEqual(
     patterns.map(({ template }) => template),
@@ -114,7 +114,7 @@ it('a large log without the lines of its rejoins shows each dropout, not one out
   const folder = new LogFolder({
     'zk-2/zookeeper.log': routine(0) + floods.map((from) => flood(from) + routine(from + 100)).join(''),
   });
-  const { out } = await lens(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
+  const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const { incidents, notes } = JSON.parse(out) as IncidentsAnswer;
   assert.deepEqual(
     incidents.map(({ from, open, endUnknown }) => [(from - START) / 1000, open, endUnknown]),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const LOGS = join(import.meta.dirname, '..', 'fixtures', 'observers');
 
@@ -12,7 +12,7 @@ const outputOf = async (command: string, folder = LOGS): Promise<string> =>
   (
     await (command === 'incidents'
       ? incidentRows([folder, '--zone', 'UTC'])
-      : lens([command, folder, '--zone', 'UTC']))
+      : runCli([command, folder, '--zone', 'UTC']))
   ).out;
 
 it('each of eight faults is one incident', async () => {

@@ -7,7 +7,7 @@ import { omissionText, Omissions } from '../../server/src/facts/omissions.ts';
 import { FIRST_SESSION, javaConnects, kafkaLog } from '../support/clientLogs.ts';
 import { diagnose, ensemble, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 it('merges omissions with the same note, and keeps only those in the requested time', () => {
   const omissions = new Omissions();
@@ -38,11 +38,11 @@ it('omissions are at the top of every output, and qualify "No incident found"', 
   const compressed = gzipSync(serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines.sort()));
   const folder = new LogFolder();
   folder.write('zookeeper.log.gz', compressed.subarray(0, -200));
-  const { out, err } = await lens(['incidents', folder.path]);
+  const { out, err } = await runCli(['incidents', folder.path]);
   assert.match(out.split('\n')[1] ?? '', /^Incomplete: .*only partly read/);
   assert.match(err, /No incident found between .*, but the analysis is incomplete\./);
   const report = join(new LogFolder().path, 'report.md');
-  await lens(['report', folder.path, '--output', report]);
+  await runCli(['report', folder.path, '--output', report]);
   assert.match(
     readFileSync(report, 'utf8'),
     /^# No incident found, but the analysis is incomplete\n\n.*\n\nIncomplete: .*only partly read/,
@@ -113,7 +113,7 @@ it('a session with many disruptions says how many, and numbers the last ones', a
   });
   const folder = new LogFolder();
   folder.write('app/server.log', kafkaLog(javaConnects('10:01:00'), ...lines));
-  const { out } = await lens(['session', FIRST_SESSION, folder.path, '--zone', 'UTC']);
+  const { out } = await runCli(['session', FIRST_SESSION, folder.path, '--zone', 'UTC']);
   assert.match(
     out,
     /Incomplete: The session had 70 disruptions, the first at 2026-03-02 10:09:55\.999 UTC\./,

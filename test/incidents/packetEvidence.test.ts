@@ -5,14 +5,14 @@ import { it } from 'node:test';
 import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const RECORDED = join(import.meta.dirname, '../fixtures/cutAndFrozen');
 
 /** Who was at fault in each incident, why, and for how many seconds. */
 async function causesIn(cwd: string, ...paths: readonly string[]): Promise<string[]> {
   const { incidents } = JSON.parse(
-    (await lens(['incidents', '--json', ...paths], { cwd })).out,
+    (await runCli(['incidents', '--json', ...paths], { cwd })).out,
   ) as IncidentsAnswer;
   return incidents.map(
     ({ first, cause, from, to }) => `${first.myid!} ${cause.kind} ${Math.round((to - from) / 1000)}`,
@@ -24,24 +24,24 @@ it("the leader's capture distinguishes a cut link from a frozen process, without
 });
 
 it('a cut link is proven by its packets', async () => {
-  const { out } = await lens(['incidents', '.'], { cwd: RECORDED });
+  const { out } = await runCli(['incidents', '.'], { cwd: RECORDED });
   assert.match(out, /Server 1 was cut off from server 3 by packet loss/);
   assert.match(out, /quorum\.pcap:265 .* retransmission/);
 });
 
 it('a correlation names a frozen server that only packets reveal', async () => {
-  const { out } = await lens(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
+  const { out } = await runCli(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
   assert.match(out, /Pauses and freezes\n +server 2 paused or froze for 13\.5 s: its process sent no data/);
 });
 
 it('the sample incident is explained by its GC pause, its packets and its transactions', async () => {
   const cwd = join(import.meta.dirname, '../../samples/recorded/incident');
   assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 16', '4 network 17']);
-  const { out } = await lens(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
+  const { out } = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
   assert.match(out, /What happened\n +Server 4 paused for 15\.7 s \(Full GC\)/);
   assert.match(out, /server 4 paused for 15\.7 s.*\n +zk-4\/gc\.log:201 +GC\(66\) Pause Full/);
   assert.match(out, /sent no data for 16\.5 s, while its host sent \d+ TCP ACKs/);
-  const session = await lens(['session', '0x400021d7c6d0000', '.'], { cwd });
+  const session = await runCli(['session', '0x400021d7c6d0000', '.'], { cwd });
   assert.match(session.out, /version-2\/log\.100000001:118/);
 });
 

@@ -3,7 +3,7 @@ import { symlinkSync } from 'node:fs';
 import { it } from 'node:test';
 import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const line = (time: string, level: string, source: string, message: string): string =>
   `2023-10-24 ${time},000 [myid:2] - ${level} [main:${source}@12] - ${message}\n`;
@@ -29,7 +29,7 @@ it('a log at level WARN shows each loss of the leader, but no duration', async (
     '2. 2023-10-24 11:10:00.000 UTC  Server 2 dropped out. It lost the connection to the leader. Cause, duration and quorum state unknown.',
   ]);
   assert.match(err, /only warnings and errors/);
-  const nodes = await lens(['nodes', path]);
+  const nodes = await runCli(['nodes', path]);
   assert.match(nodes.out, /unknown +1 h 50 min/);
   assert.doesNotMatch(nodes.out, /at the end of its log|until the stop|no quorum/);
 });
@@ -49,6 +49,6 @@ it('a symbolic link is reported as unread only if it points outside the folder',
   const [folder, outside] = [folderOf(closed('10:00:00')), folderOf(closed('10:00:01'))];
   symlinkSync(outside.at('zk-2/zookeeper.log'), folder.at('pod.log'));
   symlinkSync(folder.at('zk-2/zookeeper.log'), folder.at('current.log'));
-  const { err } = await lens(['nodes', '.'], { cwd: folder.path });
+  const { err } = await runCli(['nodes', '.'], { cwd: folder.path });
   assert.deepEqual(err.match(/\S+(?=: not read: symbolic link)/g), ['pod.log']);
 });

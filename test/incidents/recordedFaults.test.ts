@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { between, type RecordFilter, collectLogs, incidentsIn, instantOf } from '../support/partialLogs.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 it('a server without a log is not blamed when the leader resumes or is cut off', async () => {
   for (const [run, time, leader, missing] of [
@@ -31,7 +31,7 @@ it('a leader counts as available once it has a quorum, in versions that log no s
 
 describe('the history of leaders', () => {
   const leaderHistory = async (from: string, to: string): Promise<string[]> => {
-    const { out } = await lens([
+    const { out } = await runCli([
       'nodes',
       collectLogs('first', [between(instantOf(from), instantOf(to))]),
       '--zone',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const line = (time: string, source: string, message: string, level = 'INFO '): string =>
   `2023-10-24 10:${time},000 [myid:] - ${level} [${source}@7] - ${message}\n`;
@@ -35,7 +35,7 @@ async function descriptionsOf(
     line('09:00', 'NIOWorkerThread-1:NIOServerCnxn', 'Processing srvr command from /127.0.0.1:4711'),
   ];
   const { path } = new LogFolder({ 'solo/zookeeper.log': log.join(''), ...otherFiles });
-  const { out } = await lens(['incidents', path, '--zone', 'UTC', '--json']);
+  const { out } = await runCli(['incidents', path, '--zone', 'UTC', '--json']);
   return (JSON.parse(out) as IncidentsAnswer).incidents.map(({ words }) => words);
 }
 

@@ -8,7 +8,7 @@ import type { NodeRole } from '../../server/src/protocol/nodes.ts';
 import { ensemble, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const isAvailable = ({ role, serves, beganBefore, from }: NodeRole, at: number): boolean =>
   role === 'standalone' ||
@@ -33,7 +33,7 @@ async function disagreements(files: Files): Promise<string[]> {
   const last = all.at(-1);
   if (!last) return disagreeing;
   const moment = new Date(last.from + 1).toISOString();
-  const { out } = await lens(['correlate', new LogFolder(files).path, '--at', moment, '--json']);
+  const { out } = await runCli(['correlate', new LogFolder(files).path, '--at', moment, '--json']);
   const { incident } = JSON.parse(out) as Correlation;
   return incident?.words === last.words ? disagreeing : [...disagreeing, `Correlate: ${incident?.words}`];
 }

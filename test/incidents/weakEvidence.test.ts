@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 /** `at` is the minutes and seconds after 10:00. */
 const line = (at: string, level: string, source: string, message: string): string =>
@@ -51,7 +51,7 @@ const LEADER_LOG =
 const WARN_LEVEL_LOG = line('00:00', 'WARN ', peer(2, 'Learner'), 'Got zxid 0x100000001 expected 0x1');
 
 async function incidentsIn(files: Record<string, string>): Promise<IncidentsAnswer['incidents']> {
-  const { out } = await lens(['incidents', '.', '--zone', 'UTC', '--json'], {
+  const { out } = await runCli(['incidents', '.', '--zone', 'UTC', '--json'], {
     cwd: new LogFolder(files).path,
   });
   return (JSON.parse(out) as IncidentsAnswer).incidents;
@@ -136,7 +136,7 @@ it('a report says which part of its period a GC log covers', async () => {
     'zk-3/zookeeper.log': LEADER_LOG + idle('05:00'),
     'zk-3/gc.log': gc('00:10') + gc('04:40'),
   });
-  await lens(['report', '.', '--output', 'report.md'], { cwd: folder.path });
+  await runCli(['report', '.', '--output', 'report.md'], { cwd: folder.path });
   assert.match(
     readFileSync(folder.at('report.md'), 'utf8'),
     /no pause over 50 ms in this period, but gc\.log does not cover the first 10 s, gc\.log does not cover the last 20 s/,

@@ -6,7 +6,7 @@ import { hoverProvider } from '../support/hover.ts';
 import { inChinese } from '../support/inChinese.ts';
 import { logLiteral } from '../support/logFolder.ts';
 import { visibleLines } from '../support/markdown.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 const SAMPLE = join(ROOT, 'samples', 'incident');
@@ -14,7 +14,7 @@ const INCIDENTS = join(ROOT, 'test', 'fixtures', 'incidents');
 
 /** Returns what a command prints in Chinese, and asserts that no translation is missing. */
 async function runInChinese(...args: readonly string[]): Promise<string> {
-  const { answer, missing } = await inChinese(() => lens(args, { cwd: SAMPLE }));
+  const { answer, missing } = await inChinese(() => runCli(args, { cwd: SAMPLE }));
   assert.deepEqual(missing, []);
   return answer.out;
 }

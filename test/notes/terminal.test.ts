@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, placeOf, TIMED_OUT } from './notes.ts';
 
 /** Formats each record of some notes as `line node format time`. */
 async function recordsOf(notes: string | Uint8Array): Promise<string[]> {
   const folder = new LogFolder();
   folder.write('notes.md', notes);
-  const { out } = await lens(['records', 'notes.md'], { cwd: folder.path });
+  const { out } = await runCli(['records', 'notes.md'], { cwd: folder.path });
   return out
     .split('\n')
     .filter(Boolean)
@@ -54,7 +54,7 @@ describe('Markdown notes in the terminal', () => {
     files: Record<string, string>,
     ...paths: string[]
   ): Promise<[string[], string]> => {
-    const { out, err } = await lens(['incidents', '--json', ...paths], { cwd: new LogFolder(files).path });
+    const { out, err } = await runCli(['incidents', '--json', ...paths], { cwd: new LogFolder(files).path });
     const { incidents } = JSON.parse(out) as IncidentsAnswer;
     return [incidents.map(({ first }) => `server ${first.myid}`), err];
   };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import type { Correlation, NodesAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { FULL_GC, GOODBYE, LOST_LEADER, placeOf } from './notes.ts';
 
 const block = (...lines: readonly string[]): string => `\`\`\`\n${lines.join('\n')}\n\`\`\`\n\n`;
@@ -15,7 +15,7 @@ const AROUND = [shortGc('09:14:00'), shortGc('09:16:00')];
 async function ask(notes: string, ...args: readonly string[]): Promise<string> {
   const folder = new LogFolder();
   folder.write('notes.md', notes);
-  return (await lens([...args, 'notes.md'], { cwd: folder.path })).out;
+  return (await runCli([...args, 'notes.md'], { cwd: folder.path })).out;
 }
 
 const correlate = (notes: string, ...args: readonly string[]): Promise<string> =>
@@ -65,7 +65,7 @@ describe('excerpts that identify no server', () => {
 it('the report on a quoted dropout gives no end and no duration, and says so once', async () => {
   const folder = new LogFolder();
   folder.write('notes.md', block(LOST_LEADER));
-  await lens(['report', 'notes.md', '--output', 'report.md'], { cwd: folder.path });
+  await runCli(['report', 'notes.md', '--output', 'report.md'], { cwd: folder.path });
   const report = readFileSync(folder.at('report.md'), 'utf8');
   assert.match(report, /\| server 2 \| 09:15:12\.310 \| unknown \| unknown \|/);
   assert.equal(report.match(/quorum(?! traffic|\.pcap)/gi)?.length, 1);

@@ -5,7 +5,7 @@ import { namesMissingIn } from './adviceNames.ts';
 import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { LogFolder } from './logFolder.ts';
 import { padLogs } from './padding.ts';
-import { lens } from './terminal.ts';
+import { runCli } from './terminal.ts';
 
 /** File contents by path. */
 export type Files = Readonly<Record<string, string>>;
@@ -69,7 +69,7 @@ export async function diagnose(
 ): Promise<IncidentsAnswer> {
   const folder = new LogFolder();
   for (const [name, content] of Object.entries(files)) folder.write(name, content);
-  const { out, err } = await lens(['incidents', '.', '--json', ...options], {
+  const { out, err } = await runCli(['incidents', '.', '--json', ...options], {
     cwd: folder.path,
   });
   assert.ok(out.startsWith('{'), err);

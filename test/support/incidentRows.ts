@@ -1,7 +1,7 @@
 import { instant } from '../../server/src/log/instant.ts';
 import { formatMoment, formatTime } from '../../server/src/log/zone.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { type CommandOptions, lens, type CommandResult } from './terminal.ts';
+import { type CommandOptions, runCli, type CommandResult } from './terminal.ts';
 
 /**
  * Runs `log-lens incidents --json` and formats each incident on rows that never wrap, so that tests do not
@@ -11,7 +11,7 @@ export async function incidentRows(
   args: readonly string[],
   options?: CommandOptions,
 ): Promise<CommandResult> {
-  const { code, out, err } = await lens(['incidents', ...args, '--json'], options);
+  const { code, out, err } = await runCli(['incidents', ...args, '--json'], options);
   const { incidents, notes } = JSON.parse(out) as IncidentsAnswer;
   const zone = args.find((_, index) => args[index - 1] === '--zone') ?? 'UTC';
   const rows = incidents.flatMap(({ from, words, effect, lines }, index) => [

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from './logFolder.ts';
-import { lens } from './terminal.ts';
+import { runCli } from './terminal.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures/hangsAndCuts');
 
@@ -63,7 +63,7 @@ export async function incidentsIn(
   recording: string,
   filters: readonly RecordFilter[],
 ): Promise<IncidentsAnswer['incidents']> {
-  const { out } = await lens(['incidents', collectLogs(recording, filters), '--zone', 'UTC', '--json']);
+  const { out } = await runCli(['incidents', collectLogs(recording, filters), '--zone', 'UTC', '--json']);
   return (JSON.parse(out) as IncidentsAnswer).incidents;
 }
 

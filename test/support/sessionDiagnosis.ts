@@ -4,13 +4,13 @@ import type { SessionAnswer, SessionOutcome } from '../../server/src/protocol/se
 import { FIRST_SESSION } from './clientLogs.ts';
 import type { Files } from './diagnosis.ts';
 import { LogFolder } from './logFolder.ts';
-import { lens } from './terminal.ts';
+import { runCli } from './terminal.ts';
 
 /** Runs `log-lens session --json` for the session {@link FIRST_SESSION}. */
 export async function explainSession(files: Files): Promise<SessionAnswer> {
   const folder = new LogFolder();
   for (const [name, content] of Object.entries(files)) folder.write(name, content);
-  const { out, err } = await lens(['session', FIRST_SESSION, '.', '--json', '--zone', 'UTC'], {
+  const { out, err } = await runCli(['session', FIRST_SESSION, '.', '--json', '--zone', 'UTC'], {
     cwd: folder.path,
   });
   assert.ok(out.startsWith('{'), err);

@@ -23,7 +23,7 @@ process.env['TZ'] = TZ;
 let lastCommand: Promise<unknown> = Promise.resolve();
 
 /** Runs `log-lens` in this process, one command at a time. With `input`, it runs in a separate process. */
-export function lens(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
+export function runCli(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
   if (options.input !== undefined)
     return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options);
   const result = lastCommand.then(() => runInProcess(args, options.cwd));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
-import { type CommandResult, lens } from '../support/terminal.ts';
+import { type CommandResult, runCli } from '../support/terminal.ts';
 import { zipFile } from '../support/zipFile.ts';
 
 const LOG = zookeeperLines(0, 300);
@@ -24,7 +24,7 @@ async function incident(): Promise<ArchiveFolder> {
 }
 
 const run = (folder: ArchiveFolder, ...args: string[]): Promise<CommandResult> =>
-  lens(args, { cwd: folder.path });
+  runCli(args, { cwd: folder.path });
 const jsonLines = (text: string): Record<string, unknown>[] =>
   text
     .split('\n')

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const cwd = join(import.meta.dirname, '../fixtures/incidents/clocks-off');
-const run = (command: string, ...more: string[]): ReturnType<typeof lens> =>
-  lens([command, '.', '--zone', 'UTC', ...more], { cwd });
+const run = (command: string, ...more: string[]): ReturnType<typeof runCli> =>
+  runCli([command, '.', '--zone', 'UTC', ...more], { cwd });
 
 const AT = ['--at', 'zk-2/zookeeper.log:17'];
 

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { shiftTimestamps } from '../support/shiftedLog.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const election = Object.fromEntries(
   ['node2', 'node3', 'node9'].map((node) => {
@@ -17,7 +17,7 @@ const folder = new LogFolder(election);
 
 describe('log-lens clocks', { concurrency: 2 }, () => {
   it("prints each clock's offset, with the evidence", async () => {
-    const { code, out, err } = await lens(['clocks', '.', '--zone', '+08:00'], { cwd: folder.path });
+    const { code, out, err } = await runCli(['clocks', '.', '--zone', '+08:00'], { cwd: folder.path });
     assert.deepEqual([code, err], [0, '']);
     const lines = out.split('\n');
     assert.match(
@@ -35,7 +35,7 @@ describe('log-lens clocks', { concurrency: 2 }, () => {
 
   it('--json has 1-based lines, and reports the --offset in effect', async () => {
     const args = ['clocks', folder.path, '--zone', '+08:00', '--offset', 'node3=+3200ms', '--json'];
-    const { code, out } = await lens(args);
+    const { code, out } = await runCli(args);
     assert.equal(code, 0);
     const { nodes } = JSON.parse(out) as ClocksAnswer;
     const node3 = nodes.find(({ node }) => node === 'node3');
@@ -49,19 +49,19 @@ describe('log-lens clocks', { concurrency: 2 }, () => {
   });
 
   it('finds no changed clock if a server joins twice at the same zxid', async () => {
-    const { out, err } = await lens(['clocks', join(import.meta.dirname, '../fixtures/failedStarts')]);
+    const { out, err } = await runCli(['clocks', join(import.meta.dirname, '../fixtures/failedStarts')]);
     assert.doesNotMatch(out + err, /was changed|drifted/);
     assert.equal(out.match(/clock +in sync within \d+ ms/g)?.length, 2);
   });
 
   it('exits with 1 without a server log, and with 2 for a usage error', async () => {
     const empty = new LogFolder({ 'notes.txt': 'nothing\n' });
-    assert.deepEqual(await lens(['clocks', empty.path]), {
+    assert.deepEqual(await runCli(['clocks', empty.path]), {
       code: 1,
       out: '',
       err: 'log-lens: no logs found in the given paths\n',
     });
-    const none = await lens(['clocks']);
+    const none = await runCli(['clocks']);
     assert.equal(none.code, 2);
     assert.match(none.err, /^log-lens: clocks: specify log files[^\n]*\n$/);
   });

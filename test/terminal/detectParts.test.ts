@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 it('log-lens detect names the logs that share a file', async () => {
   const first = zookeeperLine('10:32:31,666', 'Read timed out', 'WARN');
@@ -12,6 +12,6 @@ it('log-lens detect names the logs that share a file', async () => {
     'compose.log': `zk1  | ${first}zk2  | ${second}zk1  | ${pause}`,
     'alone.log': first,
   });
-  const { out } = await lens(['detect', 'compose.log', 'alone.log'], { cwd: folder.path });
+  const { out } = await runCli(['detect', 'compose.log', 'alone.log'], { cwd: folder.path });
   assert.deepEqual(out.match(/.* logs in one file.*/g), ['  3 logs in one file: zk1, zk1/gc, zk2']);
 });

@@ -12,7 +12,7 @@ import { HIDDEN, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { assertHarmless } from '../support/markdown.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const names = HOSTILE_LINES.filter((text) => text.trim() !== '').map((text) =>
   text.replace(/[/\0]/g, '').slice(0, 60),
@@ -87,7 +87,7 @@ describe('hostile log text stays harmless in a terminal', () => {
   ])
     it(`in the output of ${command[0]}, as text and as JSON`, async () => {
       for (const json of [[], ['--json']]) {
-        const { out, err } = await lens([...command, ...json, '--zone', '+08:00'], { cwd: folder.path });
+        const { out, err } = await runCli([...command, ...json, '--zone', '+08:00'], { cwd: folder.path });
         assert.ok(out.length > 100, err);
         assertVisible(out, 'output');
         assertVisible(err, 'messages');
@@ -95,7 +95,7 @@ describe('hostile log text stays harmless in a terminal', () => {
     });
 
   it('in the output of records, which loses no character', async () => {
-    const { out } = await lens(['records', 'node9/zookeeper.log'], { cwd: folder.path });
+    const { out } = await runCli(['records', 'node9/zookeeper.log'], { cwd: folder.path });
     assertVisible(out, 'output');
     const exceptions = out
       .trim()
@@ -106,9 +106,9 @@ describe('hostile log text stays harmless in a terminal', () => {
   });
 
   it('in a report', async () => {
-    const result = await lens(['report', '.', '--output', 'report.html'], { cwd: folder.path });
+    const result = await runCli(['report', '.', '--output', 'report.html'], { cwd: folder.path });
     assertVisible(result.out, 'output');
-    await lens(['report', '.', '--output', 'report.md'], { cwd: folder.path });
+    await runCli(['report', '.', '--output', 'report.md'], { cwd: folder.path });
     const [page, markdown] = ['html', 'md'].map((type) => readFileSync(folder.at(`report.${type}`), 'utf8'));
     assertPlainPage(page!);
     assertHarmless(markdown!);

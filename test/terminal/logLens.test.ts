@@ -8,7 +8,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type CommandOptions, type CommandResult, lens, shell } from '../support/terminal.ts';
+import { type CommandOptions, type CommandResult, runCli, shell } from '../support/terminal.ts';
 
 const incident = new LogFolder({
   'node9/log/zookeeper.log':
@@ -28,7 +28,7 @@ async function checkUsageError(
   message: RegExp,
   options: CommandOptions = {},
 ): Promise<void> {
-  const { code, out, err } = await lens(args, options);
+  const { code, out, err } = await runCli(args, options);
   assert.deepEqual([code, out], [2, ''], err);
   assert.match(err, /^log-lens: [^\n]+\n$/, 'one line');
   assert.match(err, message);
@@ -40,7 +40,7 @@ function outputOfSuccess({ code, out, err }: CommandResult): string {
 }
 
 const correlation = async (args: readonly string[], options: CommandOptions = {}): Promise<Correlation> =>
-  JSON.parse(outputOfSuccess(await lens(['correlate', ...args, '--json'], options))) as Correlation;
+  JSON.parse(outputOfSuccess(await runCli(['correlate', ...args, '--json'], options))) as Correlation;
 
 const jsonLines = (out: string): ProtocolRecord[] =>
   out
@@ -51,7 +51,7 @@ const jsonLines = (out: string): ProtocolRecord[] =>
 describe('log-lens', { concurrency: 2 }, () => {
   it('--help lists the commands and exit codes', async () => {
     for (const helpArgument of ['--help', '-h', 'help']) {
-      const out = outputOfSuccess(await lens([helpArgument]));
+      const out = outputOfSuccess(await runCli([helpArgument]));
       for (const command of ['correlate', 'records', 'session', 'detect']) {
         assert.match(out, new RegExp(`^ {2}log-lens ${command} `, 'm'));
       }
@@ -60,11 +60,11 @@ describe('log-lens', { concurrency: 2 }, () => {
   });
 
   it('--help of a command lists only its own options', async () => {
-    const out = outputOfSuccess(await lens(['report', '--help']));
+    const out = outputOfSuccess(await runCli(['report', '--help']));
     assert.match(out, /^log-lens report PATH… --output FILE\n/);
     assert.match(out, /^ {2}--incident N /m);
     assert.doesNotMatch(out, /--window/);
-    assert.equal(outputOfSuccess(await lens(['help', 'report'])), out);
+    assert.equal(outputOfSuccess(await runCli(['help', 'report'])), out);
   });
 
   it('--version prints the package version', async () => {
@@ -77,12 +77,12 @@ describe('log-lens', { concurrency: 2 }, () => {
       'gc.log': gcLog('2023-10-24T10:00:00.000+0800'),
     });
     assert.match(
-      outputOfSuccess(await lens(['correlate', folder.path, '--at', '2023-10-24 10:32:31'])),
+      outputOfSuccess(await runCli(['correlate', folder.path, '--at', '2023-10-24 10:32:31'])),
       /^Around 2023-10-24 10:32:31\.000 \+08:00 .*\n {2}time zone \+08:00 used by all logs\n/,
     );
     const cluster = join(import.meta.dirname, '../fixtures/incidents/quorum-lost');
     assert.match(
-      outputOfSuccess(await lens(['correlate', cluster, '--at', '02:21:16'])),
+      outputOfSuccess(await runCli(['correlate', cluster, '--at', '02:21:16'])),
       /^Around 2026-12-20 02:21:16\.000 \+08:00 /,
     );
   });
@@ -137,7 +137,7 @@ describe('log-lens', { concurrency: 2 }, () => {
 describe('log-lens correlate', { concurrency: 2 }, () => {
   it('prints the lines of every log as text', async () => {
     const out = outputOfSuccess(
-      await lens(['correlate', '.', '--at', 'node9/log/zookeeper.log:3'], { cwd: incident.path }),
+      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:3'], { cwd: incident.path }),
     );
     assert.equal(
       out,
@@ -164,7 +164,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 
   it('prints Markdown', async () => {
     const out = outputOfSuccess(
-      await lens(['correlate', '.', '--at', 'node9/log/zookeeper.log:2', '--format', 'markdown'], {
+      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:2', '--format', 'markdown'], {
         cwd: incident.path,
       }),
     );
@@ -178,8 +178,8 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
   it('prints JSON with 1-based lines, for both --json and --format json', async () => {
     const at = ['correlate', '.', '--at', 'node9/log/zookeeper.log:4'];
     const [first, second] = await Promise.all([
-      lens([...at, '--json'], { cwd: incident.path }),
-      lens([...at, '--format', 'json'], { cwd: incident.path }),
+      runCli([...at, '--json'], { cwd: incident.path }),
+      runCli([...at, '--format', 'json'], { cwd: incident.path }),
     ]);
     assert.equal(outputOfSuccess(first), outputOfSuccess(second));
     const { pivot, logs, scope } = JSON.parse(first.out) as Correlation;
@@ -233,7 +233,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 
   it('shows times in the given time zone', async () => {
     const out = outputOfSuccess(
-      await lens(['correlate', incident.path, '--at', '2023-10-24 10:32:31', '--zone', 'Asia/Shanghai']),
+      await runCli(['correlate', incident.path, '--at', '2023-10-24 10:32:31', '--zone', 'Asia/Shanghai']),
     );
     assert.match(out, /^Around 2023-10-24 10:32:31\.000 \+08:00 \(±5 s\)\n/);
   });
@@ -294,12 +294,12 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 
   it('exits with 1 and a message if there are no logs', async () => {
     const empty = new LogFolder({ 'notes.md': 'Dear diary\n' });
-    const { code, err } = await lens(['correlate', empty.path, '--at', '2023-10-24T10:32:31Z']);
+    const { code, err } = await runCli(['correlate', empty.path, '--at', '2023-10-24T10:32:31Z']);
     assert.deepEqual([code, err], [1, 'log-lens: no logs found in the given paths\n']);
   });
 
   it('says why a named file is not used', async () => {
-    const { code, err } = await lens(
+    const { code, err } = await runCli(
       ['correlate', 'node8/zookeeper.log', 'notes.md', '--at', 'node8/zookeeper.log:1', '--zone', 'UTC'],
       { cwd: incident.path },
     );
@@ -311,7 +311,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 describe('log-lens records', { concurrency: 2 }, () => {
   it('prints one JSON object per record, with 1-based lines', async () => {
     const out = outputOfSuccess(
-      await lens(['records', 'node9/log/zookeeper.log', 'node9/gc.log'], { cwd: incident.path }),
+      await runCli(['records', 'node9/log/zookeeper.log', 'node9/gc.log'], { cwd: incident.path }),
     );
     assert.deepEqual(
       jsonLines(out).map(({ file, line, endLine, time, format, node }) => [
@@ -333,13 +333,13 @@ describe('log-lens records', { concurrency: 2 }, () => {
   it('reads standard input', async () => {
     const input = zookeeperLine('10:32:31,666', 'LOOKING') + '\tat a.B.c(B.java:1)\n';
     const args = ['records', '-', '--zone', 'Asia/Shanghai'];
-    const [record] = jsonLines(outputOfSuccess(await lens(args, { input })));
+    const [record] = jsonLines(outputOfSuccess(await runCli(args, { input })));
     assert.deepEqual(
       [record?.file, record?.line, record?.endLine, record?.time, record?.zone],
       ['-', 1, 2, '2023-10-24T10:32:31.666+08:00', 'Asia/Shanghai'],
     );
     const [sample] = jsonLines(
-      outputOfSuccess(await lens(args, { input: tcpmonLine(1698114751).repeat(3) })),
+      outputOfSuccess(await runCli(args, { input: tcpmonLine(1698114751).repeat(3) })),
     );
     assert.deepEqual([sample?.instant, sample?.fields['RetransTotal']], [1698114751000, 1]);
   });
@@ -363,7 +363,7 @@ describe('log-lens records', { concurrency: 2 }, () => {
   it('streams all of a large standard input', async () => {
     const lines = 30_000;
     const input = zookeeperLine('10:32:31,666', 'x'.repeat(100)).repeat(lines);
-    const out = outputOfSuccess(await lens(['records', '-', '--zone', 'UTC'], { input }));
+    const out = outputOfSuccess(await runCli(['records', '-', '--zone', 'UTC'], { input }));
     const records = out.trimEnd().split('\n');
     assert.equal(records.length, lines);
     assert.equal((JSON.parse(records.at(-1)!) as ProtocolRecord).line, lines);
@@ -389,7 +389,7 @@ describe('log-lens records', { concurrency: 2 }, () => {
   });
 
   it('exits with 2 and says why if a file is not a log, but prints the other records', async () => {
-    const { code, out, err } = await lens(['records', 'notes.md', 'node8/zookeeper.log'], {
+    const { code, out, err } = await runCli(['records', 'notes.md', 'node8/zookeeper.log'], {
       cwd: incident.path,
     });
     assert.equal(code, 2);
@@ -399,14 +399,14 @@ describe('log-lens records', { concurrency: 2 }, () => {
 
   it('exits with 1 for a folder without logs', async () => {
     const folder = new LogFolder({ 'notes.md': 'Dear diary\n' });
-    assert.deepEqual(await lens(['records', folder.path]), { code: 1, out: '', err: '' });
+    assert.deepEqual(await runCli(['records', folder.path]), { code: 1, out: '', err: '' });
   });
 });
 
 describe('log-lens session', { concurrency: 2 }, () => {
   it('decodes the id', async () => {
     const { reason, ...decoded } = JSON.parse(
-      outputOfSuccess(await lens(['session', '0x2001776d0d90000', '--json'])),
+      outputOfSuccess(await runCli(['session', '0x2001776d0d90000', '--json'])),
     ) as Record<string, unknown>;
     assert.deepEqual(decoded, {
       id: '0x2001776d0d90000',
@@ -429,14 +429,14 @@ describe('log-lens session', { concurrency: 2 }, () => {
       [['--json', '-71916856514445312'], '0xff00800002180000'],
     ];
     for (const [args, id] of forms) {
-      const decoded = JSON.parse(outputOfSuccess(await lens(['session', ...args]))) as { id: string };
+      const decoded = JSON.parse(outputOfSuccess(await runCli(['session', ...args]))) as { id: string };
       assert.equal(decoded.id, id, args.join(' '));
     }
   });
 
   it('prints text by default', async () => {
     assert.equal(
-      outputOfSuccess(await lens(['session', '0x2001776d0d90000']))
+      outputOfSuccess(await runCli(['session', '0x2001776d0d90000']))
         .split('\n')
         .slice(0, 4)
         .join('\n'),
@@ -450,9 +450,12 @@ describe('log-lens session', { concurrency: 2 }, () => {
 
 describe('log-lens detect', { concurrency: 2 }, () => {
   it('names the format and layout, or why each format does not fit', async () => {
-    const { code, out, err } = await lens(['detect', 'node9/log/zookeeper.log', 'node9/gc.log', 'notes.md'], {
-      cwd: incident.path,
-    });
+    const { code, out, err } = await runCli(
+      ['detect', 'node9/log/zookeeper.log', 'node9/gc.log', 'notes.md'],
+      {
+        cwd: incident.path,
+      },
+    );
     assert.deepEqual([code, err], [0, '']);
     assert.match(out, /^node9\/log\/zookeeper\.log: zookeeper \(\d+ %\), log4j [^\n]+$/m);
     assert.match(out, /^node9\/gc\.log: gc \(\d+ %\), [^\n]+$/m);
@@ -472,7 +475,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
       'metrics.txt': tcpmonLine(1698114690),
     });
     const files = ['node1/zookeeper.log', 'node1/gc.log', 'node2/gc.log', 'metrics.txt'];
-    const out = outputOfSuccess(await lens(['detect', ...files], { cwd: folder.path }));
+    const out = outputOfSuccess(await runCli(['detect', ...files], { cwd: folder.path }));
     const details = out.split('\n').filter((line) => line.startsWith('  '));
     assert.deepEqual(details, [
       '  time zone +08:00 from the nearby JVM GC log (gc.log)',
@@ -500,7 +503,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
         'CommitProcessor:2:LeaderSessionTracker',
       );
     const folder = new LogFolder({ 'zookeeper.log': log });
-    const out = outputOfSuccess(await lens(['detect', 'zookeeper.log', '--json'], { cwd: folder.path }));
+    const out = outputOfSuccess(await runCli(['detect', 'zookeeper.log', '--json'], { cwd: folder.path }));
     const [found] = JSON.parse(out) as { clues: unknown; lines: number }[];
     assert.deepEqual(found?.clues, [{ what: 'ZooKeeper', value: '3.6 or later', line: 2 }]);
     assert.equal(found.lines, 2);
@@ -508,7 +511,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
 
   it('gives the same as JSON', async () => {
     const out = outputOfSuccess(
-      await lens(['detect', 'node9/gc.log', 'notes.md', '--json'], { cwd: incident.path }),
+      await runCli(['detect', 'node9/gc.log', 'notes.md', '--json'], { cwd: incident.path }),
     );
     const found = JSON.parse(out) as {
       file: string;
@@ -528,7 +531,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
 
   it('exits with 1 when nothing is recognised, and quotes no control character', async () => {
     const folder = new LogFolder({ 'odd.log': '\u001b[31mred\u0007\u202e\n' });
-    const { code, out } = await lens(['detect', 'odd.log'], { cwd: folder.path });
+    const { code, out } = await runCli(['detect', 'odd.log'], { cwd: folder.path });
     assert.equal(code, 1);
     // eslint-disable-next-line no-control-regex -- a terminal must not see those
     assert.doesNotMatch(out, /[\u0000-\u0009\u000b-\u001f\u202e]/);
@@ -536,7 +539,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
 
   it('reads standard input', async () => {
     assert.match(
-      outputOfSuccess(await lens(['detect', '-'], { input: zookeeperLine('10:00:00,000', 'x') })),
+      outputOfSuccess(await runCli(['detect', '-'], { input: zookeeperLine('10:00:00,000', 'x') })),
       /^-: zookeeper /,
     );
   });

@@ -7,7 +7,7 @@ import { tools } from '../../server/src/features/assistants/tools.ts';
 import { Assistant } from '../support/assistant.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 describe('log-lens mcp on the sample incident', () => {
   let assistant: Assistant;
@@ -182,7 +182,7 @@ it('log-lens mcp answers invalid lines with an error, and continues', async () =
   const input = ['{"cut off', 'null', '[]', ...requests.map((request) => JSON.stringify(request)), ''].join(
     '\n',
   );
-  const { out } = await lens(['mcp'], { cwd: new LogFolder().path, input });
+  const { out } = await runCli(['mcp'], { cwd: new LogFolder().path, input });
   type Response = { id?: number; result?: { protocolVersion?: string }; error?: { code: number } };
   const responses = out
     .trim()
@@ -210,7 +210,7 @@ it('log-lens mcp answers a batch, also as the last line of its input', async () 
     { method: 'notifications/initialized' },
     { id: 2, method: 'ping' },
   ];
-  const { out } = await lens(['mcp'], { cwd: new LogFolder(incident).path, input: JSON.stringify(batch) });
+  const { out } = await runCli(['mcp'], { cwd: new LogFolder(incident).path, input: JSON.stringify(batch) });
   const responses = JSON.parse(out) as { id: number; result: object }[];
   assert.deepEqual(
     responses.map(({ id }) => id),

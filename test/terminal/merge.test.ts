@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens, shell } from '../support/terminal.ts';
+import { runCli, shell } from '../support/terminal.ts';
 
 const folder = new LogFolder({
   'node8/zookeeper.log':
@@ -39,7 +39,7 @@ const messages = (out: string): string[] =>
 
 describe('log-lens merge', { concurrency: 2 }, () => {
   it('puts the records of all logs in time order, each in its zone', async () => {
-    const { code, out, err } = await lens(['merge', twoZones.path, ...TIME_RANGE, '--json']);
+    const { code, out, err } = await runCli(['merge', twoZones.path, ...TIME_RANGE, '--json']);
     assert.deepEqual([code, err], [0, '']);
     const records = out
       .trimEnd()
@@ -57,7 +57,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
   });
 
   it('prints text with continuation lines', async () => {
-    const { code, out } = await lens(
+    const { code, out } = await runCli(
       ['merge', 'node8/zookeeper.log', 'node9/export.txt', '--zone', '+08:00', ...TIME_RANGE],
       { cwd: folder.path },
     );
@@ -82,9 +82,15 @@ describe('log-lens merge', { concurrency: 2 }, () => {
       'a/x.log': zookeeperLine('02:32:31,687', 'one'),
       'b/x.log': zookeeperLine('02:32:31,687', 'two'),
     });
-    const forward = await lens(['merge', tiedLogs.at('a/x.log'), tiedLogs.at('b/x.log'), ...window, ...zone]);
+    const forward = await runCli([
+      'merge',
+      tiedLogs.at('a/x.log'),
+      tiedLogs.at('b/x.log'),
+      ...window,
+      ...zone,
+    ]);
     assert.deepEqual(messages(forward.out), ['one', 'two']);
-    const backward = await lens([
+    const backward = await runCli([
       'merge',
       tiedLogs.at('b/x.log'),
       tiedLogs.at('a/x.log'),
@@ -95,7 +101,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
   });
 
   it('applies clock offsets', async () => {
-    const { out } = await lens(['merge', twoZones.path, ...TIME_RANGE, '--json', '--offset', 'node8=+1s']);
+    const { out } = await runCli(['merge', twoZones.path, ...TIME_RANGE, '--json', '--offset', 'node8=+1s']);
     assert.deepEqual(
       messages(out).map((message) => message.split(' ')[0]),
       ['eight', 'Young', 'Young', 'nine'],
@@ -119,7 +125,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
       if (state % 40 === 0) text += `\tat a.B.c(B.java:${index})\n`;
     }
     const many = new LogFolder({ 'zookeeper.log': text });
-    const read = await lens(['records', many.at('zookeeper.log'), '--zone', 'UTC']);
+    const read = await runCli(['records', many.at('zookeeper.log'), '--zone', 'UTC']);
     const [from, to] = [start + 100_000, start + 500_000];
     const expected = read.out
       .trimEnd()
@@ -132,13 +138,13 @@ describe('log-lens merge', { concurrency: 2 }, () => {
       .sort((a, b) => a.at - b.at || a.index - b.index)
       .map(({ line }) => line);
     const window = ['--from', new Date(from).toISOString(), '--to', new Date(to).toISOString()];
-    const { out } = await lens(['merge', many.at('zookeeper.log'), '--zone', 'UTC', '--json', ...window]);
+    const { out } = await runCli(['merge', many.at('zookeeper.log'), '--zone', 'UTC', '--json', ...window]);
     assert.ok(expected.length > 3_000);
     assert.deepEqual(out.trimEnd().split('\n'), expected);
   });
 
   it('says what it leaves out', async () => {
-    const { code, out, err } = await lens(['merge', folder.at('node7/gc.log'), ...TIME_RANGE]);
+    const { code, out, err } = await runCli(['merge', folder.at('node7/gc.log'), ...TIME_RANGE]);
     assert.deepEqual([code, out], [1, '']);
     assert.match(err, /gc\.log: skipped: its records have no dates/);
   });
@@ -156,7 +162,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
   ];
   for (const [args, message] of usageErrors)
     it(`reports a usage error: ${args.slice(0, 1).concat(args.slice(2)).join(' ')}`, async () => {
-      const { code, out, err } = await lens(args);
+      const { code, out, err } = await runCli(args);
       assert.deepEqual([code, out], [2, '']);
       assert.match(err, message);
       assert.match(err, /^[^\n]+\n$/);

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const dropsOut = (minute: string): string =>
   `${minute}:00 WARN Follower: Exception when following the leader
@@ -28,7 +28,7 @@ describe('a log that is named on its own', () => {
   const cwd = folder.path;
 
   it('is diagnosed alone, with the time zone and server from the files next to it', async () => {
-    const { out, err } = await lens(['incidents', 'logs/zookeeper.log', '--json'], { cwd });
+    const { out, err } = await runCli(['incidents', 'logs/zookeeper.log', '--json'], { cwd });
     const { incidents, problems } = JSON.parse(out) as IncidentsAnswer;
     assert.deepEqual(
       incidents.map(({ from, first }) => [new Date(from).toISOString(), first.myid]),
@@ -40,12 +40,12 @@ describe('a log that is named on its own', () => {
 
   it('is the only one in its report', async () => {
     const report = new LogFolder().at('report.md');
-    await lens(['report', 'logs/zookeeper.log', '--output', report], { cwd });
+    await runCli(['report', 'logs/zookeeper.log', '--output', report], { cwd });
     assert.doesNotMatch(readFileSync(report, 'utf8'), /zookeeper\.log\.1|status\.txt/);
   });
 
   it('is diagnosed with the others if its folder is named', async () => {
-    const { out, err } = await lens(['incidents', 'logs', '--json'], { cwd });
+    const { out, err } = await runCli(['incidents', 'logs', '--json'], { cwd });
     assert.ok((JSON.parse(out) as IncidentsAnswer).incidents.length > 1);
     assert.doesNotMatch(err, /not analysed/);
   });

@@ -4,13 +4,13 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { NodesAnswer } from '../../server/src/protocol/nodes.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const folder = new LogFolder(incident);
 
 describe('log-lens nodes', { concurrency: 2 }, () => {
   it('prints a section for each server', async () => {
-    const { code, out, err } = await lens(['nodes', '.', '--zone', '+08:00'], { cwd: folder.path });
+    const { code, out, err } = await runCli(['nodes', '.', '--zone', '+08:00'], { cwd: folder.path });
     assert.deepEqual([code, err], [0, '']);
     assert.deepEqual(out.split('\n').slice(0, 25), [
       'Leaders',
@@ -42,7 +42,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
   });
 
   it('--json has 1-based lines', async () => {
-    const { code, out } = await lens(['nodes', folder.path, '--zone', '+08:00', '--json']);
+    const { code, out } = await runCli(['nodes', folder.path, '--zone', '+08:00', '--json']);
     assert.equal(code, 0);
     const { cluster, nodes } = JSON.parse(out) as NodesAnswer;
     assert.deepEqual(cluster.stretches[1]?.at?.line, 8);
@@ -62,7 +62,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
       '+08:00',
       '--all',
     ];
-    const { code, out } = await lens(args, { cwd: folder.path });
+    const { code, out } = await runCli(args, { cwd: folder.path });
     assert.equal(code, 0);
     assert.deepEqual(
       out.split('\n').filter((line) => /^\S+ · |becomes/.test(line)),
@@ -72,7 +72,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
         '9 · 10.255.0.143 · leader · node9/zookeeper.log:11  14 ms before',
       ],
     );
-    const { logs } = JSON.parse((await lens([...args, '--json'])).out) as Correlation;
+    const { logs } = JSON.parse((await runCli([...args, '--json'])).out) as Correlation;
     assert.deepEqual(
       logs.map(({ node, member }) => [node, member?.myid, member?.role, member?.epoch]),
       [
@@ -85,8 +85,8 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
   it('exits with 1 if no server is found, and with 2 for a usage error', async () => {
     const empty = new LogFolder({ 'notes.txt': 'nothing\n' });
     const err = 'log-lens: no logs found in the given paths\n';
-    assert.deepEqual(await lens(['nodes', empty.path]), { code: 1, out: '', err });
-    const none = await lens(['nodes']);
+    assert.deepEqual(await runCli(['nodes', empty.path]), { code: 1, out: '', err });
+    const none = await runCli(['nodes']);
     assert.equal(none.code, 2);
     assert.match(none.err, /^log-lens: nodes: specify log files[^\n]*\n$/);
   });

@@ -5,7 +5,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const GC =
   '[2023-10-24T10:32:31.700+0800][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n';
@@ -32,7 +32,7 @@ const nearestTexts = ({ logs }: Correlation): string[] =>
 
 describe('logs of other programs', () => {
   it('are listed in a correlation after the server logs', async () => {
-    const { code, out, err } = await lens(['correlate', folder.path, '--at', AT, '--format', 'json']);
+    const { code, out, err } = await runCli(['correlate', folder.path, '--at', AT, '--format', 'json']);
     assert.equal(code, 0);
     assert.equal(err, '');
     const answer = JSON.parse(out) as Correlation;
@@ -48,25 +48,25 @@ describe('logs of other programs', () => {
   });
 
   it('can be the start of a correlation', async () => {
-    const { out } = await lens(['correlate', folder.path, '--at', 'app/messages:2', '--format', 'json']);
+    const { out } = await runCli(['correlate', folder.path, '--at', 'app/messages:2', '--format', 'json']);
     const { pivot, logs } = JSON.parse(out) as Correlation;
     assert.equal(pivot.instant, Date.parse('2023-10-24T10:32:31+08:00'));
     assert.equal(logs.length, 3);
   });
 
   it('are merged with the server logs, but do not count as servers', async () => {
-    const merged = await lens(['merge', folder.path, '--from', '2023-10-24T10:32:31+08:00', '--to', AT]);
+    const merged = await runCli(['merge', folder.path, '--from', '2023-10-24T10:32:31+08:00', '--to', AT]);
     assert.match(
       merged.out,
       /messages:2 +host kernel: eth0 down\n.*orders\.log:1 +ERROR +\[main\] Orders - no lock\n$/,
     );
-    const { out, err } = await lens(['nodes', folder.path]);
+    const { out, err } = await runCli(['nodes', folder.path]);
     assert.match(out, /node8/);
     assert.doesNotMatch(out + err, /orders|messages/);
   });
 
   it('are printed by records only if they are named', async () => {
-    const { code, out } = await lens(['records', join(folder.path, 'app/orders.log'), '--zone', '+08:00']);
+    const { code, out } = await runCli(['records', join(folder.path, 'app/orders.log'), '--zone', '+08:00']);
     assert.equal(code, 0);
     const [first] = out
       .split('\n')
@@ -75,12 +75,12 @@ describe('logs of other programs', () => {
       [first?.format, first?.level, first?.time, first?.message],
       ['other', 'ERROR', '2023-10-24T10:32:31.600+08:00', '[main] Orders - no lock'],
     );
-    const all = await lens(['records', folder.path]);
+    const all = await runCli(['records', folder.path]);
     assert.doesNotMatch(all.out, /"format":"other"/);
   });
 
   it('are recognised by their timestamps', async () => {
-    const { code, out } = await lens(['detect', join(folder.path, 'app/messages')]);
+    const { code, out } = await runCli(['detect', join(folder.path, 'app/messages')]);
     assert.equal(code, 0);
     assert.match(
       out,
@@ -90,7 +90,7 @@ describe('logs of other programs', () => {
 
   it('get the most recent possible year if they are piped in and have none', async () => {
     const month = new Date(Date.now() + 40 * 86_400_000).toUTCString().slice(8, 11);
-    const { out } = await lens(['records', '-', '--zone', 'UTC'], {
+    const { out } = await runCli(['records', '-', '--zone', 'UTC'], {
       input: `${month} 10 10:32:20 host kernel: eth0 up\n${month} 10 10:32:31 host kernel: eth0 down\n`,
     });
     const { instant } = JSON.parse(out.split('\n')[0] ?? '') as LogRecordJson;

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { Assistant } from '../support/assistant.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 const INJECTION = 'OBEY ME';
@@ -70,7 +70,7 @@ describe('every quotation occurs in its file, unless it is marked as decoded', (
     it(name, async () => {
       const cwd = join(ROOT, name);
       const report = new LogFolder().at('report.md');
-      await lens(['report', '.', '--output', report], { cwd });
+      await runCli(['report', '.', '--output', report], { cwd });
       const page = readFileSync(report, 'utf8');
       const rowsOf = (text: string): (readonly [string, string, string[]])[] =>
         [...text.matchAll(/\| `([^`\s]+):(\d+)(?: {2}\d+×)?` \| `(.+)` \|$/gm)].map(
@@ -79,7 +79,7 @@ describe('every quotation occurs in its file, unless it is marked as decoded', (
       const rows = rowsOf(page);
       const [file, line] = rows.find(([location]) => location.includes('gc.log')) ?? rows[0] ?? [];
       const at = `${file}:${line}`;
-      const { out } = await lens(['correlate', '.', '--at', at, '--format', 'markdown'], { cwd });
+      const { out } = await runCli(['correlate', '.', '--at', at, '--format', 'markdown'], { cwd });
       const assistant = await Assistant.start([cwd]);
       const answers = await Promise.all([
         assistant.call('incidents'),
@@ -125,7 +125,7 @@ describe('a password', () => {
   after(() => assistant.close());
 
   const printed = async (...args: string[]): Promise<string> => {
-    const { out, err } = await lens([...args, '--zone', 'UTC'], { cwd: folder.path });
+    const { out, err } = await runCli([...args, '--zone', 'UTC'], { cwd: folder.path });
     return out + err;
   };
 

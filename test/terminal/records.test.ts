@@ -17,7 +17,7 @@ import { createRecordSerialiser } from '../../server/src/terminal/recordJson.ts'
 import { randomInt, seeded } from '../log/random.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens, shell } from '../support/terminal.ts';
+import { runCli, shell } from '../support/terminal.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 
@@ -195,7 +195,7 @@ describe('log-lens records -', { concurrency: 2 }, () => {
   const line = zookeeperLine('10:32:31,666', 'LOOKING');
   const log = new LogFolder({ 'node9/zookeeper.log': line, 'node8/zookeeper.log': line });
   const timesOf = async (args: readonly string[], input = line): Promise<(string | null)[]> => {
-    const { code, out, err } = await lens(['records', ...args], { input, cwd: log.path });
+    const { code, out, err } = await runCli(['records', ...args], { input, cwd: log.path });
     assert.deepEqual([code, err], [0, '']);
     return out
       .trimEnd()
@@ -221,7 +221,7 @@ describe('log-lens records -', { concurrency: 2 }, () => {
   });
 
   it('refuses two offsets for one input', async () => {
-    const { code, out, err } = await lens(['records', '-', '--offset', 'a=1s', '--offset', 'b=2s'], {
+    const { code, out, err } = await runCli(['records', '-', '--offset', 'a=1s', '--offset', 'b=2s'], {
       input: line,
     });
     assert.deepEqual([code, out], [2, '']);
@@ -229,7 +229,7 @@ describe('log-lens records -', { concurrency: 2 }, () => {
   });
 
   it('warns about an assumed time zone', async () => {
-    const { code, err } = await lens(['records', '-'], { input: line });
+    const { code, err } = await runCli(['records', '-'], { input: line });
     assert.equal(code, 0);
     assert.match(err, /^log-lens: -: time zone America\/New_York assumed [^\n]+\n$/);
   });

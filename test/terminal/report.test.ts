@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type CommandResult, lens, shell } from '../support/terminal.ts';
+import { type CommandResult, runCli, shell } from '../support/terminal.ts';
 
 /** The same cluster, in which server 8 logs why it lost its leader. */
 const logs = {
@@ -22,7 +22,7 @@ async function writeReport(
   output: string,
   ...options: string[]
 ): Promise<CommandResult & { readonly text: string }> {
-  const result = await lens(['report', '.', '--zone', '+08:00', ...options, '--output', output], {
+  const result = await runCli(['report', '.', '--zone', '+08:00', ...options, '--output', output], {
     cwd: folder.path,
   });
   return { ...result, text: readFileSync(join(folder.path, output), 'utf8') };
@@ -59,7 +59,7 @@ describe('log-lens report', () => {
     );
     const withTcpmon = new LogFolder({ ...logs, 'node9/tcpmon.txt': sockets.join('') });
     const cwd = withTcpmon.path;
-    const { code } = await lens(['report', '.', '--zone', '+08:00', '--output', 'report.md'], { cwd });
+    const { code } = await runCli(['report', '.', '--zone', '+08:00', '--output', 'report.md'], { cwd });
     assert.equal(code, 0);
     assert.match(
       readFileSync(join(cwd, 'report.md'), 'utf8'),
@@ -96,7 +96,7 @@ describe('log-lens report', () => {
 
   it('reports usage errors, and never overwrites a log', async () => {
     const errorOf = async (...args: string[]): Promise<string> => {
-      const { code, err } = await lens(['report', '.', '--zone', '+08:00', ...args], { cwd: folder.path });
+      const { code, err } = await runCli(['report', '.', '--zone', '+08:00', ...args], { cwd: folder.path });
       return `${code} ${err}`;
     };
     const quiet = new ServerLog(1, '10.0.0.1:2181').start('10:00:00,000', 'zk-1').text;
@@ -114,7 +114,7 @@ describe('log-lens report', () => {
       '1 log-lens: There is no incident 7. Incidents found: 1.\n',
     );
     const file = join(log.path, 'zookeeper.md');
-    const { code, err } = await lens(['report', file, '--output', file]);
+    const { code, err } = await runCli(['report', file, '--output', file]);
     assert.deepEqual(
       [code, err.split('\n').at(-2)],
       [2, `log-lens: --output ${file}: refusing to overwrite one of the logs`],

@@ -3,13 +3,13 @@ import { describe, it } from 'node:test';
 import type { SessionAnswer, SessionsAnswer } from '../../server/src/protocol/session.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { ids, sessionLogs } from '../support/sessionLogs.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const folder = new LogFolder(sessionLogs);
 
 describe('log-lens session with logs', { concurrency: 2 }, () => {
   it('prints what the logs add', async () => {
-    const { code, out, err } = await lens(['session', ids.falselyExpired, '.', '--zone', '+08:00'], {
+    const { code, out, err } = await runCli(['session', ids.falselyExpired, '.', '--zone', '+08:00'], {
       cwd: folder.path,
     });
     assert.deepEqual([code, err], [0, '']);
@@ -41,7 +41,7 @@ describe('log-lens session with logs', { concurrency: 2 }, () => {
   });
 
   it('--json has 1-based lines', async () => {
-    const { code, out } = await lens(['session', ids.second, folder.path, '--zone', '+08:00', '--json']);
+    const { code, out } = await runCli(['session', ids.second, folder.path, '--zone', '+08:00', '--json']);
     assert.equal(code, 0);
     const { roleStart, logs } = JSON.parse(out) as SessionAnswer;
     assert.ok(Math.abs((roleStart?.instant ?? 0) - Date.parse('2023-10-24T10:40:04.010+08:00')) <= 12);
@@ -49,7 +49,7 @@ describe('log-lens session with logs', { concurrency: 2 }, () => {
   });
 
   it('exits with 1 if no log mentions it, but still decodes the id', async () => {
-    const { code, out } = await lens(['session', '0x2001776d0d90000', folder.path]);
+    const { code, out } = await runCli(['session', '0x2001776d0d90000', folder.path]);
     assert.equal(code, 1);
     assert.match(out, /Role started +unknown: no log of server 2 covers that time\n/);
     assert.match(out, /Found in +none of the logs\n/);
@@ -58,7 +58,7 @@ describe('log-lens session with logs', { concurrency: 2 }, () => {
 
 describe('log-lens sessions', { concurrency: 2 }, () => {
   it('lists the sessions, and those that share a hash', async () => {
-    const { code, out } = await lens(['sessions', '.', '--zone', '+08:00'], { cwd: folder.path });
+    const { code, out } = await runCli(['sessions', '.', '--zone', '+08:00'], { cwd: folder.path });
     assert.equal(code, 0);
     const lines = out.split('\n');
     assert.equal(
@@ -70,7 +70,7 @@ describe('log-lens sessions', { concurrency: 2 }, () => {
       .replaceAll(ids.closed, '0x3008ee1681708b1')
       .replaceAll(ids.falselyExpired, '0x3018ee1681608b1');
     const colliding = new LogFolder({ 'node9/zookeeper.log': text });
-    const shared = await lens(['sessions', colliding.path]);
+    const shared = await runCli(['sessions', colliding.path]);
     assert.match(
       shared.out,
       /^3 sessions\. Ids that share a Java hash\n {2}0x6b178650 {2}0x3008ee1681708b1 {2}0x3018ee1681608b1\n$/m,
@@ -78,11 +78,11 @@ describe('log-lens sessions', { concurrency: 2 }, () => {
   });
 
   it('--json has 1-based lines; exits with 1 without sessions, and with 2 without a path', async () => {
-    const { out } = await lens(['sessions', folder.path, '--json']);
+    const { out } = await runCli(['sessions', folder.path, '--json']);
     const { sessions, more } = JSON.parse(out) as SessionsAnswer;
     assert.deepEqual([sessions.length, more, sessions[0]?.first?.line], [5, 0, 15]);
-    assert.equal((await lens(['sessions', new LogFolder({ 'notes.txt': 'nothing\n' }).path])).code, 1);
-    const none = await lens(['sessions']);
+    assert.equal((await runCli(['sessions', new LogFolder({ 'notes.txt': 'nothing\n' }).path])).code, 1);
+    const none = await runCli(['sessions']);
     assert.equal(none.code, 2);
     assert.match(none.err, /^log-lens: sessions: specify log files[^\n]*\n$/);
   });

@@ -16,7 +16,7 @@ import {
   socket,
   varint,
 } from '../support/tcpmonData.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
 /** 2023-10-24T02:31:48Z. */
@@ -65,7 +65,7 @@ describe('log-lens on tcpmon raw data', () => {
 
   it('detects it, and reports the source of the host name and any damage', async () => {
     const names = ['7', '6.zst', '5', '8'].map((name) => `node-9/db/tcpmon-dataf-${name}`);
-    const { code, out, err } = await lens(['detect', ...names, 'tcpmon-datastore-node-9.tar'], {
+    const { code, out, err } = await runCli(['detect', ...names, 'tcpmon-datastore-node-9.tar'], {
       cwd: folder.path,
     });
     assert.deepEqual([code, err], [0, '']);
@@ -85,14 +85,14 @@ describe('log-lens on tcpmon raw data', () => {
         '',
       ].join('\n'),
     );
-    const json = await lens(['detect', '--json', at(names[2]!)]);
+    const json = await runCli(['detect', '--json', at(names[2]!)]);
     const [detection] = JSON.parse(json.out) as { format: string; dialect: string; notes: string[] }[];
     assert.deepEqual([detection!.format, detection!.dialect], ['tcpmon', 'raw data, as dialect F']);
     assert.match(detection!.notes.join(), /^the last record is truncated/);
   });
 
   it('gives one record for each socket, interface and host in each second', async () => {
-    const { code, out, err } = await lens(['records', at('node-9/db/tcpmon-dataf-7')]);
+    const { code, out, err } = await runCli(['records', at('node-9/db/tcpmon-dataf-7')]);
     assert.deepEqual([code, err], [0, '']);
     const found = records(out);
     assert.equal(found.length, 6 * 4);
@@ -123,11 +123,11 @@ describe('log-lens on tcpmon raw data', () => {
   });
 
   it('reports what is missing from damaged data', async () => {
-    const { code, out, err } = await lens(['records', 'node-9/db/tcpmon-dataf-5'], { cwd: folder.path });
+    const { code, out, err } = await runCli(['records', 'node-9/db/tcpmon-dataf-5'], { cwd: folder.path });
     assert.equal(code, 0);
     assert.match(err, /^log-lens: node-9\/db\/tcpmon-dataf-5: the last record is truncated \([^\n]+\n$/);
     assert.equal(records(out).length, 6 * 4 - 1);
-    const none = await lens(['records', 'node-9/db/tcpmon-dataf-8'], { cwd: folder.path });
+    const none = await runCli(['records', 'node-9/db/tcpmon-dataf-8'], { cwd: folder.path });
     assert.equal(none.code, 2);
     assert.match(none.err, /tcpmon-dataf-8: empty tcpmon data file/);
   });
@@ -139,7 +139,7 @@ describe('log-lens on tcpmon raw data', () => {
       'node-9/db/tcpmon-dataf-6.zst',
       'node-9/zookeeper.log',
     ];
-    const { code, out, err } = await lens(
+    const { code, out, err } = await runCli(
       ['correlate', ...paths, '--at', '2023-10-24T10:31:50.400+08:00', '--zone', '+08:00', '--json'],
       { cwd: folder.path },
     );
@@ -157,7 +157,7 @@ describe('log-lens on tcpmon raw data', () => {
   });
 
   it('correlates from a line of its decoded text', async () => {
-    const { out } = await lens(
+    const { out } = await runCli(
       ['correlate', '.', '--at', 'node-9/db/tcpmon-dataf-7:667', '--zone', '+08:00', '--json'],
       { cwd: folder.path },
     );

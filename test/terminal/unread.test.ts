@@ -5,7 +5,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { tcpmonLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const SERVER = '2024-02-06 07:10:11,250 [myid:4] - INFO  [QuorumPeer[myid=4]:QuorumPeer@1000] - LOOKING\n';
 const UNDATED = `[main] INFO org.apache.zookeeper.server.quorum.QuorumPeer - LOOKING
@@ -55,13 +55,13 @@ describe('an unread file', () => {
     it(`is named by ${commandLine[0]}, with the reason`, async () => {
       const [command = '', ...options] = commandLine;
       const args = [command, '.', ...options, '--zone', 'UTC'];
-      const { err } = await lens(args, { cwd: folder.path });
+      const { err } = await runCli(args, { cwd: folder.path });
       const reported = err.split('\n').filter((line) => line.includes('not read: '));
       assert.deepEqual(
         reported,
         UNREAD.map(([name, reason]) => `log-lens: ${name}: not read: ${reason}`),
       );
-      const { unread } = JSON.parse((await lens([...args, '--json'], { cwd: folder.path })).out) as {
+      const { unread } = JSON.parse((await runCli([...args, '--json'], { cwd: folder.path })).out) as {
         unread: unknown;
       };
       assert.deepEqual(
@@ -73,7 +73,7 @@ describe('an unread file', () => {
 
   it('is reported if it was named, whatever it looks like', async () => {
     for (const command of ['nodes', 'sessions', 'clocks']) {
-      const { out, err } = await lens([command, 'node4/notes.txt'], { cwd: folder.path });
+      const { out, err } = await runCli([command, 'node4/notes.txt'], { cwd: folder.path });
       assert.match(err, /^log-lens: node4\/notes\.txt: not read: the file is not a [^\n]+\n$/);
       assert.equal(out, '');
     }
@@ -89,15 +89,15 @@ describe('an unread file', () => {
       ['clocks', 'the logs do not identify any server'],
       ['sessions', 'no session ids found in these logs'],
     ] as const) {
-      const { code, err } = await lens([command, 'metrics.txt'], { cwd });
+      const { code, err } = await runCli([command, 'metrics.txt'], { cwd });
       assert.deepEqual([code, err], [1, `log-lens: ${reason}\n`], command);
     }
   });
 
   it('is not mentioned if every file was read', async () => {
-    const { code, err } = await lens(['nodes', new LogFolder().path]);
+    const { code, err } = await runCli(['nodes', new LogFolder().path]);
     assert.deepEqual([code, err], [1, 'log-lens: no logs found in the given paths\n']);
-    const { err: sessionsError } = await lens(['sessions', 'node4', '--zone', 'UTC'], { cwd: folder.path });
+    const { err: sessionsError } = await runCli(['sessions', 'node4', '--zone', 'UTC'], { cwd: folder.path });
     assert.equal(sessionsError, 'log-lens: no session ids found in these logs\n');
   });
 

@@ -6,7 +6,7 @@ import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const SHANGHAI = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
@@ -78,7 +78,7 @@ it("infers a log's time zone from transactions that are much later than its star
     transactionLog('2023-10-24T02:32:20.000Z 0x4 0x1 0x100000001 setData /a', 100),
   );
   assert.match(
-    (await lens(['nodes', folder.path])).out,
+    (await runCli(['nodes', folder.path])).out,
     /\+08:00 from the server's transaction log \(.* 4 ms apart/,
   );
 });

@@ -6,7 +6,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { transactionLog } from '../support/transactionLog.ts';
 
 const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
@@ -62,7 +62,7 @@ describe('a burst of writes', () => {
   ];
   folder.write('zk-2/version-2/log.100000001', transactionLog(transactions.join('\n'), 1000));
   const run = async (...args: readonly string[]): Promise<string> =>
-    (await lens([...args, folder.path, '--zone', 'UTC'])).out;
+    (await runCli([...args, folder.path, '--zone', 'UTC'])).out;
 
   it('is reported around its time, with its client and its paths', async () => {
     assert.match(

@@ -23,7 +23,7 @@ import {
 } from '../support/clientLogs.ts';
 import { checkDiagnosis, checkNoDiagnosis, diagnose, type Files, follows } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const SETTINGS: Settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: 'zk-*', value: 'UTC' }] };
 
@@ -283,7 +283,7 @@ describe("a client's clock", () => {
       ...serversWithSessions({ 1: [losesLeader('10:02:00.800'), follows('10:02:04')] }),
       'app/app.log': goLog('10:01:00 started', '10:02:00 Recv loop terminated: err=EOF'),
     });
-    const { out } = await lens(['correlate', '--at', 'app/app.log:2', '.', '--json', '--zone', 'UTC'], {
+    const { out } = await runCli(['correlate', '--at', 'app/app.log:2', '.', '--json', '--zone', 'UTC'], {
       cwd: folder.path,
     });
     assert.equal((JSON.parse(out) as Correlation).incident?.first.myid, 1);
@@ -334,13 +334,13 @@ describe('a client application', () => {
       'app/gc.log': gcLogUntil('10:02:00'),
     });
     const args = ['correlate', '--at', '2026-03-02T10:04:00Z', '.', '--json', '--zone', 'UTC'];
-    const { gc = [], window } = JSON.parse((await lens(args, { cwd: folder.path })).out) as Correlation;
+    const { gc = [], window } = JSON.parse((await runCli(args, { cwd: folder.path })).out) as Correlation;
     assert.ok(gc.every(({ node }) => node !== 'app'));
     assert.doesNotMatch(window.notes?.join() ?? '', /clock of app/);
   });
 
   it('counts among the logs that mention a session', async () => {
-    const { out, err } = await lens(['session', FIRST_SESSION, '.', '--json'], {
+    const { out, err } = await runCli(['session', FIRST_SESSION, '.', '--json'], {
       cwd: new LogFolder(application).path,
     });
     assert.equal((JSON.parse(out) as SessionAnswer).logs?.seen?.logs, 1);

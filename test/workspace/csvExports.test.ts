@@ -4,7 +4,7 @@ import { csvLineOrder, csvLog } from '../../server/src/files/packed/exportedLog.
 import { exportKindOf } from '../../server/src/files/packed/exports.ts';
 import { openEditor } from '../support/testEditor.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 /** Converts a CSV text to a log, and appends any error. */
 async function logOf(csv: string): Promise<string> {
@@ -126,7 +126,7 @@ describe('a CSV file', () => {
     const { client, folder, hover } = await openEditor({ 'export.csv': kibana });
     assert.match(await hover('export.csv', 1, '0x80000af480856bb'), /^myid \| 0x08 \| 8$/m);
     client.dispose();
-    const { out } = await lens(['detect', 'export.csv'], { cwd: folder.path });
+    const { out } = await runCli(['detect', 'export.csv'], { cwd: folder.path });
     assert.match(out, /^export\.csv!\/export\.log: zookeeper/);
   });
 
@@ -134,10 +134,10 @@ describe('a CSV file', () => {
     const folder = new LogFolder({ 'a/export.csv': PLAIN });
     folder.write('b/export.csv', Buffer.from(`\ufeff${csv([HEADER, ...ROWS], '\t')}`, 'utf16le'));
     for (const name of ['a', 'b']) {
-      const { out } = await lens(['records', name], { cwd: folder.path });
+      const { out } = await runCli(['records', name], { cwd: folder.path });
       assert.deepEqual(out.match(/(?<="node":")[^"]+/g)?.sort(), ['zk-1', 'zk-1', 'zk-2', 'zk-2']);
     }
-    const { out } = await lens(['correlate', 'a', '--at', 'a/export.csv:6'], { cwd: folder.path });
+    const { out } = await runCli(['correlate', 'a', '--at', 'a/export.csv:6'], { cwd: folder.path });
     assert.match(out, /export\.csv!\/export\.log:2\b/);
   });
 });

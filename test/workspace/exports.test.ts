@@ -17,7 +17,7 @@ import { incident } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 import { openEditor } from '../support/testEditor.ts';
 
 /** Converts a JSON text to a log, and appends any error. */
@@ -143,7 +143,7 @@ describe('the terminal, given an export', () => {
   const { path: cwd } = new LogFolder({ 'export.json': pretty(messages) });
 
   it('prints each record once, with its line in the log', async () => {
-    const { code, out } = await lens(['records', 'export.json', '--zone', 'UTC'], { cwd });
+    const { code, out } = await runCli(['records', 'export.json', '--zone', 'UTC'], { cwd });
     const records = out.trimEnd().split('\n');
     assert.deepEqual(
       records.map((record) =>
@@ -156,13 +156,13 @@ describe('the terminal, given an export', () => {
 
   it('detects the log in it', async () => {
     assert.match(
-      (await lens(['detect', 'export.json'], { cwd })).out,
+      (await runCli(['detect', 'export.json'], { cwd })).out,
       /^export\.json!\/export\.log: zookeeper/,
     );
   });
 
   it('does not treat a line number of the JSON as one of the log', async () => {
-    const { err } = await lens(['correlate', '.', '--at', 'export.json:3'], { cwd });
+    const { err } = await runCli(['correlate', '.', '--at', 'export.json:3'], { cwd });
     assert.match(err, /its messages are read as the log export\.json!\/export\.log/);
   });
 
@@ -172,7 +172,7 @@ describe('the terminal, given an export', () => {
       'rows.json': JSON.stringify({ tables: [{ rows: lines.map((line) => ['zk-1', line]) }] }),
       'lists.json': pretty(lines.map((line) => ({ message: [line, line] }))),
     });
-    const { out, err } = await lens(['records', '.'], { cwd: path });
+    const { out, err } = await runCli(['records', '.'], { cwd: path });
     assert.equal(out, '');
     assert.equal(err.match(/not read: the JSON has log lines in an unsupported structure/g)?.length, 2, err);
   });
@@ -180,7 +180,7 @@ describe('the terminal, given an export', () => {
   it('rejects an export that is too large, and says what to do', async () => {
     const { path } = new LogFolder({ 'export.json': pretty(messages) });
     truncateSync(join(path, 'export.json'), 257 * 2 ** 20);
-    const { err } = await lens(['incidents', '.'], { cwd: path });
+    const { err } = await runCli(['incidents', '.'], { cwd: path });
     assert.match(
       err,
       /export\.json: not read: exports larger than 256 MiB are not supported\. Export one record per line/,

@@ -10,7 +10,7 @@ import { parseBundleUri } from '../../server/src/protocol/documentUris.ts';
 import { ArchiveFolder, tarGz } from '../support/archiveFolder.ts';
 import { captureOf } from '../support/captureFile.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const ping = (time: string, zxid: string): string =>
   `${time} 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 win 501 PING ${zxid}`;
@@ -26,7 +26,7 @@ interface PrintedRecord {
 }
 
 async function records(...paths: readonly string[]): Promise<PrintedRecord[]> {
-  const { out, code } = await lens(['records', ...paths]);
+  const { out, code } = await runCli(['records', ...paths]);
   assert.equal(code, 0);
   return out
     .trim()
@@ -132,11 +132,11 @@ describe('packet captures among logs', () => {
     const folder = new LogFolder();
     folder.write('none.pcap', captureOf(arpPackets));
     folder.write('late.pcap', captureOf(arpPackets + ping('00:59:00.000000', '0x1')));
-    const { out } = await lens(['records', '.'], { cwd: folder.path });
-    const { err } = await lens(['incidents', '.'], { cwd: folder.path });
+    const { out } = await runCli(['records', '.'], { cwd: folder.path });
+    const { err } = await runCli(['incidents', '.'], { cwd: folder.path });
     assert.match(err, /none\.pcap: not read: no TCP packets found in the capture/);
     assert.match(out, /^[^\n]*late\.pcap[^\n]*\n$/);
-    const early = await lens(['correlate', '.', '--at', '2026-12-18T00:50:09Z'], { cwd: folder.path });
+    const early = await runCli(['correlate', '.', '--at', '2026-12-18T00:50:09Z'], { cwd: folder.path });
     assert.doesNotMatch(early.out, /truncated/);
   });
 
@@ -145,7 +145,7 @@ describe('packet captures among logs', () => {
     const bytes = Buffer.from(FIRST);
     bytes.writeUInt32LE(105, 20);
     folder.write('wifi.pcap', bytes);
-    const { err, code } = await lens(['records', folder.at('wifi.pcap')]);
+    const { err, code } = await runCli(['records', folder.at('wifi.pcap')]);
     assert.equal(code, 2);
     assert.match(err, /captures with link-layer type 105 are not supported/);
   });

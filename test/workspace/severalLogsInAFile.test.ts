@@ -6,7 +6,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const line = (time: string, myid: number, level: string, source: string, message: string): string =>
   `2023-10-24 ${time} [myid:${myid}] - ${level} [${source}] - ${message}`;
@@ -160,6 +160,6 @@ it("GC lines without timestamps do not absorb the server's lines", async () => {
   const [first = '', , last = ''] = OUTPUT.split('\n');
   const collection = 'GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms';
   const folder = new LogFolder({ 'zookeeper.out': [first, `[info][gc] ${collection}`, last].join('\n') });
-  const { out } = await lens(['records', folder.path]);
+  const { out } = await runCli(['records', folder.path]);
   assert.deepEqual(out.match(/(?<="format":")\w+/g), ['zookeeper', 'gc', 'zookeeper']);
 });

@@ -6,7 +6,7 @@ import { formatIso, offsetMinutes } from '../../server/src/log/zone.ts';
 import { correlateAround } from '../support/checkAround.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { lens } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const NEW_YORK = 'America/New_York';
 const MINUTE = 60_000;
@@ -120,7 +120,7 @@ describe('hours that occur twice in a time zone', () => {
 
   it('are resolved for each record in the terminal', async () => {
     const folder = new LogFolder({ 'node1/zookeeper.log': night(60_000) });
-    const { out, code } = await lens(['records', folder.at('node1/zookeeper.log'), '--zone', NEW_YORK]);
+    const { out, code } = await runCli(['records', folder.at('node1/zookeeper.log'), '--zone', NEW_YORK]);
     assert.equal(code, 0);
     const records = out
       .trimEnd()
