@@ -210,7 +210,10 @@ export function moveLogs(deployment: Deployment, allServers: readonly Server[]):
 /** From this release on, a purge counts only valid snapshots among those that it keeps (ZOOKEEPER-3231). */
 const SAFE_PURGE = ['3.6.0'];
 
-/** Frees disk space. A full disk truncates snapshots, and an older purge keeps those and deletes the valid ones. */
+/**
+ * Frees disk space. zkCleanup.sh is advised only from 3.6 on: a full disk truncates snapshots, and older
+ * versions keep those and delete the valid ones.
+ */
 export function purge(deployment: Deployment, servers: readonly Server[]): Steps {
   const isSafe =
     commonValue(deployment, servers, ({ version }) => version && hasChange(version, SAFE_PURGE)) === true;

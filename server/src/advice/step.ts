@@ -7,9 +7,9 @@ import type { Deployment } from './deployment.ts';
 export interface AdviceStep {
   /** Whole sentences that make sense without the command. Log text in them is quoted with `quoteLog`. */
   readonly text: string;
-  /** For a POSIX shell. Every value from a log has passed through `shell.ts`. */
+  /** The command for a POSIX shell. Every value from a log has passed through `shell.ts`. */
   readonly command?: string | undefined;
-  /** The same for PowerShell. On Windows, a step without it has no command. */
+  /** The command for PowerShell. If it is absent, no command is shown for Windows. */
   readonly powershell?: string | undefined;
   /** What the step puts at risk. Its text must say so too. */
   readonly risk?: Risk | undefined;

@@ -110,7 +110,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
   ];
   const joinFailures = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
   const [joinFailure, ...otherJoinFailures] = joinFailures.filter(
-    // Without the server's own log, only a real cause is worth naming.
+    // Without the server's own log, a mere symptom is not reported.
     ({ id, isSymptom }) => id !== cause.id && (isInOwnLog(outage) || !isSymptom),
   );
   const from = cause.since ?? outage.from;
@@ -146,7 +146,10 @@ export async function diagnoseWait(
   return cause && { ...wait, cause, alsoSeen: others.filter(isProvenCause), isOwnFault: true };
 }
 
-/** Looks for a cause that outages which began together share. If there is one, the outage that it explains comes first. */
+/**
+ * Looks for a cause that simultaneous outages share. If there is one, the outage that it explains comes
+ * first.
+ */
 export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
@@ -184,7 +187,7 @@ export async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<Prob
   for (const rule of rules)
     for (const problem of (await timed('rule', rule.id, () => rule.problems?.(cluster))) ?? []) {
       const { from, to, servers, subject } = problem;
-      // A problem without servers is that of the client that it names.
+      // A problem without servers concerns only the client that is its subject.
       const clients = (cluster.ensemble.clients ?? []).filter(
         ({ name }) => servers.length > 0 || name === subject,
       );

@@ -11,7 +11,7 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
   finding: Diagnosed<Result>,
 ): Diagnosed<Result> {
   const { certainty, label, text } = finding;
-  // "Cause unknown" claims nothing.
+  // An unknown cause claims nothing, so it needs no adverb.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
   const adverb = certainty === 'likely' ? t('probably') : t('possibly');
   const hedgedClause = (clause: string): string =>
@@ -21,7 +21,7 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
   } = {
     label: hedgedClause(label),
   };
-  // The hedge belongs to the first sentence.
+  // Only the first sentence gets the adverb.
   if (text !== undefined) texts.text = text.replace(FIRST_SENTENCE, hedgedClause);
   if ('verbPhrase' in finding) {
     const { verbPhrase, verbPhraseForAll } = finding;

@@ -58,7 +58,7 @@ export function withRepair(
   cluster: Cluster,
 ): Diagnosed<Finding> {
   if (finding.repair || finding.isSymptom) return finding;
-  // A start that fails may not get as far as the earlier fault.
+  // A later start that fails may not get as far as the earlier fault, so it proves no repair.
   if (run.isEarlierRun && failsToStartNow(outage))
     return {
       ...finding,
@@ -92,7 +92,8 @@ function repairByJoining(
     periodsBegunIn(other, 'starting', { from: outage.from + server.timeoutMs, to }).length > 0;
   const mayBeReconfigured = [server, ...servers].some(isRestarted) || failedStarts(outage).length > 0;
   if (READ_AT_START.test(id) && !mayBeReconfigured) return undefined;
-  // With another leader, a server no longer needs the peer or the port that it could not reach.
+  // After a change of leader, joining proves no repair: the server no longer needs the peer or port that it
+  // could not reach.
   const leaders = new Set(
     leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : [])),
   );

@@ -10,7 +10,7 @@ export interface MainCause {
   /** The outage that `cause` explains. */
   readonly outage: DiagnosedOutage;
   readonly alsoSeen: readonly Diagnosed<Finding>[];
-  /** The outages of other servers that stayed out for a different fault. */
+  /** The outages of other servers that could not rejoin because of a different fault. */
   readonly otherFaults: readonly DiagnosedOutage[];
 }
 

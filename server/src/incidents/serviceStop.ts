@@ -24,7 +24,7 @@ export function backdateToServiceStop(group: OutageGroup, cluster: Cluster): Out
       .filter(({ isOwnFault }) => isOwnFault)
       .map((outage) => [outage, backdate(outage, -Infinity)]),
   );
-  // The last ping came up to one interval before the fault, and an effect cannot precede the first cause.
+  // Effects are not moved before the first fault. Their last ping may precede it by up to one interval.
   const faultAt = [...backdatedFaults.values()].reduce<number>(
     (first, { from }) => Math.min(first, from),
     Infinity,
@@ -58,6 +58,9 @@ function lastHeardFromQuorum({ server, lostRole, nextRole }: ServerOutage): numb
   return Math.max(last.at - timeoutMs, lostRole.servingFrom ?? lostRole.from);
 }
 
-/** Whether the start of an outage was calculated from a timeout. It is then off by up to one ping interval. */
+/**
+ * Whether the start of an outage was calculated from a timeout. Such a start is off by up to one ping
+ * interval.
+ */
 export const isStartInferred = (outage: DiagnosedOutage): boolean =>
   !outage.cause.pause && (outage.from < outage.nextRole.from || peerReportOf(outage)?.how === 'silence');

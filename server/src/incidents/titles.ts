@@ -12,7 +12,7 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
   const { primary, kind, dropoutCount = 0 } = incident;
   const { cause, outage } = mainCauseOf(incident);
   if (cause !== primary.cause) return labelWithServers(cause.label, [outage.server]);
-  // Nothing singles out one of the learners that an excerpt shows dropping out together.
+  // If learners in an excerpt dropped out together for an unknown cause, the title counts them all.
   const outages = primary.dropout && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const amount =
     kind === 'flapping'

@@ -78,7 +78,7 @@ export const dataBugs: readonly BugDefinition[] = [
     },
     async signature(scope) {
       const damaged = await findMessages(scope, ['snapshot-invalid']);
-      // A purge keeps at least three snapshots, so it cannot have left fewer.
+      // A purge keeps at least three snapshots, so the bug needs at least three damaged ones.
       if (new Set(damaged.map(({ fields }) => fields['path'])).size < 3) return undefined;
       const span = { from: instant(scope.cluster.span?.from ?? 0), to: scope.span.to };
       return findLastMessage({ ...scope, span }, ['file-purged'], /snapshot\.[\da-f]/);
@@ -101,7 +101,7 @@ export const dataBugs: readonly BugDefinition[] = [
   },
   {
     id: 'ZOOKEEPER-4269',
-    // From 3.4.6, that branch marks an unfinished change with the file updatingEpoch.
+    // 3.4 is not affected: from 3.4.6, it marks an unfinished change with the file updatingEpoch.
     since: ['3.5.0'],
     fixedIn: ['3.5.10', '3.6.3', '3.7.1', '3.8.0'],
     causes: ['epoch/files-disagree'],

@@ -187,7 +187,7 @@ export const joiningBugs: readonly BugDefinition[] = [
     },
     async signature({ servers: [server], span }) {
       const death = server && (await voteReceiverDeaths(server)).findLast(({ at }) => at <= span.to);
-      // A paste may lack the exception.
+      // This also accepts a line without any exception, because a paste may lack it.
       return death?.exceptions.every(({ type }) => /^(?:BufferUnderflow|NegativeArraySize)/.test(type))
         ? death
         : undefined;

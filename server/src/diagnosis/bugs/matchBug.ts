@@ -61,6 +61,6 @@ async function versionsOf(signature: Signature, cluster: Cluster): Promise<Versi
     return { exact: version };
   const next = server.periods.find((period) => period.from > at && isServing(period));
   const later = next && (await versionOf(server, cluster, next.from));
-  // A later version alone shows only that the server has been upgraded since.
+  // A later version alone is not used, because the server may have been upgraded since.
   return { adjacent: version ? [version, ...(later ? [later] : [])] : [] };
 }

@@ -6,7 +6,10 @@ import { type Disruption, lossEvidence, READ_TIMEOUT_SHARE } from '../../../fact
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 
-/** Ordinary GC pauses and network delays exceed a session timeout of up to this length, in ms. */
+/**
+ * A session timeout up to this length counts as too short, because ordinary GC pauses and network delays
+ * exceed it.
+ */
 const SHORT_TIMEOUT_MS = 6_000;
 
 export const clientLost: Rule = {
@@ -101,7 +104,7 @@ function describeTimeout({ ms, library }: ClientEvent, { timeoutMs }: Disruption
       ? Math.round(silentMs / READ_TIMEOUT_SHARE / 100) * 100
       : undefined;
   const sessionMs = timeoutMs ?? impliedMs ?? Infinity;
-  // A client notices a timeout a little late.
+  // The 10% margin allows for a client that notices its timeout a little late.
   const isShort = sessionMs <= SHORT_TIMEOUT_MS * 1.1;
   return {
     label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Client timed out'),

@@ -15,7 +15,7 @@ export const clientHandshake: Rule = {
   },
   whyDisrupted(disruption, cluster) {
     const allAttempts = failedAttempts(disruption, cluster);
-    // A server that is shutting down closes new connections, and then refuses them.
+    // Skips servers that refuse in the end: one that is shutting down first closes new connections.
     const lastByServer = new Map(allAttempts.map(({ server, how }) => [server, how]));
     const closed = allAttempts.filter(
       ({ server, how }) => how === 'closed' && lastByServer.get(server) !== 'refused',
@@ -42,7 +42,7 @@ export const clientHandshake: Rule = {
             detail: t('The server may be paused or unable to write, or another program may own that port.'),
           }),
       fix: () => [
-        // Clients use Netty for TLS.
+        // This wording is from the Netty socket, which clients use for TLS.
         first.text.includes('channel for sessionid') &&
           t(
             "If the client uses TLS, check that the port is the server's secureClientPort, and that the client has a certificate that the server trusts.",

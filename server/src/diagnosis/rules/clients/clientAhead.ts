@@ -8,7 +8,9 @@ import { collectMessages, problemFields, type MessageGroup, messageGroupOf } fro
 import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
 
-/** A follower that lags catches up within this time, and the client moves on to another server, in ms. */
+/**
+ * Refusals must go on for longer than this. Within it, a lagging follower catches up, or the client moves on.
+ */
 const LAG_MS = 10_000;
 const MIN_REFUSALS = 3;
 /** The number of transactions by which a follower may lag. */

@@ -13,7 +13,10 @@ import type { ProblemFinding, Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 import { frameLength, isTlsHello } from './frameLength.ts';
 
-/** A client retries about once a second. A scanner tries a few times and leaves. */
+/**
+ * The minimum number of attempts that shows a real client, which retries about once a second. A scanner tries
+ * only a few times.
+ */
 const MIN_TLS_ATTEMPTS = 10;
 
 export const clientWrongPort: Rule = {

@@ -74,7 +74,7 @@ async function findFileLimitIn(server: Server, span: Interval): Promise<Finding 
   };
 }
 
-/** The connections are listed first, because the restart closes them. */
+/** Advice to raise the limit. The connections are listed first, because the restart closes them. */
 export const fileLimitFix: Advice = (deployment, servers) => [
   listConnections(deployment, servers),
   {

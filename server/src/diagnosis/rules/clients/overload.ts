@@ -8,7 +8,7 @@ import { instant } from '../../../log/instant.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
-/** A healthy server has fewer than ten outstanding requests. */
+/** The minimum queue length for an overload. A healthy server has fewer than ten outstanding requests. */
 const MIN_OUTSTANDING = 50;
 /** An average latency of this much shows that the queue is not just a brief peak. */
 const MIN_LATENCY_MS = 100;

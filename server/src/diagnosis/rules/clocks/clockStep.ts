@@ -27,7 +27,8 @@ export const clockStep: Rule = {
       const last = steps.at(-1);
       if (!first || !last) continue;
       const name = serverName(server);
-      // A follower whose link delays every commit by more than its timeout would have been dropped.
+      // A shift beyond the timeout cannot be network delay, because the leader would have dropped that
+      // follower.
       const isProven = first.source === 'commits' && Math.abs(first.byMs) > server.timeoutMs;
       problems.push({
         certainty: isProven ? 'proven' : first.source === 'timestamps' ? 'possible' : 'likely',

@@ -26,7 +26,7 @@ export const noSnapshot = errorRule({
     return {
       label: t('No snapshot'),
       verbPhrase: t('found transaction logs but no valid snapshot, and could not start'),
-      // A skipped snapshot is logged at level INFO.
+      // An excerpt cannot rule out damaged snapshots, because those are logged only at level INFO.
       ...(outage?.server.hasOnlyExcerpts && {
         certainty: 'likely',
         verbPhrase: t(

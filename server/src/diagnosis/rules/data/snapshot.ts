@@ -20,7 +20,7 @@ export const damagedSnapshot = errorRule({
       ({ kind }) => kind === 'snapshot-invalid',
     );
     if (skipped.length === 0 && reason.includes('No snapshot found')) return undefined;
-    // An intact snapshot is also skipped if it may not be read, or exceeds jute.maxbuffer.
+    // An intact snapshot is also skipped if it cannot be read, or if it exceeds jute.maxbuffer.
     if (skipped.some((error) => /denied|Input\/output|open files|length = \d{1,8}$/.test(error.reason)))
       return undefined;
     return {

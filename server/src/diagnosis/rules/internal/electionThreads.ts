@@ -33,7 +33,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
       const { server } = outage;
       const election = longestElection(outage);
       if (!election || election.to - election.from < server.timeoutMs) return undefined;
-      // An election that a restart ends belongs to the run before it.
+      // Looks 1 ms before the end, because an election that a restart ends belongs to the previous run.
       const line = lastInRun(await find(server), shift(election.to, -1));
       if (!line) return undefined;
       // Without a quorum it would have found no leader anyway.

@@ -8,7 +8,7 @@ import { type Instant, shift } from '../../../log/instant.ts';
 import { formatServerTime } from '../../repairs.ts';
 import type { Finding } from '../../rule.ts';
 
-/** A JVM reports a slightly different maximum from one start to the next. */
+/** The factor by which the heap must have grown. A JVM reports a slightly different maximum at each start. */
 const MIN_GROWTH = 1.2;
 /** Only this many of the latest starts are compared. */
 const MAX_STARTS = 10;

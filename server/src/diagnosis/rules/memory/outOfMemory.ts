@@ -38,7 +38,8 @@ export const outOfMemory: Rule = {
     const { server, from, to, stall } = outage;
     const heap = await findFullHeap(outage);
     const onset = onsetOf(outage);
-    // The other servers time out on a JVM that is busy with GCs before it reports the error.
+    // The search may extend past the start of the outage: peers time out on a JVM that is busy with GCs
+    // before it logs the error.
     const start = nextPeriod(server, 'starting', from);
     const mayBeLoggedLate = heap !== undefined || !isInOwnLog(outage);
     const until = mayBeLoggedLate

@@ -27,7 +27,7 @@ export const idleElectionLink: Rule = {
     const { server } = outage;
     const election = longestElection(outage);
     if (!election || beganWithSilence(outage)) return undefined;
-    // The two begin and end their elections a little apart.
+    // Leaves a margin, because two servers begin and end their elections a little apart.
     const span = { from: election.from, to: shift(election.to, -server.pingMs) };
     const isolatedPeers: { peer: Server; vote: Message; ownVote: Message }[] = [];
     for (const peer of cluster.servers) {
@@ -90,7 +90,7 @@ async function lastUnansweredVote(
   const lines = await messagesOf(server, ELECTION_MESSAGE_KINDS, span);
   if (lines.isSample || lines.some((line) => (peerIdOf(line) ?? peer.myid) === peer.myid)) return undefined;
   const votes = lines.filter((line) => line.kind === 'vote-received' && peerIdOf(line) === server.myid);
-  // A frozen server does not repeat its vote.
+  // The vote must repeat, which shows that the server was not frozen.
   const last = votes.at(-1);
   return last && last.at - span.from >= server.timeoutMs / 2 && votes.length > 2 ? last : undefined;
 }

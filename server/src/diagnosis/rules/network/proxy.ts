@@ -8,7 +8,7 @@ import type { Interval } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { Rule } from '../../rule.ts';
 
-/** Fewer broken connections are normal while a peer restarts. */
+/** The minimum number of broken connections. Fewer are normal while a peer restarts. */
 const MIN_BROKEN_CONNECTIONS = 3;
 /** Istio's sidecar forwards inbound connections from this address. */
 const SIDECAR = /\/127\.0\.0\.6:\d/;

@@ -4,7 +4,7 @@ import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
-/** Shorter pauses stay below any usual session timeout, in ms. */
+/** The shortest pause that is reported. Shorter ones are below any usual session timeout. */
 const LONG_MS = 4_000;
 
 export const applicationPause: Rule = {

@@ -9,7 +9,7 @@ import { serverName } from '../../../facts/names.ts';
 import { type GcProfile, gcProfileOf } from '../../../facts/pauses/gcProfile.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 
-/** A full GC that leaves this share of the heap in use had too little to free. */
+/** The heap counts as full if this share of it is still in use after a full GC. */
 const FULL_SHARE = 0.8;
 /**
  * A single busy GC thread uses as much CPU time as real time. Below this share, the JVM was waiting for the
@@ -52,7 +52,7 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
       ];
     const cpuStep = cpuStarvationStep(profile, server);
     const { heap, isFull } = profile;
-    // The log has the committed size, which a JVM may still grow.
+    // The GC log has only the committed size, so -Xmx is used if it is larger.
     const maxMb = Math.max(
       heap?.capacityMb ?? 0,
       commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb) ?? 0,
@@ -142,7 +142,7 @@ function cpuStarvationStep(profile: GcProfile, server: Server): AdviceStep | und
 function changeCollector(deployment: Deployment, server: Server, title: string): Steps {
   const [name, servers] = [serverName(server), [server]];
   const jdk = commonValue(deployment, servers, (member) => member.jdk) ?? 0;
-  // A JVM refuses to start with two collectors.
+  // The advice says "replace", because a JVM refuses to start with two collectors.
   const change =
     jdk >= ZGC_JDK
       ? t(

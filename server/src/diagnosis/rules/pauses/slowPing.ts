@@ -35,7 +35,8 @@ export const slowPing: Rule = {
     // A leader that has a log would have logged its timeout.
     if (leader && !leader.hasOnlyExcerpts && !leaderTimeout) return undefined;
     const { timeoutMs, pingMs } = server;
-    // The leader may notice first, and a ping is logged when it ends.
+    // The span extends past the start of the outage, because a ping is logged when it ends, and the leader
+    // may notice first.
     const span = {
       from: shift(from, -TIMEOUTS_BEFORE * timeoutMs),
       to: shift(from, dropout ? timeoutMs : pingMs),

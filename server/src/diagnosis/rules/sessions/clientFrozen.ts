@@ -79,7 +79,7 @@ interface Freeze {
  * its first timeout.
  */
 function freezeFromLateTimeout(events: readonly ClientEvent[]): Freeze | undefined {
-  // From 3.9.3 the times add up over several attempts.
+  // This does not hold from 3.9.3, where the logged times add up over several attempts.
   const isNewClient = events.some(
     ({ kind, text }) => kind === 'expiry-injected' || text.includes('Client connection timed out'),
   );
@@ -113,7 +113,8 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
     const certainty = lateMs > Math.max(RESUME_MS, timeoutMs / 4) ? 'proven' : 'likely';
     return { certainty, line: loss, length: t('up to {0}', formatDuration(loss.ms)) };
   }
-  // A follower that has lost its leader still answers pings for a while.
+  // The checks below do not hold during an outage, because a follower without a leader still answers pings
+  // for a while.
   if (findCausingOutages(disruption, cluster).length > 0) return undefined;
   const expiry = expiryOf(disruption);
   // A running client gives up a silent connection well before its session expires.

@@ -22,7 +22,10 @@ export const stuckOnDisk: Rule = {
   whyDown: findBlockedSyncThread,
 };
 
-/** The class is FileChannelImpl up to JDK 6, and UnixFileDispatcherImpl from JDK 20. */
+/**
+ * Matches the native frame of a write or an fsync. Its class is FileChannelImpl up to JDK 6, and
+ * UnixFileDispatcherImpl from JDK 20.
+ */
 const DISK_CALL =
   /File(?:Dispatcher|Channel)Impl\.(?:force|p?writev?)0|\bFileOutputStream\.writeBytes|\bFileDescriptor\.sync/;
 

@@ -40,7 +40,9 @@ function fixFor(text: string, deployment: Deployment, servers: readonly Server[]
   return t('Correct that setting in zoo.cfg. A comment must be on a line of its own.');
 }
 
-/** With two arguments or more, ZooKeeper reads the first as the client port. */
+/**
+ * Matches the error for an extra argument. With two or more, ZooKeeper reads the first as the client port.
+ */
 const PATH_AS_PORT = /^Invalid arguments.{0,200}For input string: "[^"]{0,400}[^"\d]"/s;
 
 export const invalidConfig: Rule = {

@@ -26,10 +26,10 @@ export const wildcard: Rule = {
     const { server } = outage;
     const calls = await unansweredCalls(outage, cluster);
     const last = calls.at(-1);
-    // The wording changed in the releases that fixed the bug.
+    // Only releases with the fix have "myId" in this line.
     if (!last || last.text.includes('myId')) return undefined;
     const { own } = await joinLogOf(outage, cluster);
-    // The votes of 3.4, which announces no address, have no config version.
+    // 3.4 announces no address, so it is not affected. Its votes have no config version.
     if (!own.some(({ fields }) => 'configVersion' in fields)) return undefined;
     const listener = await listenerOf(server, last.at);
     const entry = settingsOf(server, cluster)?.servers.find(({ id }) => id === server.myid);

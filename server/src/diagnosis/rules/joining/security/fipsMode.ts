@@ -9,7 +9,9 @@ import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disru
 import type { ProblemFinding, Rule } from '../../../rule.ts';
 import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
-/** The client warns as it connects, and fails once it has a session, in ms. */
+/**
+ * The longest time between the warning, which a client logs as it connects, and its failed authentication.
+ */
 const CONNECTING_MS = 60_000;
 
 const reason = (): string => t('FIPS mode forbids SASL with a password (DIGEST-MD5)');
@@ -60,7 +62,7 @@ export const fipsMode: Rule = {
   },
   whyDisrupted(disruption) {
     const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
-    // A version is logged once by each process, so an earlier warning may be that of another process.
+    // Only the last notice counts. If a version line follows the warning, a new process has started since.
     const notice = failure && disruption.client?.notices.findLast(({ at }) => at <= failure.at);
     if (!failure || notice?.kind !== 'password-sasl-refused' || failure.at - notice.at > CONNECTING_MS)
       return undefined;

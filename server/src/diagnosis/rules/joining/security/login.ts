@@ -32,7 +32,7 @@ export const loginFailed: Rule = {
     );
     const last = errors.at(-1);
     if (!last) return undefined;
-    // The reason follows a long preamble.
+    // Keeps only the text after the last exception name, because a long preamble precedes the reason.
     const reason = fullText(last).split('\n').at(-1)?.split('Exception: ').at(-1) ?? '';
     return {
       ...failedStartFields(errors, outage),

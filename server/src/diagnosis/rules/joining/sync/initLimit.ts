@@ -21,7 +21,9 @@ import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Repair } from '../../../rule.ts';
 import { configEvidence, lastLineEvidence } from '../findingParts.ts';
 
-/** The limit also covers the steps before the transfer, so the transfer itself may get less. */
+/**
+ * A transfer must have lasted this share of initLimit. The limit also covers the steps before the transfer.
+ */
 const MIN_SHARE_OF_LIMIT = 0.75;
 
 export const initLimitExceeded: ExcerptRule = {
@@ -37,7 +39,7 @@ export const initLimitExceeded: ExcerptRule = {
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
-    // No limit is long enough for data that does not arrive.
+    // If no data arrives at all, a higher limit does not help. `network/large-packets` reports that.
     if ((await stalledSyncs(outage, cluster)).length > 1) return undefined;
     const onlyLongSyncs = async (all: readonly Sync[]): Promise<Sync[]> => {
       const limits = await Promise.all(all.map(({ end }) => limitAt('initLimit', end, cluster)));

@@ -16,7 +16,7 @@ export const slowSync: Rule = {
   },
   async whyNotJoined(outage, cluster) {
     const { server, from, to } = outage;
-    // 3.4 logs only that it saves the snapshot.
+    // In 3.4, the only line at the end of a sync is the one that saves the snapshot.
     const sync = (await ownSyncs(outage, cluster, 'epoch-accepted', 'snapshot-started')).at(-1);
     const ms = sync ? durationOf(sync) : 0;
     if (!sync?.isSnapshot || outage.isOpen || ms < Math.max(server.timeoutMs, (to - from) / 2))
