@@ -10,7 +10,7 @@ import { saveReportAbout } from './saveReport.ts';
 /** Opens the timeline, at an incident if one is given. */
 export function showTimeline(services: Services, branch: IncidentBranch | undefined): Promise<void> {
   const incident = branch?.kind === 'incident' ? branch.incident : undefined;
-  openPanel(services, incident && { type: 'incident', began: incident.from, words: incident.words }, {
+  openPanel(services, incident && { type: 'incident', incidentStart: incident.from, text: incident.words }, {
     ensemble: incident?.ensemble,
   });
   return Promise.resolve();
@@ -19,7 +19,7 @@ export function showTimeline(services: Services, branch: IncidentBranch | undefi
 /** Opens the timeline at the time of a line. */
 export async function showInTimeline(services: Services, argument: LineArgument): Promise<void> {
   const { instant, node, uri } = await requestLineTime(services.server, argument);
-  openPanel(services, { type: 'moment', instant, node }, { uri });
+  openPanel(services, { type: 'instant', instant, node }, { uri });
 }
 
 function openPanel(services: Services, target: TimelineTarget | undefined, choice: EnsembleChoice): void {

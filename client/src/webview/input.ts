@@ -26,9 +26,9 @@ export function listenToInput(currentPage: () => TimelinePage | undefined): void
     out: (page) => page.zoom(1 / ZOOM_FACTOR, (page.view.from + page.view.to) / 2),
     all: (page) => page.showAll(),
     'zoom-range': zoomToRange,
-    correlate: (page) => page.useRange('correlate'),
-    merge: (page) => page.useRange('merge'),
-    report: (page) => page.useRange('report'),
+    correlate: (page) => page.runRangeAction('correlate'),
+    merge: (page) => page.runRangeAction('merge'),
+    report: (page) => page.runRangeAction('report'),
   };
   for (const [id, action] of Object.entries(buttons))
     elementById(id).addEventListener('click', withPage(action));
@@ -44,8 +44,8 @@ export function listenToInput(currentPage: () => TimelinePage | undefined): void
 function zoomToRange(page: TimelinePage): void {
   if (!page.range) return;
   const { range } = page;
-  page.select(undefined);
-  page.show(range);
+  page.selectRange(undefined);
+  page.setView(range);
 }
 
 function toggleTable(): void {
@@ -71,16 +71,16 @@ function listenToKeys(currentPage: () => TimelinePage | undefined): void {
     d: (page) => page.pan(0.25),
     PageUp: (page) => page.pan(-0.9),
     PageDown: (page) => page.pan(0.9),
-    Home: (page) => page.show({ from: page.model.from, to: page.model.from + lengthOf(page.view) }),
-    End: (page) => page.show({ from: page.model.to - lengthOf(page.view), to: page.model.to }),
+    Home: (page) => page.setView({ from: page.model.from, to: page.model.from + lengthOf(page.view) }),
+    End: (page) => page.setView({ from: page.model.to - lengthOf(page.view), to: page.model.to }),
     0: (page) => page.showAll(),
     f: zoomToRange,
     t: toggleTable,
-    Escape: (page) => page.select(undefined),
+    Escape: (page) => page.selectRange(undefined),
     '?': () => (elementById('keys').hidden = !elementById('keys').hidden),
     Enter: (page) => {
       const now = performance.now();
-      page.open(now - lastEnterTime < DOUBLE_PRESS_MS);
+      page.openLineAtCursor(now - lastEnterTime < DOUBLE_PRESS_MS);
       lastEnterTime = now;
     },
   };

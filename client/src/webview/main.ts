@@ -3,7 +3,7 @@ import { visibleText } from '#protocol';
 import { listenToInput } from './input.ts';
 import type { TimelineTarget, ToExtension, ToPage } from './messages.ts';
 import { decodeTimeline, type TimelineModel } from './model.ts';
-import { describePointer } from './mouse.ts';
+import { showPointerTooltip } from './mouse.ts';
 import { elementById } from './elements.ts';
 import { type SavedState, TimelinePage } from './page.ts';
 
@@ -45,10 +45,10 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       );
       elementById('span').textContent = t(
         '{0} {1} to {2} · {3}',
-        page.times.day(model.from),
-        page.times.time(model.from),
-        page.times.end(model),
-        page.times.offset(model.from),
+        page.timeFormatter.day(model.from),
+        page.timeFormatter.time(model.from),
+        page.timeFormatter.end(model),
+        page.timeFormatter.offset(model.from),
       );
       page.refresh();
       page.announceIncident();
@@ -56,13 +56,15 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       showPendingTarget();
       return;
     }
-    case 'described':
-      if (page && page.momentAtCursor()?.instant === data.moment.instant) describePointer(page, data.line);
+    case 'line':
+      if (page && page.serverInstantAtCursor()?.instant === data.serverInstant.instant)
+        showPointerTooltip(page, data.line);
       return;
     case 'cursor':
       if (!page) return;
       page.textCursor = data.instant;
-      page.point(page.cursor);
+      // Repaints the cursors.
+      page.moveCursor(page.cursor);
       return;
     default:
       pendingTarget = data;
@@ -87,12 +89,12 @@ function listEnsembles({ ensembles }: TimelineModel): void {
 function showPendingTarget(): void {
   // An incident's text can be shown before the timeline has loaded.
   if (!page && pendingTarget?.type === 'incident')
-    elementById('announcement').textContent = pendingTarget.words;
+    elementById('announcement').textContent = pendingTarget.text;
   if (!page || !pendingTarget) return;
-  if (pendingTarget.type === 'moment') page.showMoment(pendingTarget.instant, pendingTarget.node);
+  if (pendingTarget.type === 'instant') page.showInstant(pendingTarget.instant, pendingTarget.node);
   else {
-    const { began } = pendingTarget;
-    page.showIncident(page.model.incidents.findIndex(({ from }) => from === began));
+    const { incidentStart } = pendingTarget;
+    page.showIncident(page.model.incidents.findIndex(({ from }) => from === incidentStart));
   }
   pendingTarget = undefined;
 }

@@ -14,12 +14,13 @@ export type LineToOpen = LineLocation & { readonly text?: string };
 export type ToExtension =
   | { readonly type: 'ready' }
   /** Opens the most relevant line at an instant. With `focus`, the focus moves there too. */
-  | { readonly type: 'open'; readonly moment: ServerInstant; readonly focus: boolean }
+  | { readonly type: 'open'; readonly serverInstant: ServerInstant; readonly focus: boolean }
   | { readonly type: 'openLine'; readonly line: LineToOpen }
   /** Shows the page of an incident, or the summary. */
   | { readonly type: 'details'; readonly target: PageTarget }
   | { readonly type: 'ensemble'; readonly name: string }
-  | { readonly type: 'describe'; readonly moment: ServerInstant }
+  /** Requests the most relevant line at an instant, for the tooltip. */
+  | { readonly type: 'requestLine'; readonly serverInstant: ServerInstant }
   | { readonly type: 'correlate' | 'merge' | 'report'; readonly span: TimeSpan };
 
 /** Messages from the extension to the page. */
@@ -28,12 +29,13 @@ export type ToPage =
   | { readonly type: 'charts'; readonly charts: readonly Chart[] }
   /** The translations of the page's texts. */
   | { readonly type: 'texts'; readonly texts: Record<string, string> }
-  | { readonly type: 'described'; readonly moment: ServerInstant; readonly line: TimelineLine | null }
+  /** The answer to `requestLine`. */
+  | { readonly type: 'line'; readonly serverInstant: ServerInstant; readonly line: TimelineLine | null }
   /** The time at the text cursor. */
   | { readonly type: 'cursor'; readonly instant: number }
   | TimelineTarget;
 
 /** The target to show: an incident, identified by its start, or an instant on one server. */
 export type TimelineTarget =
-  | { readonly type: 'incident'; readonly began: number; readonly words: string }
-  | { readonly type: 'moment'; readonly instant: number; readonly node?: string | undefined };
+  | { readonly type: 'incident'; readonly incidentStart: number; readonly text: string }
+  | { readonly type: 'instant'; readonly instant: number; readonly node?: string | undefined };

@@ -19,11 +19,12 @@ const HOVER_DELAY_MS = 150;
 let pointer: { readonly x: number; readonly y: number; readonly row: PictureRow } | undefined;
 
 /** Shows the tooltip for the point under the pointer, with a line of the log once that is known. */
-export function describePointer(page: TimelinePage, line?: QuotedLine | null): void {
+export function showPointerTooltip(page: TimelinePage, line?: QuotedLine | null): void {
   const { cursor } = page;
   if (!pointer || cursor === undefined || (line && pointer.row.kind !== 'server')) return;
   const details = detailsAt(page.model, pointer.row, cursor, page.viewport);
-  if (details) showTooltip(line ? { ...details, quotes: [line] } : details, cursor, page.times, pointer);
+  if (details)
+    showTooltip(line ? { ...details, quotes: [line] } : details, cursor, page.timeFormatter, pointer);
   else hideTooltip();
 }
 
@@ -42,7 +43,7 @@ const disruptionIn = (page: TimelinePage, index: number): LaneDisruption | undef
   disruptionAt(clientsIn(page.model, page.view)[index], page.cursor ?? NaN, page.viewport);
 
 function click(page: TimelinePage, { kind, index }: PictureRow): void {
-  if (kind === 'server') page.open(false);
+  if (kind === 'server') page.openLineAtCursor(false);
   else if (kind === 'problem')
     page.showProblem(problemAt(page.model, index, page.cursor ?? NaN, toleranceMs(page.viewport)));
   else if (kind === 'client') page.openLine(disruptionIn(page, index)?.at);
@@ -85,7 +86,7 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
     if (!page || x < plotLeft(page.viewport)) return;
     overlay.setPointerCapture(event.pointerId);
     drag = { at: instantAt(page.viewport, x), x, isPan: event.button === 1 || event.shiftKey };
-    page.select(undefined);
+    page.selectRange(undefined);
   });
   overlay.addEventListener('pointermove', (event) => {
     const page = currentPage();
@@ -94,12 +95,12 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
     const left = plotLeft(page.viewport);
     const instant = instantAt(page.viewport, Math.max(left, x));
     if (drag?.isPan)
-      page.show({ from: page.view.from + drag.at - instant, to: page.view.to + drag.at - instant });
+      page.setView({ from: page.view.from + drag.at - instant, to: page.view.to + drag.at - instant });
     else if (drag && Math.abs(x - drag.x) >= MIN_DRAG_PIXELS)
-      page.select({ from: Math.min(drag.at, instant), to: Math.max(drag.at, instant) });
+      page.selectRange({ from: Math.min(drag.at, instant), to: Math.max(drag.at, instant) });
     const row = rowAt(page.rows, y);
     const mark = x < left ? undefined : markAt(page, row, y, instant);
-    page.point(x < left ? undefined : (mark ?? instant), row?.kind === 'server' ? row.index : undefined);
+    page.moveCursor(x < left ? undefined : (mark ?? instant), row?.kind === 'server' ? row.index : undefined);
     page.hoveredTime = mark;
     const isLink =
       row?.kind === 'problem' ||
@@ -110,7 +111,7 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
     if (x < left || !row) return;
     pointer = { x: event.clientX, y: event.clientY, row };
     if (drag) return;
-    describePointer(page);
+    showPointerTooltip(page);
     if (row.kind === 'server') hoverTimer = setTimeout(() => page.requestLineAtCursor(), HOVER_DELAY_MS);
   });
   overlay.addEventListener('pointerup', () => {
@@ -123,7 +124,7 @@ export function listenToMouse(currentPage: () => TimelinePage | undefined): void
   overlay.addEventListener('dblclick', () => currentPage()?.showAll());
   overlay.addEventListener('pointerleave', () => {
     clearHover();
-    currentPage()?.point(undefined);
+    currentPage()?.moveCursor(undefined);
   });
   elementById('stage').addEventListener('keydown', clearHover);
   listenToOverview(currentPage);
@@ -137,7 +138,7 @@ function listenToOverview(currentPage: () => TimelinePage | undefined): void {
     const x = event.clientX - overview.getBoundingClientRect().left;
     const at = instantAt({ view: page.model, width: page.viewport.width }, x);
     const half = lengthOf(page.view) / 2;
-    page.show({ from: at - half, to: at + half });
+    page.setView({ from: at - half, to: at + half });
   };
   overview.addEventListener('pointerdown', (event) => {
     overview.setPointerCapture(event.pointerId);

@@ -35,7 +35,7 @@ const IDLE_MS = 250;
 export class TimelinePage {
   model: TimelineModel;
   rows: readonly PictureRow[] = [];
-  readonly times: TimeFormatter;
+  readonly timeFormatter: TimeFormatter;
   view: TimeSpan;
   /** The index of the selected lane. */
   lane = 0;
@@ -71,7 +71,7 @@ export class TimelinePage {
     save: (state: SavedState) => void,
   ) {
     this.model = model;
-    this.times = new TimeFormatter(model.zone);
+    this.timeFormatter = new TimeFormatter(model.zone);
     this.view = saved.view ? clampSpan(saved.view, model) : model;
     this.incident =
       saved.incident === undefined || model.incidents[saved.incident] ? saved.incident : undefined;
@@ -130,7 +130,7 @@ export class TimelinePage {
     }, IDLE_MS);
   }
 
-  show(view: TimeSpan): void {
+  setView(view: TimeSpan): void {
     this.view = clampSpan(view, this.model);
     this.draw();
   }
@@ -138,7 +138,7 @@ export class TimelinePage {
   showAll(): void {
     this.incident = undefined;
     this.#orderCharts();
-    this.show(this.model);
+    this.setView(this.model);
     this.announceIncident();
   }
 
@@ -151,16 +151,16 @@ export class TimelinePage {
       this.announce(summaryText(this.model));
       return;
     }
-    const time = this.times.time(incident.from);
+    const time = this.timeFormatter.time(incident.from);
     this.announce(t('Incident {0} of {1} · {2} · {3}', index + 1, incidents.length, time, incident.words));
   }
 
   zoom(factor: number, at = this.cursor ?? (this.view.from + this.view.to) / 2): void {
-    this.show(zoomSpan(this.view, factor, at, this.model));
+    this.setView(zoomSpan(this.view, factor, at, this.model));
   }
 
   pan(fraction: number): void {
-    this.show(panSpan(this.view, fraction, this.model));
+    this.setView(panSpan(this.view, fraction, this.model));
   }
 
   /** Shows an incident with some time around it. */
@@ -175,19 +175,19 @@ export class TimelinePage {
     const firstEvidence = Math.min(incident.from, ...incident.lines.map(({ instant }) => instant));
     const from = Math.max(firstEvidence, incident.from - CONTEXT_MS);
     const to = incident.endUnknown ? incident.to + CONTEXT_MS / 2 : incident.to;
-    this.show(withMargin({ from, to }, 0.3, this.model));
+    this.setView(withMargin({ from, to }, 0.3, this.model));
     this.announceIncident();
   }
 
   /** Shows an instant on a server, zoomed in far enough to see seconds. A closer zoom is kept. */
-  showMoment(instant: number, node: string | undefined): void {
+  showInstant(instant: number, node: string | undefined): void {
     const half = Math.min(lengthOf(this.view), CONTEXT_MS) / 2;
     this.cursor = instant;
     if (node !== undefined) this.#selectLaneOf(node);
-    this.show({ from: instant - half, to: instant + half });
+    this.setView({ from: instant - half, to: instant + half });
     const details = detailsAt(this.model, { kind: 'server', index: this.lane }, instant, this.viewport);
     this.announce(
-      [this.times.time(instant), details?.title ?? [], details?.sentences ?? []].flat().join(' · '),
+      [this.timeFormatter.time(instant), details?.title ?? [], details?.sentences ?? []].flat().join(' · '),
     );
   }
 
@@ -237,14 +237,14 @@ export class TimelinePage {
     this.cursor = next.at;
     if (next.at < this.view.from || next.at > this.view.to) {
       const half = lengthOf(this.view) / 2;
-      this.show({ from: next.at - half, to: next.at + half });
+      this.setView({ from: next.at - half, to: next.at + half });
     }
     this.#paintOverlay();
-    this.announce(`${this.times.time(next.at)} · ${laneName(lane)} · ${next.text}`);
+    this.announce(`${this.timeFormatter.time(next.at)} · ${laneName(lane)} · ${next.text}`);
   }
 
   /** Moves the cursor to the pointer. `cursor` is undefined if the pointer has left. */
-  point(cursor: number | undefined, lane?: number): void {
+  moveCursor(cursor: number | undefined, lane?: number): void {
     this.cursor = cursor;
     if (lane !== undefined && lane !== this.lane) {
       this.lane = lane;
@@ -253,25 +253,25 @@ export class TimelinePage {
     this.#paintOverlay();
   }
 
-  select(range: TimeSpan | undefined): void {
+  selectRange(range: TimeSpan | undefined): void {
     this.range = range;
     elementById('range').hidden = range === undefined;
     if (range) {
-      const [from, to] = [this.times.time(range.from), this.times.time(range.to)];
+      const [from, to] = [this.timeFormatter.time(range.from), this.timeFormatter.time(range.to)];
       this.announce(t('{0} to {1}: {2}', from, to, formatSpan(lengthOf(range))));
     }
     this.#paintOverlay();
   }
 
   /** Opens the most relevant line at the cursor. */
-  open(focus: boolean): void {
-    const moment = this.momentAtCursor();
-    if (moment) this.#post({ type: 'open', moment, focus });
+  openLineAtCursor(focus: boolean): void {
+    const serverInstant = this.serverInstantAtCursor();
+    if (serverInstant) this.#post({ type: 'open', serverInstant, focus });
   }
 
   requestLineAtCursor(): void {
-    const moment = this.momentAtCursor();
-    if (moment) this.#post({ type: 'describe', moment });
+    const serverInstant = this.serverInstantAtCursor();
+    if (serverInstant) this.#post({ type: 'requestLine', serverInstant });
   }
 
   /** Opens the page of the selected incident, or else the summary. */
@@ -285,11 +285,11 @@ export class TimelinePage {
     });
   }
 
-  useRange(type: 'correlate' | 'merge' | 'report'): void {
+  runRangeAction(type: 'correlate' | 'merge' | 'report'): void {
     if (this.range) this.#post({ type, span: this.range });
   }
 
-  momentAtCursor(): ServerInstant | undefined {
+  serverInstantAtCursor(): ServerInstant | undefined {
     const lane = this.model.lanes[this.lane];
     if (!lane || this.cursor === undefined) return undefined;
     const withinMs = this.cursor === this.hoveredTime ? 1 : toleranceMs(this.viewport);

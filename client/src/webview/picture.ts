@@ -13,7 +13,7 @@ import type { Tick, TimeFormatter } from './times.ts';
 export interface PictureScene {
   readonly model: TimelineModel;
   readonly rows: readonly PictureRow[];
-  readonly times: TimeFormatter;
+  readonly timeFormatter: TimeFormatter;
   readonly incident: number | undefined;
   readonly lane: number;
 }
@@ -21,10 +21,10 @@ export interface PictureScene {
 /** Paints all rows. The time axis has its own canvas, which stays visible when the page scrolls. */
 export function paintPicture(brush: Brush, axis: CanvasRenderingContext2D, scene: PictureScene): void {
   const { context, theme, viewport } = brush;
-  const { model, rows, times } = scene;
+  const { model, rows, timeFormatter } = scene;
   const height = bottomOf(rows);
-  const ticks = times.ticks(viewport.view, plotWidth(viewport));
-  paintAxis({ ...brush, context: axis }, ticks, times);
+  const ticks = timeFormatter.ticks(viewport.view, plotWidth(viewport));
+  paintAxis({ ...brush, context: axis }, ticks, timeFormatter);
   context.fillStyle = theme.background;
   context.fillRect(0, 0, viewport.width, height);
   context.textBaseline = 'middle';
@@ -60,13 +60,13 @@ export function paintPicture(brush: Brush, axis: CanvasRenderingContext2D, scene
   }
 }
 
-function paintAxis(brush: Brush, ticks: readonly Tick[], times: TimeFormatter): void {
+function paintAxis(brush: Brush, ticks: readonly Tick[], timeFormatter: TimeFormatter): void {
   const { context, theme, viewport } = brush;
   context.fillStyle = theme.background;
   context.fillRect(0, 0, viewport.width, AXIS_HEIGHT);
   context.textBaseline = 'middle';
   useFont(brush, 'muted');
-  paintLabel(brush, times.day(viewport.view.from), 10);
+  paintLabel(brush, timeFormatter.day(viewport.view.from), 10);
   let nextFreeX = 80;
   for (const { at, label } of ticks) {
     const tickX = Math.round(xOf(viewport, at));

@@ -13,12 +13,12 @@ const MAX_ROWS = 200;
 export interface TableSource {
   readonly model: TimelineModel;
   readonly view: TimeSpan;
-  readonly times: TimeFormatter;
+  readonly timeFormatter: TimeFormatter;
   showIncident(index: number): void;
   showProblem(problem: Problem): void;
   openLine(line: LineToOpen | undefined): void;
-  point(cursor: number, lane: number): void;
-  open(focus: boolean): void;
+  moveCursor(cursor: number, lane: number): void;
+  openLineAtCursor(focus: boolean): void;
 }
 
 interface EventRow {
@@ -34,7 +34,7 @@ interface EventRow {
  * Fills the table with the visible events. Screen readers can always read it. It is visible only on request.
  */
 export function fillTable(page: TableSource): void {
-  const { model, view, times } = page;
+  const { model, view, timeFormatter } = page;
   const all: EventRow[] = [
     ...model.incidents.map((incident, index) => ({
       at: incident.from,
@@ -62,7 +62,7 @@ export function fillTable(page: TableSource): void {
       at: instant,
       subject: t('Change'),
       description: words,
-      onClick: () => page.point(instant, 0),
+      onClick: () => page.moveCursor(instant, 0),
     })),
     ...model.lanes.flatMap((lane, index) =>
       lane.roles.map((role) => ({
@@ -70,8 +70,8 @@ export function fillTable(page: TableSource): void {
         subject: laneName(lane),
         description: t('{0} for {1}', roleText(role), formatSpan(roundedLength(role))),
         onClick: () => {
-          page.point(role.from, index);
-          page.open(false);
+          page.moveCursor(role.from, index);
+          page.openLineAtCursor(false);
         },
       })),
     ),
@@ -81,7 +81,11 @@ export function fillTable(page: TableSource): void {
     .sort((a, b) => a.at - b.at);
   const table = document.querySelector('table');
   if (!table) return;
-  const span = [times.day(view.from), times.time(view.from), times.end(view)] as const;
+  const span = [
+    timeFormatter.day(view.from),
+    timeFormatter.time(view.from),
+    timeFormatter.end(view),
+  ] as const;
   table.createCaption().textContent =
     rows.length > MAX_ROWS
       ? t('{0}, {1} to {2}: first {3} of {4} events', ...span, MAX_ROWS, rows.length)
@@ -90,7 +94,7 @@ export function fillTable(page: TableSource): void {
   for (const { at, subject, description, onClick } of rows.slice(0, MAX_ROWS)) {
     const row = body.insertRow();
     const button = document.createElement('button');
-    button.textContent = times.time(at);
+    button.textContent = timeFormatter.time(at);
     button.addEventListener('click', onClick);
     row.insertCell().append(button);
     row.insertCell().textContent = subject;

@@ -26,7 +26,7 @@ export function hideTooltip(): void {
 export function showTooltip(
   { title, since, sentences = [], values = [], quotes = [] }: Details,
   at: number,
-  times: TimeFormatter,
+  timeFormatter: TimeFormatter,
   point: { readonly x: number; readonly y: number },
 ): void {
   const tip = elementById('tip');
@@ -35,7 +35,7 @@ export function showTooltip(
       'header',
       '',
       textElement('b', '', title),
-      textElement('span', 'soft', times.time(since ?? at)),
+      textElement('span', 'soft', timeFormatter.time(since ?? at)),
     ),
     ...sentences.map((sentence) => textElement('p', '', sentence)),
     createElement(
@@ -44,7 +44,7 @@ export function showTooltip(
       ...values.flatMap(([label, value]) => [textElement('dt', 'soft', label), textElement('dd', '', value)]),
     ),
     ...quotes.map((quote) => {
-      const heading = [times.time(quote.instant), quote.level, locationText(quote)]
+      const heading = [timeFormatter.time(quote.instant), quote.level, locationText(quote)]
         .filter(Boolean)
         .join(' · ');
       return createElement(

@@ -107,7 +107,7 @@ export class TimelinePanel {
         if (this.#pendingTarget) this.#post(this.#pendingTarget);
         return this.#sendTimeline();
       case 'open':
-        return this.#openLine(message.moment, message.focus);
+        return this.#openLine(message.serverInstant, message.focus);
       case 'openLine':
         return this.#reveal(message.line, false);
       case 'ensemble':
@@ -115,8 +115,8 @@ export class TimelinePanel {
         return this.#sendTimeline();
       case 'details':
         return this.#services.page.show(message.target).then(() => undefined);
-      case 'describe':
-        return this.#describe(message.moment);
+      case 'requestLine':
+        return this.#sendLineAt(message.serverInstant);
       default:
         return this.#actions[message.type](message.span.from, message.span.to);
     }
@@ -147,18 +147,18 @@ export class TimelinePanel {
     if (ensemble === this.#shownEnsemble) this.#post({ type: 'charts', charts });
   }
 
-  async #lineAt(moment: ServerInstant): Promise<TimelineLine | null> {
+  async #lineAt(serverInstant: ServerInstant): Promise<TimelineLine | null> {
     const client = await this.#services.server.client();
-    const params: TimelineLineParams & EnsembleChoice = { ...moment, ...this.#choice };
+    const params: TimelineLineParams & EnsembleChoice = { ...serverInstant, ...this.#choice };
     return client.sendRequest<TimelineLine | null>(requests.timelineLine, params);
   }
 
-  async #describe(moment: ServerInstant): Promise<void> {
-    this.#post({ type: 'described', moment, line: await this.#lineAt(moment) });
+  async #sendLineAt(serverInstant: ServerInstant): Promise<void> {
+    this.#post({ type: 'line', serverInstant, line: await this.#lineAt(serverInstant) });
   }
 
-  async #openLine(moment: ServerInstant, focus: boolean): Promise<void> {
-    const line = await this.#lineAt(moment);
+  async #openLine(serverInstant: ServerInstant, focus: boolean): Promise<void> {
+    const line = await this.#lineAt(serverInstant);
     if (line) await this.#reveal(line, focus);
   }
 
