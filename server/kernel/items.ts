@@ -21,7 +21,7 @@ const LIMIT: i64 = 1 << 49;
 
 let isOdd: bool = false;
 let frameSecond: i64 = 0;
-/** Bytes in the last block of text. */
+/** The size of the last block of text, in bytes. */
 export let filledLast: i32 = 0;
 
 /** Measures sockets as {@link measureItems} does. */

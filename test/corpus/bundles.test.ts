@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { logsInside } from '../../server/src/files/archives/bundleDiscovery.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
-import { logsInside } from '../../server/src/files/packed/bundleDiscovery.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
 import { dataPath } from './dataFolder.ts';
 

@@ -6,7 +6,7 @@ import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import type { LogHits } from '../../server/src/protocol/correlation.ts';
 import { parseSettings } from '../../server/src/workspace/settings.ts';
 import { seeded, randomInt } from '../log/random.ts';
-import { type GeneratedLog, generateLog, type Traits } from '../reading/generatedLog.ts';
+import { type GeneratedLog, generateLog, type LogOptions } from '../reading/generatedLog.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { scopeOf } from '../support/workspace.ts';
 
@@ -15,7 +15,7 @@ const WINDOW = 300;
 const HOUR = 3_600_000;
 
 /** A few MB in total, covering every way in which a log's timestamps can differ from true time. */
-const LOGS: Readonly<Record<string, Traits>> = {
+const LOGS: Readonly<Record<string, LogOptions>> = {
   disorder: { seed: 101, records: 9_000, disorder: 1_900 },
   step: { seed: 102, records: 9_000, disorder: 900, steps: [[0.4, -2_000]] },
   hour: { seed: 103, records: 9_000, disorder: 900, steps: [[0.7, -HOUR]] },

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { findPauses } from '../../server/src/facts/pauses/findPauses.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
-import { alreadyRead } from '../../server/src/files/perLog.ts';
+import { alreadyRead } from '../../server/src/files/passResults.ts';
 import type { GcVerdict } from '../../server/src/protocol/correlation.ts';
 import { correlateAround } from '../support/checkAround.ts';
 import { LogFolder } from '../support/logFolder.ts';

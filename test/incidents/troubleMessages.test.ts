@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { messageOf } from '../../server/src/facts/messages/logMessage.ts';
 import { findTroubles, TROUBLE_KINDS } from '../../server/src/facts/messages/troubleMessage.ts';
-import { readOnce } from '../../server/src/files/perLog.ts';
+import { readOnce } from '../../server/src/files/passResults.ts';
 import { rowsOf } from '../../server/src/passes/messageTable.ts';
 import { datedLogOf } from '../support/datedLog.ts';
 

@@ -162,10 +162,10 @@ describe('the time zone of this machine', () => {
     'Asia/Shanghai': 'Asia/Shanghai',
     'America/New_York': 'America/New_York',
   };
-  for (const [set, expected] of Object.entries(zones)) {
-    it(`with TZ=${set} is ${expected}`, () => {
+  for (const [tzVariable, expected] of Object.entries(zones)) {
+    it(`with TZ=${tzVariable} is ${expected}`, () => {
       const before = process.env['TZ'];
-      process.env['TZ'] = set;
+      process.env['TZ'] = tzVariable;
       try {
         assert.equal(systemZone(), expected);
       } finally {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { describe, it } from 'node:test';
+import { firstStampOf } from '../../server/src/files/archives/archivedLog.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
-import { firstStampOf } from '../../server/src/files/packed/packedLog.ts';
 import { packets } from '../../server/src/formats/packets/index.ts';
 import { packetForKey, packetKey, timeIndexOfPackets } from '../../server/src/packets/packetIndex.ts';
 import { LINE_BYTES } from '../../server/src/packets/packetLine.ts';

@@ -47,7 +47,7 @@ const indexAt = (
 ): Promise<LogIndex> => withFile(path, (source) => indexLog(source, dialect, options, scanner));
 
 /** Builds the same index without threads. */
-const indexHere = (path: string): Promise<LogIndex> =>
+const indexWithoutThreads = (path: string): Promise<LogIndex> =>
   withFile(path, (source) => indexLog(source, dialect, { ids: true }));
 
 describe('a large file that several threads read in parts', () => {
@@ -56,7 +56,7 @@ describe('a large file that several threads read in parts', () => {
   it('gets the same index as in a single pass', async () => {
     const folder = new LogFolder({ 'zookeeper.log': long });
     const path = folder.at('zookeeper.log');
-    const whole = await indexHere(path);
+    const whole = await indexWithoutThreads(path);
     assert.ok((whole.ids?.starts.length ?? 0) > 8);
     for (const parts of [1, 2, 5]) {
       const scanner = scannerAt(path, parts * PART);
@@ -66,7 +66,7 @@ describe('a large file that several threads read in parts', () => {
     }
   });
 
-  it("is indexed with its dialect's finder if its heads have no fixed shape", async () => {
+  it("is indexed with its dialect's finder if its headers have no fixed shape", async () => {
     const exported = readFileSync(new URL('../fixtures/tcpmon/block-disorder.txt', import.meta.url), 'utf8');
     const folder = new LogFolder({ 'metrics.txt': exported });
     const path = folder.at('metrics.txt');
@@ -104,7 +104,7 @@ describe('a large file that several threads read in parts', () => {
     const resume = { ...resumeAt(before.timeIndex), seal: before.seal };
     const rest = await indexAt(path, { resume });
     assert.equal(rest.timeIndex.offsets[0], resume.byte);
-    const whole = await indexHere(path);
+    const whole = await indexWithoutThreads(path);
     assert.deepEqual(joinTimeIndexes(before.timeIndex, rest.timeIndex), whole.timeIndex);
     assert.equal(rest.seal, whole.seal);
     const withIds = await indexAt(path, { resume, ids: true });
@@ -130,7 +130,9 @@ describe('a large file that several threads read in parts', () => {
     await find((batch) => batch.forEach((match) => found.push(match)));
     const places = (batch: readonly FoundLine[]): string[] => [
       ...new Set(
-        batch.flatMap(({ line, offset, places: at }) => at.map((place) => `${line} ${offset} ${place}`)),
+        batch.flatMap(({ line, offset, places: at }) =>
+          at.map((position) => `${line} ${offset} ${position}`),
+        ),
       ),
     ];
     assert.deepEqual(places(found), places(expected));

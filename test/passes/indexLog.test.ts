@@ -20,7 +20,7 @@ describe('the index of a log', () => {
     assert.match(index.dialect, /log4j/);
   });
 
-  it('is also built for a format whose heads have no fixed shape', async () => {
+  it('is also built for a format whose headers have no fixed shape', async () => {
     const text = readFileSync(new URL('../fixtures/tcpmon/block-disorder.txt', import.meta.url), 'utf8');
     const source = sourceOf(Buffer.from(text));
     const exportDialect = dialectOf(tcpmon, text);
@@ -51,10 +51,10 @@ describe('the index of a log', () => {
     const from = { ...resumeAt(timeIndex), seal };
     assert.equal(await matchesSeal(sourceOf(bytes), seal, from.byte), true);
     assert.equal(await matchesSeal(sourceOf(bytes.subarray(0, from.byte - 1)), seal, from.byte), false);
-    for (const place of [10, Math.floor(from.byte / 3) + 10, from.byte - 10]) {
+    for (const position of [10, Math.floor(from.byte / 3) + 10, from.byte - 10]) {
       const other = bytes.slice();
-      other[place] = (other[place] ?? 0) ^ 1;
-      assert.equal((await indexOf(other, from)).timeIndex.offsets[0], 0, `byte ${place}`);
+      other[position] = (other[position] ?? 0) ^ 1;
+      assert.equal((await indexOf(other, from)).timeIndex.offsets[0], 0, `byte ${position}`);
     }
   });
 });

@@ -22,12 +22,12 @@ const entryFor = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
 
 const keyFor = (path: string, beginning = 'b0b0') => ({ path, beginning, dialect: 'log4j 2 layout' });
 
-describe('time index cached on disk', () => {
+describe('indexes cached on disk', () => {
   it('are loaded unchanged, only for their own log, even after it is renamed', async () => {
     const folder = new LogFolder();
     const entry = await entryFor();
-    await new IndexStore(folder.at('timeIndex')).save(entry);
-    const cache = new IndexStore(folder.at('timeIndex'));
+    await new IndexStore(folder.at('indexes')).save(entry);
+    const cache = new IndexStore(folder.at('indexes'));
     assert.deepEqual(await cache.load(keyFor('/logs/zookeeper.log')), entry);
     assert.deepEqual(await cache.load(keyFor('/logs/zookeeper.log.1')), entry);
     assert.equal(await cache.load(keyFor('/logs/zookeeper.log', 'c0c0')), undefined);
@@ -83,19 +83,19 @@ describe('time index cached on disk', () => {
   });
 
   it('do not hang the process if the parent folder exists but accepts no entries', async () => {
-    await new IndexStore('/proc/nothing/timeIndex').save(await entryFor());
+    await new IndexStore('/proc/nothing/indexes').save(await entryFor());
   });
 
   it('are ignored if the entry is damaged or the folder is not writable', async () => {
     const folder = new LogFolder({ file: '' });
-    const cache = new IndexStore(folder.at('timeIndex'));
+    const cache = new IndexStore(folder.at('indexes'));
     await cache.save(await entryFor('/a', 'a'));
-    const [name = ''] = readdirSync(folder.at('timeIndex'));
-    truncateSync(folder.at(`timeIndex/${name}`), 700);
+    const [name = ''] = readdirSync(folder.at('indexes'));
+    truncateSync(folder.at(`indexes/${name}`), 700);
     assert.equal(await cache.load(keyFor('/a', 'a')), undefined);
-    writeFileSync(folder.at(`timeIndex/${name}`), 'xy');
+    writeFileSync(folder.at(`indexes/${name}`), 'xy');
     assert.equal(await cache.load(keyFor('/a', 'a')), undefined);
-    const nowhere = new IndexStore(folder.at('file/timeIndex'));
+    const nowhere = new IndexStore(folder.at('file/indexes'));
     await nowhere.save(await entryFor('/a', 'a'));
     assert.equal(await nowhere.load(keyFor('/a', 'a')), undefined);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
-import { readOnce } from '../../server/src/files/perLog.ts';
+import { readOnce } from '../../server/src/files/passResults.ts';
 import { stamp } from '../../server/src/log/instant.ts';
 import { sessionTable } from '../../server/src/passes/sessionTable.ts';
 import { SessionTableBuilder } from '../../server/src/passes/sessionTableBuilder.ts';

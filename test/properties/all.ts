@@ -4,12 +4,12 @@ import { dateProperties } from './dates.ts';
 import { exportProperties } from './exports.ts';
 import { logProperties } from './logs.ts';
 import type { Property } from './property.ts';
-import { writtenTextProperties } from './writtenTexts.ts';
+import { textParserProperties } from './writtenTexts.ts';
 
 /** All property tests. */
 export const properties: readonly Property[] = [
   ...dateProperties,
-  ...writtenTextProperties,
+  ...textParserProperties,
   ...logProperties,
   ...exportProperties,
   ...binaryProperties,

@@ -46,7 +46,7 @@ export const answerProperties: readonly Property[] = [
   property(
     'a correlation matches a naive search',
     fc.tuple(moments, moments, fc.nat()),
-    async ([own, other, place]) => {
+    async ([own, other, position]) => {
       const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
       const found = await Promise.all(
         [own, other].map((records, index) => openLogText(`untitled:${index}`, 1, textOf(records))),
@@ -54,7 +54,7 @@ export const answerProperties: readonly Property[] = [
       const logs = found.filter(isLog);
       const [log] = logs;
       assert.ok(log && logs.length === 2);
-      const at = place % own.length;
+      const at = position % own.length;
       const line = own.slice(0, at).reduce((sum, [, more]) => sum + 1 + more, 0);
       const options = { windowMs: WINDOW_MS, maxPerLog: 100 };
       const answer = await correlateLogs({ log, line }, scopeOf(logs, settings), options);

@@ -10,8 +10,8 @@ import { fileKindOf } from '../../server/src/transactions/layout.ts';
 import { snapshotText } from '../../server/src/transactions/snapshotText.ts';
 import { indexTransactions } from '../../server/src/transactions/transactionIndex.ts';
 import { TransactionBlocks, TransactionText } from '../../server/src/transactions/transactionText.ts';
+import { archiveFormatOf } from '../../server/src/unpack/archiveFormat.ts';
 import { Damaged, LimitReached } from '../../server/src/unpack/limits.ts';
-import { packingOf } from '../../server/src/unpack/packing.ts';
 import { tarEntries } from '../../server/src/unpack/tar.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { zipEntries } from '../../server/src/unpack/zip.ts';
@@ -103,7 +103,7 @@ async function joined(parts: AsyncIterable<Uint8Array>): Promise<string> {
 }
 
 /** Runs `work`, ignoring the errors that damaged archives are expected to raise. */
-async function untilDamage(work: () => Promise<unknown>): Promise<void> {
+async function ignoringDamage(work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -139,10 +139,10 @@ export async function checkCapture(bytes: Buffer, pieceBytes: number): Promise<v
 }
 
 export async function checkArchive(bytes: Buffer): Promise<void> {
-  const kind = packingOf(bytes);
+  const kind = archiveFormatOf(bytes);
   if (kind !== 'tar' && kind !== 'zip') return;
   const source = new MemorySource(bytes);
-  await untilDamage(async () => {
+  await ignoringDamage(async () => {
     for await (const { name } of kind === 'tar' ? tarEntries(source) : zipEntries(source))
       assert.equal(typeof name, 'string');
   });
@@ -176,7 +176,7 @@ export const binaryProperties: readonly Property[] = [
     fc.tuple(nameIn(STREAMS), damages, pieces),
     async ([packing, damage, pieceBytes]) => {
       const bytes = damaged(STREAMS[packing], damage);
-      if (packingOf(bytes) !== packing) return;
+      if (archiveFormatOf(bytes) !== packing) return;
       const { source, problem } = await unpackFile(new MemorySource(bytes), packing);
       const text = (await readAll(source, pieceBytes)).toString();
       // zstd data may begin with an empty frame. Truncated right after that, it is still valid.
@@ -196,7 +196,7 @@ export const binaryProperties: readonly Property[] = [
     'detecting the compression of any bytes never throws',
     fc.uint8Array({ maxLength: 300 }),
     (bytes) => {
-      packingOf(bytes);
+      archiveFormatOf(bytes);
       firstSection(bytes);
     },
   ),

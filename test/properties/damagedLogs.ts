@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { SAMPLE_LINES } from './sampleLines.ts';
 
 /** Odd fragments that machines, terminals and people leave in logs. */
-const STRANGE = [
+const ODD_FRAGMENTS = [
   ...[
     '',
     ' ',
@@ -54,11 +54,11 @@ interface Edit {
 }
 
 const edits = fc.array(
-  fc.record<Edit>({ at: fc.nat(260), drop: fc.nat(12), put: fc.constantFrom(...STRANGE) }),
+  fc.record<Edit>({ at: fc.nat(260), drop: fc.nat(12), put: fc.constantFrom(...ODD_FRAGMENTS) }),
   { maxLength: 2 },
 );
 
-const edited = (line: string, all: readonly Edit[]): string =>
+const applyEdit = (line: string, all: readonly Edit[]): string =>
   all.reduce((text, { at, drop, put }) => text.slice(0, at) + put + text.slice(at + drop), line);
 
 const lineAt = (lines: readonly string[], position: number): string => lines[position % lines.length] ?? '';
@@ -67,7 +67,7 @@ const lineAt = (lines: readonly string[], position: number): string => lines[pos
 export const damagedText = (lines: readonly string[]): fc.Arbitrary<string> =>
   fc
     .array(fc.tuple(fc.nat(lines.length - 1), edits), { maxLength: 12 })
-    .map((all) => all.map(([position, changes]) => edited(lineAt(lines, position), changes)).join('\n'));
+    .map((all) => all.map(([position, changes]) => applyEdit(lineAt(lines, position), changes)).join('\n'));
 
 const kinds = Object.keys(SAMPLE_LINES);
 const samplesOf = (kind: string): readonly string[] => SAMPLE_LINES[kind] ?? [];
@@ -76,18 +76,18 @@ const all = kinds.flatMap(samplesOf);
 /** A line of any log, intact or damaged. */
 export const damagedLines: fc.Arbitrary<string> = fc
   .tuple(fc.nat(all.length - 1), edits)
-  .map(([position, changes]) => edited(lineAt(all, position), changes));
+  .map(([position, changes]) => applyEdit(lineAt(all, position), changes));
 
 /** A line in which one fragment repeats, up to a million characters. */
 export const endlessLines: fc.Arbitrary<string> = fc
   .record({
     place: fc.nat(all.length - 1),
     at: fc.nat(200),
-    piece: fc.oneof(fc.constantFrom(...STRANGE.filter(Boolean)), fc.constantFrom(...all)),
+    piece: fc.oneof(fc.constantFrom(...ODD_FRAGMENTS.filter(Boolean)), fc.constantFrom(...all)),
     length: fc.integer({ min: 1_000, max: 1_000_000 }),
   })
-  .map(({ place, at, piece, length }) => {
-    const line = lineAt(all, place);
+  .map(({ place: position, at, piece, length }) => {
+    const line = lineAt(all, position);
     return line.slice(0, at) + piece.repeat(Math.ceil(length / piece.length)) + line.slice(at);
   });
 
@@ -105,8 +105,8 @@ export const damagedLogs: fc.Arbitrary<string> = fc
     const samples = samplesOf(kind);
     const text = [
       ...samples.slice(0, intact),
-      ...lines.map(({ place, isForeign, edits }) =>
-        edited(lineAt(isForeign === 0 ? all : samples, place), edits),
+      ...lines.map(({ place: position, isForeign, edits }) =>
+        applyEdit(lineAt(isForeign === 0 ? all : samples, position), edits),
       ),
       '',
     ].join(end);

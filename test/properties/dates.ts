@@ -6,7 +6,7 @@ import { headOf } from '../support/section.ts';
 import { type Property, property } from './property.ts';
 
 /** The fields of a date, which need not exist. */
-interface Written {
+interface DateFields {
   readonly year: number;
   readonly month: number;
   readonly day: number;
@@ -16,7 +16,7 @@ interface Written {
   readonly ms: number;
 }
 
-const dates: fc.Arbitrary<Written> = fc.record({
+const dates: fc.Arbitrary<DateFields> = fc.record({
   year: fc.integer({ min: 1971, max: 2099 }),
   month: fc.integer({ min: 1, max: 13 }),
   day: fc.integer({ min: 1, max: 32 }),
@@ -26,10 +26,10 @@ const dates: fc.Arbitrary<Written> = fc.record({
   ms: fc.nat(999),
 });
 
-const two = (value: number): string => String(value).padStart(2, '0');
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** Returns a date in ms as if it were UTC, or undefined if the day or time does not exist. */
-function momentOf({ year, month, day, hour, minute, second, ms }: Written): number | undefined {
+function momentOf({ year, month, day, hour, minute, second, ms }: DateFields): number | undefined {
   const date = new Date(Date.UTC(year, month - 1, day, hour, minute, second, ms));
   const isSame =
     date.getUTCMonth() === month - 1 && date.getUTCDate() === day && date.getUTCMinutes() === minute;
@@ -54,10 +54,10 @@ const LINES: readonly (readonly [line: string, between: string, point: string, o
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Foo'.split(' ');
 
 /** Dates in notes, as `date` and `systemctl` print them. */
-const NOTED: readonly ((date: Written, clock: string) => string)[] = [
+const NOTE_DATES: readonly ((date: DateFields, clock: string) => string)[] = [
   ({ year, month, day }, clock) => `Mon ${MONTHS[month - 1] ?? ''} ${day} ${clock} CST ${year}`,
   ({ year, month, day }, clock) => `${year}年 ${month}月 ${day}日 星期一 ${clock} CST`,
-  ({ year, month, day }, clock) => `${year}-${two(month)}-${two(day)} ${clock} CST`,
+  ({ year, month, day }, clock) => `${year}-${twoDigits(month)}-${twoDigits(day)} ${clock} CST`,
 ];
 
 export const dateProperties: readonly Property[] = [
@@ -66,7 +66,7 @@ export const dateProperties: readonly Property[] = [
     fc.tuple(fc.constantFrom(...LINES), dates),
     ([[line, between, point, offsetMinutes], date]) => {
       const { year, month, day, hour, minute, second, ms } = date;
-      const written = `${year}-${two(month)}-${two(day)}${between}${two(hour)}:${two(minute)}:${two(second)}${point}${String(ms).padStart(3, '0')}`;
+      const written = `${year}-${twoDigits(month)}-${twoDigits(day)}${between}${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}${point}${String(ms).padStart(3, '0')}`;
       const valid = line.replace('@', `2023-10-24${between}10:32:31${point}666`);
       const found = detectAny(headOf(`${valid}\n${valid}\n`));
       assert.ok(found);
@@ -78,9 +78,9 @@ export const dateProperties: readonly Property[] = [
   ),
   property(
     'a time in notes is parsed if and only if its date exists',
-    fc.tuple(fc.constantFrom(...NOTED), dates),
+    fc.tuple(fc.constantFrom(...NOTE_DATES), dates),
     ([written, date]) => {
-      const clock = [date.hour, date.minute, date.second].map(two).join(':');
+      const clock = [date.hour, date.minute, date.second].map(twoDigits).join(':');
       const found = writtenTime(written(date, clock))?.wall;
       assert.equal(found, momentOf({ ...date, ms: 0 }));
     },

@@ -10,7 +10,7 @@ import {
 } from './binaryFiles.ts';
 import { checkEditorFeatures, checkRecords } from './logs.ts';
 import { SAMPLE_LINES } from './sampleLines.ts';
-import { WRITTEN_SAMPLES } from './writtenTexts.ts';
+import { TEXT_SAMPLES } from './writtenTexts.ts';
 
 // Targets for coverage-guided fuzzing. Each takes any bytes, and throws if a property does not hold.
 
@@ -20,7 +20,7 @@ const fileOf = (lines: readonly string[]): Buffer => Buffer.from(`${lines.join('
 export const seeds: Readonly<Record<string, readonly Uint8Array[]>> = {
   logs: Object.values(SAMPLE_LINES).map(fileOf),
   binaryFiles: BINARY_SAMPLES,
-  writtenTexts: WRITTEN_SAMPLES.map(fileOf),
+  writtenTexts: TEXT_SAMPLES.map(fileOf),
 };
 
 export async function logs(bytes: Buffer): Promise<void> {

@@ -44,7 +44,10 @@ async function recordsOf(
 }
 
 /** Asserts that spans are within their line, in order and without overlaps. */
-function inOrder(line: string, spans: readonly { readonly start: number; readonly end: number }[]): void {
+function assertSpansInOrder(
+  line: string,
+  spans: readonly { readonly start: number; readonly end: number }[],
+): void {
   let last = 0;
   for (const { start, end } of spans) {
     assert.ok(start >= last && end >= start && end <= line.length, `${start} to ${end} of ${line.length}`);
@@ -107,9 +110,9 @@ export async function checkEditorFeatures(text: string): Promise<void> {
   for (const dialect of dialectsOf(text)) {
     await documentSymbols(source, dialect);
     await foldingRanges(source, dialect);
-    dialect.colours?.(lines).forEach((spans, index) => inOrder(lines[index] ?? '', spans));
+    dialect.colours?.(lines).forEach((spans, index) => assertSpansInOrder(lines[index] ?? '', spans));
     const tokens = lines.map((_, index) => dialect.tokens(lines, index));
-    tokens.forEach((spans, index) => inOrder(lines[index] ?? '', spans));
+    tokens.forEach((spans, index) => assertSpansInOrder(lines[index] ?? '', spans));
     if (LEAKED_VALUE.test(text) || /NaN|undefined/.test(text)) continue;
     const output = inspect([tokens, await recordsOf(Buffer.from(text), dialect)], {
       depth: 9,

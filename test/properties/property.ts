@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 
 /**
- * Something that holds for every input. `npm test` tries a fixed set of inputs, and `npm run fuzz` tries new
- * ones.
+ * A property that must hold for every input. `npm test` tries a fixed set of inputs, and `npm run fuzz` tries
+ * new ones.
  */
 export interface Property {
   readonly name: string;
   /** The number of inputs that `npm test` tries. */
   readonly defaultRuns: number;
-  readonly check: (seed: number, inputs: number) => Promise<Checked>;
+  readonly check: (seed: number, inputs: number) => Promise<CheckResult>;
 }
 
 /** The result of checking some inputs. */
-export interface Checked {
+export interface CheckResult {
   readonly inputs: number;
   /** The seed, the shrunk input and the error, if the property did not hold. */
   readonly failure: string | undefined;
@@ -34,7 +34,7 @@ export function property<Input>(
     defaultRuns,
     check: async (seed, numRuns) => {
       let tried = 0;
-      let slow: Checked['slow'];
+      let slow: CheckResult['slow'];
       const timed = async (input: Input): Promise<void> => {
         tried++;
         const start = performance.now();
@@ -49,8 +49,8 @@ export function property<Input>(
       };
       const details = await fc.check(fc.asyncProperty(inputs, timed), { seed, numRuns });
       const { errorInstance: error, failed } = details;
-      const why = error instanceof Error ? error.stack : String(error);
-      const failure = failed ? `${fc.defaultReportMessage(details) ?? ''}\n${why ?? ''}` : undefined;
+      const reason = error instanceof Error ? error.stack : String(error);
+      const failure = failed ? `${fc.defaultReportMessage(details) ?? ''}\n${reason ?? ''}` : undefined;
       return { inputs: tried, failure, slow };
     },
   };

@@ -61,13 +61,13 @@ const LOGGER = [
   `<pattern>%date{"yyyy-MM-dd'T'hh:mm:ss,SSS aXXX", UTC} %msg &lt;%level&gt; %logger{36}%n</pattern>`,
 ];
 
-export const WRITTEN_SAMPLES: readonly (readonly string[])[] = [CONFIGURATION, NOTES, ANSWERS, LOGGER];
+export const TEXT_SAMPLES: readonly (readonly string[])[] = [CONFIGURATION, NOTES, ANSWERS, LOGGER];
 
 const hosts = fc.stringMatching(/^[a-z][a-z\d.-]{0,12}$/);
 const ports = fc.integer({ min: 1, max: 65_535 });
 const ids64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
-export const writtenTextProperties: readonly Property[] = [
+export const textParserProperties: readonly Property[] = [
   property('zoo.cfg is read, however damaged', damagedText(CONFIGURATION), (text) => {
     const { servers } = parseZooCfg(text);
     for (const { id, quorumPort, line } of servers) {

@@ -65,7 +65,7 @@ describe('in a file larger than 4 GiB', () => {
       some?.map(({ line, offset, places }) => [
         line,
         offset - start,
-        ...places.map((place) => place - start),
+        ...places.map((position) => position - start),
       ]);
     assert.ok((expected?.length ?? 0) > 500);
     assert.deepEqual(places(found, START), places(expected, 0));

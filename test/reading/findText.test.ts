@@ -101,13 +101,13 @@ describe('finding a text in a file of any size', () => {
     for (const step of [CHUNK_BYTES, CHUNK_BYTES + 5_000, 2 * CHUNK_BYTES - AHEAD_BYTES - 9]) {
       let [line, places] = [0, 0];
       for (let from = 0; from < source.size; from += step) {
-        const stretch = { from, to: Math.min(source.size, from + step) };
+        const range = { from, to: Math.min(source.size, from + step) };
         const count = (some: readonly FoundLine[]): void =>
           some.forEach((match) => {
             assert.equal(match.offset, (line + match.line) * (text.length / 100_000));
             places += match.places.length;
           });
-        line += (await findText(source, [Buffer.from(ID)], count, {}, stretch)).lineEnds;
+        line += (await findText(source, [Buffer.from(ID)], count, {}, range)).lineEnds;
       }
       assert.deepEqual([line, places], [100_000, 100_000]);
     }

@@ -20,7 +20,7 @@ export interface GeneratedLog {
   readonly records: readonly GeneratedRecord[];
 }
 
-export interface Traits {
+export interface LogOptions {
   readonly seed: number;
   readonly records: number;
   /** How many milliseconds a timestamp may precede the previous one. */
@@ -29,7 +29,7 @@ export interface Traits {
   readonly steps?: readonly (readonly [share: number, ms: number])[];
   readonly lineEnd?: '\n' | '\r\n';
   readonly lastLineEnd?: boolean;
-  /** The number of stack trace lines before the first head, as in a rotated log. */
+  /** The number of stack trace lines before the first header, as in a rotated log. */
   readonly orphans?: number;
   /** Whether all timestamps are equal. */
   readonly frozen?: boolean;
@@ -38,7 +38,7 @@ export interface Traits {
 const FRAME = '\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1539)';
 
 /** Generates a ZooKeeper log with more irregularities than any real one. */
-export function generateLog(traits: Traits): GeneratedLog {
+export function generateLog(traits: LogOptions): GeneratedLog {
   const { seed, records: count, disorder = 0, steps = [], lineEnd = '\n', lastLineEnd = true } = traits;
   const random = seeded(seed);
   const lines: string[] = Array.from({ length: traits.orphans ?? 0 }, () => FRAME);

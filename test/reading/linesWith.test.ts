@@ -13,14 +13,10 @@ interface Seen {
 
 async function seenIn(text: string, needles: readonly string[], maxRead?: number): Promise<Seen[]> {
   const seen: Seen[] = [];
-  const sought = needles.map((needle) => ({ needle: Buffer.from(needle) }));
-  await visitLinesWith(
-    sourceOf(Buffer.from(text), maxRead),
-    sought,
-    ({ bytes, start, end, line, offset }) => {
-      seen.push({ text: Buffer.from(bytes.subarray(start, end)).toString(), line, offset });
-    },
-  );
+  const texts = needles.map((needle) => ({ needle: Buffer.from(needle) }));
+  await visitLinesWith(sourceOf(Buffer.from(text), maxRead), texts, ({ bytes, start, end, line, offset }) => {
+    seen.push({ text: Buffer.from(bytes.subarray(start, end)).toString(), line, offset });
+  });
   return seen;
 }
 
@@ -64,12 +60,12 @@ describe('lines that contain one of several texts', () => {
 
   it('are skipped if the filter rejects the match', async () => {
     const seen: number[] = [];
-    const sought = [
+    const texts = [
       { needle: Buffer.from('0x'), isWanted: (bytes: Uint8Array, at: number) => bytes[at + 2] === 0x32 },
     ];
     await visitLinesWith(
       sourceOf(Buffer.from(`0x1\n0x2\n0x1 0x2\n`)),
-      sought,
+      texts,
       ({ line }) => void seen.push(line),
     );
     assert.deepEqual(seen, [1, 2]);

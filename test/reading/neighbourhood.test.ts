@@ -13,7 +13,7 @@ import {
   generateLog,
   priority,
   sourceOf,
-  type Traits,
+  type LogOptions,
   type GeneratedRecord,
 } from './generatedLog.ts';
 
@@ -69,7 +69,7 @@ const summarise = ({ before, after, nearest, hits, more }: Neighbourhood): Summa
   more,
 });
 
-const logs: Record<string, Traits> = {
+const logs: Record<string, LogOptions> = {
   'in perfect order': { seed: 1, records: 3_000 },
   'disordered by seconds': { seed: 2, records: 4_000, disorder: 5_000 },
   'set back by 2 s': { seed: 3, records: 3_000, disorder: 200, steps: [[0.5, -2_000]] },
@@ -154,7 +154,7 @@ for (const [name, traits] of Object.entries(logs)) {
   });
 }
 
-describe('looking around', () => {
+describe('reading the records around a timestamp', () => {
   it('reads only the relevant blocks of an ordered file', async () => {
     const log = generateLog({ seed: 31, records: 12_000 });
     const timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());

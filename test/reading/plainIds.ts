@@ -38,12 +38,12 @@ export function plainFilters(text: string): Uint8Array {
   const cells = Math.max(1, Math.ceil(text.length / CELL_BYTES));
   const filters = Array.from({ length: cells }, () => new Set<number>());
   for (const { id, at } of idsIn(text)) {
-    for (const place of placesOf(id)) filters[Math.floor(at / CELL_BYTES)]?.add(place);
+    for (const position of bitPositionsOf(id)) filters[Math.floor(at / CELL_BYTES)]?.add(position);
   }
   return Buffer.concat(filters.map(folded));
 }
 
-function placesOf(id: bigint): number[] {
+function bitPositionsOf(id: bigint): number[] {
   const unsigned = (value: bigint): bigint => BigInt.asUintN(64, value);
   const once = unsigned(id * 0x9e3779b97f4a7c15n);
   const mixed = unsigned((once ^ (once >> 32n)) * 0xd6e8feb86659fd93n);
@@ -55,13 +55,13 @@ function folded(places: ReadonlySet<number>): Buffer {
   let kept = places;
   if (kept.size > 0.75 * bits) return Buffer.alloc(4);
   while (bits > 128) {
-    const half = new Set([...kept].map((place) => place % (bits / 2)));
+    const half = new Set([...kept].map((position) => position % (bits / 2)));
     if (half.size * 16 > (bits / 2) * 3) break;
     kept = half;
     bits /= 2;
   }
   const filter = Buffer.alloc(4 + bits / 8);
   filter.writeUInt32LE(bits / 8);
-  for (const place of kept) filter[4 + (place >> 3)]! |= 1 << (place & 7);
+  for (const position of kept) filter[4 + (position >> 3)]! |= 1 << (position & 7);
   return filter;
 }

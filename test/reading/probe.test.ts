@@ -8,7 +8,7 @@ import { readAroundUnindexed } from '../../server/src/reading/around/readAroundU
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
-import { dialect, generateLog, sourceOf, type Traits } from './generatedLog.ts';
+import { dialect, generateLog, sourceOf, type LogOptions } from './generatedLog.ts';
 
 /** Summarises a result without line numbers, which a probe does not know. */
 const summarise = ({ before, after, nearest, hits, more }: Neighbourhood) => ({
@@ -19,7 +19,7 @@ const summarise = ({ before, after, nearest, hits, more }: Neighbourhood) => ({
   hits: hits.map(({ byteOffset, stamp, message }) => [byteOffset, stamp, message]),
 });
 
-interface ProbeCase extends Traits {
+interface ProbeCase extends LogOptions {
   /** The number of queries. The default is 100. */
   readonly questions?: number;
 }
@@ -56,10 +56,10 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
           : randomInt(random, first - 60_000, last + 60_000);
       const reach = oneOf(random, [0, 100, 5_000, 60_000]);
       const around = { stamp, from: stamp - reach, to: stamp + reach, limit: randomInt(random, 1, 40) };
-      const heads = round % 2 === 0 ? sharedHeads : new ProbedHeaders();
-      const probed = await probe(source, dialect, around, { probed: heads });
+      const headers = round % 2 === 0 ? sharedHeads : new ProbedHeaders();
+      const probed = await probe(source, dialect, around, { probed: headers });
       assert.ok(probed);
-      const unread = await readAroundUnindexed(source, dialect, around, heads);
+      const unread = await readAroundUnindexed(source, dialect, around, headers);
       assert.ok(unread);
       const expected = summarise(await readAround(source, dialect, timeIndex, around));
       assert.deepEqual(summarise(unread), expected, JSON.stringify(around));
@@ -72,16 +72,16 @@ for (const [name, { questions = 100, ...traits }] of Object.entries(logs)) {
   });
 }
 
-const HEADS = /^(\S+ \S+) \[myid:8\] - (\w+) +\[(\w+):8:(\w+)@\d+\] - /gm;
+const HEADERS = /^(\S+ \S+) \[myid:8\] - (\w+) +\[(\w+):8:(\w+)@\d+\] - /gm;
 const LAYOUTS: Record<string, string> = {
   'in the layout of Kafka': '[$1] $2 $3 of $4 (org.apache.zookeeper.server.persistence.FileTxnLog)',
   'of another program': '$1 [http-$3] $2 Order placed ',
 };
 
-for (const [name, head] of Object.entries(LAYOUTS)) {
+for (const [name, header] of Object.entries(LAYOUTS)) {
   it(`probing a log ${name} gives the same results as reading all of it`, async () => {
     const log = generateLog({ seed: 51, records: 9_000, disorder: 2_000 });
-    const text = Buffer.from(log.bytes).toString().replace(HEADS, head);
+    const text = Buffer.from(log.bytes).toString().replace(HEADERS, header);
     const found = detectAny({ name: 'server.log', lines: text.slice(0, 60_000).split('\n') });
     const layout = found?.dialect ?? assert.fail('its dates are found');
     assert.equal(layout.headerShape, undefined);

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { recordAt } from '../../server/src/reading/records/recordAt.ts';
-import { dialect, generateLog, sourceOf, type Traits } from './generatedLog.ts';
+import { dialect, generateLog, sourceOf, type LogOptions } from './generatedLog.ts';
 
-const logs: Record<string, Traits> = {
+const logs: Record<string, LogOptions> = {
   'of several blocks': { seed: 41, records: 1_200, disorder: 3_000 },
   'with CRLF and no last line end': { seed: 42, records: 300, lineEnd: '\r\n', lastLineEnd: false },
   'that begins within a stack trace': { seed: 43, records: 50, orphans: 20 },

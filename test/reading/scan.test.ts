@@ -18,7 +18,7 @@ import assert from 'node:assert/strict';
 const shape: HeaderShape = dialect.headerShape ?? assert.fail('ZooKeeper heads have one shape');
 
 /** Asserts that the kernel and the plain pass agree on these bytes, reading at most `maxRead` at a time. */
-async function agree(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
+async function assertSameIndex(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
   const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
   const scanned = await scanTimeIndex(sourceOf(bytes, maxRead), shape);
   assert.deepEqual(scanned, plain);
@@ -26,7 +26,7 @@ async function agree(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
 }
 
 const text = (lines: readonly string[], end = '\n'): Uint8Array => Buffer.from(lines.join(end), 'latin1');
-const HEAD = '2023-10-24 10:32:31,666 [myid:8] - WARN  [x:Y@1] - ';
+const HEADER = '2023-10-24 10:32:31,666 [myid:8] - WARN  [x:Y@1] - ';
 
 describe('the kernel finds the same time index as the plain pass', () => {
   const logs = [
@@ -38,8 +38,8 @@ describe('the kernel finds the same time index as the plain pass', () => {
   for (const traits of logs) {
     it(JSON.stringify(traits), async () => {
       const { bytes } = generateLog(traits);
-      assert.ok((await agree(bytes)).count > 20);
-      await agree(bytes, 70_001);
+      assert.ok((await assertSameIndex(bytes)).count > 20);
+      await assertSameIndex(bytes, 70_001);
     });
   }
 
@@ -49,31 +49,31 @@ describe('the kernel finds the same time index as the plain pass', () => {
       [''],
       ['', ''],
       ['x'],
-      [HEAD],
-      [HEAD, ''],
-      ['', HEAD],
-      ['\r', `${HEAD}\r`, '\r'],
+      [HEADER],
+      [HEADER, ''],
+      ['', HEADER],
+      ['\r', `${HEADER}\r`, '\r'],
     ]) {
-      await agree(text(lines));
+      await assertSameIndex(text(lines));
     }
   });
 
   it('after byte order marks and NUL bytes, even more than a chunk of them', async () => {
     const mark = '\u00ef\u00bb\u00bf';
-    await agree(
+    await assertSameIndex(
       text([
-        mark + HEAD,
-        `${mark}\0\0${HEAD}`,
-        `\0${mark}${HEAD}`,
-        `\0${HEAD}`,
+        mark + HEADER,
+        `${mark}\0\0${HEADER}`,
+        `\0${mark}${HEADER}`,
+        `\0${HEADER}`,
         '\0',
         '\0'.repeat(200),
-        HEAD,
+        HEADER,
       ]),
     );
     for (const nuls of [CHUNK_BYTES - 100, CHUNK_BYTES, 2 * CHUNK_BYTES + 17]) {
-      const { recordCounts } = await agree(
-        text([HEAD, '\0'.repeat(nuls) + HEAD, '\0'.repeat(nuls), HEAD, '\0'.repeat(nuls)]),
+      const { recordCounts } = await assertSameIndex(
+        text([HEADER, '\0'.repeat(nuls) + HEADER, '\0'.repeat(nuls), HEADER, '\0'.repeat(nuls)]),
       );
       assert.equal(
         recordCounts.reduce((a, b) => a + b),
@@ -82,10 +82,10 @@ describe('the kernel finds the same time index as the plain pass', () => {
     }
   });
 
-  it('if a head crosses the end of a read at any position', async () => {
+  it('if a header crosses the end of a read at any position', async () => {
     for (let before = 0; before < AHEAD_BYTES + 80; before += 7) {
       const filler = 'x'.repeat(CHUNK_BYTES - AHEAD_BYTES - before);
-      const { recordCounts } = await agree(text([filler, HEAD, HEAD, '']));
+      const { recordCounts } = await assertSameIndex(text([filler, HEADER, HEADER, '']));
       assert.equal(
         recordCounts.reduce((a, b) => a + b),
         2,
@@ -96,7 +96,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
   it('in lines that are nearly headers', async () => {
     const random = seeded(99);
     const near = [
-      HEAD,
+      HEADER,
       '2023-10-24T10:32:31.666 - INFO  [a:B@2] - x',
       `2023-10-24 10:32:31,666 [myid:${'9'.repeat(111)}] - INFO [a:B@2] - x`,
       `2023-10-24 10:32:31,666 [myid:${'9'.repeat(112)}] - INFO [a:B@2] - x`,
@@ -126,13 +126,13 @@ describe('the kernel finds the same time index as the plain pass', () => {
         }
         return line;
       });
-      await agree(text(lines, round % 3 === 0 ? '\r\n' : '\n'));
+      await assertSameIndex(text(lines, round % 3 === 0 ? '\r\n' : '\n'));
     }
   });
 
   it('when resuming from a block of a file that has grown', async () => {
     const { bytes } = generateLog({ seed: 8, records: 20_000, disorder: 2_000 });
-    const whole = await agree(bytes);
+    const whole = await assertSameIndex(bytes);
     const block = whole.count - 3;
     const from = { byte: whole.offsets[block] ?? 0, line: whole.lines[block] ?? 0 };
     const rest = await scanTimeIndex(sourceOf(bytes), shape, {}, from);
@@ -144,13 +144,13 @@ describe('the kernel finds the same time index as the plain pass', () => {
   it('however the file is split into ranges', async () => {
     const { bytes } = generateLog({ seed: 12, records: 9_000, disorder: 900, orphans: 3 });
     const text = Buffer.from(bytes);
-    const nuls = Buffer.from(`${'\0'.repeat(UNIT_STEP + 700)}${HEAD}\n`);
-    const long = Buffer.from(`${HEAD}${'x'.repeat(2 * UNIT_STEP)}\n`);
+    const nuls = Buffer.from(`${'\0'.repeat(UNIT_STEP + 700)}${HEADER}\n`);
+    const long = Buffer.from(`${HEADER}${'x'.repeat(2 * UNIT_STEP)}\n`);
     for (const parts of [
       [text],
       [text, nuls, text.subarray(0, 300_000), nuls],
-      [text.subarray(0, 100_000), long, nuls, text, Buffer.from(HEAD)],
-      [text.subarray(0, UNIT_STEP - 60), Buffer.from(`\n${HEAD}\n`.padEnd(60)), text],
+      [text.subarray(0, 100_000), long, nuls, text, Buffer.from(HEADER)],
+      [text.subarray(0, UNIT_STEP - 60), Buffer.from(`\n${HEADER}\n`.padEnd(60)), text],
     ]) {
       const all = Buffer.concat(parts);
       const plain = await buildTimeIndex(sourceOf(all), dialect.headerFinder());
@@ -166,9 +166,9 @@ describe('the kernel finds the same time index as the plain pass', () => {
     }
   });
 
-  it('with a head at each position around the end of a range', async () => {
+  it('with a header at each position around the end of a range', async () => {
     for (let shift = -70; shift <= 3; shift++) {
-      const all = text(['x'.repeat(UNIT_STEP + shift), HEAD, `\0\0${HEAD}`, '\0', HEAD]);
+      const all = text(['x'.repeat(UNIT_STEP + shift), HEADER, `\0\0${HEADER}`, '\0', HEADER]);
       const plain = await buildTimeIndex(sourceOf(all), dialect.headerFinder());
       const units = [
         await scanUnit(sourceOf(all), shape, {

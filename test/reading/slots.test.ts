@@ -6,7 +6,7 @@ import { blockOf } from '../../server/src/reading/records/block.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialect } from './generatedLog.ts';
 
-/** Heads, near misses, and other lines. */
+/** Headers, near misses, and other lines. */
 const LINES = [
   '2023-10-24 10:32:31,666 [myid:8] - WARN  [a:B@1] - text',
   '2023-10-24T10:32:32.001 - INFO  [a:B@1] - text',
@@ -23,7 +23,7 @@ const LINES = [
   '',
 ];
 
-it('matching by shape finds the same heads as the finder, whatever surrounds them and wherever the text is cut', () => {
+it('matching by shape finds the same headers as the finder, whatever surrounds them and wherever the text is cut', () => {
   const random = seeded(17);
   const { headerShape, ...plain } = dialect;
   assert.ok(headerShape);
@@ -38,8 +38,8 @@ it('matching by shape finds the same heads as the finder, whatever surrounds the
     const { capitals, ...block } = blockOf(bytes, dialect, 7, 3);
     assert.deepEqual(block, blockOf(bytes, plain, 7, 3), `round ${round}`);
     assert.equal(capitals?.length, block.starts.length);
-    block.starts.forEach((start, head) => {
-      const at = capitals[head] ?? 0;
+    block.starts.forEach((start, header) => {
+      const at = capitals[header] ?? 0;
       assert.match(bytes.toString('latin1', at, at + 2), /^[A-Z]{2}$/);
       assert.match(bytes.toString('latin1', start, at), /[,.]\d{3}( \[myid:[^\n\]]*\])? - $/);
     });
@@ -67,17 +67,17 @@ it('the best block is found among any number of blocks', () => {
       count,
     );
     const stamp = randomInt(random, -5, count + 80);
-    const offer = (min: number, max: number): number => (min <= stamp ? Math.max(0, stamp - max) : Infinity);
-    const offers = Array.from(timeIndex.min, (min, at) => offer(min, timeIndex.max[at]!));
+    const costOf = (min: number, max: number): number => (min <= stamp ? Math.max(0, stamp - max) : Infinity);
+    const costs = Array.from(timeIndex.min, (min, at) => costOf(min, timeIndex.max[at]!));
     const limit = oneOf(random, [Infinity, 40, 3]);
     const except = new Set<number>();
-    const inOrder = [...offers].filter((value) => value < limit).sort((a, b) => a - b);
+    const inOrder = [...costs].filter((value) => value < limit).sort((a, b) => a - b);
     for (const wanted of inOrder.slice(0, 10)) {
-      const found = bestBlock(timeIndex, offer, limit, except);
-      assert.equal(offers[found], wanted);
+      const found = bestBlock(timeIndex, costOf, limit, except);
+      assert.equal(costs[found], wanted);
       except.add(found);
     }
-    if (inOrder.length <= 10) assert.equal(bestBlock(timeIndex, offer, limit, except), -1);
+    if (inOrder.length <= 10) assert.equal(bestBlock(timeIndex, costOf, limit, except), -1);
     const holds = (min: number, max: number): boolean => min <= stamp && max >= stamp - 3;
     assert.deepEqual(
       blocksWhere(timeIndex, holds),

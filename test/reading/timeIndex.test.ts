@@ -8,8 +8,8 @@ import { dialect, generateLog, sourceOf } from './generatedLog.ts';
 const timeIndexOf = (bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> =>
   buildTimeIndex(sourceOf(bytes, maxRead), dialect.headerFinder());
 
-describe('time index', () => {
-  it('start a block at the first head after each multiple of the block size, and record its timestamp range', async () => {
+describe('the time index', () => {
+  it('starts a block at the first header after each multiple of the block size, and records its timestamp range', async () => {
     const { bytes, records, lineCount } = generateLog({
       seed: 21,
       records: 4_000,
@@ -41,7 +41,7 @@ describe('time index', () => {
     assert.deepEqual(timeIndex.range, { min: Math.min(...stamps), max: Math.max(...stamps) });
   });
 
-  it('do not depend on the chunk size', async () => {
+  it('does not depend on the chunk size', async () => {
     const { bytes } = generateLog({
       seed: 22,
       records: 1_500,
@@ -54,7 +54,7 @@ describe('time index', () => {
       assert.deepEqual(await timeIndexOf(bytes, maxRead), whole);
   });
 
-  it('of an empty file have one block and no range', async () => {
+  it('of an empty file has one block and no range', async () => {
     const timeIndex = await timeIndexOf(new Uint8Array());
     assert.deepEqual(
       [timeIndex.count, [...timeIndex.offsets], [...timeIndex.lines], timeIndex.range],
@@ -62,7 +62,7 @@ describe('time index', () => {
     );
   });
 
-  it('of a text without heads have one block, however long it is', async () => {
+  it('of a text without headers has one block, however long it is', async () => {
     const bytes = Buffer.from('\tat a.B.c(D.java:1)\n'.repeat(20_000));
     const timeIndex = await timeIndexOf(bytes);
     assert.deepEqual([timeIndex.count, timeIndex.lines[1], timeIndex.range], [1, 20_000, undefined]);
@@ -86,7 +86,7 @@ describe('time index', () => {
     assert.deepEqual(timeIndex.range, { min: 1, max: 1 });
   });
 
-  it('stop being built when cancelled', async () => {
+  it('stops being built when cancelled', async () => {
     const { bytes } = generateLog({ seed: 23, records: 500 });
     const stop = new AbortController();
     const source = sourceOf(bytes, 1_000);

@@ -1,7 +1,7 @@
 import type { CorrelationScope } from '../../server/src/correlation/correlateLogs.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
+import { Bundles } from '../../server/src/files/archives/bundles.ts';
 import type { LogFile, Unusable } from '../../server/src/files/logFile.ts';
-import { Bundles } from '../../server/src/files/packed/bundles.ts';
 import type { CorrelateParams, Correlation } from '../../server/src/protocol/correlation.ts';
 import type { ServerOfLog } from '../../server/src/workspace/clocks/zones.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';

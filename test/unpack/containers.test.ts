@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
-import { packingOf } from '../../server/src/unpack/packing.ts';
+import { archiveFormatOf } from '../../server/src/unpack/archiveFormat.ts';
 import { CompressedBytes } from '../../server/src/unpack/compressedBytes.ts';
-import { UnpackedCache } from '../../server/src/unpack/unpackedCache.ts';
+import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { tarEntries } from '../../server/src/unpack/tar.ts';
+import { UnpackedCache } from '../../server/src/unpack/unpackedCache.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { readAll, MemorySource } from '../support/memorySource.ts';
@@ -13,12 +13,12 @@ import { SPARSE_TARS } from '../support/sparseTars.ts';
 import { tarball } from '../support/tarball.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
-interface Found {
+interface ListedFiles {
   readonly files: Readonly<Record<string, string>>;
   readonly problem: string | undefined;
 }
 
-async function entriesOf(tar: Uint8Array, limits: Partial<Limits> = {}): Promise<Found> {
+async function entriesOf(tar: Uint8Array, limits: Partial<Limits> = {}): Promise<ListedFiles> {
   const files: Record<string, string> = {};
   try {
     for await (const { name, source } of tarEntries(new MemorySource(tar), { ...LIMITS, ...limits }))
@@ -67,7 +67,7 @@ describe('tar', () => {
   it('lists files with PAX names', async () => {
     for (const isPax of [true, false]) {
       const tar = await tarball(bytes, isPax);
-      assert.equal(packingOf(tar), 'tar');
+      assert.equal(archiveFormatOf(tar), 'tar');
       assert.deepEqual(await entriesOf(tar), { files, problem: undefined });
     }
   });
@@ -79,15 +79,17 @@ describe('tar', () => {
       [gnuHeader('./', 7, 'D'), blocks('Ya.log\0'), gnuHeader('a.log', 3, '0'), blocks('one')],
     ].map((parts) => Buffer.concat(parts));
     for (const tar of archives) {
-      assert.equal(packingOf(tar), 'tar');
+      assert.equal(archiveFormatOf(tar), 'tar');
       assert.deepEqual(await entriesOf(tar), { files: { 'a.log': 'one' }, problem: undefined });
-      for await (const entry of tarEntries(new MemorySource(tar), LIMITS, {}, (why) => assert.fail(why)))
+      for await (const entry of tarEntries(new MemorySource(tar), LIMITS, {}, (reason) =>
+        assert.fail(reason),
+      ))
         assert.ok(entry);
     }
   });
 
   it('identifies the legacy lz4 format', () =>
-    assert.equal(packingOf(Buffer.from('02214c18', 'hex')), 'legacy lz4'));
+    assert.equal(archiveFormatOf(Buffer.from('02214c18', 'hex')), 'legacy lz4'));
 
   it('lists files with GNU long names, and skips folders', async () => {
     const tar = Buffer.concat([

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { bytesSource } from '../../server/src/reading/source/byteSource.ts';
-import { packingOf } from '../../server/src/unpack/packing.ts';
+import { archiveFormatOf } from '../../server/src/unpack/archiveFormat.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 
-const HEAD = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1];
+const HEADER = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1];
 /** The literal `abc`, then a copy of nine bytes from distance three. */
 const BLOCK = [12, (3 - 1) << 2, 0x61, 0x62, 0x63, ((9 - 4) << 2) | 1, 3];
 
 const stream = (...blocks: readonly (readonly number[])[]): Uint8Array =>
-  Uint8Array.from([...HEAD, ...blocks.flatMap((block) => [0, 0, 0, block.length, ...block])]);
+  Uint8Array.from([...HEADER, ...blocks.flatMap((block) => [0, 0, 0, block.length, ...block])]);
 
 async function unpack(bytes: Uint8Array): Promise<{ text: string; problem: string | undefined }> {
-  assert.equal(packingOf(bytes), 'snappy');
+  assert.equal(archiveFormatOf(bytes), 'snappy');
   const { source, problem } = await unpackFile(bytesSource(bytes), 'snappy');
   const text = new Uint8Array(source.size);
   await source.read(text, 0);

@@ -1,48 +1,48 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { archiveFormatOf } from '../../server/src/unpack/archiveFormat.ts';
 import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
-import { packingOf } from '../../server/src/unpack/packing.ts';
-import { isStream, type StreamPacking } from '../../server/src/unpack/unpackers.ts';
+import { isCompressionFormat, type CompressionFormat } from '../../server/src/unpack/unpackers.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { COMPRESSED, UNCOMPRESSED_TEXT } from '../support/compressedText.ts';
 import { readAll, MemorySource } from '../support/memorySource.ts';
 
 async function unpack(
   bytes: Uint8Array,
-  packing: StreamPacking,
+  format: CompressionFormat,
   limits: Partial<Limits> = {},
 ): Promise<{ readonly text: string; readonly problem: string | undefined }> {
-  const { source, problem } = await unpackFile(new MemorySource(bytes), packing, { ...LIMITS, ...limits });
+  const { source, problem } = await unpackFile(new MemorySource(bytes), format, { ...LIMITS, ...limits });
   return { text: (await readAll(source)).toString(), problem };
 }
 
 const intact = { text: UNCOMPRESSED_TEXT, problem: undefined };
 
 for (const [name, bytes] of Object.entries({ ...COMPRESSED, gzip: gzipSync(UNCOMPRESSED_TEXT) })) {
-  const packing = name as StreamPacking;
+  const format = name as CompressionFormat;
 
-  describe(packing, () => {
+  describe(format, () => {
     it('is identified by its first bytes, and decompressed', async () => {
-      assert.equal(packingOf(bytes), packing);
-      assert.ok(isStream(packing));
-      assert.deepEqual(await unpack(bytes, packing), intact);
+      assert.equal(archiveFormatOf(bytes), format);
+      assert.ok(isCompressionFormat(format));
+      assert.deepEqual(await unpack(bytes, format), intact);
     });
 
     it('may consist of several concatenated streams', async () => {
       const twice = Buffer.concat([bytes, bytes]);
-      assert.deepEqual(await unpack(twice, packing), {
+      assert.deepEqual(await unpack(twice, format), {
         ...intact,
         text: UNCOMPRESSED_TEXT + UNCOMPRESSED_TEXT,
       });
     });
 
     it('gives all data before a truncation or trailing garbage, and reports the problem', async () => {
-      const garbage = await unpack(Buffer.concat([bytes, Buffer.from('no more of it')]), packing);
+      const garbage = await unpack(Buffer.concat([bytes, Buffer.from('no more of it')]), format);
       assert.equal(garbage.text, UNCOMPRESSED_TEXT);
       assert.match(garbage.problem ?? '', /bytes (?:of trailing garbage after the|are not) \w+ data/);
       for (let length = 1; length < bytes.length; length += 37) {
-        const { text, problem } = await unpack(bytes.subarray(0, length), packing);
+        const { text, problem } = await unpack(bytes.subarray(0, length), format);
         assert.ok(UNCOMPRESSED_TEXT.startsWith(text));
         assert.match(problem ?? '', /truncated|corrupt|are not \w+ data/, `${length} bytes`);
       }
@@ -52,14 +52,14 @@ for (const [name, bytes] of Object.entries({ ...COMPRESSED, gzip: gzipSync(UNCOM
       for (let at = 0; at < bytes.length; at += 13) {
         const changed = Buffer.from(bytes);
         changed[at]! ^= 0x10;
-        const { text, problem } = await unpack(changed, packing);
+        const { text, problem } = await unpack(changed, format);
         assert.ok(problem !== undefined || text === UNCOMPRESSED_TEXT, `byte ${at}`);
       }
     });
 
     it('stops at a limit', async () => {
       assert.match(
-        (await unpack(bytes, packing, { bytes: 1000 })).problem ?? '',
+        (await unpack(bytes, format, { bytes: 1000 })).problem ?? '',
         /^the uncompressed size exceeds/,
       );
     });

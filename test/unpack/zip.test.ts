@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import type { SkipReason } from '../../server/src/unpack/archiveFormat.ts';
 import { unpackDeflate } from '../../server/src/unpack/inflate.ts';
 import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
-import type { SkipReason } from '../../server/src/unpack/packing.ts';
 import { checkedBytes, compressedBytesOf, zipEntries } from '../../server/src/unpack/zip.ts';
 import { readAll, MemorySource } from '../support/memorySource.ts';
 import { zipFile } from '../support/zipFile.ts';
 
-interface Found {
+interface ListedFiles {
   readonly files: Record<string, string>;
   readonly passed: Partial<Record<SkipReason, string[]>>;
   readonly problem: string | undefined;
 }
 
-async function extract(zip: Uint8Array, limits: Partial<Limits> = {}): Promise<Found> {
+async function extract(zip: Uint8Array, limits: Partial<Limits> = {}): Promise<ListedFiles> {
   const source = new MemorySource(zip);
   const files: Record<string, string> = {};
   const passed: Partial<Record<SkipReason, string[]>> = {};
-  const onSkipped = (why: SkipReason, name: string): void => void (passed[why] ??= []).push(name);
+  const onSkipped = (reason: SkipReason, name: string): void => void (passed[reason] ??= []).push(name);
   try {
     for await (const entry of zipEntries(source, { ...LIMITS, ...limits }, {}, onSkipped)) {
       const compressed = await compressedBytesOf(source, entry);

@@ -14,11 +14,11 @@ const TEXT =
  * {@link TEXT} compressed by zstd 1.5: from a file, whose size it knows, and from a pipe, whose size it does
  * not.
  */
-const PACKED = Buffer.from(
+const FROM_FILE = Buffer.from(
   'KLUv/SS5PQMA4sYTFrAnHYhtml5uxkTanaS9oaRrC8gOGQQAwYAILwntTcy9FzrN7JXo4g89XXQa491j6SxqpCycots5hQEW7hEGz2CG95WhX0QYPBA7XTzuRAcAKAkCho8QhuQMPEkDGuEinkj1BHeZkhc=',
   'base64',
 );
-const PIPED = Buffer.from(
+const FROM_PIPE = Buffer.from(
   'KLUv/QRYLQMAEgcUFpA36VW/FGCNMXa/rX30/65e9GNsV5wAwaAINcpXUo7Tek3143Sopt0DdVp15C7pTNULYkIXFqvespgDF6QijI/hkMtjyKyNMD6S67SPMhEGACgJAoaPEMZUzEEDt8QTqZ53mZIX',
   'base64',
 );
@@ -38,22 +38,22 @@ const unpackText = async (bytes: Uint8Array): Promise<[string, string | undefine
 
 describe('zstd', () => {
   it('decompresses the output of zstd, and verifies its checksum', async () => {
-    assert.deepEqual(await unpackText(PACKED), [TEXT, undefined]);
-    assert.deepEqual(await unpackText(PIPED), [TEXT, undefined]);
+    assert.deepEqual(await unpackText(FROM_FILE), [TEXT, undefined]);
+    assert.deepEqual(await unpackText(FROM_PIPE), [TEXT, undefined]);
     assert.deepEqual(await unpackText(new Uint8Array()), ['', undefined]);
   });
 
   it('decompresses concatenated frames, and ignores skippable ones', async () => {
     const skippable = Buffer.from([0x5a, 0x2a, 0x4d, 0x18, 3, 0, 0, 0, 1, 2, 3]);
     assert.deepEqual(
-      await unpackText(Buffer.concat([PIPED, skippable, zstdFrame(Buffer.from('more')), skippable])),
+      await unpackText(Buffer.concat([FROM_PIPE, skippable, zstdFrame(Buffer.from('more')), skippable])),
       [`${TEXT}more`, undefined],
     );
   });
 
   it('gives the data before trailing garbage', async () => {
     const [text, problem] = await unpackText(
-      Buffer.concat([PIPED, Buffer.from('stale bytes of an older seal')]),
+      Buffer.concat([FROM_PIPE, Buffer.from('stale bytes of an older seal')]),
     );
     assert.deepEqual([text, problem], [TEXT, 'the last 28 bytes are not zstd data']);
   });
@@ -72,8 +72,8 @@ describe('zstd', () => {
   });
 
   it('detects a changed byte by the checksum, or fails before it', async () => {
-    for (let at = 4; at < PIPED.length; at++) {
-      const changed = Buffer.from(PIPED);
+    for (let at = 4; at < FROM_PIPE.length; at++) {
+      const changed = Buffer.from(FROM_PIPE);
       changed[at]! ^= 0x10;
       const [text, problem] = await unpackText(changed);
       assert.ok(problem !== undefined || text === TEXT, `byte ${at} gives ${JSON.stringify(text)}`);
@@ -93,7 +93,7 @@ describe('zstd', () => {
       assert.match(problem ?? '', pattern);
       assert.ok(text.length <= 1 << 20);
     }
-    const many = Buffer.concat(Array.from({ length: 5 }, () => PIPED));
+    const many = Buffer.concat(Array.from({ length: 5 }, () => FROM_PIPE));
     assert.match((await unpack(many, { entries: 4 })).problem ?? '', /more than 4 zstd frames/);
   });
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { csvLineOrder, csvLog } from '../../server/src/files/packed/exportedLog.ts';
-import { exportKindOf } from '../../server/src/files/packed/exports.ts';
-import { openEditor } from '../support/testEditor.ts';
+import { csvLineOrder, csvLog } from '../../server/src/files/archives/exportedLog.ts';
+import { exportKindOf } from '../../server/src/files/archives/exports.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
+import { openEditor } from '../support/testEditor.ts';
 
 /** Converts a CSV text to a log, and appends any error. */
 async function logOf(csv: string): Promise<string> {

@@ -3,9 +3,9 @@ import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { jsonLog } from '../../server/src/files/packed/exportedLog.ts';
-import { exportKindOf } from '../../server/src/files/packed/exports.ts';
-import { rearrangedLog } from '../../server/src/files/packed/rearrangedLog.ts';
+import { jsonLog } from '../../server/src/files/archives/exportedLog.ts';
+import { exportKindOf } from '../../server/src/files/archives/exports.ts';
+import { rearrangedLog } from '../../server/src/files/archives/rearrangedLog.ts';
 import {
   bundleRequests,
   type Correlation,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { Bundles } from '../../server/src/files/archives/bundles.ts';
+import { UnpackedStore } from '../../server/src/files/archives/unpackedStore.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
-import { Bundles } from '../../server/src/files/packed/bundles.ts';
-import { UnpackedStore } from '../../server/src/files/packed/unpackedStore.ts';
 import { searchLog } from '../../server/src/files/searchLog.ts';
 import { parseBundleUri } from '../../server/src/protocol/documentUris.ts';
 import { ArchiveFolder, tarGz } from '../support/archiveFolder.ts';

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { LogReader } from '../../server/src/files/logReader.ts';
-import { alreadyRead, readOnce } from '../../server/src/files/perLog.ts';
+import { alreadyRead, readOnce } from '../../server/src/files/passResults.ts';
 import { type PassName, passes as allPasses } from '../../server/src/passes/registry.ts';
 import { sessionTable } from '../../server/src/passes/sessionTable.ts';
 import { textSource } from '../../server/src/reading/source/byteSource.ts';

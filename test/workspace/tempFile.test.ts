@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readlinkSync } from 'node:fs';
 import { it } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { STORE_LIMITS, UnpackedStore } from '../../server/src/files/packed/unpackedStore.ts';
+import { STORE_LIMITS, UnpackedStore } from '../../server/src/files/archives/unpackedStore.ts';
 import { ArchiveFolder } from '../support/archiveFolder.ts';
 
 setFlagsFromString('--expose-gc');

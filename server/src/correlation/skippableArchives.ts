@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { firstStampOf } from '../files/packed/packedLog.ts';
+import { firstStampOf } from '../files/archives/archivedLog.ts';
 import { type Instant, shift } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { LogHits } from '../protocol/correlation.ts';

@@ -2,12 +2,12 @@ import { t } from '@vscode/l10n';
 import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
+import { Bundles } from './archives/bundles.ts';
 import { notesLog } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
 import { isLog, type LogFile, openLogText, orDated, type Unusable } from './logFile.ts';
 import { LogReader } from './logReader.ts';
 import { openLogFile } from './openLogFile.ts';
-import { Bundles } from './packed/bundles.ts';
 import { viewThrough } from './slices/sliceView.ts';
 
 /** Texts that an editor holds in memory. They take precedence over the disk. */

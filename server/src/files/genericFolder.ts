@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { ownerOf } from './packed/bundleName.ts';
+import { ownerOf } from './archives/bundleName.ts';
 
 /** Folder names that describe the content but identify no server. */
 const GENERIC = new Set(

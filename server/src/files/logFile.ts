@@ -13,12 +13,17 @@ import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { OnLines } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt, textSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
-import { isUnread, MAGIC_BYTES, packingOf, unpackByProgram } from '../unpack/packing.ts';
+import {
+  isUnsupported,
+  MAGIC_BYTES,
+  archiveFormatOf,
+  unsupportedFormatAdvice,
+} from '../unpack/archiveFormat.ts';
+import { csvExportIn, jsonExportIn, rearrangedUri } from './archives/exports.ts';
 import { type Attachment, describeForeign } from './attachment.ts';
 import type { Decoded } from './binary/binaryKind.ts';
 import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
-import { csvExportIn, jsonExportIn, rearrangedUri } from './packed/exports.ts';
 import { runOnce } from './runOnce.ts';
 import { cacheIfSmall } from './smallLogs.ts';
 
@@ -198,11 +203,11 @@ export async function logOf(
 ): Promise<LogFile | Unusable> {
   const bytes = new Uint8Array(Math.min(MAGIC_BYTES, source.size));
   await source.read(bytes, 0);
-  const packing = packingOf(bytes);
-  if (packing) {
-    const reason = isUnread(packing)
-      ? unpackByProgram(packing)
-      : t('archive or compressed file ({0}); open it as a log bundle', packing);
+  const format = archiveFormatOf(bytes);
+  if (format) {
+    const reason = isUnsupported(format)
+      ? unsupportedFormatAdvice(format)
+      : t('archive or compressed file ({0}); open it as a log bundle', format);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
   const describeExport = (found: Pick<Unusable, 'reason' | 'readAs'>): Unusable => ({

@@ -5,7 +5,7 @@ import type { Dialect } from '../log/format.ts';
 import { timed } from '../log/timings.ts';
 import { dialectOf } from '../passes/dialectOf.ts';
 import { joinTimeIndexes, joinIds, resumeAt } from '../passes/growth.ts';
-import { type KeptIndex, IndexCache, keyOf } from '../passes/indexCache.ts';
+import { type CachedIndex, IndexCache, keyOf } from '../passes/indexCache.ts';
 import {
   indexWithScanner,
   indexSource,
@@ -72,7 +72,7 @@ export class LogReader {
    * `script` is the script for reader threads. Without it, logs are read on the calling thread. See
    * {@link Threads} for the options.
    */
-  constructor(script?: string, options?: { readonly givesWay?: boolean }) {
+  constructor(script?: string, options?: { readonly isLowPriority?: boolean }) {
     this.#threads = threadsFor(script, options);
     this.#runner = this.#threads && new PassRunner(this.#threads);
   }
@@ -194,12 +194,12 @@ export class LogReader {
   }
 
   /** Returns the index of exactly this state of a log, if there is one. */
-  async #currentIndexOf(log: LogOnDisk): Promise<KeptIndex | undefined> {
+  async #currentIndexOf(log: LogOnDisk): Promise<CachedIndex | undefined> {
     const index = await this.#find(await identityOf(log));
     return index?.fingerprint === log.fingerprint ? index : undefined;
   }
 
-  async #indexOf(log: LogOnDisk, ids: boolean, control: TaskControl): Promise<KeptIndex> {
+  async #indexOf(log: LogOnDisk, ids: boolean, control: TaskControl): Promise<CachedIndex> {
     const { path, fingerprint } = log;
     const identity = await identityOf(log);
     return this.#queue.run(queueKeyOf(identity), control.signal, async () => {
@@ -208,7 +208,7 @@ export class LogReader {
       const earlier = found && wasEdited(found, log) ? undefined : found;
       if (!earlier) this.#savedBytes.delete(keyOf(identity));
       const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, control);
-      const index: KeptIndex = { ...joinIndexes(earlier, read), path, fingerprint };
+      const index: CachedIndex = { ...joinIndexes(earlier, read), path, fingerprint };
       this.#cache.keep(index);
       await this.#save(index);
       return index;
@@ -221,7 +221,7 @@ export class LogReader {
    */
   async #read(
     log: OpenedLog,
-    earlier: KeptIndex | undefined,
+    earlier: CachedIndex | undefined,
     ids: boolean,
     control: TaskControl,
   ): Promise<LogIndex> {
@@ -262,11 +262,11 @@ export class LogReader {
     );
   }
 
-  async #find(identity: IndexKey): Promise<KeptIndex | undefined> {
+  async #find(identity: IndexKey): Promise<CachedIndex | undefined> {
     return this.#cache.find(identity) ?? this.#load(identity);
   }
 
-  async #load(identity: IndexKey): Promise<KeptIndex | undefined> {
+  async #load(identity: IndexKey): Promise<CachedIndex | undefined> {
     if (identity.size < SMALL_BYTES) return undefined;
     const index = await this.#store?.load(identity);
     if (index?.dialect !== identity.dialect) return undefined;
@@ -276,7 +276,7 @@ export class LogReader {
   }
 
   /** Stores an index, unless the log has gained only a few lines, which are quick to reread. */
-  async #save(index: KeptIndex): Promise<void> {
+  async #save(index: CachedIndex): Promise<void> {
     const { byte } = resumeAt(index.timeIndex);
     const growthBytes = byte - (this.#savedBytes.get(keyOf(index)) ?? -Infinity);
     if (!this.#store || byte < SMALL_BYTES || (growthBytes >= 0 && growthBytes < SMALL_BYTES)) return;
@@ -288,7 +288,9 @@ export class LogReader {
 const noThreadsMessage = (): string => t('no worker threads are available');
 
 /** The key under which the index of a log is found. */
-type IndexKey = Pick<KeptIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { readonly size: number };
+type IndexKey = Pick<CachedIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & {
+  readonly size: number;
+};
 
 const queueKeyOf = ({ beginning, dialect }: IndexKey): string => `${beginning} ${dialect}`;
 
@@ -302,13 +304,13 @@ async function identityOf(log: LogOnDisk): Promise<IndexKey> {
  * Whether a file was changed or replaced without growing. The digest covers only samples, so it may miss
  * that.
  */
-function wasEdited(index: KeptIndex, { path, fingerprint }: LogOnDisk): boolean {
+function wasEdited(index: CachedIndex, { path, fingerprint }: LogOnDisk): boolean {
   const [before, now] = [parseFingerprint(index.fingerprint), parseFingerprint(fingerprint)];
   return index.path === path && !(before && now?.ino === before.ino && now.size > before.size);
 }
 
 /** Appends an index that was resumed from the end of an earlier one. */
-function joinIndexes(earlier: KeptIndex | undefined, index: LogIndex): LogIndex {
+function joinIndexes(earlier: CachedIndex | undefined, index: LogIndex): LogIndex {
   if (!earlier || (index.timeIndex.offsets[0] ?? 0) === 0) return index;
   const timeIndex = joinTimeIndexes(earlier.timeIndex, index.timeIndex);
   if (!earlier.ids || !index.ids) return { ...index, timeIndex };
@@ -316,7 +318,7 @@ function joinIndexes(earlier: KeptIndex | undefined, index: LogIndex): LogIndex 
 }
 
 /** Whether the indexed part of a log is unchanged. */
-const isGrownFrom = ({ timeIndex, seal }: KeptIndex, source: ByteSource): Promise<boolean> =>
+const isGrownFrom = ({ timeIndex, seal }: CachedIndex, source: ByteSource): Promise<boolean> =>
   matchesSeal(source, seal, resumeAt(timeIndex).byte);
 
 /**
@@ -324,11 +326,11 @@ const isGrownFrom = ({ timeIndex, seal }: KeptIndex, source: ByteSource): Promis
  * growing.
  */
 async function withIds(
-  latest: KeptIndex,
-  earlier: KeptIndex,
+  latest: CachedIndex,
+  earlier: CachedIndex,
   ids: IdFilters,
   dialect: Dialect,
-): Promise<KeptIndex | undefined> {
+): Promise<CachedIndex | undefined> {
   if (latest.fingerprint === earlier.fingerprint) return { ...latest, ids };
   return withLog(latest.path, async (source) => {
     if (!(await isGrownFrom(earlier, source))) return undefined;

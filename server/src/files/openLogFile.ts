@@ -6,15 +6,15 @@ import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import { hasCrLineEnds } from '../reading/text/lineEnds.ts';
 import { UTF16_HEAD_BYTES, utf16In } from '../reading/text/utf16.ts';
+import { openArchivedLog } from './archives/archivedLog.ts';
+import { fileContent } from './archives/content.ts';
+import { UnpackedStore } from './archives/unpackedStore.ts';
 import { binaryLog } from './binary/binaryLog.ts';
 import { isNote } from './discover.ts';
 import { MAX_NOTES_BYTES, notesLog } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
 import { type LogFile, logOf, readingProblem, type Unusable } from './logFile.ts';
 import { LogReader } from './logReader.ts';
-import { fileContent } from './packed/packedContent.ts';
-import { openPackedLog } from './packed/packedLog.ts';
-import { UnpackedStore } from './packed/unpackedStore.ts';
 
 /**
  * Opens and recognises the file at a `file:` URI. Never rejects: an unreadable file is returned as
@@ -41,7 +41,7 @@ export async function openLogFile(
         if (notes) return notes;
       }
       if (utf16In(head) || hasCrLineEnds(head))
-        return { ...(await openPackedLog(uri, path, await fileContent(path), store, reader)), fingerprint };
+        return { ...(await openArchivedLog(uri, path, await fileContent(path), store, reader)), fingerprint };
       const file = cachedFile(path, fingerprint);
       const text = await withoutHole(source);
       const read: LogFile['read'] = (use) => file.read(async (whole) => use(await withoutHole(whole)));

@@ -2,7 +2,7 @@
  * The period before a record that contains its cause. Its length may depend on settings that are not in the
  * record.
  */
-export type Timeout = QuorumTimeout | SessionTimeout | OwnLength;
+export type Timeout = QuorumTimeout | SessionTimeout | ReportedDuration;
 
 /** A connection between leader and learner timed out. */
 export interface QuorumTimeout {
@@ -32,7 +32,7 @@ export interface SessionTimeout {
 }
 
 /** The record reports a duration, and is written at its end. */
-export interface OwnLength {
+export interface ReportedDuration {
   readonly kind: 'itself';
   readonly ms: number;
 }

@@ -2,14 +2,14 @@ import { resumeAt } from './growth.ts';
 import type { LogIndex } from './indexLog.ts';
 
 /** The index of a file, with the state in which it was read. */
-export interface KeptIndex extends LogIndex {
+export interface CachedIndex extends LogIndex {
   readonly path: string;
   /** The file's fingerprint when it was read. */
   readonly fingerprint: string;
 }
 
 /** Returns the key of one log. Several logs in a file differ by their dialects. */
-export const keyOf = ({ path, dialect }: Pick<KeptIndex, 'path' | 'dialect'>): string =>
+export const keyOf = ({ path, dialect }: Pick<CachedIndex, 'path' | 'dialect'>): string =>
   `${path}\n${dialect}`;
 
 /** The total size of all indexes. The least recently used are dropped first. */
@@ -24,7 +24,7 @@ const OVERHEAD_BYTES = 1000;
  */
 export class IndexCache {
   /** By beginning, then by {@link keyOf}; the least recently used beginnings first. */
-  readonly #indexes = new Map<string, Map<string, KeptIndex>>();
+  readonly #indexes = new Map<string, Map<string, CachedIndex>>();
   #bytes = 0;
 
   get isEmpty(): boolean {
@@ -36,8 +36,8 @@ export class IndexCache {
    * then the largest file that may be an earlier state of this one.
    */
   find(
-    file: Pick<KeptIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { size: number },
-  ): KeptIndex | undefined {
+    file: Pick<CachedIndex, 'path' | 'beginning' | 'fingerprint' | 'dialect'> & { size: number },
+  ): CachedIndex | undefined {
     const sameBeginning = this.#indexes.get(file.beginning);
     if (!sameBeginning) return undefined;
     const candidates = [...sameBeginning.values()].filter(
@@ -50,8 +50,8 @@ export class IndexCache {
     );
   }
 
-  keep(index: KeptIndex): void {
-    const sameBeginning = this.#indexes.get(index.beginning) ?? new Map<string, KeptIndex>();
+  keep(index: CachedIndex): void {
+    const sameBeginning = this.#indexes.get(index.beginning) ?? new Map<string, CachedIndex>();
     this.#bytes += bytesOf(index) - bytesOf(sameBeginning.get(keyOf(index)));
     sameBeginning.set(keyOf(index), index);
     this.#indexes.delete(index.beginning);
@@ -64,7 +64,7 @@ export class IndexCache {
   }
 }
 
-function bytesOf(index: KeptIndex | undefined): number {
+function bytesOf(index: CachedIndex | undefined): number {
   if (!index) return 0;
   const { timeIndex, ids } = index;
   const bytesOfIds = ids ? ids.starts.byteLength + ids.bits.byteLength : 0;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type TimeIndex, timeIndexOf } from '../reading/indexing/timeIndex.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
-import { type KeptIndex, keyOf } from './indexCache.ts';
+import { type CachedIndex, keyOf } from './indexCache.ts';
 
 /**
  * Stores indexes on disk, one small file per large log. It never fails: an index that cannot be written or
@@ -18,22 +18,22 @@ export class IndexStore {
    * Loads the index of a log with the same beginning: under the same path, or else under another, as after a
    * rotation.
    */
-  async load(log: IndexEntry): Promise<KeptIndex | undefined> {
+  async load(log: IndexEntry): Promise<CachedIndex | undefined> {
     return (await this.#read(entryName(log))) ?? this.#readByBeginning(log.beginning);
   }
 
-  save(index: KeptIndex): Promise<void> {
+  save(index: CachedIndex): Promise<void> {
     return this.#folder.write(entryName(index), encode(index));
   }
 
-  async #readByBeginning(beginning: string): Promise<KeptIndex | undefined> {
+  async #readByBeginning(beginning: string): Promise<CachedIndex | undefined> {
     const similar = (await this.#folder.names()).find(
       (name): name is EntryName => name.startsWith(beginning) && name.endsWith(EXTENSION),
     );
     return similar && this.#read(similar);
   }
 
-  async #read(name: EntryName): Promise<KeptIndex | undefined> {
+  async #read(name: EntryName): Promise<CachedIndex | undefined> {
     const bytes = await this.#folder.read(name);
     return bytes && decode(bytes);
   }
@@ -42,7 +42,7 @@ export class IndexStore {
 /** Earlier versions wrote entries with this extension too, so the cache folder prunes them as well. */
 const EXTENSION = '.fences';
 
-type IndexEntry = Pick<KeptIndex, 'path' | 'beginning' | 'dialect'>;
+type IndexEntry = Pick<CachedIndex, 'path' | 'beginning' | 'dialect'>;
 
 const entryName = (log: IndexEntry): EntryName =>
   `${log.beginning}-${createHash('sha1').update(keyOf(log)).digest('hex')}${EXTENSION}`;
@@ -51,7 +51,7 @@ const entryName = (log: IndexEntry): EntryName =>
 const VERSION = 7;
 const ROW_LENGTH = 6;
 
-interface EntryHeader extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
+interface EntryHeader extends Omit<CachedIndex, 'timeIndex' | 'ids'> {
   readonly version: number;
   readonly size: number;
   readonly lineCount: number;
@@ -60,7 +60,7 @@ interface EntryHeader extends Omit<KeptIndex, 'timeIndex' | 'ids'> {
   readonly ids?: { readonly cells: number; readonly bytes: number };
 }
 
-function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
+function encode({ timeIndex, ids, ...rest }: CachedIndex): Buffer {
   const { count, offsets, lines, min, max, recordCounts, setbacks } = timeIndex;
   const header: EntryHeader = {
     ...rest,
@@ -86,7 +86,7 @@ function encode({ timeIndex, ids, ...rest }: KeptIndex): Buffer {
 const bytesOf = ({ buffer, byteOffset, byteLength }: Float64Array | Uint32Array): Buffer =>
   Buffer.from(buffer, byteOffset, byteLength);
 
-function decode(bytes: Buffer): KeptIndex | undefined {
+function decode(bytes: Buffer): CachedIndex | undefined {
   const start = 4 + bytes.readUInt32LE(0);
   const header = JSON.parse(bytes.toString('utf8', 4, start)) as EntryHeader;
   const { version, count, size, lineCount, ids, ...rest } = header;

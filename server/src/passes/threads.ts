@@ -27,7 +27,10 @@ const YOUNG_GENERATION_MB = 12;
 const URGENCIES: readonly Urgency[] = ['search', 'index', 'soon', 'later', 'background'];
 
 /** Creates threads that run a bundle of worker.ts. Undefined if the bundle does not exist. */
-export const threadsFor = (script?: string, options?: { readonly givesWay?: boolean }): Threads | undefined =>
+export const threadsFor = (
+  script?: string,
+  options?: { readonly isLowPriority?: boolean },
+): Threads | undefined =>
   script !== undefined && existsSync(script) ? new Threads(script, options) : undefined;
 
 /** Thrown if a thread exits during a job, because it ran out of memory or was terminated. */
@@ -46,16 +49,16 @@ export class Threads {
   readonly #idle = new Map<Worker, NodeJS.Timeout>();
   #busy = 0;
   #inBackground = 0;
-  readonly #givesWay: boolean;
+  readonly #isLowPriority: boolean;
   #build: string | undefined;
 
   /**
    * `script` is the bundle of worker.ts. With `isLowPriority`, the threads run at a lower priority than the
    * one that answers requests. Turn it off if that thread only waits for them.
    */
-  constructor(script: string, { givesWay = true }: { readonly givesWay?: boolean } = {}) {
+  constructor(script: string, { isLowPriority = true }: { readonly isLowPriority?: boolean } = {}) {
     this.#script = script;
-    this.#givesWay = givesWay;
+    this.#isLowPriority = isLowPriority;
   }
 
   /**
@@ -119,7 +122,7 @@ export class Threads {
   }
 
   #hasFreeThread(urgency: Urgency): boolean {
-    const ignoresBackgroundJobs = this.#givesWay && urgency !== 'background';
+    const ignoresBackgroundJobs = this.#isLowPriority && urgency !== 'background';
     return this.#busy - (ignoresBackgroundJobs ? this.#inBackground : 0) < MAX_THREADS;
   }
 
@@ -163,7 +166,7 @@ export class Threads {
   }
 
   #startThread(): Worker {
-    const shared: WorkerData = { kernel: kernelCode(), givesWay: this.#givesWay };
+    const shared: WorkerData = { kernel: kernelCode(), isLowPriority: this.#isLowPriority };
     const worker = new Worker(this.#script, {
       execArgv: [],
       workerData: shared,

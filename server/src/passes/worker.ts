@@ -80,15 +80,15 @@ export interface WorkerData {
    * Whether it runs at a lower priority than the thread that answers. Searches never do, because the user is
    * waiting.
    */
-  readonly givesWay: boolean;
+  readonly isLowPriority: boolean;
 }
 
-const { kernel, givesWay } = (workerData ?? {}) as Partial<WorkerData>;
+const { kernel, isLowPriority } = (workerData ?? {}) as Partial<WorkerData>;
 if (kernel) shareKernel(kernel);
 parentPort?.on('message', (request: JobRequest) => void runJob(request));
 
 async function runJob({ job, cancelled }: JobRequest): Promise<void> {
-  setLowPriority(givesWay === true && job.kind !== 'find');
+  setLowPriority(isLowPriority === true && job.kind !== 'find');
   const send = (message: WorkerMessage, transferred: ArrayBuffer[] = []): void =>
     parentPort?.postMessage(message, transferred);
   let reported = 0;

@@ -38,7 +38,7 @@ export function useCache(isUsed: boolean): void {
  * Creates the reader for one command. Its threads get a lower priority only if the main thread answers
  * requests meanwhile.
  */
-export function commandReader(options: { readonly givesWay: boolean }): LogReader {
+export function commandReader(options: { readonly isLowPriority: boolean }): LogReader {
   const reader = new LogReader(INDEXER, options);
   if (folder !== undefined) reader.keepIn(folder);
   return reader;

@@ -47,7 +47,7 @@ export async function mcp({ paths, settings }: Arguments): Promise<number> {
  * Creates a workspace that is limited to the named paths. Throws {@link UsageError} if a path does not exist.
  */
 function workspaceOf(paths: readonly string[]): Workspace {
-  const workspace = new Workspace({ unsaved: () => undefined }, commandReader({ givesWay: true }));
+  const workspace = new Workspace({ unsaved: () => undefined }, commandReader({ isLowPriority: true }));
   const entries = paths.map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat) throw new UsageError(`mcp: ${path}: no such file or folder`);

@@ -55,7 +55,7 @@ export async function openPaths(
   limits: EnsembleLimits = { whole: true },
 ): Promise<OpenedPaths> {
   const texts = paths.includes(STDIN_PATH) ? await readStandardInput() : undefined;
-  const catalogue = new LogCatalogue(texts, commandReader({ givesWay: false }));
+  const catalogue = new LogCatalogue(texts, commandReader({ isLowPriority: false }));
   catalogue.bundles.store.keepIn(tmpdir());
   const logs = new Map<string, LogFile>();
   const unusable: Unusable[] = [];

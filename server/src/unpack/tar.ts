@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
+import type { OnSkipped } from './archiveFormat.ts';
 import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, isZeros, LimitReached, type Limits, LIMITS } from './limits.ts';
-import type { OnSkipped } from './packing.ts';
 import { hasTarChecksum, TAR_BLOCK } from './tarHeader.ts';
 import { paddedSize, readMember } from './tarMember.ts';
 import { sparseSource, type SparseMap } from './tarSparse.ts';

@@ -2,7 +2,7 @@ import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { CompressedBytes } from './compressedBytes.ts';
 import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
-import { type StreamPacking, unpackStream } from './unpackers.ts';
+import { type CompressionFormat, unpackStream } from './unpackers.ts';
 
 /** A file that was decompressed into memory. */
 export interface UnpackedFile {
@@ -18,13 +18,13 @@ export interface UnpackedFile {
  */
 export async function unpackFile(
   source: ByteSource,
-  packing: StreamPacking,
+  format: CompressionFormat,
   limits: Limits = LIMITS,
   control: TaskControl = {},
 ): Promise<UnpackedFile> {
   const unpacked = new CompressedBytes();
   try {
-    for await (const bytes of unpackStream(packing)(source, limits, control)) await unpacked.add(bytes);
+    for await (const bytes of unpackStream(format)(source, limits, control)) await unpacked.add(bytes);
     unpacked.end();
     return { source: unpacked, problem: undefined };
   } catch (error) {
@@ -37,14 +37,14 @@ export async function unpackFile(
 /** Decompresses the first bytes of a file: at least `count`, if that many are intact. */
 export async function unpackHead(
   source: ByteSource,
-  packing: StreamPacking,
+  format: CompressionFormat,
   count: number,
 ): Promise<{ readonly bytes: Uint8Array; readonly problem: string | undefined }> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   let problem: string | undefined;
   try {
-    for await (const bytes of unpackStream(packing)(source)) {
+    for await (const bytes of unpackStream(format)(source)) {
       chunks.push(bytes);
       size += bytes.length;
       if (size >= count) break;

@@ -1,7 +1,7 @@
+import type { ArchiveFormat } from './archiveFormat.ts';
 import { unpackBzip2 } from './bzip2.ts';
 import { unpackGzip } from './gzip.ts';
 import { unpackLz4 } from './lz4.ts';
-import type { Packing } from './packing.ts';
 import { unpackSnappy } from './snappy.ts';
 import { withinLimits } from './withinLimits.ts';
 import { unpackXz } from './xz.ts';
@@ -17,13 +17,13 @@ const UNPACKERS = {
 };
 
 /** A compression format for a single file, which is decompressed sequentially. */
-export type StreamPacking = keyof typeof UNPACKERS;
+export type CompressionFormat = keyof typeof UNPACKERS;
 
-export const isStream = (packing: Packing | undefined): packing is StreamPacking =>
-  packing !== undefined && packing in UNPACKERS;
+export const isCompressionFormat = (format: ArchiveFormat | undefined): format is CompressionFormat =>
+  format !== undefined && format in UNPACKERS;
 
 /**
  * Returns a format's streaming decompressor. It throws Damaged or LimitReached after all intact data, and
  * rejects with the signal's reason or an I/O error.
  */
-export const unpackStream = (packing: StreamPacking): ReturnType<typeof withinLimits> => UNPACKERS[packing];
+export const unpackStream = (format: CompressionFormat): ReturnType<typeof withinLimits> => UNPACKERS[format];

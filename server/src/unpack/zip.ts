@@ -3,8 +3,8 @@ import { crc32 } from 'node:zlib';
 import { type Entry as DirectoryEntry, fromRandomAccessReaderPromise, RandomAccessReader } from 'yauzl';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
+import type { OnSkipped, SkipReason } from './archiveFormat.ts';
 import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
-import type { OnSkipped, SkipReason } from './packing.ts';
 import { isFolder, zipNames } from './zipNames.ts';
 
 /** One file in a zip. */

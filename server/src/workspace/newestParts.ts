@@ -1,6 +1,6 @@
 import { basename, dirname, join } from 'node:path';
+import { firstStampOf } from '../files/archives/archivedLog.ts';
 import type { LogFile } from '../files/logFile.ts';
-import { firstStampOf } from '../files/packed/packedLog.ts';
 import { runOnce } from '../files/runOnce.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { indexSource } from '../passes/indexLog.ts';

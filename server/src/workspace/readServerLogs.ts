@@ -1,5 +1,5 @@
 import type { LogFile } from '../files/logFile.ts';
-import { readOnce } from '../files/perLog.ts';
+import { readOnce } from '../files/passResults.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { withoutPacked } from './nodes/ensemble.ts';

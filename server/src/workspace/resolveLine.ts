@@ -1,6 +1,6 @@
+import { lineOrderOf } from '../files/archives/exports.ts';
 import { findOriginal } from '../files/excerpts/findOriginal.ts';
 import { isLog, type LogFile } from '../files/logFile.ts';
-import { lineOrderOf } from '../files/packed/exports.ts';
 import { partAt } from '../files/partAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { Snapshot } from './snapshot.ts';

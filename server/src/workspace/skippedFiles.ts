@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { t } from '@vscode/l10n';
 import { MAX_FILES } from '../files/discover.ts';
 import { MAX_NOTES_BYTES } from '../files/excerpts/notesLog.ts';
-import { alreadyRead } from '../files/perLog.ts';
+import { alreadyRead } from '../files/passResults.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Names the files that a limit kept from being read. That is known once the servers have been identified. Never rejects. */

@@ -1,7 +1,7 @@
+import type { Bundles } from '../files/archives/bundles.ts';
 import { MANY_FILES } from '../files/discover.ts';
 import { isLog, isFromOtherProgram, type LogFile, type Unusable, withoutReplaced } from '../files/logFile.ts';
 import type { LogReader } from '../files/logReader.ts';
-import type { Bundles } from '../files/packed/bundles.ts';
 import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';

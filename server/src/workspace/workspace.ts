@@ -1,10 +1,15 @@
 import { basename, sep } from 'node:path';
+import {
+  leftOut,
+  type LogsInArchives,
+  logsInside,
+  notOpenedText,
+} from '../files/archives/bundleDiscovery.ts';
 import { LogCatalogue, type OpenTexts } from '../files/catalogue.ts';
 import { discover, discoverNearby, type Discovery, Listings, MANY_FILES } from '../files/discover.ts';
 import { pathOfUri } from '../files/fileUris.ts';
 import { deniedFolder, isFromOtherProgram, type LogFile } from '../files/logFile.ts';
 import type { LogReader } from '../files/logReader.ts';
-import { leftOut, type LogsInside, logsInside, notOpenedText } from '../files/packed/bundleDiscovery.ts';
 import { fileOf } from '../files/partAt.ts';
 import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
 import { within } from '../reading/promises.ts';
@@ -144,7 +149,7 @@ export class Workspace {
   }
 
   /** Describes what was skipped in archives. */
-  #describeSkipped({ notOpened, notes }: LogsInside): string {
+  #describeSkipped({ notOpened, notes }: LogsInArchives): string {
     const descriptions = notes.map((note) => `${this.shownPath(note.uri)}: ${note.reason}`);
     return [notOpenedText(notOpened.length), ...descriptions].filter(Boolean).join('; ');
   }

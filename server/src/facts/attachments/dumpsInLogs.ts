@@ -1,5 +1,5 @@
 import type { LogFile } from '../../files/logFile.ts';
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { THREAD_DUMP } from '../../log/catalogue.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { bytesOfBlocks } from '../../reading/records/block.ts';

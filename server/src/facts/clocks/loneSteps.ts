@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { blockAt, type CachedBlock } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { firstStampOf } from '../../files/packed/packedLog.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { whyTooLargeToExtract } from '../../files/packed/packedLog.ts';
+import { whyTooLargeToExtract } from '../../files/archives/archivedLog.ts';
 import { cached } from '../../log/cached.ts';
 import { type Interval, shift } from '../../log/instant.ts';
 import { isQuorumPort, portOf } from '../../log/ports.ts';

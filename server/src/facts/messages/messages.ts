@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, type Interval } from '../../log/instant.ts';

@@ -1,4 +1,4 @@
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { searchBlocks } from '../../files/searchBlocks.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { truncationOf, type MessageTable, rowsOf, type TableRow } from '../../passes/messageTable.ts';

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { alreadyRead, readOnce } from '../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { type Truncation, truncationOf, rowsOf, type TableRow } from '../../passes/messageTable.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';

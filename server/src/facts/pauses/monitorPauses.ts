@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { alreadyRead, readOnce } from '../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Pause } from '../../protocol/correlation.ts';

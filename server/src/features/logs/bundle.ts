@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { logsInside } from '../../files/archives/bundleDiscovery.ts';
 import { readingProblem, withoutReplaced } from '../../files/logFile.ts';
-import { logsInside } from '../../files/packed/bundleDiscovery.ts';
 import type {
   BundleBytes,
   BundleEntry,

@@ -4,7 +4,7 @@ import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
 import { findPauses } from '../../facts/pauses/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval, stamp } from '../../log/instant.ts';
 import { weightOf, type Level } from '../../log/record.ts';

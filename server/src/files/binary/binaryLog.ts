@@ -1,5 +1,5 @@
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
-import { MAGIC_BYTES } from '../../unpack/packing.ts';
+import { MAGIC_BYTES } from '../../unpack/archiveFormat.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import type { WithSource } from './binaryKind.ts';
 import { kindsOf } from './binaryKinds.ts';

@@ -8,8 +8,8 @@ import { ExportText } from '../../tcpmon/exportText.ts';
 import { hasMagic } from '../../tcpmon/frameHeader.ts';
 import { isBadgerBackup, recogniseDataFile } from '../../tcpmon/recognise.ts';
 import { RecordJoiner } from '../../tcpmon/recordJoiner.ts';
+import { archiveFormatOf } from '../../unpack/archiveFormat.ts';
 import { Damaged, LimitReached } from '../../unpack/limits.ts';
-import { packingOf } from '../../unpack/packing.ts';
 import { tarEntries } from '../../unpack/tar.ts';
 import { unpackHead } from '../../unpack/unpackFile.ts';
 import type { BinaryFile, BinaryKind, DecodedFile, NothingToRead } from '../binary/binaryKind.ts';
@@ -33,7 +33,7 @@ export const tcpmonData: BinaryKind = {
     BACKUP.test(basename(path)) ||
     hasMagic(head) ||
     isBadgerBackup(head) ||
-    ['tar', 'zstd'].includes(packingOf(head) ?? ''),
+    ['tar', 'zstd'].includes(archiveFormatOf(head) ?? ''),
   async open(file) {
     const recognised = await recognise(file.path, file.source, file.head);
     return recognised === undefined || 'refusal' in recognised ? recognised : decodedFile(file, recognised);
@@ -60,12 +60,12 @@ async function recognise(
     return {
       refusal: t('empty tcpmon data file (tcpmon creates one at every start)'),
     };
-  const packing = packingOf(head);
-  if (packing === 'tar') return recogniseTar(source, BACKUP.test(name));
+  const format = archiveFormatOf(head);
+  if (format === 'tar') return recogniseTar(source, BACKUP.test(name));
   if (BACKUP.test(name) && head.every((byte) => byte === 0))
     return { refusal: t('empty tcpmon backup (it contains no data files)') };
-  if (packing === 'zstd') return recogniseZstd(source, name);
-  if (packing !== undefined) return undefined;
+  if (format === 'zstd') return recogniseZstd(source, name);
+  if (format !== undefined) return undefined;
   if (isBadgerBackup(head))
     return {
       refusal: t(

@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
 import { type ByteSource, subSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { MAGIC_BYTES, archiveFormatOf } from '../../unpack/archiveFormat.ts';
 import { Damaged, LimitReached, LIMITS } from '../../unpack/limits.ts';
-import { MAGIC_BYTES, packingOf } from '../../unpack/packing.ts';
 import { type TarEntry, tarEntries } from '../../unpack/tar.ts';
 import { unpackedCache } from '../../unpack/unpackedCache.ts';
 import { unpackFile } from '../../unpack/unpackFile.ts';
@@ -71,7 +71,7 @@ const memberOf = async ({ name, source, offset }: TarEntry): Promise<CaptureMemb
 async function isZstd(source: ByteSource): Promise<boolean> {
   const bytes = new Uint8Array(Math.min(MAGIC_BYTES, source.size));
   await source.read(bytes, 0);
-  return packingOf(bytes) === 'zstd';
+  return archiveFormatOf(bytes) === 'zstd';
 }
 
 /**

@@ -1,4 +1,4 @@
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { bisect } from '../../log/bisect.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
 import { sessionTable } from '../../passes/sessionTable.ts';

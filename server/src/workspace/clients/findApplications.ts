@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { ClientLines } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';

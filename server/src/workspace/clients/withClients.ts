@@ -1,5 +1,5 @@
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
-import { firstStampOf } from '../../files/packed/packedLog.ts';
 import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
 import { instant } from '../../log/instant.ts';
 import { type ClockErrors, type DatedLog, datedLogs } from '../clocks/datedLogs.ts';

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { firstStampOf } from '../../files/packed/packedLog.ts';
 import { type Clock, localClock, type ZoneSource } from '../../log/clock.ts';
 import { type Instant, type Stamp, stamp } from '../../log/instant.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { readOnce } from '../../files/perLog.ts';
+import { readOnce } from '../../files/passResults.ts';
 import { instant, type Stamp } from '../../log/instant.ts';
 import { formatOffset, offsetMinutes } from '../../log/zone.ts';
 import type { NodeClock } from '../../protocol/clocks.ts';

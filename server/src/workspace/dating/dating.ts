@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { basename, dirname } from 'node:path';
+import { whyTooLargeToExtract } from '../../files/archives/archivedLog.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { whyTooLargeToExtract } from '../../files/packed/packedLog.ts';
 import { areSame } from '../../log/cached.ts';
 import type { Clock, ZoneSource } from '../../log/clock.ts';
 import { listsBy } from '../../log/listsBy.ts';

@@ -1,11 +1,11 @@
-import { BUNDLE_MARK, unpackedName } from '../../files/packed/bundleName.ts';
+import { BUNDLE_MARK, withoutArchiveExtension } from '../../files/archives/bundleName.ts';
 
 const MAX_NAMED_SERVERS = 3;
 
 const foldersIn = (location: string): string[] =>
   location
     .split(/[\\/#]/)
-    .map((name) => (name.endsWith(BUNDLE_MARK) ? unpackedName(name.slice(0, -1)) : name));
+    .map((name) => (name.endsWith(BUNDLE_MARK) ? withoutArchiveExtension(name.slice(0, -1)) : name));
 
 /** The words of a path: `orders`, `zk` and `1` of `orders/zk-1`. */
 export const wordsIn = (location: string): string[] => location.match(/[\p{L}\d]+/gu) ?? [];

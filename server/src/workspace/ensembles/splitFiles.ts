@@ -1,7 +1,7 @@
 import { dirname, normalize } from 'node:path';
+import { BUNDLE_MARK } from '../../files/archives/bundleName.ts';
 import { pathOfUri } from '../../files/fileUris.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
-import { BUNDLE_MARK } from '../../files/packed/bundleName.ts';
 import { only } from '../../log/listsBy.ts';
 import { parseBundleUri } from '../../protocol/documentUris.ts';
 import { Yielder } from '../../reading/yielder.ts';

@@ -1,5 +1,5 @@
 import type { LogFile } from '../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { type Activity, activityOf } from '../../grouping/activity.ts';
 import type { FileLocation, LocatedFact, ServerFact } from '../../log/server.ts';
 import type { FoundRoleChange, LostPeers, IncomingPeer } from '../../passes/roleChangeCollector.ts';

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
+import type { Bundles } from '../../files/archives/bundles.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { isExcerptName } from '../../files/excerpts/excerptName.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';
-import type { Bundles } from '../../files/packed/bundles.ts';
 import { groupByServer, type Ungrouped } from '../../grouping/groupByServer.ts';
 import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';

@@ -1,5 +1,5 @@
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { firstStampOf } from '../../files/packed/packedLog.ts';
 import { cachedByArguments } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { sessionTable } from '../../passes/sessionTable.ts';
 import { mapConcurrently, within } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';

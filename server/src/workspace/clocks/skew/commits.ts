@@ -1,5 +1,5 @@
 import type { LogFile } from '../../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../../files/passResults.ts';
 import { lineAt } from '../../../files/slices/sliceText.ts';
 import type { Clock } from '../../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../../log/instant.ts';

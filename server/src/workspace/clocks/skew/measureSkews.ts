@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type LogFile, readingProblem } from '../../../files/logFile.ts';
-import { readOnce } from '../../../files/perLog.ts';
+import { readOnce } from '../../../files/passResults.ts';
 import type { Clock } from '../../../log/clock.ts';
 import type { StepBack } from '../../../passes/clockSteps.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';

@@ -1,5 +1,5 @@
 import type { LogFile } from '../../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../../files/perLog.ts';
+import { alreadyRead, readOnce } from '../../../files/passResults.ts';
 import type { MessageTrace } from '../../../log/message.ts';
 import { truncationOf, rowsOf, type TableRow } from '../../../passes/messageTable.ts';
 import { searchMessages } from '../../../passes/searchMessages.ts';

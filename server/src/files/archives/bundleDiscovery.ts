@@ -13,10 +13,10 @@ import { mebibytes, MAX_NESTED } from '../../unpack/limits.ts';
 import { mayBeLog } from '../discover.ts';
 import { readingProblem, type Unusable } from '../logFile.ts';
 import { type Bundles, nestedText } from './bundles.ts';
-import { CannotList } from './packedListing.ts';
+import { CannotList } from './listArchive.ts';
 
 /** The logs found in archives. */
-export interface LogsInside {
+export interface LogsInArchives {
   /** URIs of the entries that may be logs. */
   readonly uris: readonly string[];
   /** Archives that cannot be listed. */
@@ -45,7 +45,7 @@ export async function logsInside(
   bundles: Bundles,
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
   control: TaskControl = {},
-): Promise<LogsInside> {
+): Promise<LogsInArchives> {
   const requested = new Set(named.map(normalised));
   const unrequested = others.map(normalised).filter((uri) => !requested.has(uri));
   const candidates = unrequested.slice(0, MAX_AUTO_FILES);
@@ -77,7 +77,7 @@ export async function logsInside(
 const normalised = (file: string): string => parseBundleUri(bundleUri({ file, inside: [''] }))?.file ?? file;
 
 /** Describes each archive that was skipped, in whole or in part. */
-export const leftOut = ({ notes, notOpened }: LogsInside): UnreadFile[] => [
+export const leftOut = ({ notes, notOpened }: LogsInArchives): UnreadFile[] => [
   ...notes,
   ...notOpened.map((uri) => ({
     uri,
@@ -105,7 +105,7 @@ export function notOpenedText(count: number): string {
       );
 }
 
-type ArchiveDiscovery = Omit<LogsInside, 'notOpened'>;
+type ArchiveDiscovery = Omit<LogsInArchives, 'notOpened'>;
 
 async function findLogsIn(
   bundles: Bundles,

@@ -11,7 +11,7 @@ const DAY = '2023-10-24';
 const CLASS = 'org.apache.zookeeper.server.quorum.Follower';
 
 /** Formats a record at a time of day, and a continuation line. */
-type Write = (time: string, ms: string, message: string) => readonly [head: string, continuation: string];
+type Write = (time: string, ms: string, message: string) => readonly [header: string, continuation: string];
 
 const LOGS: Readonly<Record<string, Write>> = {
   'in the layout of Kafka': (time, ms, message) => [
@@ -45,16 +45,16 @@ for (const [name, write] of Object.entries(LOGS)) {
         twoDigits(Math.floor(part)),
       );
       const message = at % 50 === 0 ? 'since 09:15:00,120' : `took ${randomInt(random, 1, 900)} ms`;
-      const [head, continuation] = write(
+      const [header, continuation] = write(
         time.join(':'),
         String(randomInt(random, 0, 999)).padStart(3, '0'),
         message,
       );
-      lines.push(head);
+      lines.push(header);
       if (at % 3 === 0) lines.push(continuation, `${time.join(':')} is no date`);
     }
     const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
-    const heads = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
+    const headers = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
     for (const end of ['\n', '\r\n']) {
       const bytes = Buffer.from(lines.join(end));
       const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
@@ -62,7 +62,7 @@ for (const [name, write] of Object.entries(LOGS)) {
         plain.recordCounts.reduce((a, b) => a + b),
         4_000,
       );
-      assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
+      assert.deepEqual(await scanTimeIndex(sourceOf(bytes), headers), plain);
     }
   });
 }
@@ -75,12 +75,12 @@ it('a scan distinguishes times that differ only in their UTC offset', async () =
   const dialect = detectAny({ name: 'app.log', lines: lines.slice(0, 300) })?.dialect ?? assert.fail();
   const bytes = Buffer.from(lines.join('\n'));
   const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
-  const heads = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
+  const headers = headerMatcherOf(dialect) ?? assert.fail('it can be scanned');
   assert.equal((plain.range?.max ?? 0) - (plain.range?.min ?? 0), 3_600_000 + 57_000 - 1_000);
-  assert.deepEqual(await scanTimeIndex(sourceOf(bytes), heads), plain);
+  assert.deepEqual(await scanTimeIndex(sourceOf(bytes), headers), plain);
 });
 
-it('a scan parses only a few of the heads that share a prefix', async () => {
+it('a scan parses only a few of the headers that share a prefix', async () => {
   const lines = Array.from(
     { length: 6_000 },
     (_, at) =>

@@ -8,7 +8,7 @@ mock.method(performance, 'now', () => now);
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Returns where a call that takes `ms` was made. */
-const madeBy = async (calls: QuickFileCalls, ms = 0): Promise<string> =>
+const threadOfCall = async (calls: QuickFileCalls, ms = 0): Promise<string> =>
   calls.run(
     'zookeeper.log',
     () => {
@@ -18,29 +18,29 @@ const madeBy = async (calls: QuickFileCalls, ms = 0): Promise<string> =>
     () => Promise.resolve('elsewhere'),
   );
 
-describe('small calls', () => {
+describe('small file system calls', () => {
   beforeEach(nextTurn);
 
   it('are synchronous, except for a while after a slow one', async () => {
     const calls = new QuickFileCalls();
-    assert.equal(await madeBy(calls, 8), 'here');
+    assert.equal(await threadOfCall(calls, 8), 'here');
     await nextTurn();
-    assert.equal(await madeBy(calls), 'elsewhere');
+    assert.equal(await threadOfCall(calls), 'elsewhere');
     await nextTurn();
-    assert.equal(await madeBy(new QuickFileCalls()), 'here', 'another disk is not slow for that');
+    assert.equal(await threadOfCall(new QuickFileCalls()), 'here', 'another disk is not slow for that');
     now += 300;
     await nextTurn();
-    assert.equal(await madeBy(calls), 'here');
+    assert.equal(await threadOfCall(calls), 'here');
   });
 
   it('yield to the event loop after a few milliseconds', async () => {
     let others = 0;
     setImmediate(() => others++);
     let here = 0;
-    while ((await madeBy(new QuickFileCalls(), 1)) === 'here') assert.ok(++here < 100);
+    while ((await threadOfCall(new QuickFileCalls(), 1)) === 'here') assert.ok(++here < 100);
     assert.equal(others, 0, 'those here took no turn');
     await nextTurn();
-    assert.equal(await madeBy(new QuickFileCalls()), 'here');
+    assert.equal(await threadOfCall(new QuickFileCalls()), 'here');
   });
 
   it('propagate errors, whether synchronous or not', async () => {
@@ -49,7 +49,7 @@ describe('small calls', () => {
       throw new Error(where);
     };
     assert.throws(() => calls.run('zookeeper.log', fail('here'), fail('elsewhere')), /here/);
-    await madeBy(calls, 8);
+    await threadOfCall(calls, 8);
     assert.throws(() => calls.run('zookeeper.log', fail('here'), fail('elsewhere')), /elsewhere/);
   });
 });

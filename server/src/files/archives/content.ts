@@ -7,7 +7,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { unpackDeflate } from '../../unpack/inflate.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import { entrySource, type TarEntry } from '../../unpack/tar.ts';
-import { type StreamPacking, unpackStream } from '../../unpack/unpackers.ts';
+import { type CompressionFormat, unpackStream } from '../../unpack/unpackers.ts';
 import { withinLimits } from '../../unpack/withinLimits.ts';
 import { checkedBytes, compressedBytesOf, type ZipEntry } from '../../unpack/zip.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
@@ -20,7 +20,7 @@ export interface Content {
   /** Its size as far as it is known without decompressing. An archive may state a wrong size. */
   readonly size: number;
   /** The size of the compressed file that holds it, or undefined if it is not compressed. */
-  readonly packedSize: number | undefined;
+  readonly compressedSize: number | undefined;
   /** Whether it can be read without decompressing. */
   isUnpacked(): boolean;
   /**
@@ -53,7 +53,7 @@ export function tarEntryContent(parent: Content, entry: TarEntry): Content {
         control,
       ),
     ),
-    packedSize: parent.packedSize,
+    compressedSize: parent.compressedSize,
     isUnpacked: () => parent.isUnpacked(),
   };
 }
@@ -62,7 +62,7 @@ function plainContent(key: string, size: number, withSource: Content['withSource
   return {
     key,
     size,
-    packedSize: undefined,
+    compressedSize: undefined,
     isUnpacked: () => true,
     withSource,
     head: (count) =>
@@ -78,13 +78,13 @@ type Unpacker = (source: ByteSource, limits: Limits, control: TaskControl) => As
 /** Returns the decompressed content of a compressed file. `size` is the expected decompressed size. */
 export function decompressedContent(
   parent: Content,
-  packing: StreamPacking,
+  format: CompressionFormat,
   store: UnpackedStore,
   size: number,
   limits = BUNDLE_LIMITS,
 ): Content {
   const options = { store, size, limits };
-  return storedContent(`${parent.key}\n${packing}`, parent, identity, unpackStream(packing), options);
+  return storedContent(`${parent.key}\n${format}`, parent, identity, unpackStream(format), options);
 }
 
 const identity = (source: ByteSource): ByteSource => source;
@@ -183,7 +183,7 @@ function storedContent(
   return {
     key,
     size,
-    packedSize: parent.packedSize ?? parent.size,
+    compressedSize: parent.compressedSize ?? parent.size,
     isUnpacked: () => store.has(key),
     withSource,
     async head(count) {

@@ -1,19 +1,18 @@
 import { t } from '@vscode/l10n';
 import { HEAD_BYTES } from '../../formats/detect.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import {
   MAGIC_BYTES,
   type OnSkipped,
-  packingOf,
+  archiveFormatOf,
   type SkipReason,
-  unpackByProgram,
-} from '../../unpack/packing.ts';
+  unsupportedFormatAdvice,
+} from '../../unpack/archiveFormat.ts';
+import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/limits.ts';
 import { tarEntries } from '../../unpack/tar.ts';
-import { isStream, type StreamPacking } from '../../unpack/unpackers.ts';
+import { isCompressionFormat, type CompressionFormat } from '../../unpack/unpackers.ts';
 import { zipEntries } from '../../unpack/zip.ts';
-import { unpackedName } from './bundleName.ts';
-import { exportKindOf } from './exports.ts';
+import { withoutArchiveExtension } from './bundleName.ts';
 import {
   exportedContent,
   tarEntryContent,
@@ -21,7 +20,8 @@ import {
   decompressedContent,
   type Content,
   zipContent,
-} from './packedContent.ts';
+} from './content.ts';
+import { exportKindOf } from './exports.ts';
 import { limitText, type UnpackedStore } from './unpackedStore.ts';
 
 /** The files in an archive or compressed file. */
@@ -58,34 +58,38 @@ export async function listArchive(
   control: TaskControl = {},
   limits: Limits = BUNDLE_LIMITS,
 ): Promise<ArchiveListing> {
-  const packing = packingOf(await content.head(MAGIC_BYTES));
-  if (packing === 'tar') return listTar(content, control, limits);
-  if (packing === 'zip') return listZip(content, store, control, limits);
-  if (packing === undefined)
-    return listExport(await textContent(content, store, limits), name, store, limits);
-  if (!isStream(packing)) throw new CannotList(unpackByProgram(packing));
+  const format = archiveFormatOf(await content.head(MAGIC_BYTES));
+  if (format === 'tar') return listTar(content, control, limits);
+  if (format === 'zip') return listZip(content, store, control, limits);
+  if (format === undefined) return listExport(await textContent(content, store, limits), name, store, limits);
+  if (!isCompressionFormat(format)) throw new CannotList(unsupportedFormatAdvice(format));
   const inner = decompressedContent(
     content,
-    packing,
+    format,
     store,
-    await estimateDecompressedSize(content, packing),
+    await estimateDecompressedSize(content, format),
     limits,
   );
   const head = await inner.head(MAGIC_BYTES).catch((error: unknown) => {
     if (error instanceof Damaged || error instanceof LimitReached) throw new CannotList(error.message);
     throw error;
   });
-  if (packingOf(head) === 'tar') return listTar(inner, control, limits);
-  return { files: new Map([[unpackedName(name) || 'unpacked', inner]]), isSingle: true, notes: [] };
+  if (archiveFormatOf(head) === 'tar') return listTar(inner, control, limits);
+  return {
+    files: new Map([[withoutArchiveExtension(name) || 'unpacked', inner]]),
+    isSingle: true,
+    notes: [],
+  };
 }
 
 /** Whether {@link listArchive} has to decompress the whole file. */
 export async function needsFullDecompression(content: Content, store: UnpackedStore): Promise<boolean> {
-  const packing = packingOf(await content.head(MAGIC_BYTES));
-  if (!isStream(packing)) return false;
-  const inner = decompressedContent(content, packing, store, 0);
+  const format = archiveFormatOf(await content.head(MAGIC_BYTES));
+  if (!isCompressionFormat(format)) return false;
+  const inner = decompressedContent(content, format, store, 0);
   return (
-    !inner.isUnpacked() && packingOf(await inner.head(MAGIC_BYTES).catch(() => new Uint8Array())) === 'tar'
+    !inner.isUnpacked() &&
+    archiveFormatOf(await inner.head(MAGIC_BYTES).catch(() => new Uint8Array())) === 'tar'
   );
 }
 
@@ -93,8 +97,8 @@ export async function needsFullDecompression(content: Content, store: UnpackedSt
  * Estimates the decompressed size. gzip data ends with it, modulo 4 GiB (RFC 1952, 2.3.1), but zstd data need
  * not have it.
  */
-async function estimateDecompressedSize(content: Content, packing: StreamPacking): Promise<number> {
-  if (packing !== 'gzip' || !content.isUnpacked() || content.size < 4) return content.size;
+async function estimateDecompressedSize(content: Content, format: CompressionFormat): Promise<number> {
+  if (format !== 'gzip' || !content.isUnpacked() || content.size < 4) return content.size;
   return content.withSource(async ({ source }) => {
     const end = new Uint8Array(4);
     await source.read(end, source.size - 4);

@@ -2,10 +2,19 @@ import { t } from '@vscode/l10n';
 import { hasTarChecksum, TAR_BLOCK } from './tarHeader.ts';
 
 /** A compression or archive format. */
-export type Packing = 'gzip' | 'zstd' | 'xz' | 'bzip2' | 'lz4' | 'snappy' | 'zip' | 'tar' | UnreadPacking;
+export type ArchiveFormat =
+  | 'gzip'
+  | 'zstd'
+  | 'xz'
+  | 'bzip2'
+  | 'lz4'
+  | 'snappy'
+  | 'zip'
+  | 'tar'
+  | UnsupportedFormat;
 
 /** Formats that are recognised but not supported. */
-export type UnreadPacking = '7z' | 'rar' | 'compress' | 'legacy lz4';
+export type UnsupportedFormat = '7z' | 'rar' | 'compress' | 'legacy lz4';
 
 /** Why an archive entry is skipped. */
 export type SkipReason = 'link' | 'device' | 'encrypted' | 'method' | 'overlap';
@@ -14,7 +23,7 @@ export type SkipReason = 'link' | 'device' | 'encrypted' | 'method' | 'overlap';
 export type OnSkipped = (reason: SkipReason, name: string) => void;
 
 /** The magic numbers of the formats. */
-const MAGICS: readonly (readonly [packing: Packing, offset: number, magic: readonly number[]])[] = [
+const MAGICS: readonly (readonly [format: ArchiveFormat, offset: number, magic: readonly number[]])[] = [
   ['gzip', 0, [0x1f, 0x8b]],
   ['zstd', 0, [0x28, 0xb5, 0x2f, 0xfd]],
   ['zip', 0, [0x50, 0x4b, 0x03, 0x04]],
@@ -29,35 +38,35 @@ const MAGICS: readonly (readonly [packing: Packing, offset: number, magic: reado
   ['tar', 257, [0x75, 0x73, 0x74, 0x61, 0x72]],
 ];
 
-/** Bytes of a file that {@link packingOf} reads. */
+/** Bytes of a file that {@link archiveFormatOf} reads. */
 export const MAGIC_BYTES = TAR_BLOCK;
 
 /**
  * Identifies a compression or archive format by the first {@link MAGIC_BYTES} of a file. Undefined if it has
  * none.
  */
-export function packingOf(bytes: Uint8Array): Packing | undefined {
+export function archiveFormatOf(bytes: Uint8Array): ArchiveFormat | undefined {
   const found = MAGICS.find(([, offset, magic]) =>
     magic.every((byte, index) => bytes[offset + index] === byte),
   );
   // A tar in V7 format and the label of `tar -V` have no magic.
-  return found?.[0] ?? (beginsWithSkippable(bytes) ? 'zstd' : hasTarChecksum(bytes) ? 'tar' : undefined);
+  return found?.[0] ?? (beginsWithSkippableFrame(bytes) ? 'zstd' : hasTarChecksum(bytes) ? 'tar' : undefined);
 }
 
 /** Whether a skippable zstd frame starts here (RFC 8878, 3.1.2). pzstd writes one before each frame. */
-const beginsWithSkippable = (bytes: Uint8Array): boolean =>
+const beginsWithSkippableFrame = (bytes: Uint8Array): boolean =>
   ((bytes[0] ?? 0) & 0xf0) === 0x50 && bytes[1] === 0x2a && bytes[2] === 0x4d && bytes[3] === 0x18;
 
 /** The commands that extract the unsupported formats. */
-const PROGRAMS: Readonly<Record<UnreadPacking, string>> = {
+const PROGRAMS: Readonly<Record<UnsupportedFormat, string>> = {
   '7z': '7z x',
   rar: 'unrar x',
   compress: 'gzip -d',
   'legacy lz4': 'lz4 -d',
 };
 
-export const isUnread = (packing: Packing): packing is UnreadPacking => packing in PROGRAMS;
+export const isUnsupported = (format: ArchiveFormat): format is UnsupportedFormat => format in PROGRAMS;
 
 /** Advises how to extract a file in an unsupported format. */
-export const unpackByProgram = (packing: UnreadPacking): string =>
-  t('{0} is not supported. Extract the file with {1}', packing, PROGRAMS[packing]);
+export const unsupportedFormatAdvice = (format: UnsupportedFormat): string =>
+  t('{0} is not supported. Extract the file with {1}', format, PROGRAMS[format]);

@@ -8,22 +8,22 @@ import type { FileToRead } from '../../passes/pass.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
 import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
+import { MAGIC_BYTES } from '../../unpack/archiveFormat.ts';
 import { mebibytes } from '../../unpack/limits.ts';
-import { MAGIC_BYTES } from '../../unpack/packing.ts';
 import type { WithSource } from '../binary/binaryKind.ts';
 import { kindsOf } from '../binary/binaryKinds.ts';
 import { binaryLog } from '../binary/binaryLog.ts';
 import { isLog, type LogFile, logOf, type Unusable } from '../logFile.ts';
 import type { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
-import { textContent, type Content } from './packedContent.ts';
+import { textContent, type Content } from './content.ts';
 import type { UnpackedStore } from './unpackedStore.ts';
 
 /**
  * Opens a log in an archive, decompressing only its first bytes. `path` identifies its server. Rejects with
  * an I/O error.
  */
-export async function openPackedLog(
+export async function openArchivedLog(
   uri: string,
   path: string,
   entry: Content,

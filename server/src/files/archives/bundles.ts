@@ -7,10 +7,10 @@ import { BUNDLE_LIMITS, type Limits, MAX_NESTED } from '../../unpack/limits.ts';
 import { type LogFile, readingProblem, type Unusable } from '../logFile.ts';
 import { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
+import { openArchivedLog } from './archivedLog.ts';
 import { BUNDLE_MARK } from './bundleName.ts';
-import { fileContent, type Content } from './packedContent.ts';
-import { needsFullDecompression, type ArchiveListing, listArchive, CannotList } from './packedListing.ts';
-import { openPackedLog } from './packedLog.ts';
+import { fileContent, type Content } from './content.ts';
+import { needsFullDecompression, type ArchiveListing, listArchive, CannotList } from './listArchive.ts';
 import { UnpackedStore } from './unpackedStore.ts';
 
 /** The contents of an archive or compressed file. */
@@ -125,7 +125,7 @@ export class Bundles {
       const content = await this.contentOf(location);
       return previous?.fingerprint === content.key
         ? previous
-        : await openPackedLog(uri, content.path, content, this.store, reader);
+        : await openArchivedLog(uri, content.path, content, this.store, reader);
     } catch (error) {
       return { uri, problem: 'unreadable', reason: readingProblem(error), fingerprint: '' };
     }

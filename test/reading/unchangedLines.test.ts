@@ -59,7 +59,10 @@ function volatileExport(random: () => number, oddLines: readonly string[]): stri
 }
 
 /** Decodes all records of an export that may matter, and the subset that can show a change. */
-async function bothWays(text: string, min: number): Promise<{ all: LogRecord[]; few: LogRecord[] }> {
+async function decodeAllAndFiltered(
+  text: string,
+  min: number,
+): Promise<{ all: LogRecord[]; few: LogRecord[] }> {
   const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
   const source = sourceOf(Buffer.from(text));
   const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
@@ -81,7 +84,7 @@ it('every change is reported even though unchanged lines are skipped', async () 
   let [changes, left] = [0, 0];
   for (let round = 0; round < 40; round++) {
     const text = volatileExport(random, []);
-    const { all, few } = await bothWays(text, 1 + (round % 4));
+    const { all, few } = await decodeAllAndFiltered(text, 1 + (round % 4));
     assert.deepEqual(significant(few), significant(all), `turn ${round}`);
     changes += significant(all).length;
     left += few.length / all.length / 40;
@@ -110,7 +113,7 @@ it('nothing is skipped if a line is irregular', async () => {
   const random = seeded(31);
   for (const line of odd) {
     for (let round = 0; round < 2; round++) {
-      const { all, few } = await bothWays(volatileExport(random, [line]), 1);
+      const { all, few } = await decodeAllAndFiltered(volatileExport(random, [line]), 1);
       assert.deepEqual(few, all, line);
     }
   }

@@ -10,7 +10,7 @@ const CONTENT_WORDS =
 const DATE = /(?:^|[-_.])\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d[-_.:]?\d\d(?:[-_.:]?\d\d)?)?Z?(?=[-_.]|$)/g;
 
 /** Removes archive and compression extensions from a name: `zk.log.gz` gives `zk.log`. */
-export function unpackedName(name: string): string {
+export function withoutArchiveExtension(name: string): string {
   const unpacked = name.replace(/\.t(?:gz|zst|xz|bz2?)$/i, '.tar').replace(BUNDLE_EXTENSION, '');
   return unpacked.replace(/\.tar$/i, '');
 }
@@ -22,7 +22,7 @@ export function unpackedName(name: string): string {
 export function ownerOf(folder: string): string {
   const name = basename(folder);
   if (!name.endsWith(BUNDLE_MARK) || !BUNDLE_EXTENSION.test(name.slice(0, -1))) return name;
-  const parts = unpackedName(name.slice(0, -1))
+  const parts = withoutArchiveExtension(name.slice(0, -1))
     .replace(DATE, '')
     .split(/([-_.])/);
   const isWord = (index: number): boolean => CONTENT_WORDS.test(parts[index] ?? '');
