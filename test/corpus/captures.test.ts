@@ -79,7 +79,7 @@ describe('captures of a real cluster', () => {
       assert.equal(records.length, count);
       const differences: string[] = [];
       for (const { ends, first_ms: first, last_ms: last, from } of connections)
-        for (const [local, side] of Object.entries(from)) {
+        for (const [local, direction] of Object.entries(from)) {
           const peer = ends.find((end) => end !== local);
           const sent = records.filter(
             ({ fields, stamp }) =>
@@ -88,7 +88,7 @@ describe('captures of a real cluster', () => {
               stamp >= first - 0.01 &&
               stamp <= last + 0.01,
           );
-          const flagged = sent.filter(({ fields }) => /FIN|RST/.test(String(fields['flags'])));
+          const finsAndResets = sent.filter(({ fields }) => /FIN|RST/.test(String(fields['flags'])));
           const ours = {
             packets: sent.length,
             bytes: sent.reduce((sum, { fields }) => sum + Number(fields['bytes']), 0),
@@ -96,17 +96,17 @@ describe('captures of a real cluster', () => {
             zeroWindows: sent.filter(
               ({ fields }) => fields['window'] === 0 && !/RST|FIN|SYN/.test(String(fields['flags'])),
             ).length,
-            ends: flagged.length,
+            finsAndResets: finsAndResets.length,
           };
-          const guessed = name.startsWith('zk-sh-05')
+          const tsharkOnly = name.startsWith('zk-sh-05')
             ? (TSHARK_ONLY_RETRANSMISSIONS[`${local} > ${peer}`] ?? 0)
             : 0;
           const theirs = {
-            packets: side.packets,
-            bytes: side.bytes,
-            retransmissions: side.retransmissions + side.out_of_order - guessed,
-            zeroWindows: side.zero_windows,
-            ends: side.fin_rst.length,
+            packets: direction.packets,
+            bytes: direction.bytes,
+            retransmissions: direction.retransmissions + direction.out_of_order - tsharkOnly,
+            zeroWindows: direction.zero_windows,
+            finsAndResets: direction.fin_rst.length,
           };
           if (JSON.stringify(ours) !== JSON.stringify(theirs))
             differences.push(`${local} > ${peer}: ${JSON.stringify(ours)}, tshark ${JSON.stringify(theirs)}`);

@@ -61,7 +61,10 @@ export function queryServer(
   };
 }
 
-/** Lists client connections from outside the server, which would refuse one more. */
+/**
+ * Lists client connections with a tool of the operating system, because the server would refuse one more
+ * connection.
+ */
 export function listConnections(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const port = commonValue(deployment, servers, ({ client }) => client?.port);
   return {
@@ -153,7 +156,7 @@ export function listCertificates(
   };
 }
 
-/** The step that verifies the fix of a fault without an outage. */
+/** The last step for a fault that caused no outage: check that its lines are gone. */
 export const verifyLogsAreClean = (): string => t('It worked if new logs no longer have these lines.');
 
 /** Tests whether the path between two servers carries packets of the full MTU, and says what to do if not. */

@@ -20,12 +20,12 @@ export function growHeap(
 ): Steps {
   const names = formatTargets(deployment, servers);
   const mb = heapMb ?? commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb);
-  const raise =
+  const raiseText =
     mb === undefined
       ? t('Raise -Xmx on {0}, as far as its host or container has the memory.', names)
       : t('Raise -Xmx on {0} above its {1} MB, as far as its host or container has the memory.', names, mb);
   return [
-    { text: sentences(why, raise), servers },
+    { text: sentences(why, raiseText), servers },
     restart(deployment, servers, [heapContents(deployment, servers, mb), checkServing(deployment, servers)]),
   ];
 }

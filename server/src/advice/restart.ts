@@ -75,7 +75,7 @@ export const start = (deployment: Deployment, servers: readonly Server[], note?:
 
 /** The step that verifies that servers are available again. A server outside the quorum reports no mode, whatever role it has logged. */
 export function checkServing(deployment: Deployment, targets: Targets): AdviceStep {
-  // A server that is starting or frozen may accept the connection and never answer.
+  // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
   const srvr = commonValue(
     deployment,
     targets,
@@ -210,7 +210,7 @@ export function restartChangedServers(deployment: Deployment, expected: readonly
   ];
 }
 
-/** The restart that an optional change to all servers needs. */
+/** Advises restarting all servers, in case the operator made an optional change. */
 export function restartIfChanged(deployment: Deployment): AdviceStep {
   const step = restartStep(deployment, 'all');
   return { ...step, text: sentences(t('A changed setting needs a restart.'), step.text) };

@@ -105,7 +105,8 @@ export function errorRule({
         return line && explain(outage, cluster, { reason: line.text, line });
       }
       if (isErrorSuperseded(last, errors, outage)) return undefined;
-      // A start that fails logs its error twice, and the first record says more.
+      // A failed start logs its error twice. The record before the exit is preferred, because it has more
+      // detail.
       const error = matching.findLast(({ kind }) => kind !== 'start-failed') ?? last;
       const count = new Set(matching.filter(({ kind }) => kind === error.kind).map(({ at }) => at)).size;
       return explain(outage, cluster, { reason: error.reason, error, count });
@@ -162,7 +163,7 @@ export const serverSentence = (name: string, verbPhrase: string): string =>
 /** Returns the file or directory that an error names. The result is untrusted log text. */
 export function pathIn(reason: string): string | undefined {
   const paths = [...reason.slice(0, 500).matchAll(/(?<=^|[\s'‘"])(?:\.{0,2}\/|[A-Z]:\\)[^\s'’":,\]]+/g)];
-  // A shell names the script first.
+  // The last path is used, because a shell error begins with the path of the script.
   return paths.at(-1)?.[0];
 }
 

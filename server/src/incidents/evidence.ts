@@ -230,7 +230,7 @@ async function decidingLineOf(
   cluster: Cluster,
 ): Promise<Evidence | undefined> {
   const deciding = cause.evidence[0] ?? (await cause.moreEvidence?.())?.[0];
-  // A stalled server kept its role.
+  // A stalled server kept its role, so there is no role change to fall back on.
   if (deciding || stall) return deciding;
   const name = serverName(server);
   const title =

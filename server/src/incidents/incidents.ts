@@ -194,7 +194,10 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
   return { from: instant(Math.min(group.from, outages[0]?.from ?? Infinity)), to: group.to, outages };
 }
 
-/** Suspects the leader if an excerpt shows half the voters losing it at once. Learners that fail by themselves do not count. */
+/**
+ * Suspects the leader if an excerpt shows half of the voters losing it at once. Learners with a fault of
+ * their own do not count.
+ */
 async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
   const simultaneous = group.outages[0]?.dropout?.simultaneous;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;

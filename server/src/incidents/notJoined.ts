@@ -32,7 +32,8 @@ export async function withNotJoined(
     existingIncidents,
     cluster,
   );
-  // Healthy servers also warn of an unavailable peer.
+  // A wait that is only suspected is dropped if another server was unavailable then, because healthy servers
+  // also warn about such a peer.
   const explained = [
     ...evident,
     ...existingIncidents.flatMap(({ primary, outages }) => (primary.dropout ? [] : outages)),
@@ -96,7 +97,8 @@ async function diagnoseWaits(
 ): Promise<DiagnosedOutage[]> {
   const diagnosedWaits: DiagnosedOutage[] = [];
   for (const wait of waits) {
-    // An excerpt shows a dropout as a moment, and the election after it as a wait.
+    // The wait is extended backwards to match its dropout, which an excerpt shows only as a moment before the
+    // election.
     const extended = { ...wait, from: shift(wait.from, wait.isOpen ? 0 : -2 * wait.server.timeoutMs) };
     const isAlreadyReported =
       wait.shownBy !== 'roles' &&
@@ -104,7 +106,7 @@ async function diagnoseWaits(
         outages.some((other) => isPartOf(other, extended) && !(wait.isOpen && other.isEndUnknown)),
       );
     const isNotable = !isAlreadyReported && isNotableWait(wait);
-    // The errors of a server that soon joined mean nothing.
+    // Errors are ignored if the server joined soon afterwards.
     const isOver = !wait.isOpen && !wait.isEndUnknown;
     if (!isNotable && isOver && wait.to - wait.from < 2 * wait.server.timeoutMs) continue;
     const diagnosed = await diagnoseWait(wait, cluster);

@@ -10,5 +10,5 @@ export const bugGroups: Readonly<Record<string, readonly BugDefinition[]>> = {
   'The Java client': clientBugs,
 };
 
-/** All bugs. If two fit a finding, the earlier one is named. */
+/** All known bugs. If two fit a finding, the earlier one is reported. */
 export const knownBugs: readonly BugDefinition[] = Object.values(bugGroups).flat();

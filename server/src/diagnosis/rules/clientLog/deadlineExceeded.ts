@@ -11,7 +11,7 @@ import { clientProblem } from './clientProblem.ts';
 
 /** A shorter delay is harmless with any usual session timeout. */
 const MIN_DELAY_MS = 2_000;
-/** A lost connection this close to a delay is diagnosed as a disruption, in ms. */
+/** A delay this close to a lost connection is left to the rules for disruptions. */
 const NEAR_FAILURE_MS = 1_500;
 
 export const clientDeadlineExceeded: Rule = {

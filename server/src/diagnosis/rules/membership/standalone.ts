@@ -90,7 +90,7 @@ async function findingOf(
   const starting = { from: shift(period.from, -STARTING_MS), to: period.from };
   const warning = (await messagesOf(server, ['standalone-for-want-of-quorum'], starting)).at(-1);
   return {
-    // Without the other servers' logs, the ensemble may have been given up on purpose.
+    // Without the other servers' logs, the ensemble may have been dissolved on purpose.
     certainty: availableOthers.length > 0 ? 'proven' : 'possible',
     servers: [server],
     label: t('Split brain (standalone)'),

@@ -24,6 +24,8 @@ export const missingLog: Rule = {
     const peerReport = peerReportOf(outage);
     if (!peerReport) return undefined;
     const name = serverName(server);
+    // If the reporting server soon lost its role too, this follower only lost its leader, and is not at
+    // fault.
     const isEffect =
       peerReport.how === 'looking' && lostRole.role !== 'leading' && !keepsServing(peerReport.reporter, from);
     const verbPhrase = isEffect ? t('lost the connection to the leader') : describePeerReport(peerReport);

@@ -30,7 +30,7 @@ export const duplicateId: Rule = {
       return undefined;
     const id = myid ?? '?';
     const nodes = [server, ...serversWithSameId].map(({ node }) => node).join(t(', '));
-    // Each sign alone has other explanations.
+    // Each sign alone has other explanations, so the cause is proven only by two or more.
     const signCount = [warnings.length > 0, serversWithSameId.length > 0, hasIdChanged].filter(
       Boolean,
     ).length;

@@ -54,7 +54,7 @@ async function ignoredLeaderVotes(outage: ServerOutage, cluster: Cluster): Promi
     ({ myid }) => !votingIds.has(myid),
   );
   const lacksQuorum = votingIds.size <= (votingIds.size + missing.length + 1) / 2;
-  // A leader with a single follower or none shows nothing about the list.
+  // Votes from the leader alone show nothing about the list, so at least one follower must have voted too.
   const showsLongerList = votingIds.size > 1 && lacksQuorum && missing.every(({ logs }) => logs.length === 0);
   return showsLongerList &&
     !hasFollowed &&
@@ -123,7 +123,7 @@ export const serverLists: Rule = {
     };
   },
   problems(cluster) {
-    // For a server that is unavailable, the lists are the cause of an incident.
+    // Only available servers are compared here. `whyNotJoined` reports the others.
     const lists = voterLists(cluster).filter(({ server }) => server.periods.slice(-1).some(isServing));
     const { usual, outliers } = findOutliers(lists, ({ ids }) => ids);
     const [first] = outliers;

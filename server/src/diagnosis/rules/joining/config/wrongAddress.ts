@@ -117,7 +117,7 @@ async function findSwappedAddresses(outage: ServerOutage, cluster: Cluster): Pro
   const last = mismatchedVotes.at(-1);
   const [dialedId, answeringId] = [last && peerIdOf(last), last?.fields['votedMyid']];
   if (dialedId === undefined || typeof answeringId !== 'number') return undefined;
-  // A server that has just won may still send its previous vote.
+  // The mismatch must persist, because a server that has just won may still send its previous vote.
   if (elapsedMs(mismatchedVotes) < server.timeoutMs || !persists(mismatchedVotes, outage)) return undefined;
   return {
     certainty: 'likely',

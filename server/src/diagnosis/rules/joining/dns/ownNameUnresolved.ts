@@ -74,7 +74,7 @@ export const ownNameUnresolved: ExcerptRule = {
       /Unresolved ?[Aa]ddress|UnknownHostException|not resolvable/,
     );
     const error = errors.at(-1);
-    // A new pod retries until its name is published.
+    // Brief errors are normal for a new pod, which retries until its name is published in DNS.
     const hasRetried =
       error &&
       !neverJoined(outage) &&

@@ -56,7 +56,7 @@ export const peerUnresolved: Rule = {
   async problems(cluster) {
     const failures = messageGroupOf(await lastFailures(cluster, 'unresolved'), false);
     const text = failures?.first.text ?? '';
-    // `Failed to resolve address` names no port.
+    // `Failed to resolve address` names no port, so a dummy one is added for the parser.
     const host = (lastAddressIn(text) ?? lastAddressIn(`${text}:0`))?.name;
     if (!failures || host === undefined) return [];
     const { server } = failures.first;

@@ -35,7 +35,8 @@ export const staleAddress: Rule = {
       const stale = dials.filter((other) => other.server === server && other.address.ip === ip);
       const current = persists(stale, outage) ? await sightingOf(dial, cluster) : undefined;
       if (!current || current.ip === ip) continue;
-      // Behind NAT one name has two addresses too, but the peer never listened on the outer one.
+      // If the peer once listened on the dialed address, it has moved. Behind NAT, it never listens on the
+      // outer address.
       const hasMoved = cluster.ensemble.members.some(
         ({ node }) =>
           node.name === peer.node &&

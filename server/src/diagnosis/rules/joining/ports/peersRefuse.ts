@@ -39,7 +39,7 @@ export const peersRefuse: ExcerptRule = {
     const last = dials.at(-1);
     const isLong = elapsedMs(dials) >= 2 * outage.server.timeoutMs;
     if (!last || !isLong || !neverJoined(outage)) return undefined;
-    // The peers' own errors say more.
+    // If a peer logged why it does not listen, another rule reports that.
     const { others } = await joinLogOf(outage, cluster);
     if (filterByKind(others, 'election-listener-failed', 'start-failed').length > 0) return undefined;
     const wereRunning = peers.every((peer) => isRunning(peer, last.at));

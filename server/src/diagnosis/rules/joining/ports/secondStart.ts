@@ -6,7 +6,7 @@ import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import { collectMessages, problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 
-/** Other starts in the same period may have failed before they got to a port. */
+/** Matches only port conflicts. Other starts in the same period may have failed before they opened a port. */
 const PORT_TAKEN = /Address (?:already )?in use|AdminServer/;
 
 const isWhileServerRuns = ({ at, server }: Message): boolean =>

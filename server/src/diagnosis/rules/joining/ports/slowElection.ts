@@ -12,7 +12,7 @@ import { dialEvidence } from '../findingParts.ts';
 
 /** From these releases, a server connects to its peers in parallel. */
 const PARALLEL_DIALS = ['3.5.8', '3.6.1'];
-/** A single timeout delays an election by 5 s, which is usual. */
+/** The minimum number of connect timeouts. A single one delays an election by only 5 s, which is normal. */
 const MIN_TIMEOUTS = 3;
 
 export const slowElection: Rule = {

@@ -29,8 +29,8 @@ export const certificateUntrusted: Rule = {
     if (!last) return undefined;
     const [owner, verifier] =
       certificateOwner(last) === last.server ? [last.server, last.peer] : [last.peer, last.server];
-    const [ownerName = '', verifierName = ''] = [owner, verifier].map((end) =>
-      end ? serverName(end) : t('its peer'),
+    const [ownerName = '', verifierName = ''] = [owner, verifier].map((server) =>
+      server ? serverName(server) : t('its peer'),
     );
     return {
       certainty: 'proven',

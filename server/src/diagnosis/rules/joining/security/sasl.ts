@@ -35,7 +35,8 @@ export const quorumSasl: Rule = {
       await handshakeFailuresOf(outage, cluster),
       /SaslException|authenticate quorum learner/,
     ).filter(
-      // A failure at level WARN is tolerated, and one from an unknown host may be a probe.
+      // An incoming failure counts only at level ERROR, because the server accepts the connection after a
+      // WARN. One from an unknown host may be a probe, unless it names a SASL mechanism.
       (line) =>
         line.isOutgoing ||
         (line.level === 'ERROR' && (line.peer !== undefined || /DIGEST|GSS/.test(fullText(line)))),
