@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { gc } from '../../server/src/formats/gc/index.ts';
 import { headOf } from '../support/section.ts';
-import { assertAgree, firstLines } from '../formats/gcHelpers.ts';
+import { assertFinderMatchesRecords, firstLines } from '../formats/gcHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 const corpus = dataPath('corpus');
@@ -18,7 +18,7 @@ describe('the timestamp scanner and the record parser of GC logs', () => {
       const text = (path.endsWith('.gz') ? unpacked(bytes) : bytes).toString('utf8');
       if (gc.recognise(headOf(firstLines(text))).dialect) {
         files++;
-        assertAgree(text, path);
+        assertFinderMatchesRecords(text, path);
       }
     }
     assert.ok(files > 200, `only ${files} logs recognised`);

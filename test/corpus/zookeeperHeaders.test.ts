@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { parseHeader } from '../../server/src/formats/zookeeper/header.ts';
 import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
+import { assertFinderMatchesRecords } from '../formats/zookeeperHeaderFinderHelpers.ts';
 import { dialectOf } from '../support/section.ts';
-import { assertAgree } from '../formats/zookeeperHeadsHelpers.ts';
 import { dataUrl } from './dataFolder.ts';
 
 const CORPUS = dataUrl('corpus/');
@@ -18,7 +18,7 @@ describe('the logs of two real ensembles', () => {
     it(`${log}: every record header is parsed, and no other line is mistaken for one`, () => {
       const text = readFileSync(new URL(log, CORPUS), 'utf8');
       const lines = text.split('\n');
-      const headerLines = assertAgree(dialectOf(zookeeper, text.slice(0, 65_536)), text);
+      const headerLines = assertFinderMatchesRecords(dialectOf(zookeeper, text.slice(0, 65_536)), text);
       assert.ok(headerLines.length > 1_000, `${headerLines.length} headers`);
       assert.deepEqual(
         headerLines.filter((line) => parseHeader(lines[line]!) === undefined),

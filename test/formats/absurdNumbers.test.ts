@@ -9,7 +9,7 @@ import { headOf, sectionOf } from '../support/section.ts';
 const DIGITS = '9'.repeat(310);
 
 /** Reads both lines as one log, and returns the record of the second. */
-function fieldsOf(valid: string, absurd: string): { fields: Fields; message: string } {
+function secondRecordOf(valid: string, absurd: string): { fields: Fields; message: string } {
   const dialect = detect(headOf(`${valid}\n${valid}`))?.dialect;
   const [, record] = dialect?.read(sectionOf(`${valid}\n${absurd}`)) ?? [];
   assert.ok(record);
@@ -20,7 +20,7 @@ describe('a number too large for a double', () => {
   it('is kept as text in a tcpmon export', () => {
     const line = (value: string): string =>
       `tcp,LocalAddr=10.0.0.1:2888,PeerAddr=10.0.0.2:41168,Hostname=a,Process=cmd:java;pid:1;fd:5 ${value} 1698114751`;
-    const { fields, message } = fieldsOf(line('RetransTotal=1'), line(`RTT=${DIGITS}.5`));
+    const { fields, message } = secondRecordOf(line('RetransTotal=1'), line(`RTT=${DIGITS}.5`));
     assert.equal(fields['RTT'], `${DIGITS}.5`);
     assert.doesNotMatch(message, /Infinity/);
   });
@@ -28,7 +28,7 @@ describe('a number too large for a double', () => {
   it("is kept as text in tcpmon's own log", () => {
     const line = (size: string): string =>
       `{"level":"info","file":"tcpmon-dataf-197","size":${size},"time":"2023-10-17T14:50:48+08:00","caller":"cmd/export2.go:69","message":"x"}`;
-    assert.equal(fieldsOf(line('7'), line('1e309')).fields['size'], '1e309');
+    assert.equal(secondRecordOf(line('7'), line('1e309')).fields['size'], '1e309');
   });
 
   it('is never shown as Infinity, wherever it appears', async () => {
@@ -40,7 +40,7 @@ describe('a number too large for a double', () => {
   it('is not read as a source line number', () => {
     const line = (number: string): string =>
       `2023-10-24 10:32:31,666 [myid:8] - INFO  [main:QuorumPeer@${number}] - LOOKING`;
-    const { fields } = fieldsOf(line('1400'), line(DIGITS));
+    const { fields } = secondRecordOf(line('1400'), line(DIGITS));
     assert.deepEqual(fields, { myid: 8, thread: 'main', class: 'QuorumPeer' });
   });
 });

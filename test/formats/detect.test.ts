@@ -6,7 +6,7 @@ import { formats } from '../../server/src/formats/index.ts';
 
 const FIXTURES = new URL('../fixtures/', import.meta.url);
 
-/** The head of a file as the server sees it: its first bytes. */
+/** Returns the start of a file, as the server reads it for detection. */
 function headOfFile(name: string, content: string | Uint8Array) {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
   return headOf(name, bytes.subarray(0, HEAD_BYTES), bytes.length <= HEAD_BYTES);
@@ -16,7 +16,7 @@ function headOfFile(name: string, content: string | Uint8Array) {
 const formatOf = (content: string | Uint8Array, name = 'zookeeper.log'): string | undefined =>
   detect(headOfFile(name, content))?.format.id;
 
-const MISLEADING = ['zookeeper.log', 'gc.log.0.current', 'tcpmon-a.txt', 'notes.txt', ''];
+const MISLEADING_NAMES = ['zookeeper.log', 'gc.log.0.current', 'tcpmon-a.txt', 'notes.txt', ''];
 
 describe('detects each format by its content', () => {
   for (const { id } of formats) {
@@ -26,7 +26,7 @@ describe('detects each format by its content', () => {
     )) {
       it(`${id}: ${file}, under any name`, () => {
         const bytes = readFileSync(new URL(file, folder));
-        for (const name of MISLEADING) assert.equal(formatOf(bytes, name), id, `as ${name}`);
+        for (const name of MISLEADING_NAMES) assert.equal(formatOf(bytes, name), id, `as ${name}`);
       });
 
       it(`${id}: ${file}, with CRLF or a byte order mark`, () => {
@@ -44,7 +44,7 @@ describe('detects each format by its content', () => {
   };
   for (const [id, line] of Object.entries(firstLines)) {
     it(`${id}: from one line`, () => {
-      for (const name of MISLEADING) assert.equal(formatOf(line, name), id, `as ${name}`);
+      for (const name of MISLEADING_NAMES) assert.equal(formatOf(line, name), id, `as ${name}`);
     });
   }
 
@@ -53,7 +53,7 @@ describe('detects each format by its content', () => {
     assert.equal(formatOf(out, 'gc.log'), 'zookeeper');
   });
 
-  it('zookeeper: is detected if a stack trace or thread dump fills the head', () => {
+  it('zookeeper: is detected if a stack trace or thread dump fills the start of the file', () => {
     const frames = '\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1539)\n'.repeat(
       2_000,
     );
@@ -128,8 +128,8 @@ which means that its learner was lost. Later:
 
 So the follower flapped.
 `,
-  'a note with as many quoted lines as it has of its own': note(6),
-  'a note with many quoted lines': note(60),
+  'a note with as many quoted lines as it has of its own': notesWithQuotes(6),
+  'a note with many quoted lines': notesWithQuotes(60),
   nothing: '',
   'blank lines': '\n\n  \n',
   'one word': 'zookeeper',
@@ -139,7 +139,7 @@ So the follower flapped.
 };
 
 /** Builds an investigator's notes, with four lines of prose per quoted log line. */
-function note(quotes: number): string {
+function notesWithQuotes(quotes: number): string {
   return Array.from(
     { length: quotes },
     (_, at) => `## Finding ${at + 1}
@@ -160,11 +160,11 @@ for (const file of readdirSync(FOREIGN)) foreign[file] = readFileSync(new URL(fi
 describe('rejects unsupported files with a reason', () => {
   for (const [name, content] of Object.entries(foreign)) {
     it(name, () => {
-      for (const misleading of MISLEADING) {
-        const answers = recogniseAll(headOfFile(misleading, content));
+      for (const fileName of MISLEADING_NAMES) {
+        const answers = recogniseAll(headOfFile(fileName, content));
         assert.equal(answers.length, formats.length);
         for (const { format, confidence, reason, dialect } of answers) {
-          assert.ok(confidence < 0.5, `${format.id} as ${misleading}: ${confidence}, ${reason}`);
+          assert.ok(confidence < 0.5, `${format.id} as ${fileName}: ${confidence}, ${reason}`);
           assert.ok(
             confidence > 0 || dialect === undefined,
             `${format.id} has a dialect for what it refuses`,
@@ -176,7 +176,7 @@ describe('rejects unsupported files with a reason', () => {
     });
   }
 
-  it('describes what it found instead', () => {
+  it('says in the reason what the file contains instead', () => {
     const reasons = (content: string): string =>
       recogniseAll(headOfFile('x', content)).find(({ format }) => format.id === 'zookeeper')!.reason;
     assert.equal(
@@ -184,7 +184,10 @@ describe('rejects unsupported files with a reason', () => {
       'no line has the layout of a ZooKeeper log; the first line is "what is this"',
     );
     assert.equal(reasons(''), 'the file is empty');
-    assert.equal(reasons(note(6)), 'this text only quotes a ZooKeeper log (6 log lines, 36 other lines)');
+    assert.equal(
+      reasons(notesWithQuotes(6)),
+      'this text only quotes a ZooKeeper log (6 log lines, 36 other lines)',
+    );
     assert.equal(
       reasons('2023-10-24 10:32:31,666 - INFO  [main:NiFi@158] - Launching NiFi...'),
       'the layout matches, but no line comes from a ZooKeeper class',
@@ -210,7 +213,7 @@ describe('log lines quoted in a text', () => {
   ];
 
   for (const [id, line] of Object.entries(quoted)) {
-    it(`${id}: do not make the text a log, however many there are`, () => {
+    it(`${id}: quoted lines do not make the text a log, however many there are`, () => {
       for (const [begin, end] of FENCES) {
         const text = `What we saw:\n\n${begin}\n${line.repeat(40)}${end}\n\nand nothing else.\n`;
         assert.equal(formatOf(text), undefined, begin);
@@ -235,7 +238,7 @@ describe('log lines quoted in a text', () => {
   }
 });
 
-describe('the head of a file', () => {
+describe('the start of a file that is read for detection', () => {
   const lines = (content: string, isWholeFile: boolean): readonly string[] =>
     headOf('x', Buffer.from(content), isWholeFile).lines;
 

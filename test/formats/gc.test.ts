@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { gc } from '../../server/src/formats/gc/index.ts';
 import { UNDATED } from '../../server/src/log/instant.ts';
 import { dialectOf, headOf, stampsOf } from '../support/section.ts';
-import { assertAgree } from './gcHelpers.ts';
+import { assertFinderMatchesRecords } from './gcHelpers.ts';
 
 const fixtures = join(import.meta.dirname, '../fixtures/gc');
 const fixture = (name: string): string => readFileSync(join(fixtures, name), 'utf8');
@@ -19,14 +19,14 @@ describe('recognition of GC logs', () => {
   });
 
   it('detects the timestamp type and the UTC offset', () => {
-    const faces = readdirSync(fixtures)
+    const detected = readdirSync(fixtures)
       .filter((name) => name.endsWith('.log'))
       .sort()
       .map((name) => {
         const { timeBase, writtenOffset } = dialectOf(gc, fixture(name));
         return `${name} ${timeBase} ${writtenOffset ?? '-'}`;
       });
-    assert.deepEqual(faces, [
+    assert.deepEqual(detected, [
       'legacy-cms.log utc +02:00',
       'legacy-g1.log utc +00:00',
       'legacy-parallel.log utc +00:00',
@@ -52,10 +52,10 @@ describe('recognition of GC logs', () => {
     'application heap lines': '[2026-11-23T08:14:32.296+0800][info][heap] app heap used 12M',
     'an untagged version': '[2026-11-23T08:14:32.296+0800] Version: 3',
     'an untagged memory line': '[1.2s] Memory: 12',
-    'GC(3) without a word of the JVM': '[12.3s] GC(3) is what the user typed',
+    'GC(3) followed by text that no JVM prints': '[12.3s] GC(3) is what the user typed',
     'prose about GC': 'The pause was [GC] long.\nWe saw 12.345: it hurt.',
     'a tcpmon export': 'tcp,Hostname=a,LocalAddr=10.0.0.1:1 RTT=1i 1698114711',
-    nothing: '',
+    'an empty file': '',
   };
   for (const [name, text] of Object.entries(foreign)) {
     it(`rejects ${name}`, () => {
@@ -66,26 +66,26 @@ describe('recognition of GC logs', () => {
     });
   }
 
-  it('describes what it found instead', () => {
+  it('quotes the first line of a file that it rejects', () => {
     const { reason } = gc.recognise(headOf('hello there', 'gc.log.0.current'));
     assert.equal(reason, 'no GC events found, the first line is "hello there"');
   });
 });
 
-describe('head finder and reader', () => {
+describe('the header finder and the record reader', () => {
   for (const name of readdirSync(fixtures).filter((file) => file.endsWith('.log'))) {
-    it(`agree on ${name}`, () => assertAgree(fixture(name), name));
+    it(`agree on ${name}`, () => assertFinderMatchesRecords(fixture(name), name));
   }
 
   const undated: Record<string, string> = {
-    'a legacy log without stamps': `[GC 8700K->954K(97216K), 0.0293009 secs]
+    'a legacy log without timestamps': `[GC 8700K->954K(97216K), 0.0293009 secs]
 [GC [PSYoungGen: 8700K->954K(97216K)] 8700K->954K(97216K), 0.0293009 secs]
 Total time for which application threads were stopped: 0.2500000 seconds
 
 {Heap before GC invocations=1 (full 0):
 [GC (torn [PSYoungGen: 8700K
 [Full GC 1759K->1000K(97216K), 0.1000000 secs]`,
-    'a legacy log with stamps on some lines': `[GC 8700K->954K(97216K), 0.0293009 secs]
+    'a legacy log with timestamps on some lines': `[GC 8700K->954K(97216K), 0.0293009 secs]
 1.500: [GC 8700K->954K(97216K), 0.0293009 secs]
 Application time: 0.4720950 seconds
 [GC 8700K->954K(97216K), 0.0293009 secs]
@@ -98,13 +98,13 @@ Application time: 0.4720950 seconds
    \t
 [1.2] a bracket that is none
 GC(1) Pause Full (System.gc()) 17M->4M(61M) 10.881ms`,
-    'a unified log of words': `[vm][info][gc] GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms
+    'a unified log whose decorators have no time': `[vm][info][gc] GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms
 something printed between
 [vm][info][gc] GC(1) Pause Full (System.gc()) 17M->4M(61M) 10.881ms`,
   };
   for (const [name, text] of Object.entries(undated)) {
     it(`agree on ${name}`, () => {
-      assertAgree(text, name);
+      assertFinderMatchesRecords(text, name);
       assert.ok(stampsOf(dialectOf(gc, text), text).includes(UNDATED));
     });
   }

@@ -21,7 +21,7 @@ describe('Chinese translations of GC texts', () => {
 
   it('cover tags, decorators and heap spaces', () =>
     checkTranslated([
-      ...CLUES.map(([what]) => what),
+      ...CLUES.map(([name]) => name),
       ...TOPICS.map(([, topic]) => topic),
       ...Object.values(DECORATORS).flatMap(({ title, note }) => [title, note]),
       ...Object.values(SPACES),

@@ -4,10 +4,9 @@ import { UNDATED } from '../../server/src/log/instant.ts';
 import { dialectOf, sectionOf, stampsOf } from '../support/section.ts';
 
 /**
- * Asserts that exactly the head lines start records, with the finder's timestamp, or undated if the finder
- * says so.
+ * Asserts that records start on exactly the lines that the header finder reports, and with its timestamps.
  */
-export function assertAgree(text: string, name: string): void {
+export function assertFinderMatchesRecords(text: string, name: string): void {
   const dialect = dialectOf(gc, firstLines(text), name);
   const stamps = stampsOf(dialect, text);
   const records = dialect.read(sectionOf(text));
@@ -17,7 +16,8 @@ export function assertAgree(text: string, name: string): void {
     if (!stampByLine.has(line)) stampByLine.set(line, stamp);
   }
   stamps.forEach((stamp, line) => {
-    if (Number.isNaN(stamp)) assert.ok(!stampByLine.has(line), `${name}:${line + 1} is a record and no head`);
+    if (Number.isNaN(stamp))
+      assert.ok(!stampByLine.has(line), `${name}:${line + 1} starts a record, but is not a header`);
     else assert.equal(stampByLine.get(line), stamp === UNDATED ? NaN : stamp, `${name}:${line + 1}`);
   });
 }

@@ -23,7 +23,7 @@ const iso = (ms: number | undefined): string => new Date(ms ?? NaN).toISOString(
 const summarise = (text: string): string[] =>
   read(text).flatMap(({ kind, level, message, detail }) => (detail ? [] : [`${kind} ${level} ${message}`]));
 
-describe('GC lines of the incident notes', () => {
+describe('legacy serial and parallel collectors', () => {
   it('reads the young collections of the serial collector', () => {
     const records = read(fixture('legacy-serial.log'));
     assert.equal(records.length, 3);
@@ -88,8 +88,8 @@ describe('GC lines of the incident notes', () => {
     const line = fixture('legacy-parallel.log').split('\n')[1] ?? '';
     const at = line.indexOf('taspace');
     const [whole] = read(line);
-    const [cut] = read(`${line.slice(0, at)}\n${line.slice(at)}`);
-    assert.deepEqual(cut, { ...whole, endLine: 1 });
+    const [wrapped] = read(`${line.slice(0, at)}\n${line.slice(at)}`);
+    assert.deepEqual(wrapped, { ...whole, endLine: 1 });
   });
 });
 
@@ -116,13 +116,13 @@ describe('legacy CMS', () => {
     assert.equal(iso(mark.eventPeriod?.end), '2023-10-25T08:00:00.120Z');
   });
 
-  it('starts nested events (a young GC in a remark, a phase in a failed GC) at the enclosing head line', () => {
+  it('starts nested events (a young GC in a remark, a phase in a failed GC) at the line of the enclosing event', () => {
     assert.deepEqual(
       read(text).map(({ line, endLine, kind }) => `${line + 1}-${endLine + 1} ${kind}`),
       ['1-1 pause', '2-2 other', '3-3 concurrent', '4-8 pause', '4-7 pause', '9-10 pause', '9-9 concurrent'],
     );
-    const heads = stampsOf(dialectOf(gc, text), text).map((stamp) => !Number.isNaN(stamp));
-    assert.deepEqual(heads, [true, true, true, true, false, false, false, false, true, false]);
+    const startsRecord = stampsOf(dialectOf(gc, text), text).map((stamp) => !Number.isNaN(stamp));
+    assert.deepEqual(startsRecord, [true, true, true, true, false, false, false, false, true, false]);
   });
 
   it("does not attribute the nested young GC's values to the remark", () => {
@@ -139,7 +139,7 @@ describe('legacy CMS', () => {
 describe('legacy G1', () => {
   const text = fixture('legacy-g1.log');
 
-  it('takes the heap from the lines after the pause, and the duration from after an interleaved record', () => {
+  it('takes the heap sizes from the lines after a pause, and its duration from after an interleaved event', () => {
     assert.deepEqual(summarise(text), [
       'pause INFO Young GC (G1 Evacuation Pause) 12.3 ms, 24 MB → 5.3 MB of 128 MB',
       'pause WARN Young GC (G1 Humongous Allocation) 0.350 s, 60 MB → 30 MB of 128 MB',
@@ -174,8 +174,8 @@ describe('legacy G1', () => {
   });
 });
 
-describe('legacy oddities', () => {
-  it('reads timestamps directly after heads, and causes with parentheses', () => {
+describe('unusual legacy lines', () => {
+  it('reads a timestamp directly after `[GC`, and a cause that contains parentheses', () => {
     const text = `11.487: [GC11.487: [ParNew: 174848K->25512K(349568K), 0.0157380 secs] 174848K->25512K(354944K), 0.0158160 secs] [Times: user=0.07 sys=0.03, real=0.02 secs]
 12.000: [Full GC (System.gc())12.001: [Tenured: 100K->90K(200K), 0.1000000 secs] 110K->90K(300K), [Perm : 10K->10K(20K)], 0.1100000 secs]`;
     assert.deepEqual(summarise(text), [
@@ -211,7 +211,7 @@ describe('legacy oddities', () => {
     );
   });
 
-  it('continues after a truncated head', () => {
+  it('continues with the next event after a truncated one', () => {
     const text = `807368.485: [GC
 807368.485: [GC [PSYoungGen: 267105K->26624K(268800K)] 693833K->454312K(1010176K), 0.2712152 secs]
 807447.702: [GC [PSYoungGen: 257024K->34816K(268800K)] 684712K->463720K(1010176K), 0.3143758 secs]`;
@@ -266,7 +266,7 @@ Total      19522259     2738584928
     assert.ok(records.every(({ stamp, eventPeriod }) => Number.isNaN(stamp) && eventPeriod === undefined));
   });
 
-  it('counts lines and bytes from the section', () => {
+  it('gives line numbers and byte offsets within the file, not the section', () => {
     const text = fixture('legacy-serial.log');
     const section = sectionOf(text, 700);
     const records = dialectOf(gc, text).read(section);
@@ -281,7 +281,7 @@ Total      19522259     2738584928
   });
 });
 
-describe('legacy noise', () => {
+describe('damaged legacy lines', () => {
   it('survives very deeply nested brackets', () => {
     const text = `1.000: [GC ${'['.repeat(5000)}${']'.repeat(5000)} 10K->1K(20K), 0.0100000 secs]`;
     assert.deepEqual(
@@ -330,7 +330,7 @@ describe('long legacy records', () => {
   });
 });
 
-describe('legacy dates of several runs', () => {
+describe('dates in a legacy log with several JVM runs', () => {
   const second = '12.000: [GC 8K->4K(16K), 0.0010000 secs]';
   const text = `2011-01-01T00:00:10.000+0000: 10.000: [CMS-concurrent-mark: 0.100/0.200 secs]
 11.000: [GC 8K->4K(16K), 0.0010000 secs]
@@ -400,7 +400,7 @@ describe('legacy tokens', () => {
     tokens.forEach(({ start }, index) => assert.ok(start >= (tokens[index - 1]?.end ?? 0)));
   });
 
-  it('explains a pause on a swapping host', () => {
+  it('suggests swapping if system time exceeds user time', () => {
     const line = fixture('legacy-parallel.log').split('\n')[0] ?? '';
     const dialect = dialectOf(gc, line);
     const fact = dialect.tokens([line], 0).find((token) => line.slice(token.start).startsWith('[GC'));

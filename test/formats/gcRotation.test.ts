@@ -13,9 +13,9 @@ OpenJDK 64-Bit Server VM (25.131-b12) for linux-amd64 JRE (1.8.0_131-b12), built
 Memory: 4k page, physical 8010428k(187700k free), swap 0k(0k free)
 CommandLine flags: -XX:+PrintGC -XX:+PrintGCTimeStamps -XX:+UseParallelGC
 `;
-const END =
+const ROTATION_END =
   '2016-08-30 21:35:29 GC log file has reached the maximum size. Saved as /var/log/zookeeper/gc.log.1\n';
-const EVENT = (uptime: string): string =>
+const youngGc = (uptime: string): string =>
   `${uptime}: [GC (Allocation Failure) [PSYoungGen: 283839K->21478K(284672K)] 391035K->213657K(634368K), 0.0315290 secs] [Times: user=0.05 sys=0.01, real=0.03 secs]\n`;
 
 const pauses = (text: string): LogRecord[] =>
@@ -24,8 +24,8 @@ const pauses = (text: string): LogRecord[] =>
     .filter(({ kind }) => kind === 'pause');
 
 describe('a rotated GC log', () => {
-  it('is read between its heading and its last line', () => {
-    const found = pauses(HEADING + EVENT('3600.500') + EVENT('3700.500') + END);
+  it('keeps the rotation lines at its start and end out of its pauses', () => {
+    const found = pauses(HEADING + youngGc('3600.500') + youngGc('3700.500') + ROTATION_END);
     assert.deepEqual(
       found.map(({ line, endLine, stamp }) => [line, endLine, stamp]),
       [
@@ -41,7 +41,7 @@ describe('a rotated GC log', () => {
   });
 
   it('may repeat the heading if several files were concatenated', () => {
-    const all = HEADING + EVENT('1.500') + END + HEADING + EVENT('3600.500');
+    const all = HEADING + youngGc('1.500') + ROTATION_END + HEADING + youngGc('3600.500');
     assert.deepEqual(
       pauses(all).map(({ line, endLine }) => [line, endLine]),
       [
@@ -52,8 +52,8 @@ describe('a rotated GC log', () => {
   });
 
   it('reads the wall-clock time from its heading and its last line', () => {
-    const dialect = dialectOf(gc, HEADING + EVENT('3600.500') + END);
-    const anchors = (HEADING + EVENT('3600.500') + END).split('\n').flatMap((line) => {
+    const dialect = dialectOf(gc, HEADING + youngGc('3600.500') + ROTATION_END);
+    const anchors = (HEADING + youngGc('3600.500') + ROTATION_END).split('\n').flatMap((line) => {
       const bytes = Buffer.from(line);
       const anchor = dialect.anchorAt?.(bytes, 0, bytes.length);
       return anchor ? [`${new Date(anchor.wall).toISOString()} ${anchor.timeBase} ${anchor.position}`] : [];
@@ -67,17 +67,17 @@ describe('a rotated GC log', () => {
   for (const name of readdirSync(fixtures).filter((file) => file.endsWith('.log'))) {
     it(`reports no false pause, wherever ${name} is cut`, () => {
       const lines = readFileSync(join(fixtures, name), 'utf8').trimEnd().split('\n');
-      // A nested event starts at the enclosing head, or at its own line once that head is cut off.
+      // A nested event starts at the line of the enclosing event, or at its own line if that one is cut off.
       const key = ({ endLine, fields }: LogRecord, from = 0): string =>
         `up to ${endLine + from}, ${fields['durationMs']} ms`;
       const whole = pauses(lines.join('\n'));
-      const known = new Set(whole.map((pause) => key(pause)));
+      const realPauses = new Set(whole.map((pause) => key(pause)));
       for (let from = 1; from < lines.length; from++) {
         const rest = lines.slice(from).join('\n');
         if (!gc.recognise(headOf(rest)).dialect) continue;
         const found = pauses(rest).map((pause) => key(pause, from));
         assert.deepEqual(
-          found.filter((pause) => !known.has(pause)),
+          found.filter((pause) => !realPauses.has(pause)),
           [],
           `cut before line ${from + 1}`,
         );

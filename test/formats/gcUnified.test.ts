@@ -29,10 +29,10 @@ describe('unified collections', () => {
     ]);
   });
 
-  it('omits only details when read for its GCs', () => {
+  it('omits only detail lines when it is read for GC events alone', () => {
     const folder = join(import.meta.dirname, '../fixtures/gc');
     const names = readdirSync(folder).filter((name) => name.startsWith('unified-'));
-    const essence = (records: readonly LogRecord[]): unknown[] =>
+    const summariesOf = (records: readonly LogRecord[]): unknown[] =>
       records
         .filter(({ kind, fields }) => kind === 'pause' || kind === 'stop' || 'capacityKb' in fields)
         .map(({ line, eventPeriod, title, detail, fields }) => [
@@ -45,7 +45,7 @@ describe('unified collections', () => {
     assert.ok(names.length >= 3);
     for (const text of names.map(fixture)) {
       const collections = dialectOf(gc, text).read(sectionOf(text), undefined, 'collections');
-      assert.deepEqual(essence(collections), essence(read(text)));
+      assert.deepEqual(summariesOf(collections), summariesOf(read(text)));
     }
     const g1 = fixture('unified-g1.log');
     assert.ok(dialectOf(gc, g1).read(sectionOf(g1), undefined, 'collections').length < read(g1).length / 2);

@@ -10,9 +10,14 @@ function read(text: string): string | undefined {
 
 describe('an ISO date', () => {
   it('is rejected if the day or time does not exist', () => {
-    const none = ['2023-02-29T10:00:00', '1900-02-29T10:00:00', '2023-04-31T10:00:00', '2023-06-00T10:00:00'];
-    const late = ['2023-10-24T24:30:00', '2023-10-24T24:00:01', '2023-10-24T25:00:00'];
-    for (const text of [...none, ...late]) {
+    const invalidDays = [
+      '2023-02-29T10:00:00',
+      '1900-02-29T10:00:00',
+      '2023-04-31T10:00:00',
+      '2023-06-00T10:00:00',
+    ];
+    const invalidTimes = ['2023-10-24T24:30:00', '2023-10-24T24:00:01', '2023-10-24T25:00:00'];
+    for (const text of [...invalidDays, ...invalidTimes]) {
       assert.equal(read(text), undefined, text);
       assert.equal(parseGcDate(`${text}.000`), NaN, text);
     }

@@ -13,25 +13,25 @@ import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 const FORMATS: readonly LogFormat[] = formats;
 
-interface Rows {
+interface FormatInputs {
   /** One line per dialect of the format, by which it is detected. */
   readonly seeds: Readonly<Record<string, string>>;
-  /** Line starts after which a parser is already committed. */
+  /** Line starts that lead a parser into each of its branches. */
   readonly prefixes: readonly string[];
   /** Line ends that make a parser read the whole line. */
   readonly suffixes: readonly string[];
   /**
    * The suffixes for the other dialects, if they share their parsers with the first. Defaults to `suffixes`.
    */
-  readonly further?: readonly string[];
+  readonly otherDialectSuffixes?: readonly string[];
 }
 
-const TABLE: Readonly<Record<string, Rows>> = {
+const INPUTS: Readonly<Record<string, FormatInputs>> = {
   gc: {
     seeds: {
       legacy: '1.111: [GC (Allocation Failure) 10K->1K(20K), 0.0100000 secs]',
       unified: '[1.111s][info][gc] GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms',
-      'without stamps': '[GC (Allocation Failure) 10K->1K(20K), 0.0100000 secs]',
+      'without timestamps': '[GC (Allocation Failure) 10K->1K(20K), 0.0100000 secs]',
       'without decorators': 'GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms',
     },
     prefixes: [
@@ -56,7 +56,7 @@ const TABLE: Readonly<Record<string, Rows>> = {
       '[1.111s][info][safepoint] Safepoint "a", ',
     ],
     suffixes: ['', 'x', ' 1K->1K(1K), 0.1 secs]', ' 1M->1M(1M) 1.5ms', '] x'],
-    further: [' 1M->1M(1M) 1.5ms', '] x'],
+    otherDialectSuffixes: [' 1M->1M(1M) 1.5ms', '] x'],
   },
   zookeeper: {
     seeds: {
@@ -99,7 +99,7 @@ const TABLE: Readonly<Record<string, Rows>> = {
       'tcp,LocalAddr=a:1,PeerAddr=b:2,Hostname=c Timer="',
     ],
     suffixes: ['', ' RTT=1i 1698114711', ' RetransTotal=1 1698114690', '" 1698114690', ' x'],
-    further: [' RetransTotal=1 1698114690'],
+    otherDialectSuffixes: [' RetransTotal=1 1698114690'],
   },
   'tcpmon-log': {
     seeds: {
@@ -120,7 +120,7 @@ const TABLE: Readonly<Record<string, Rows>> = {
       '{"level":"info","file":"',
     ],
     suffixes: ['', '"', ' a=1","time":"2023-10-17T14:50:48+08:00"}'],
-    further: ['"'],
+    otherDialectSuffixes: ['"'],
   },
   capture: {
     seeds: {
@@ -147,17 +147,18 @@ const TABLE: Readonly<Record<string, Rows>> = {
       '2023-10-24T02:32:24.118Z session 0x1 cxid 0x1 zxid 0x1 setData /',
     ],
     suffixes: ['', ', 12 bytes', ', 12 bytes, timeout 1 ms, wrong checksum'],
-    further: ['', ' sessions'],
+    otherDialectSuffixes: ['', ' sessions'],
   },
 };
 
-function rowsOf({ id }: LogFormat): Rows {
-  const rows = TABLE[id];
-  if (!rows) throw new Error(`no rows for ${id}`);
-  return rows;
+function inputsOf({ id }: LogFormat): FormatInputs {
+  const inputs = INPUTS[id];
+  if (!inputs) throw new Error(`no rows for ${id}`);
+  return inputs;
 }
 
-const runs: Readonly<Record<string, string>> = {
+/** The texts that are repeated to make long lines, by name. */
+const REPEATED_TEXTS: Readonly<Record<string, string>> = {
   digits: '1234567890',
   blanks: ' ',
   tabs: '\t',
@@ -215,10 +216,10 @@ const runs: Readonly<Record<string, string>> = {
  * Builds a line whose repeated part has this length. It uses whole repetitions, so that lines of all lengths
  * end in the same state.
  */
-const lineOf = (prefix: string, run: string, suffix: string, length: number): string =>
-  prefix + run.repeat(Math.floor(length / run.length)) + suffix;
+const lineOf = (prefix: string, repeated: string, suffix: string, length: number): string =>
+  prefix + repeated.repeat(Math.floor(length / repeated.length)) + suffix;
 
-/** Everything the server does with a line of a known dialect. */
+/** Runs everything that the server does with a line of a known dialect. */
 function read(dialect: Dialect, seed: string, line: string): void {
   const bytes = Buffer.from(line);
   dialect.headerFinder().stampAt(bytes, 0, bytes.length);
@@ -231,24 +232,24 @@ function read(dialect: Dialect, seed: string, line: string): void {
 }
 
 /** Reads a worst-case line of this length. */
-type Reading = (length: number) => void;
+type LineReader = (length: number) => void;
 
 /**
  * Returns a reader for each worst-case line with this prefix. It detects and parses the line in each dialect
  * of the format.
  */
-function hostileLines(format: LogFormat, prefix: string, ends: readonly string[]): Reading[] {
-  const { seeds, suffixes, further = suffixes } = rowsOf(format);
+function worstCaseReaders(format: LogFormat, prefix: string, ends: readonly string[]): LineReader[] {
+  const { seeds, suffixes, otherDialectSuffixes = suffixes } = inputsOf(format);
   const [dialect, ...others] = Object.values(seeds).map((seed) => ({
     seed,
     dialect: dialectOf(format, seed),
   }));
   return ends.flatMap((suffix) =>
-    Object.values(runs).map((run) => (length) => {
-      const line = lineOf(prefix, run, suffix, length);
+    Object.values(REPEATED_TEXTS).map((repeated) => (length) => {
+      const line = lineOf(prefix, repeated, suffix, length);
       const { seed } = dialect!;
       format.recognise({ name: '', lines: [line, line, seed] });
-      for (const variant of further.includes(suffix) ? [dialect!, ...others] : [dialect!])
+      for (const variant of otherDialectSuffixes.includes(suffix) ? [dialect!, ...others] : [dialect!])
         read(variant.dialect, variant.seed, line);
     }),
   );
@@ -286,10 +287,10 @@ describe('quadratic time', () => {
 
 for (const format of FORMATS) {
   describe(`${format.id}: takes no more than linear time`, () => {
-    const { prefixes, suffixes } = rowsOf(format);
+    const { prefixes, suffixes } = inputsOf(format);
 
     it('in any regular expression', () => {
-      const lines = prefixes.flatMap((prefix) => hostileLines(format, prefix, suffixes.slice(0, 1)));
+      const lines = prefixes.flatMap((prefix) => worstCaseReaders(format, prefix, suffixes.slice(0, 1)));
       const expressions = expressionsIn(() => {
         for (const read of lines) read(60);
       });
@@ -299,7 +300,7 @@ for (const format of FORMATS) {
 
     for (const prefix of prefixes) {
       it(prefix === '' ? 'from the start of the line' : `after ${prefix}`, () => {
-        const lines = hostileLines(format, prefix, suffixes);
+        const lines = worstCaseReaders(format, prefix, suffixes);
         const readAll = (length: number): void => {
           for (const read of lines) read(length);
         };

@@ -13,21 +13,22 @@ const EVENTS = [
     level: 'INFO',
     thread: 'main',
     class: 'server.quorum.QuorumPeerConfig',
-    says: 'Reading configuration from: /etc/zk/zoo.cfg',
+    message: 'Reading configuration from: /etc/zk/zoo.cfg',
   },
   {
     at: '10:32:31,666',
     level: 'WARN',
     thread: 'SyncThread:8',
     class: 'server.persistence.FileTxnLog',
-    says: 'fsync-ing the write ahead log in SyncThread:8 took 1204ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide',
+    message:
+      'fsync-ing the write ahead log in SyncThread:8 took 1204ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide',
   },
   {
     at: '10:32:33,101',
     level: 'WARN',
     thread: 'QuorumPeer[myid=8](plain=0.0.0.0:2181)(secure=disabled)',
     class: 'server.quorum.Follower',
-    says: 'Exception when following the leader',
+    message: 'Exception when following the leader',
     trace: [
       'java.net.SocketTimeoutException: Read timed out',
       '\tat java.net.SocketInputStream.read(SocketInputStream.java:171)',
@@ -38,71 +39,73 @@ const EVENTS = [
     level: 'INFO',
     thread: 'QuorumPeer[myid=8](plain=0.0.0.0:2181)(secure=disabled)',
     class: 'server.quorum.QuorumPeer',
-    says: 'LOOKING',
+    message: 'LOOKING',
   },
   {
     at: '10:32:34,230',
     level: 'ERROR',
     thread: 'LearnerHandler-/10.255.0.96:41168',
     class: 'server.quorum.LearnerHandler',
-    says: 'Unexpected exception causing shutdown while sock still open',
+    message: 'Unexpected exception causing shutdown while sock still open',
   },
   {
     at: '10:32:35,001',
     level: 'INFO',
     thread: 'SessionTracker',
     class: 'server.ZooKeeperServer',
-    says: 'Expiring session 0x80000af480856bb, timeout of 4000ms exceeded',
+    message: 'Expiring session 0x80000af480856bb, timeout of 4000ms exceeded',
   },
 ] as const;
 
 type Event = (typeof EVENTS)[number];
 
 const PACKAGE = 'org.apache.zookeeper.';
-const simple = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-const short = (name: string): string => `o.a.z.${name.replace(/([a-z])[a-z]*\./g, '$1.')}`;
+const simpleName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
+const abbreviated = (name: string): string => `o.a.z.${name.replace(/([a-z])[a-z]*\./g, '$1.')}`;
 
 /** Layouts by their logger pattern, such as `%d{ISO8601} %-5p [%t] %c - %m`. */
 const LAYOUTS: Record<string, (event: Event) => string> = {
   '%d %-5p [%t] %c - %m': (e) =>
-    `2023-10-24 ${e.at} ${e.level.padEnd(5)} [${e.thread}] ${PACKAGE}${e.class} - ${e.says}`,
-  '%d %p %c: %m': (e) => `2023-10-24 ${e.at} ${e.level} ${PACKAGE}${e.class}: ${e.says}`,
+    `2023-10-24 ${e.at} ${e.level.padEnd(5)} [${e.thread}] ${PACKAGE}${e.class} - ${e.message}`,
+  '%d %p %c: %m': (e) => `2023-10-24 ${e.at} ${e.level} ${PACKAGE}${e.class}: ${e.message}`,
   '%d [%t] %-5p %c{1} - %m': (e) =>
-    `2023-10-24 ${e.at} [${e.thread}] ${e.level.padEnd(5)} ${simple(e.class)} - ${e.says}`,
+    `2023-10-24 ${e.at} [${e.thread}] ${e.level.padEnd(5)} ${simpleName(e.class)} - ${e.message}`,
   '%d [%t] %-5p %c{1}:%L - %m': (e) =>
-    `2023-10-24 ${e.at} [${e.thread}] ${e.level.padEnd(5)} ${simple(e.class)}:208 - ${e.says}`,
-  '[%d] %p %m (%c)': (e) => `[2023-10-24 ${e.at}] ${e.level} ${e.says} (${PACKAGE}${e.class})`,
+    `2023-10-24 ${e.at} [${e.thread}] ${e.level.padEnd(5)} ${simpleName(e.class)}:208 - ${e.message}`,
+  '[%d] %p %m (%c)': (e) => `[2023-10-24 ${e.at}] ${e.level} ${e.message} (${PACKAGE}${e.class})`,
   '[%d] [%p] [%t] [%c] %m': (e) =>
-    `[2023-10-24 ${e.at}] [${e.level}] [${e.thread}] [${PACKAGE}${e.class}] ${e.says}`,
+    `[2023-10-24 ${e.at}] [${e.level}] [${e.thread}] [${PACKAGE}${e.class}] ${e.message}`,
   '%d{dd MMM yyyy} %5p (%F:%L) - %m': (e) =>
-    `24 Oct 2023 ${e.at} ${e.level.padStart(5)} (${simple(e.class)}.java:208) - ${e.says}`,
-  '%p %d %c{1.} [%t] %m': (e) => `${e.level} 2023-10-24 ${e.at} ${short(e.class)} [${e.thread}] ${e.says}`,
+    `24 Oct 2023 ${e.at} ${e.level.padStart(5)} (${simpleName(e.class)}.java:208) - ${e.message}`,
+  '%p %d %c{1.} [%t] %m': (e) =>
+    `${e.level} 2023-10-24 ${e.at} ${abbreviated(e.class)} [${e.thread}] ${e.message}`,
   '%d | %-5p | %t | %c | %m': (e) =>
-    `2023-10-24 ${e.at} | ${e.level.padEnd(5)} | ${e.thread} | ${PACKAGE}${e.class} | ${e.says}`,
+    `2023-10-24 ${e.at} | ${e.level.padEnd(5)} | ${e.thread} | ${PACKAGE}${e.class} | ${e.message}`,
   '%d{yyyy/MM/dd} %p %c{2}: %m': (e) =>
-    `2023/10/24 ${e.at} ${e.level} ${e.class.split('.').slice(-2).join('.')}: ${e.says}`,
-  '%d{yy/MM/dd} %p %c{1}: %m': (e) => `23/10/24 ${e.at.slice(0, 8)} ${e.level} ${simple(e.class)}: ${e.says}`,
-  '%d %t %p %c: %m': (e) => `2023-10-24 ${e.at} ${e.thread} ${e.level} ${PACKAGE}${e.class}: ${e.says}`,
+    `2023/10/24 ${e.at} ${e.level} ${e.class.split('.').slice(-2).join('.')}: ${e.message}`,
+  '%d{yy/MM/dd} %p %c{1}: %m': (e) =>
+    `23/10/24 ${e.at.slice(0, 8)} ${e.level} ${simpleName(e.class)}: ${e.message}`,
+  '%d %t %p %c: %m': (e) => `2023-10-24 ${e.at} ${e.thread} ${e.level} ${PACKAGE}${e.class}: ${e.message}`,
   '[%p] %d [%t] %c %M - %m': (e) =>
-    `[${e.level}] 2023-10-24 ${e.at} [${e.thread}] ${PACKAGE}${e.class} run - ${e.says}`,
+    `[${e.level}] 2023-10-24 ${e.at} [${e.thread}] ${PACKAGE}${e.class} run - ${e.message}`,
   'spring boot': (e) =>
-    `2023-10-24 ${e.at.replace(',', '.')}  ${e.level.padStart(5)} 4711 --- [${e.thread.slice(-15).padStart(15)}] ${short(e.class).padEnd(40)} : ${e.says}`,
+    `2023-10-24 ${e.at.replace(',', '.')}  ${e.level.padStart(5)} 4711 --- [${e.thread.slice(-15).padStart(15)}] ${abbreviated(e.class).padEnd(40)} : ${e.message}`,
   shipped: (e) =>
-    `2023-10-24 ${e.at} [myid:8] - ${e.level.padEnd(5)} [${e.thread}:${simple(e.class)}@208] - ${e.says}`,
+    `2023-10-24 ${e.at} [myid:8] - ${e.level.padEnd(5)} [${e.thread}:${simpleName(e.class)}@208] - ${e.message}`,
 };
 
 /** The prefixes that collectors put on every line. */
 const PREFIXES: Record<string, (event: Event) => string> = {
-  nothing: () => '',
+  'no collector': () => '',
   'docker compose': () => 'zoo8  | ',
   'docker compose with colours': () => '\x1b[36mzk-zoo8-1  |\x1b[0m ',
   'kubectl --timestamps': (e) => `2023-10-24T${e.at.replace(',', '.')}260371Z `,
-  'docker -t, fractions cut': (e) => `2023-10-24T${e.at.replace(',', '.').replace(/0+$/, '')}Z `,
+  'docker -t, without trailing zeros': (e) => `2023-10-24T${e.at.replace(',', '.').replace(/0+$/, '')}Z `,
   'kubectl --prefix': () => '[pod/zk-8/zookeeper] ',
   containerd: (e) => `2023-10-24T${e.at.replace(',', '.')}260371+00:00 stderr F `,
   syslog: (e) => `Oct 24 ${e.at.slice(0, 8)} zk8 zookeeper[4711]: `,
   'journalctl -o short-iso': (e) => `2023-10-24T${e.at.slice(0, 8)}+0000 zk8 java[4711]: `,
-  'journalctl, an early day': (e) => `Oct  4 ${e.at.slice(0, 8)} zk8 java[4711]: `,
+  'journalctl, a one-digit day': (e) => `Oct  4 ${e.at.slice(0, 8)} zk8 java[4711]: `,
   'grep -H': () => 'logs/zk-8/zookeeper.log:',
   'grep -Hn': (e) => `logs/zk-8/zookeeper.log:${String(1000 + EVENTS.indexOf(e))}:`,
   'a mail': () => '> ',
@@ -116,7 +119,7 @@ const OBJECTS: Record<string, (event: Event) => readonly object[]> = {
     {
       '@timestamp': `2023-10-24T${iso(e)}Z`,
       '@version': '1',
-      message: e.says,
+      message: e.message,
       logger_name: PACKAGE + e.class,
       thread_name: e.thread,
       level: e.level,
@@ -128,7 +131,7 @@ const OBJECTS: Record<string, (event: Event) => readonly object[]> = {
     {
       '@timestamp': `2023-10-24T${iso(e)}Z`,
       log: { level: e.level, logger: PACKAGE + e.class },
-      message: e.says,
+      message: e.message,
       process: { thread: { name: e.thread } },
       ...('trace' in e ? { error: { type: 'x', stack_trace: e.trace.join('\n') } } : {}),
     },
@@ -139,7 +142,7 @@ const OBJECTS: Record<string, (event: Event) => readonly object[]> = {
       thread: e.thread,
       level: e.level,
       loggerName: PACKAGE + e.class,
-      message: e.says,
+      message: e.message,
       ...('trace' in e ? { thrown: { extendedStackTrace: e.trace.join('\n') } } : {}),
     },
   ],
@@ -157,12 +160,12 @@ it('removes terminal colour codes from messages', () => {
   const dialect = detect(headOf(coloured.join('\n')))?.dialect;
   assert.deepEqual(
     dialect?.read(sectionOf(coloured.join('\n'))).map(({ message }) => message),
-    EVENTS.map(({ says }) => says),
+    EVENTS.map(({ message }) => message),
   );
 });
 
 describe('grep output with context lines', () => {
-  const [head = '', exception = '', frame = ''] = linesOf(EVENTS[2]);
+  const [headerLine = '', exception = '', frame = ''] = linesOf(EVENTS[2]);
   const sourcesOf = (lines: readonly string[]): string[] => {
     const collector = learnCollector(lines);
     return [...new Set(lines.map((line) => collector?.(line).source ?? 'none'))].filter(Boolean);
@@ -170,9 +173,11 @@ describe('grep output with context lines', () => {
 
   it('is read if only the exception matched', () => {
     const group = (file: string, line: number): string =>
-      [`${file}-${line}-${head}`, `${file}:${line + 1}:${exception}`, `${file}-${line + 2}-${frame}`].join(
-        '\n',
-      );
+      [
+        `${file}-${line}-${headerLine}`,
+        `${file}:${line + 1}:${exception}`,
+        `${file}-${line + 2}-${frame}`,
+      ].join('\n');
     const text = [group('zk-4/zk.log', 99), group('zk-4/zk.log', 344), group('zk-4/zk.log', 400)].join(
       '\n--\n',
     );
@@ -186,15 +191,18 @@ describe('grep output with context lines', () => {
 
   it('keeps a number at the end of a file name', () => {
     const files = ['zk.log-20231024', 'zk.log-20231025'];
-    assert.deepEqual(sourcesOf(files.flatMap((file) => [`${file}-${head}`, `${file}:${exception}`])), files);
+    assert.deepEqual(
+      sourcesOf(files.flatMap((file) => [`${file}-${headerLine}`, `${file}:${exception}`])),
+      files,
+    );
   });
 });
 
 describe('a server log in JSON', () => {
-  for (const [name, write] of Object.entries(OBJECTS)) {
+  for (const [name, format] of Object.entries(OBJECTS)) {
     it(name, () => {
       const lines = EVENTS.flatMap((event) =>
-        write(event).map((object) => JSON.stringify({ ...object, host: 'zk8'.repeat(300) })),
+        format(event).map((object) => JSON.stringify({ ...object, host: 'zk8'.repeat(300) })),
       );
       const dialect = detect(headOf(lines.join('\n')))?.dialect;
       assert.ok(dialect);
@@ -207,7 +215,13 @@ describe('a server log in JSON', () => {
           fields['class'],
           fields['thread'],
         ]),
-        EVENTS.map((event) => [iso(event), event.level, event.says, simple(event.class), event.thread]),
+        EVENTS.map((event) => [
+          iso(event),
+          event.level,
+          event.message,
+          simpleName(event.class),
+          event.thread,
+        ]),
       );
       assert.deepEqual(
         stampsOf(dialect, lines.join('\n')).filter((stamp) => !Number.isNaN(stamp)),
@@ -225,11 +239,11 @@ describe('a server log in JSON', () => {
 });
 
 describe('a server log in another layout', () => {
-  for (const [layout, write] of Object.entries(LAYOUTS)) {
-    for (const [prefix, before] of Object.entries(PREFIXES)) {
+  for (const [layout, format] of Object.entries(LAYOUTS)) {
+    for (const [prefix, prefixOf] of Object.entries(PREFIXES)) {
       it(`${layout} with the prefix of ${prefix}`, () => {
         const text = EVENTS.flatMap((event) =>
-          [write(event), ...('trace' in event ? event.trace : [])].map((line) => before(event) + line),
+          [format(event), ...('trace' in event ? event.trace : [])].map((line) => prefixOf(event) + line),
         ).join('\n');
         const dialect = detect(headOf(text))?.dialect;
         assert.ok(dialect, text);
@@ -245,17 +259,17 @@ describe('a server log in another layout', () => {
           EVENTS.map((event) => [
             event.at.slice(0, 8),
             event.level,
-            event.says,
-            simple(event.class),
+            event.message,
+            simpleName(event.class),
             'trace' in event ? 2 : 0,
           ]),
         );
         assert.equal(records[2]?.fields['exception'], 'java.net.SocketTimeoutException: Read timed out');
         const tokens = dialect.tokens(
-          [write(EVENTS[5])].map((line) => before(EVENTS[5]) + line),
+          [format(EVENTS[5])].map((line) => prefixOf(EVENTS[5]) + line),
           0,
         );
-        const line = before(EVENTS[5]) + write(EVENTS[5]);
+        const line = prefixOf(EVENTS[5]) + format(EVENTS[5]);
         assert.deepEqual(
           tokens.filter(({ kind }) => kind === 'session').map(({ start, end }) => line.slice(start, end)),
           ['0x80000af480856bb'],
@@ -267,7 +281,7 @@ describe('a server log in another layout', () => {
 
 it('starts no record on a line of spaces and brackets, in a layout with many free-text parts', () => {
   const text = EVENTS.map(
-    (e) => `2023-10-24 ${e.at} ${e.level} 47 [a] [b] [c] [d] ${PACKAGE}${e.class} - ${e.says}`,
+    (e) => `2023-10-24 ${e.at} ${e.level} 47 [a] [b] [c] [d] ${PACKAGE}${e.class} - ${e.message}`,
   ).join('\n');
   const dialect = detect(headOf(text))?.dialect;
   const endless = `2023-10-24 10:32:36,000 INFO ${`${' '.repeat(60)}[] `.repeat(10_000)}`;
@@ -277,8 +291,8 @@ it('starts no record on a line of spaces and brackets, in a layout with many fre
 it('does not split off a transaction-like line in a server log as a separate log', () => {
   const transaction =
     '2023-10-24T02:32:24.118Z session 0x1 cxid 0x1 zxid 0x700000002 setData /config, 43 bytes';
-  const head = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
-  assert.deepEqual(partsIn(head, detect(head)!), []);
+  const headerLine = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
+  assert.deepEqual(partsIn(headerLine, detect(headerLine)!), []);
 });
 
 it('tokens do not overlap on a damaged line of a CSV export', () =>

@@ -23,9 +23,9 @@ const CHANGES: Readonly<Record<string, (line: string) => string>> = {
 };
 
 function recognised(text: string): Recognised {
-  const found = detect({ name: '', lines: text.split('\n') });
-  assert.ok(found);
-  return found;
+  const detected = detect({ name: '', lines: text.split('\n') });
+  assert.ok(detected);
+  return detected;
 }
 
 async function recordsOf(text: string): Promise<unknown[]> {

@@ -15,7 +15,7 @@ const fixture = (name: string): string =>
 const read = (text: string, firstLine = 0): LogRecord[] =>
   dialectOf(tcpmon, text).read(sectionOf(text, firstLine));
 
-const only = (text: string): LogRecord => {
+const onlyRecord = (text: string): LogRecord => {
   const [record, ...others] = read(text);
   assert.equal(others.length, 0);
   assert.ok(record);
@@ -25,7 +25,7 @@ const only = (text: string): LogRecord => {
 const CONNECTION = 'LocalAddr=::ffff:10.255.0.143:2888,PeerAddr=::ffff:10.255.0.141:41168';
 
 /** Returns the explanation of each token on `line`, keyed by its text. */
-function facts(line: string): Map<string, Explanation> {
+function explanationsOn(line: string): Map<string, Explanation> {
   const tokens = dialectOf(tcpmon, line).tokens([line], 0);
   let end = 0;
   for (const token of tokens) {
@@ -60,7 +60,7 @@ describe('tcpmon records', () => {
     assert.ok(records.every((record) => record.detail));
   });
 
-  it('counts lines and bytes from the section', () => {
+  it('gives line numbers within the file, and byte offsets', () => {
     const text = fixture('every-kind.txt');
     const [, second] = read(text, 700);
     assert.ok(second);
@@ -126,15 +126,15 @@ describe('tcpmon records', () => {
   });
 
   it('reads host names with spaces, commas and equals signs, and empty ones', () => {
-    const odd = only(
+    const odd = onlyRecord(
       `tcp,${CONNECTION},Hostname=my host,eu=1,Process=cmd:java;pid:1;fd:2 Cwnd=10 1698114720`,
     );
     assert.equal(odd.fields['Hostname'], 'my host,eu=1');
     assert.equal(odd.fields['Process'], 'cmd:java;pid:1;fd:2');
     assert.equal(odd.fields['Cwnd'], 10);
-    assert.equal(only('nic,Name=lo,Hostname=a b RxErrors=0 1698114720').fields['Hostname'], 'a b');
-    assert.equal(only('net,Hostname=北京 1 IpInDiscards=0 1698114720').fields['Hostname'], '北京 1');
-    const empty = only('net,Hostname= IpInDiscards=0 1698114720');
+    assert.equal(onlyRecord('nic,Name=lo,Hostname=a b RxErrors=0 1698114720').fields['Hostname'], 'a b');
+    assert.equal(onlyRecord('net,Hostname=北京 1 IpInDiscards=0 1698114720').fields['Hostname'], '北京 1');
+    const empty = onlyRecord('net,Hostname= IpInDiscards=0 1698114720');
     assert.equal(empty.fields['Hostname'], '');
     assert.equal(empty.message, 'IpInDiscards 0');
   });
@@ -158,11 +158,11 @@ describe('tcpmon records', () => {
 });
 
 describe('tcpmon retransmissions', () => {
-  const shown = read(fixture('block-disorder.txt')).filter((record) => !record.detail);
+  const notable = read(fixture('block-disorder.txt')).filter((record) => !record.detail);
 
   it('finds increases in any block order, and does not count a decrease', () => {
     assert.deepEqual(
-      shown.map(({ level, kind, message, fields }) => [level, kind, message, fields['retransmitted']]),
+      notable.map(({ level, kind, message, fields }) => [level, kind, message, fields['retransmitted']]),
       [
         ['WARN', 'retransmission', 'RetransTotal +1 (488 → 489) · 10.255.0.143:2888 → 10.255.0.141:41168', 1],
         ['INFO', 'host-retransmission', 'host retransmissions +3 (100 → 103) · node-a', 3],
@@ -207,12 +207,13 @@ describe('tcpmon retransmissions', () => {
 
 describe('tcpmon timestamps', () => {
   for (const name of ['every-kind.txt', 'block-disorder.txt', 'noise.txt']) {
-    it(`are the same for head finder and records: ${name}`, () => agree(fixture(name)));
+    it(`are the same for the header finder and the records: ${name}`, () =>
+      assertFinderMatchesRecords(fixture(name)));
   }
 
   const line = 'net,Hostname=a b=c IpInDiscards=0 1698114720';
 
-  it('are the same for nearly valid lines', () => {
+  it('are the same for the header finder and the records on nearly valid lines', () => {
     const odd = [
       'net,Hostname=a 1698114720',
       'x net,Hostname=a 1698114720',
@@ -229,12 +230,12 @@ describe('tcpmon timestamps', () => {
       ' 1698114720',
       'a.txt:12:net,Hostname=a IpInDiscards=0 1698114720',
     ];
-    agree(`${`${line}\n`.repeat(80)}${odd.join('\n')}`);
+    assertFinderMatchesRecords(`${`${line}\n`.repeat(80)}${odd.join('\n')}`);
   });
 
   it('survive a byte order mark, carriage returns and a truncated last line', () => {
     const text = `\uFEFF${line}\r\n${line}\r\n${line.slice(0, -4)}`;
-    agree(text);
+    assertFinderMatchesRecords(text);
     const records = read(text);
     assert.deepEqual(
       records.map(({ stamp, endLine }) => [stamp, endLine]),
@@ -244,40 +245,40 @@ describe('tcpmon timestamps', () => {
       ],
     );
     assert.equal(records[1]?.fields['IpInDiscards'], 0);
-    const marked = `\uFEFF${line}\r`;
-    const token = dialectOf(tcpmon, marked).tokens([marked], 0).at(-1);
+    const withBom = `\uFEFF${line}\r`;
+    const token = dialectOf(tcpmon, withBom).tokens([withBom], 0).at(-1);
     assert.ok(token);
-    assert.equal(marked.slice(token.start, token.end), '1698114720');
+    assert.equal(withBom.slice(token.start, token.end), '1698114720');
   });
 
   it('may be scaled to milliseconds, microseconds and nanoseconds', () => {
     for (const zeros of ['', '000', '000000', '000000000']) {
       const text = `${line}${zeros}`;
       assert.equal(dialectOf(tcpmon, text).resolution, 1000);
-      assert.equal(only(text).stamp, 1698114720_000);
-      agree(text);
+      assert.equal(onlyRecord(text).stamp, 1698114720_000);
+      assertFinderMatchesRecords(text);
     }
-    const fine = `${line}123456789`;
-    assert.equal(dialectOf(tcpmon, fine).resolution, 1);
-    assert.ok(Math.abs(only(fine).stamp - 1698114720_123.4568) < 0.001);
-    agree(fine);
+    const fractional = `${line}123456789`;
+    assert.equal(dialectOf(tcpmon, fractional).resolution, 1);
+    assert.ok(Math.abs(onlyRecord(fractional).stamp - 1698114720_123.4568) < 0.001);
+    assertFinderMatchesRecords(fractional);
   });
 
   it('are in UTC', () => assert.equal(dialectOf(tcpmon, line).timeBase, 'utc'));
 });
 
-/** Asserts that the head finder and the records have the same lines and timestamps. */
-function agree(text: string): void {
+/** Asserts that the header finder and the records have the same lines and timestamps. */
+function assertFinderMatchesRecords(text: string): void {
   const dialect = dialectOf(tcpmon, text);
-  const heads = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
+  const headers = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
   const records = dialect.read(sectionOf(text)).map(({ line, stamp }) => [line, stamp]);
-  assert.deepEqual(records, heads);
+  assert.deepEqual(records, headers);
 }
 
 describe('tcpmon explanations', () => {
   it('explains every part of a line', () => {
     const line = `tcp,${CONNECTION},Hostname=node-a,Process=cmd:java;pid:5426;fd:167 RetransTotal=488 1698114720`;
-    const found = facts(line);
+    const found = explanationsOn(line);
     assert.deepEqual(
       [...found.values()].map(({ title }) => title),
       [
@@ -302,7 +303,7 @@ describe('tcpmon explanations', () => {
   });
 
   const value = (field: string, connection = CONNECTION): Explanation | undefined =>
-    facts(`tcp,${connection},Hostname=a ${field} 1698114720`).get(field);
+    explanationsOn(`tcp,${connection},Hostname=a ${field} 1698114720`).get(field);
 
   it("explains a listener's queues as its accept queue", () => {
     const listener = 'LocalAddr=*:2181,PeerAddr=*:*';
@@ -315,7 +316,7 @@ describe('tcpmon explanations', () => {
   it('corrects expiry times of 1 to 10 seconds only', () => {
     const expiry = (us: number): string | undefined => {
       const line = `tcp,${CONNECTION},Hostname=a Timer="on",ExpireTimeUs=${us},Retrans=2 1698114720`;
-      return facts(line).get(`ExpireTimeUs=${us}`)?.title;
+      return explanationsOn(line).get(`ExpireTimeUs=${us}`)?.title;
     };
     assert.equal(expiry(4125), 'ExpireTimeUs: 4.125 s');
     assert.equal(expiry(4000), 'ExpireTimeUs: 4,000 µs (4 ms)');
@@ -351,7 +352,7 @@ describe('tcpmon explanations', () => {
     }
   });
 
-  it('makes values readable', () => {
+  it('formats values with separators and units', () => {
     assert.equal(formatValue('22333829.400000', 'kbit/s'), '22,333,829.4 kbit/s (22.3 Gbit/s)');
     assert.equal(formatValue('18446744073299846897', 'bytes'), '18,446,744,073,299,846,897 bytes (16 EiB)');
     assert.equal(formatValue('3254000', 'ms'), '3,254,000 ms (54 min 14 s)');
@@ -395,7 +396,7 @@ describe('tcpmon recognition', () => {
     assert.ok(confidence(fixture('noise.txt')) >= 0.8);
   });
 
-  it('needs a known field on four of five lines', () => {
+  it('requires a known field on at least 80% of the lines', () => {
     const good = 'net,Hostname=a IpInDiscards=0 1698114720\n';
     refusal('net,Hostname=a Requests=0 1698114720');
     refusal('net,Hostname=a RxErrors=0 1698114720');
@@ -413,7 +414,7 @@ describe('tcpmon recognition', () => {
     Prometheus:
       '# TYPE node_netstat_Tcp_RetransSegs untyped\nnode_netstat_Tcp_RetransSegs 1232 1698114690000',
     'ZooKeeper log': '2023-10-24 10:32:31,666 [myid:3] - INFO  [main:Foo@1] - count=1 1698114720',
-    nothing: '\n\n',
+    'blank lines': '\n\n',
   };
   for (const [name, text] of Object.entries(otherFormats)) {
     it(`rejects ${name}`, () =>

@@ -29,7 +29,7 @@ function record(letter: Letter, field: string, peerPort = ''): LogRecord {
   return found;
 }
 
-function facts(letter: Letter, line: string): Map<string, Explanation> {
+function explanationsOn(letter: Letter, line: string): Map<string, Explanation> {
   const tokens = dialect(letter).tokens([line], 0);
   let end = 0;
   for (const token of tokens) {
@@ -68,11 +68,11 @@ describe('every older tcpmon dialect', () => {
       assert.equal(dialect(letter).resolution, 1000);
     });
 
-    it(`${letter}: has the same heads for head finder and records, and tokens on each`, () => {
+    it(`${letter}: the header finder and the records agree, and the tokens of each line are in order`, () => {
       const text = fixture(letter);
       const lines = text.trimEnd().split('\n');
       // Each line truncated at either end or with noise before it, plus the lines of other dialects.
-      const odd = [
+      const damaged = [
         ...lines.flatMap((line) => [
           line.slice(0, -1),
           line.slice(3),
@@ -89,14 +89,14 @@ describe('every older tcpmon dialect', () => {
           'net,Hostname=a =1 1698114690',
         ],
       ];
-      for (const all of [text, odd.join('\n')]) {
-        const heads = stampsOf(dialect(letter), all).flatMap((stamp, i) =>
+      for (const input of [text, damaged.join('\n')]) {
+        const headers = stampsOf(dialect(letter), input).flatMap((stamp, i) =>
           Number.isNaN(stamp) ? [] : [[i, stamp]],
         );
-        const records = read(letter, all).map(({ line, stamp }) => [line, stamp]);
-        assert.deepEqual(records, heads);
+        const records = read(letter, input).map(({ line, stamp }) => [line, stamp]);
+        assert.deepEqual(records, headers);
       }
-      for (const line of lines) facts(letter, line);
+      for (const line of lines) explanationsOn(letter, line);
     });
   }
 
@@ -113,7 +113,7 @@ describe('every older tcpmon dialect', () => {
     ]);
   });
 
-  it('is detected as a broken build from a single line, whatever the first lines fit', () => {
+  it('is detected as a broken build from a single line, even if the lines before it fit dialect F', () => {
     const host = 'net,Hostname=h IpForwarding=1 1698114690\n'.repeat(50);
     assert.match(dialectOf(tcpmon, host + fixture('d')).name, /dialect D\)/);
     assert.match(dialectOf(tcpmon, host + fixture('d2')).name, /dialect D2\)/);
@@ -148,7 +148,7 @@ describe('tcpmon dialects A to C', () => {
         fixture(letter)
           .split('\n')
           .find((text) => text.includes('TcpSegmentsRetransmitted')) ?? '';
-      const explained = [...facts(letter, line).values()].find(
+      const explained = [...explanationsOn(letter, line).values()].find(
         ({ title }) => title === 'TcpRetransSegs: 263,199 segments',
       );
       assert.equal(row(explained, 'Written as'), 'TcpSegmentsRetransmitted');
@@ -158,7 +158,7 @@ describe('tcpmon dialects A to C', () => {
 
   it('number their states from 0, which is ESTABLISHED', () => {
     const line = 'State type=tcp,hostname=h,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.2:2 1698114690 7';
-    const found = facts('a', line);
+    const found = explanationsOn('a', line);
     assert.equal(found.get('State')?.title, 'State: TCP_CLOSE_WAIT');
     assert.match(row(found.get('State'), 'Meaning') ?? '', /^closed by the peer/);
     assert.equal(row(found.get('State'), 'Written as'), '7');
@@ -187,7 +187,7 @@ describe('tcpmon dialects A to C', () => {
 
 describe('addresses of tcpmon dialect B', () => {
   it('are restored from their underscores', () => {
-    const written: Readonly<Record<string, string>> = {
+    const restored: Readonly<Record<string, string>> = {
       '10.255.0.143_2181': '10.255.0.143:2181',
       '__ffff_10.255.0.143_2888': '::ffff:10.255.0.143:2888',
       '[__ffff_10.255.0.143]_2888': '[::ffff:10.255.0.143]:2888',
@@ -198,7 +198,7 @@ describe('addresses of tcpmon dialect B', () => {
       '127.0.0.1%lo_53': '127.0.0.1%lo:53',
       'fe80__1ff_fe23_4567%port_internal_5354': 'fe80::1ff:fe23:4567%port_internal:5354',
     };
-    for (const [text, address] of Object.entries(written)) {
+    for (const [text, address] of Object.entries(restored)) {
       assert.equal(restoreUnderscoredAddress(text), address);
       assert.ok(parseAddress(address), address);
     }
@@ -207,11 +207,14 @@ describe('addresses of tcpmon dialect B', () => {
   it('are marked as ambiguous if they are IPv6', () => {
     const explained = (address: string): Explanation | undefined => {
       const line = `Cwnd 1698114690 10 type=tcp hostname=h LocalAddr=${address} PeerAddr=10.0.0.2_2`;
-      return facts('b', line).get(`LocalAddr=${address}`);
+      return explanationsOn('b', line).get(`LocalAddr=${address}`);
     };
-    const six = explained('fe80__1_5354');
-    assert.match(six?.notes?.join(' ') ?? '', /IPv6 addresses are ambiguous\. The port follows the last "_"/);
-    assert.equal(row(six, 'Written as'), 'fe80__1_5354');
+    const ipv6 = explained('fe80__1_5354');
+    assert.match(
+      ipv6?.notes?.join(' ') ?? '',
+      /IPv6 addresses are ambiguous\. The port follows the last "_"/,
+    );
+    assert.equal(row(ipv6, 'Written as'), 'fe80__1_5354');
     assert.doesNotMatch(explained('__ffff_10.0.0.1_2888')?.notes?.join(' ') ?? '', /ambiguous/);
   });
 });
@@ -261,7 +264,7 @@ describe('the broken tcpmon builds', () => {
         fixture(letter)
           .split('\n')
           .find((line) => line.includes('%!s(uint32=')) ?? '';
-      const explained = [...facts(letter, timer).values()].at(-1);
+      const explained = [...explanationsOn(letter, timer).values()].at(-1);
       assert.equal(explained?.title, 'Timer keepalive');
       assert.equal(row(explained, 'Expires in'), '58 min');
       assert.match(explained.notes?.[0] ?? '', /writes malformed timer lines/);
@@ -269,9 +272,9 @@ describe('the broken tcpmon builds', () => {
   });
 
   it('D: explains the lines between samples', () => {
-    assert.equal(facts('d', 'pid: 5426').get('pid: 5426')?.title, 'Process ID 5426');
+    assert.equal(explanationsOn('d', 'pid: 5426').get('pid: 5426')?.title, 'Process ID 5426');
     const opening = fixture('d').split('\n')[4] ?? '';
-    assert.deepEqual([...facts('d', opening).values()].map(({ title }) => title).slice(0, 3), [
+    assert.deepEqual([...explanationsOn('d', opening).values()].map(({ title }) => title).slice(0, 3), [
       'Metrics of one TCP socket',
       'Local address 10.255.0.143:2888',
       'Peer address 10.255.0.141:41168',
@@ -312,7 +315,7 @@ describe('tcpmon dialects E and L', () => {
     const rate = line.replace('AppLimited=true', 'PacingRate=2.2333829e+07');
     assert.equal(read('l', rate)[0]?.fields['PacingRate'], 22333829);
     assert.equal(
-      facts('l', rate).get('PacingRate=2.2333829e+07')?.title,
+      explanationsOn('l', rate).get('PacingRate=2.2333829e+07')?.title,
       'PacingRate: 22,333,829 kbit/s (22.3 Gbit/s)',
     );
   });

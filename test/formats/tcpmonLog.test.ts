@@ -16,10 +16,10 @@ const fixture = (name: (typeof NAMES)[number]): string =>
 
 const read = (text: string): LogRecord[] => dialectOf(tcpmonLog, text).read(sectionOf(text));
 
-function agree(dialect: Dialect, text: string): void {
-  const heads = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
+function assertFinderMatchesRecords(dialect: Dialect, text: string): void {
+  const headers = stampsOf(dialect, text).flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [[i, stamp]]));
   const records = dialect.read(sectionOf(text)).map(({ line, stamp }) => [line, stamp]);
-  assert.deepEqual(records, heads);
+  assert.deepEqual(records, headers);
 }
 
 function tokensOn(line: string): Token[] {
@@ -68,11 +68,11 @@ describe('tcpmon log records', () => {
   });
 
   it('explains the useful messages', () => {
-    const readings = records.map(({ message, explanation: reading }) => [
+    const explanations = records.map(({ message, explanation }) => [
       message.split(/ \w+=/)[0],
-      reading?.slice(0, 60),
+      explanation?.slice(0, 60),
     ]);
-    assert.deepEqual(readings, [
+    assert.deepEqual(explanations, [
       ['Datastore config loaded', 'tcpmon started. Earlier samples are in older data files. Eac'],
       ['HTTP server started', undefined],
       ['collect socket metrics failed', 'tcpmon stored no sockets for this second, which leaves a gap'],
@@ -117,23 +117,23 @@ describe('tcpmon log records', () => {
       records.map((record) => [`${record.stamp} ${record.level} ${record.fields['caller']}`, record]),
     );
     for (const name of ['coloured', 'json'] as const) {
-      for (const { stamp, level, kind, explanation: reading, landmark, fields } of read(fixture(name))) {
+      for (const { stamp, level, kind, explanation, landmark, fields } of read(fixture(name))) {
         const same = plain.get(`${stamp} ${level} ${fields['caller']}`);
         assert.ok(same, `${name}: ${fields['caller']}`);
         assert.deepEqual(
-          { kind, reading, landmark },
-          { kind: same.kind, reading: same.explanation, landmark: same.landmark },
+          { kind, explanation, landmark },
+          { kind: same.kind, explanation: same.explanation, landmark: same.landmark },
         );
-        const numbers = (all: LogRecord['fields']): object =>
+        const asStrings = (all: LogRecord['fields']): object =>
           Object.fromEntries(Object.entries(all).map(([key, value]) => [key, String(value)]));
-        assert.deepEqual(numbers(fields), numbers(same.fields));
+        assert.deepEqual(asStrings(fields), asStrings(same.fields));
       }
     }
   });
 
   it('treats equals signs as part of the message, unless fields continue to the end', () => {
-    const head = '2023-10-24T10:28:02+08:00 INF github.com/zperf/tcpmon/a.go:1 >';
-    const [record] = read(`${head} a=b is not c=d but file=tcpmon-dataf-1 n=-3 big=18446744073709551615`);
+    const header = '2023-10-24T10:28:02+08:00 INF github.com/zperf/tcpmon/a.go:1 >';
+    const [record] = read(`${header} a=b is not c=d but file=tcpmon-dataf-1 n=-3 big=18446744073709551615`);
     assert.deepEqual(record?.fields, {
       caller: 'github.com/zperf/tcpmon/a.go:1',
       file: 'tcpmon-dataf-1',
@@ -156,15 +156,15 @@ describe('tcpmon log records', () => {
   });
 });
 
-describe('tcpmon log heads', () => {
+describe('tcpmon log record starts', () => {
   for (const name of NAMES) {
-    it(`are the same for head finder and records: ${name}`, () => {
+    it(`are the same for the header finder and the records: ${name}`, () => {
       const text = fixture(name);
-      agree(dialectOf(tcpmonLog, text), text);
+      assertFinderMatchesRecords(dialectOf(tcpmonLog, text), text);
     });
   }
 
-  it('are the same for nearly valid lines', () => {
+  it('are the same for the header finder and the records on nearly valid lines', () => {
     const date = '2023-10-24T10:28:02+08:00';
     const odd = [
       `${date} INFO tcpmon/a.go:1 > x`,
@@ -189,7 +189,7 @@ describe('tcpmon log heads', () => {
       `${date} ERR a.go:1 > x\r`,
     ];
     const text = fixture('console') + odd.join('\n');
-    agree(dialectOf(tcpmonLog, text), text);
+    assertFinderMatchesRecords(dialectOf(tcpmonLog, text), text);
     const found = stampsOf(dialectOf(tcpmonLog, text), odd.join('\n'));
     assert.deepEqual(
       found.flatMap((stamp, i) => (Number.isNaN(stamp) ? [] : [i])),
@@ -238,10 +238,10 @@ describe('tcpmon log tokens', () => {
 
   it('treat the times of a data file as timestamps', () => {
     const line = fixture('export').split('\n')[2] ?? '';
-    const moments = tokensOn(line).flatMap((token) =>
+    const timestamps = tokensOn(line).flatMap((token) =>
       token.kind === 'timestamp' ? [line.slice(token.start, token.end)] : [],
     );
-    assert.deepEqual(moments, [
+    assert.deepEqual(timestamps, [
       '2023-10-24T14:50:50+08:00',
       '2023-10-24T10:37:02+08:00',
       '2023-10-24T10:31:30+08:00',
@@ -254,9 +254,9 @@ describe('tcpmon log recognition', () => {
 
   it('detects the format, and takes the time zone from a daemon but not from an export', () => {
     const detected = NAMES.map((name) => {
-      const { name: form, writtenOffset, timeBase, resolution } = dialectOf(tcpmonLog, fixture(name));
+      const { name: layout, writtenOffset, timeBase, resolution } = dialectOf(tcpmonLog, fixture(name));
       assert.deepEqual([timeBase, resolution], ['utc', 1000]);
-      return [form, writtenOffset];
+      return [layout, writtenOffset];
     });
     assert.deepEqual(detected, [
       ['tcpmon console log', '+08:00'],
@@ -277,12 +277,12 @@ describe('tcpmon log recognition', () => {
     'another program on the console': '2023-10-24T10:28:02+08:00 INF cmd/root.go:42 > starting addr=:8080',
     'another program in JSON':
       '{"level":"info","addr":":8080","time":"2023-10-24T10:28:02+08:00","caller":"github.com/acme/web/cmd/root.go:42","message":"GET"}',
-    'another order of JSON':
+    'JSON with its fields in another order':
       '{"time":"2023-10-24T10:28:02+08:00","level":"info","message":"Get job timeout"}',
     'a ZooKeeper log': '2023-10-24 10:32:31,666 [myid:3] - INFO  [main:Foo@1] - tcpmon-dataf-197',
     'a tcpmon export': 'net,Hostname=a IpInDiscards=0 1698114720',
-    'a text about it': 'The file tcpmon-dataf-197 says: Shutting down monitor...',
-    nothing: '\n\n',
+    'prose that mentions tcpmon': 'The file tcpmon-dataf-197 says: Shutting down monitor...',
+    'blank lines': '\n\n',
   };
   for (const [name, text] of Object.entries(otherFormats)) {
     it(`rejects ${name}`, () => {
@@ -292,7 +292,7 @@ describe('tcpmon log recognition', () => {
     });
   }
 
-  it('does not claim an export that contains one log line', () => {
+  it('rejects an export that contains one log line', () => {
     const text =
       'net,Hostname=a IpInDiscards=0 1698114720\n'.repeat(20) + (fixture('export').split('\n')[1] ?? '');
     assert.equal(confidence(text), 0);

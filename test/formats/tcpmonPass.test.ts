@@ -8,7 +8,7 @@ import { eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
 
 setFlagsFromString('--expose-gc');
-const collect = runInNewContext('gc') as () => void;
+const collectGarbage = runInNewContext('gc') as () => void;
 
 const START = 1698114690;
 const PAIR = 'LocalAddr=::ffff:10.20.0.143:2888,PeerAddr=::ffff:10.20.0.141:42652';
@@ -56,9 +56,9 @@ function inSections(text: string, linesEach: number): LogRecord[] {
   return records;
 }
 
-const SIZES = [1, 2, 3, 7, 50, 100_000];
+const SECTION_SIZES = [1, 2, 3, 7, 50, 100_000];
 
-const shown = (records: readonly LogRecord[]): LogRecord[] => records.filter(({ detail }) => !detail);
+const notable = (records: readonly LogRecord[]): LogRecord[] => records.filter(({ detail }) => !detail);
 
 interface Step {
   readonly from: number;
@@ -77,22 +77,26 @@ const stepsIn = (records: readonly LogRecord[]): Step[] =>
     .sort((a, b) => a.to - b.to);
 
 /** A deterministic random number generator. */
-function dice(seed: number): (sides: number) => number {
+function seededRandom(seed: number): (limit: number) => number {
   let state = seed;
-  return (sides) => {
+  return (limit) => {
     state = (state * 1103515245 + 12345) % 2147483648;
-    return Math.floor((state / 2147483648) * sides);
+    return Math.floor((state / 2147483648) * limit);
   };
 }
 
 /** Reorders blocks as concurrent `workers` write them: one is late while the others continue. */
-function disordered(blocks: readonly Block[], workers: number, roll: (sides: number) => number): Block[] {
+function reordered(
+  blocks: readonly Block[],
+  workers: number,
+  randomBelow: (limit: number) => number,
+): Block[] {
   const waiting = [...blocks];
   const busy: Block[] = [];
   const written: Block[] = [];
   while (waiting.length > 0 || busy.length > 0) {
     while (busy.length < workers && waiting.length > 0) busy.push(waiting.shift()!);
-    written.push(...busy.splice(roll(busy.length), 1));
+    written.push(...busy.splice(randomBelow(busy.length), 1));
   }
   return written;
 }
@@ -100,26 +104,26 @@ function disordered(blocks: readonly Block[], workers: number, roll: (sides: num
 describe('tcpmon counter increases in one pass', () => {
   it('are each reported once between neighbouring seconds, for any block order and section size', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const roll = dice(seed);
-      const truth: Step[] = [];
+      const randomBelow = seededRandom(seed);
+      const expected: Step[] = [];
       const blocks: Block[] = [];
       let total = 488;
       for (let second = 0; second < 120; second++) {
-        const by = second > 0 && roll(6) === 0 ? 1 + roll(3) : 0;
-        if (by > 0) truth.push({ from: second - 1, to: second, by });
+        const by = second > 0 && randomBelow(6) === 0 ? 1 + randomBelow(3) : 0;
+        if (by > 0) expected.push({ from: second - 1, to: second, by });
         total += by;
         blocks.push(net(second), tcp(second, total));
       }
-      const text = textOf([...CONCURRENT, ...disordered(blocks, 1 + roll(20), roll)]);
-      for (const size of SIZES) {
-        assert.deepEqual(stepsIn(inSections(text, size)), truth, `seed ${seed}, ${size} lines`);
+      const text = textOf([...CONCURRENT, ...reordered(blocks, 1 + randomBelow(20), randomBelow)]);
+      for (const size of SECTION_SIZES) {
+        assert.deepEqual(stepsIn(inSections(text, size)), expected, `seed ${seed}, ${size} lines`);
       }
     }
   });
 
   it('carry the timestamp of their second, even if its line came earlier', () => {
     const text = textOf([...CONCURRENT, tcp(0, 488), tcp(2, 489), tcp(1, 488)]);
-    const [late, ...others] = shown(inSections(text, 3)).filter(({ kind }) => kind === 'retransmission');
+    const [late, ...others] = notable(inSections(text, 3)).filter(({ kind }) => kind === 'retransmission');
     assert.ok(late);
     assert.equal(others.length, 0);
     assert.equal(late.stamp, (START + 2) * 1000);
@@ -153,12 +157,12 @@ describe('tcpmon counter increases in one pass', () => {
     const before = [tcp(0, 488), tcp(1, 488)];
     const rest = Array.from({ length: 100 }, (_, i) => tcp(5 + i, 490));
     const step = [{ from: 1, to: 5, by: 2 }];
-    for (const size of SIZES) {
-      const orderly = shown(inSections(textOf([...before, ...rest]), size));
-      assert.deepEqual(stepsIn(orderly), step);
-      assert.match(orderly.find(({ kind }) => kind === 'retransmission')?.message ?? '', /\) within 4 s · /);
-      const torn = inSections(textOf([...CONCURRENT, ...before, ...rest]), size);
-      assert.deepEqual(stepsIn(torn), step, `${size} lines`);
+    for (const size of SECTION_SIZES) {
+      const inOrder = notable(inSections(textOf([...before, ...rest]), size));
+      assert.deepEqual(stepsIn(inOrder), step);
+      assert.match(inOrder.find(({ kind }) => kind === 'retransmission')?.message ?? '', /\) within 4 s · /);
+      const outOfOrder = inSections(textOf([...CONCURRENT, ...before, ...rest]), size);
+      assert.deepEqual(stepsIn(outOfOrder), step, `${size} lines`);
     }
   });
 
@@ -171,11 +175,11 @@ describe('tcpmon counter increases in one pass', () => {
     }
   });
 
-  it('across hours are not placed, because the file for those hours may follow', () => {
+  it('across a gap of hours are not counted, because the file for those hours may follow', () => {
     const far = [tcp(30_000, 600), tcp(30_001, 601)];
     const between = Array.from({ length: 5 }, (_, i) => tcp(2 + i, 489 + i));
     const text = textOf([tcp(0, 488), tcp(1, 488), ...far, ...between]);
-    for (const size of SIZES.slice(0, 5)) {
+    for (const size of SECTION_SIZES.slice(0, 5)) {
       assert.deepEqual(
         stepsIn(inSections(text, size)).map(({ to }) => to),
         [2, 3, 4, 5, 6, 30_001],
@@ -188,17 +192,17 @@ describe('tcpmon counter increases in one pass', () => {
     const line = (total: number, second: number): string =>
       `tcp,LocalAddr=*:80,PeerAddr=*:*,Hostname=a RetransTotal=${total} ${START + second}\n`;
     const text = line(0, 0) + line(4, 0) + line(0, 1) + line(4, 1) + line(0, 2) + line(5, 2);
-    for (const size of SIZES) {
+    for (const size of SECTION_SIZES) {
       assert.deepEqual(stepsIn(inSections(text, size)), [{ from: 1, to: 2, by: 1 }], `${size} lines`);
     }
   });
 
   it('are tracked separately for each host', () => {
-    const of = (host: string, total: number, second: number): string =>
+    const lineOf = (host: string, total: number, second: number): string =>
       `tcp,${PAIR},Hostname=${host} RetransTotal=${total} ${START + second}\n`;
-    const text = of('a', 1, 0) + of('b', 7, 0) + of('a', 1, 1) + of('b', 8, 1);
-    for (const size of SIZES) {
-      const [step, ...others] = shown(inSections(text, size));
+    const text = lineOf('a', 1, 0) + lineOf('b', 7, 0) + lineOf('a', 1, 1) + lineOf('b', 8, 1);
+    for (const size of SECTION_SIZES) {
+      const [step, ...others] = notable(inSections(text, size));
       assert.equal(others.length, 0);
       assert.equal(step?.fields['Hostname'], 'b');
     }
@@ -206,7 +210,7 @@ describe('tcpmon counter increases in one pass', () => {
 
   it('are found through eachRecord with any chunk size', async () => {
     const blocks = Array.from({ length: 3000 }, (_, i) => tcp(i, 488 + Math.floor(i / 700)));
-    const bytes = Buffer.from(textOf(disordered(blocks, 8, dice(7))));
+    const bytes = Buffer.from(textOf(reordered(blocks, 8, seededRandom(7))));
     for (const size of [1000, 70_001, 1 << 20]) {
       const chunks = async function* (): AsyncGenerator<Uint8Array> {
         await Promise.resolve();
@@ -222,14 +226,14 @@ describe('tcpmon counter increases in one pass', () => {
     }
   });
 
-  it('do not hold the file in memory', () => {
+  it('are tracked without holding the file in memory', () => {
     const dialect = dialectOf(tcpmon, textOf([tcp(0, 1)]));
     const memory = dialect.memory?.();
-    const held = (): number => {
-      collect();
+    const heapMiB = (): number => {
+      collectGarbage();
       return process.memoryUsage().heapUsed / 2 ** 20;
     };
-    const before = held();
+    const before = heapMiB();
     for (let round = 0; round < 50; round++) {
       const lines: string[] = [];
       for (let i = 0; i < 8_000; i++) {
@@ -239,7 +243,7 @@ describe('tcpmon counter increases in one pass', () => {
       dialect.read({ firstLine: 0, lines, offsets: new Float64Array(lines.length) }, memory);
     }
     // 400,000 connections were read from 40 MiB of text, and the limit keeps 300,000 values.
-    const grown = held() - before;
+    const grown = heapMiB() - before;
     assert.ok(grown < 200, `${grown.toFixed(0)} MiB`);
     assert.ok(memory);
   });
@@ -248,8 +252,8 @@ describe('tcpmon counter increases in one pass', () => {
 describe('tcpmon states and other counters', () => {
   it('report a state change between sections', () => {
     const text = textOf([tcp(0, 1), tcp(1, 1, 'TCP_CLOSE_WAIT')]);
-    for (const size of SIZES) {
-      const [change, ...others] = shown(inSections(text, size));
+    for (const size of SECTION_SIZES) {
+      const [change, ...others] = notable(inSections(text, size));
       assert.equal(others.length, 0);
       assert.equal(
         change?.message,
@@ -265,9 +269,9 @@ describe('tcpmon states and other counters', () => {
       net(1, { TcpListenOverflows: 6, TcpTimeouts: '18446744073709551613', TcpInErrs: 2 }),
       net(2, { TcpListenOverflows: 6, TcpTimeouts: '0', TcpInErrs: 3 }),
     ]);
-    for (const size of SIZES) {
+    for (const size of SECTION_SIZES) {
       assert.deepEqual(
-        shown(inSections(text, size)).map(({ level, kind, message, fields }) => [
+        notable(inSections(text, size)).map(({ level, kind, message, fields }) => [
           level,
           kind,
           message,
@@ -289,16 +293,16 @@ describe('tcpmon states and other counters', () => {
   it('report the increase of an interface counter', () => {
     const nic = (dropped: number, second: number): string =>
       `nic,Name=eth0,Hostname=node-a RxDropped=${dropped} ${START + second}\n`;
-    const [rise] = shown(inSections(nic(1, 0) + nic(4, 1), 1));
+    const [rise] = notable(inSections(nic(1, 0) + nic(4, 1), 1));
     assert.equal(rise?.message, 'RxDropped +3 (1 → 4) · eth0 on node-a');
     assert.equal(rise.kind, 'interface-counter');
   });
 
   it('list counter resets and new connections in the outline', () => {
     const text = textOf([net(0, { TcpRetransSegs: 9 }), tcp(0, 9), net(1, { TcpRetransSegs: 2 }), tcp(1, 0)]);
-    for (const size of SIZES) {
+    for (const size of SECTION_SIZES) {
       assert.deepEqual(
-        shown(inSections(text, size)).map(({ landmark }) => landmark),
+        notable(inSections(text, size)).map(({ landmark }) => landmark),
         ['Host counters were reset · node-a', 'New connection · 10.20.0.143:2888 → …:42652'],
       );
     }
@@ -306,10 +310,10 @@ describe('tcpmon states and other counters', () => {
 });
 
 describe('gaps in a tcpmon export', () => {
-  it('are noted on the next record of that kind, and never read as quiet seconds', () => {
+  it('are noted on the next record of the same measurement, so that they do not look like quiet seconds', () => {
     const text = textOf([tcp(0, 1), net(0), net(1), tcp(13, 1), net(2), tcp(14, 1)]);
     for (const size of [1, 2, 50]) {
-      const [noted, ...others] = shown(
+      const [noted, ...others] = notable(
         inSections(text.replace(/.*Hostname=node-a IpIn.*169811469[12].*\n/g, ''), size),
       );
       assert.equal(others.length, 0, others.map(({ message }) => message).join('\n'));
@@ -323,20 +327,20 @@ describe('gaps in a tcpmon export', () => {
     }
   });
 
-  it('are attributed to the export if they are as long as the lost end of a data file', () => {
-    const reading = (seconds: number): string =>
-      shown(inSections(textOf([tcp(0, 1), tcp(seconds + 1, 1)]), 50))[0]?.explanation ?? '';
+  it('are attributed to a bug in the export if they are short enough to be the lost end of a data file', () => {
+    const explanationFor = (seconds: number): string =>
+      notable(inSections(textOf([tcp(0, 1), tcp(seconds + 1, 1)]), 50))[0]?.explanation ?? '';
     for (const seconds of [4, 26, 85, 86])
-      assert.match(reading(seconds), /256 records \(about 85 s\) of each data file/);
+      assert.match(explanationFor(seconds), /256 records \(about 85 s\) of each data file/);
     for (const seconds of [1, 3, 87, 110]) {
-      assert.match(reading(seconds), /^There is no data for this period\.[^.]*\.$/, `${seconds} s`);
+      assert.match(explanationFor(seconds), /^There is no data for this period\.[^.]*\.$/, `${seconds} s`);
     }
   });
 
   it('are also noted on a record that reports an increase', () => {
     const line = (total: number, second: number): string =>
       `tcp,${PAIR},Hostname=node-a RetransTotal=${total} ${START + second}\n`;
-    const [step] = shown(inSections(line(1, 0) + line(3, 3), 1));
+    const [step] = notable(inSections(line(1, 0) + line(3, 3), 1));
     assert.equal(
       step?.message,
       'RetransTotal +2 (1 → 3) within 3 s · 10.20.0.143:2888 → 10.20.0.141:42652, after a 2 s gap in the export',
@@ -345,15 +349,15 @@ describe('gaps in a tcpmon export', () => {
   });
 
   it('are reported in a reordered file only once nothing can fill them', () => {
-    const roll = dice(3);
+    const randomBelow = seededRandom(3);
     const blocks = Array.from({ length: 300 }, (_, i) => tcp(i, 1)).filter(
       ({ second }) => second < 50 || second > 54,
     );
-    const text = textOf([...CONCURRENT, ...disordered(blocks, 8, roll)]);
-    for (const size of SIZES) {
-      const holes = shown(inSections(text, size));
+    const text = textOf([...CONCURRENT, ...reordered(blocks, 8, randomBelow)]);
+    for (const size of SECTION_SIZES) {
+      const gaps = notable(inSections(text, size));
       assert.deepEqual(
-        holes.map(({ stamp, fields }) => [stamp / 1000 - START, fields['gapS']]),
+        gaps.map(({ stamp, fields }) => [stamp / 1000 - START, fields['gapS']]),
         [[55, 5]],
         `${size} lines`,
       );
@@ -362,6 +366,6 @@ describe('gaps in a tcpmon export', () => {
 
   it('are not reported for lines that are read outside their file', () => {
     const text = textOf([tcp(0, 1), tcp(5, 1)]);
-    assert.equal(shown(dialectOf(tcpmon, text).read(sectionOf(text))).length, 0);
+    assert.equal(notable(dialectOf(tcpmon, text).read(sectionOf(text))).length, 0);
   });
 });

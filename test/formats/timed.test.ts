@@ -4,7 +4,7 @@ import { detect, detectAny } from '../../server/src/formats/detect.ts';
 
 /** Logs of other programs, each with the expected time, level and message. */
 const LOGS: Readonly<Record<string, readonly [text: string, read: string]>> = {
-  'logback, with a stack': [
+  'logback, with a stack trace': [
     `2023-10-25 14:17:47,301 ERROR [worker-1] c.e.Orders - order 2 failed
 java.lang.IllegalStateException: no lock
 	at c.e.Orders.lock(Orders.java:7)
@@ -21,7 +21,7 @@ INFO: Server startup in 812 ms`,
     `2023-10-25T14:17:47.000 ERROR Servlet.service() threw exception
 2023-10-25T14:18:10.000 INFO Server startup in 812 ms`,
   ],
-  'more lines of causes than records': [
+  'more Caused by lines than records': [
     ['46', '47']
       .map(
         (second) =>
@@ -47,7 +47,7 @@ INFO: Server startup in 812 ms`,
       .join('\n'),
     '2023-10-25T14:17:46.100 ERROR link down\n2023-10-25T14:17:47.100 ERROR link down',
   ],
-  'JSON that counts from the epoch': [
+  'JSON with epoch timestamps': [
     `{"a":"${'x'.repeat(900)}","__REALTIME_TIMESTAMP":"1698243466100999","PRIORITY":"4","MESSAGE":"a"}\n{"level":50,"time":1698243467100,"msg":"b"}`,
     '2023-10-25T14:17:46.100 WARN a\n2023-10-25T14:17:47.100 ERROR b',
   ],
@@ -104,7 +104,7 @@ E1025 14:17:47.000001    1 main.go:9] stopped`,
   ],
 };
 
-const NO_LOGS: Readonly<Record<string, string>> = {
+const NOT_LOGS: Readonly<Record<string, string>> = {
   'notes that name a time':
     'What happened\n\nAt 2023-10-25 14:17:46 the leader paused.\nNobody knows why.\nAsk Ops.',
   'a configuration with a heading': '#Wed Oct 25 14:17:46 CST 2023\nclientPort=2181\nserver.1=a:2888:3888',
@@ -129,6 +129,6 @@ describe('a log of another program', () => {
       assert.equal(read(text), expected);
     });
 
-  for (const [name, text] of Object.entries(NO_LOGS))
+  for (const [name, text] of Object.entries(NOT_LOGS))
     it(`is not detected in: ${name}`, () => assert.equal(read(text), ''));
 });

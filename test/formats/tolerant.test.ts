@@ -51,7 +51,7 @@ describe('a paste', () => {
     assert.deepEqual(await causesIn(sidecar + line), ['disk/slow-fsync']);
   });
 
-  it('is not given a time or text that it does not contain', async () => {
+  it('is diagnosed without showing a made-up time or text', async () => {
     const trace = DISK_FULL.slice(DISK_FULL.indexOf('\n') + 1);
     const answer = await diagnose({ 'paste.txt': trace });
     assert.deepEqual(
@@ -80,14 +80,14 @@ describe('a paste', () => {
 });
 
 describe('a hover in a paste', () => {
-  /** Returns the kind of the token at `words`, or the title of its explanation. */
-  function hoverOn(words: string, text: string): string | undefined {
+  /** Returns the kind of the token at `target`, or the title of its explanation. */
+  function hoverOn(target: string, text: string): string | undefined {
     const lines = text.split('\n');
-    const line = lines.findIndex((candidate) => candidate.includes(words));
+    const line = lines.findIndex((candidate) => candidate.includes(target));
     const dialect = recognise(text)?.dialect;
     const token =
       dialect &&
-      tokenAt(lineSource(text), dialect, { line, character: lines[line]?.indexOf(words) ?? 0 })?.token;
+      tokenAt(lineSource(text), dialect, { line, character: lines[line]?.indexOf(target) ?? 0 })?.token;
     return token?.kind === 'fact' ? token.explanation.title : token?.kind;
   }
 
@@ -134,7 +134,7 @@ describe('a text that only mentions ZooKeeper', () => {
 
   it('is not a server log if another program wrote it, with or without its dates', () => {
     const folder = join(import.meta.dirname, '../foreign');
-    const claimed = readdirSync(folder).filter((name) => {
+    const misdetected = readdirSync(folder).filter((name) => {
       const text = readFileSync(join(folder, name), 'utf8');
       return [text, text.replace(/\d{4}-\d\d-\d\d[ T][\d:,.]{8,12}/g, '')].some((candidate) => {
         const found = recognise(candidate);
@@ -143,6 +143,6 @@ describe('a text that only mentions ZooKeeper', () => {
         );
       });
     });
-    assert.deepEqual(claimed, []);
+    assert.deepEqual(misdetected, []);
   });
 });

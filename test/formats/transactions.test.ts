@@ -6,8 +6,8 @@ import { tokensOn } from '../../server/src/formats/transactions/tokens.ts';
 it('finds the tokens of transaction lines, whichever optional parts they have', () => {
   const text = readFileSync('test/fixtures/transaction-log/log.log', 'utf8');
   const [created = '', ...others] = text.split('\n').filter((line) => /^\d{4}-/.test(line));
-  const named = tokensOn(created).map(({ start, end }) => created.slice(start, end));
-  assert.deepEqual(named.slice(0, 5), [
+  const tokenTexts = tokensOn(created).map(({ start, end }) => created.slice(start, end));
+  assert.deepEqual(tokenTexts.slice(0, 5), [
     '2023-10-24T02:32:24.118Z',
     '0x8001776d0d90000',
     '0x0',

@@ -14,7 +14,7 @@ const records = (text: string): LogRecord[] => dialect.read(sectionOf(text));
 const wallTime = (stamp: number): string => new Date(stamp).toISOString().replace('Z', '');
 
 /** Summarises each record in one line: its 1-based line range, timestamp, level and message. */
-const outline = (text: string): string[] =>
+const summarise = (text: string): string[] =>
   records(text).map(
     ({ line, endLine, stamp, level, message }) =>
       `${line + 1}-${endLine + 1} ${wallTime(stamp)} ${level} ${message}`,
@@ -28,13 +28,13 @@ function fields(text: string): Fields {
   return record.fields;
 }
 
-/** Builds a head line with the given thread, message and class. */
-const headLine = (thread: string, message = 'LOOKING', cls = 'QuorumPeer'): string =>
-  `2023-10-24 10:32:31,666 - INFO  [${thread}:${cls}@42] - ${message}`;
+/** Builds a header line with the given thread, message and class. */
+const headerLine = (thread: string, message = 'LOOKING', className = 'QuorumPeer'): string =>
+  `2023-10-24 10:32:31,666 - INFO  [${thread}:${className}@42] - ${message}`;
 
-describe('head lines', () => {
-  const same = '2023-10-24T10:32:31.666 INFO LOOKING';
-  const heads: Record<string, string> = {
+describe('header lines', () => {
+  const expected = '2023-10-24T10:32:31.666 INFO LOOKING';
+  const headers: Record<string, string> = {
     'log4j 1.2, filled myid':
       '2023-10-24 10:32:31,666 [myid:7] - INFO  [QuorumPeer[myid=7](plain=10.255.0.109:2181)(secure=disabled):QuorumPeer@1376] - LOOKING',
     'log4j 2, blank myid':
@@ -50,9 +50,9 @@ describe('head lines', () => {
     'TRACEFILE, with its context':
       '2023-10-24 10:32:31,666 [myid:7] - INFO  [QuorumPeer[myid=7]/0:0:0:0:0:0:0:0:2181:QuorumPeer@1376][ctx] - LOOKING',
   };
-  for (const [name, line] of Object.entries(heads)) {
+  for (const [name, line] of Object.entries(headers)) {
     it(name, () => {
-      assert.deepEqual(outline(line), [`1-1 ${same}`]);
+      assert.deepEqual(summarise(line), [`1-1 ${expected}`]);
       assert.deepEqual(
         [fields(line)['class'], fields(line)['sourceLine'], fields(line)['myid']],
         ['QuorumPeer', 1376, 7],
@@ -63,32 +63,32 @@ describe('head lines', () => {
 
   it('keeps inner classes, unknown source lines and every level', () => {
     assert.equal(
-      fields(headLine('main', 'x', 'o.a.z.s.q.Learner$LeaderConnector'))['class'],
+      fields(headerLine('main', 'x', 'o.a.z.s.q.Learner$LeaderConnector'))['class'],
       'Learner$LeaderConnector',
     );
-    assert.equal(fields(headLine('main').replace('@42', '@?'))['sourceLine'], undefined);
+    assert.equal(fields(headerLine('main').replace('@42', '@?'))['sourceLine'], undefined);
     for (const level of ['FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE']) {
-      assert.equal(records(headLine('main').replace('INFO ', level.padEnd(5)))[0]?.level, level);
+      assert.equal(records(headerLine('main').replace('INFO ', level.padEnd(5)))[0]?.level, level);
     }
   });
 
   it('keeps an empty message and inner spaces, but trims trailing ones', () => {
-    assert.equal(records(headLine('main', ''))[0]?.message, '');
-    assert.equal(records(headLine('main', ' a  b  '))[0]?.message, ' a  b');
+    assert.equal(records(headerLine('main', ''))[0]?.message, '');
+    assert.equal(records(headerLine('main', ' a  b  '))[0]?.message, ' a  b');
   });
 
-  it('ends the head at the first possible position, whatever the message contains', () => {
+  it('ends the header at the first possible position, whatever the message contains', () => {
     assert.deepEqual(
       [
-        fields(headLine('odd @ name:1@2] - ]'))['thread'],
-        records(headLine('main', 'x:Y@1] - z'))[0]?.message,
+        fields(headerLine('odd @ name:1@2] - ]'))['thread'],
+        records(headerLine('main', 'x:Y@1] - z'))[0]?.message,
       ],
       ['odd @ name', 'x:Y@1] - z'],
     );
   });
 
-  it('keeps the level and timestamp of a truncated head', () => {
-    assert.deepEqual(outline('2026-11-23 08:16:31,415 [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48'), [
+  it('keeps the level and timestamp of a truncated header', () => {
+    assert.deepEqual(summarise('2026-11-23 08:16:31,415 [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48'), [
       '1-1 2026-11-23T08:16:31.415 WARN [LearnerHandler-/127.0.0.1:48',
     ]);
   });
@@ -107,9 +107,9 @@ describe('head lines', () => {
     `2026-11-23 08:16:31,417 [myid:${'9'.repeat(400)}] - INFO  [main:QuorumPeer@1] - no server has this id`,
   ];
   for (const line of continuations) {
-    it(`is not a head: ${JSON.stringify(line.slice(0, 90))}`, () => {
+    it(`is not a header: ${JSON.stringify(line.slice(0, 90))}`, () => {
       assert.deepEqual(stampsOf(dialect, `${line}\n`), [NaN]);
-      assert.deepEqual(outline(`${headLine('main')}\n${line}\n`), [`1-2 ${same}`]);
+      assert.deepEqual(summarise(`${headerLine('main')}\n${line}\n`), [`1-2 ${expected}`]);
     });
   }
 });
@@ -163,7 +163,7 @@ describe('threads', () => {
   ];
   for (const [thread, myid, address] of threads) {
     it(thread, () => {
-      const found = fields(headLine(thread));
+      const found = fields(headerLine(thread));
       assert.deepEqual(
         [found['thread'], found['class'], found['myid'], found['address']],
         [thread, 'QuorumPeer', myid, address],
@@ -171,9 +171,9 @@ describe('threads', () => {
     });
   }
 
-  it("identify the server in preference to the layout's myid, which is the fallback", () => {
+  it('take precedence over [myid:] in identifying the server', () => {
     const withMyid = (thread: string, myid: string): unknown =>
-      fields(headLine(thread).replace(' - ', ` [myid:${myid}] - `))['myid'];
+      fields(headerLine(thread).replace(' - ', ` [myid:${myid}] - `))['myid'];
     assert.equal(withMyid('SendWorker:9', '1'), 1);
     assert.equal(withMyid('RecvWorker:9', ''), undefined);
     assert.equal(withMyid('SyncThread:8', ''), 8);
@@ -191,8 +191,8 @@ Caused by: java.io.EOFException
 2023-10-24T10:32:31,670 [myid:] - INFO  [main:QuorumPeer@1] - LOOKING
 `;
 
-  it('belong to the head above them', () => {
-    assert.deepEqual(outline(trace), [
+  it('belong to the header above them', () => {
+    assert.deepEqual(summarise(trace), [
       '1-5 2023-10-24T10:32:31.666 ERROR Unexpected exception causing shutdown while sock still open',
       '6-6 2023-10-24T10:32:31.670 INFO LOOKING',
     ]);
@@ -202,17 +202,17 @@ Caused by: java.io.EOFException
     );
   });
 
-  it('count lines and bytes from where the section begins', () => {
+  it('count towards the line numbers and byte offsets of later records', () => {
     const [, second] = dialect.read(sectionOf(trace, 100));
     assert.deepEqual([second?.line, second?.endLine], [105, 105]);
     assert.equal(second?.byteOffset, Buffer.from(trace).indexOf('2023-10-24T10:32:31,670'));
   });
 
-  it('belong to no record before the first head', () => {
-    assert.deepEqual(outline(`	at a.B.c(D.java:1)\n\n${headLine('main')}`), [
+  it('belong to no record if they precede the first header', () => {
+    assert.deepEqual(summarise(`	at a.B.c(D.java:1)\n\n${headerLine('main')}`), [
       '3-3 2023-10-24T10:32:31.666 INFO LOOKING',
     ]);
-    assert.deepEqual(outline('nothing of ours\nhere'), []);
+    assert.deepEqual(summarise('nothing of ours\nhere'), []);
   });
 
   const exceptions: Record<string, string | undefined> = {
@@ -233,13 +233,13 @@ Caused by: java.io.EOFException
   for (const [line, exception] of Object.entries(exceptions)) {
     it(`give ${exception ? 'an' : 'no'} exception: ${line}`, () =>
       assert.equal(
-        fields(`${headLine('main', 'x')}\n${line}\n	at a.B.c(B.java:1)`)['exception'],
+        fields(`${headerLine('main', 'x')}\n${line}\n	at a.B.c(B.java:1)`)['exception'],
         exception,
       ));
   }
 
   it('give the first exception, truncated if it is very long', () => {
-    const text = `${headLine('main', 'java.io.IOException: in the message')}
+    const text = `${headerLine('main', 'java.io.IOException: in the message')}
 org.apache.jute.Boom$Exception: ${'x'.repeat(1000)}
 java.io.EOFException`;
     assert.match(String(fields(text)['exception']), /^org\.apache\.jute\.Boom\$Exception: x{368}…$/);
@@ -266,7 +266,7 @@ describe('durations and addresses in a message', () => {
   };
   for (const [message, ms] of Object.entries(durations)) {
     it(`${ms ?? 'no'} ms: ${message.slice(0, 70)}`, () =>
-      assert.equal(fields(headLine('main', message))['durationMs'], ms));
+      assert.equal(fields(headerLine('main', message))['durationMs'], ms));
   }
 
   const addresses: Record<string, string | undefined> = {
@@ -280,31 +280,31 @@ describe('durations and addresses in a message', () => {
   };
   for (const [message, address] of Object.entries(addresses)) {
     it(`${address ?? 'no address'}: ${message}`, () =>
-      assert.equal(fields(headLine('main', message))['address'], address));
+      assert.equal(fields(headerLine('main', message))['address'], address));
   }
 
   it('prefers an address in the message to the one in the thread name', () => {
-    const { address } = fields(headLine('LearnerHandler-/10.0.0.1:1', 'Unexpected /10.0.0.2:2'));
+    const { address } = fields(headerLine('LearnerHandler-/10.0.0.1:1', 'Unexpected /10.0.0.2:2'));
     assert.equal(address, '10.0.0.2:2');
   });
 });
 
-describe('fixtures of three back-ends', () => {
+describe('fixtures of log4j 1.2, log4j 2 and logback', () => {
   for (const name of readdirSync(FIXTURES)) {
     it(name, () => {
       const text = readFileSync(new URL(name, FIXTURES), 'utf8');
       const lines = text.split('\n').slice(0, -1);
-      const heads = lines.flatMap((line, index) => (/^\d{4}-/.test(line) ? [index] : []));
+      const headers = lines.flatMap((line, index) => (/^\d{4}-/.test(line) ? [index] : []));
       const found = dialectOf(zookeeper, text).read(sectionOf(text));
       assert.deepEqual(
         found.map(({ line }) => line),
-        heads,
+        headers,
       );
       assert.deepEqual(
         found.map(({ endLine }) => endLine + 1),
-        [...heads.slice(1), lines.length],
+        [...headers.slice(1), lines.length],
       );
-      assert.ok(found.every(({ fields: { class: cls, thread } }) => cls && thread));
+      assert.ok(found.every(({ fields: { class: className, thread } }) => className && thread));
       assert.ok(found.some(({ fields: { exception } }) => exception));
     });
   }
@@ -325,16 +325,16 @@ describe('records read for a list', () => {
   for (const name of readdirSync(FIXTURES)) {
     it(`${name}: have the same level, message and exception, but no kind or other fields`, () => {
       const section = sectionOf(readFileSync(new URL(name, FIXTURES), 'utf8'));
-      const shown = ({ line, endLine, byteOffset, stamp, level, message, fields }: LogRecord) => ({
-        place: [line, endLine, byteOffset, stamp],
-        says: [level, message],
+      const rowPartsOf = ({ line, endLine, byteOffset, stamp, level, message, fields }: LogRecord) => ({
+        position: [line, endLine, byteOffset, stamp],
+        content: [level, message],
         fields: 'exception' in fields ? { exception: fields['exception'] } : {},
       });
-      const brief = dialect.read(section, undefined, 'row');
-      assert.deepEqual(brief.map(shown), dialect.read(section).map(shown));
+      const rowRecords = dialect.read(section, undefined, 'row');
+      assert.deepEqual(rowRecords.map(rowPartsOf), dialect.read(section).map(rowPartsOf));
       assert.deepEqual(
-        brief.map(({ fields }) => Object.keys(fields).filter((key) => key !== 'exception')),
-        brief.map(() => []),
+        rowRecords.map(({ fields }) => Object.keys(fields).filter((key) => key !== 'exception')),
+        rowRecords.map(() => []),
       );
     });
   }

@@ -62,8 +62,8 @@ describe('an audit log', () => {
 
   it('has a record on every line with a date and a level, and on no other', () => {
     const text = `${LOG}torn\n2023-10-24 10:32:33,000 \n2023-10-24 10:32:33,000 I\n${CREATE.slice(0, 40)}\n${CREATE}\n`;
-    const heads = stampsOf(dialect, text).flatMap((stamp, line) => (Number.isNaN(stamp) ? [] : [line]));
-    assert.deepEqual(heads, [0, 1, 2, 6, 7]);
+    const headers = stampsOf(dialect, text).flatMap((stamp, line) => (Number.isNaN(stamp) ? [] : [line]));
+    assert.deepEqual(headers, [0, 1, 2, 6, 7]);
     assert.deepEqual(
       dialect.read(sectionOf(text)).map(({ line, endLine }) => [line, endLine]),
       [
@@ -75,9 +75,9 @@ describe('an audit log', () => {
       ],
     );
     for (let end = 0; end <= CREATE.length; end++) {
-      const cut = `${CREATE.slice(0, end)}\n`;
-      const found = stampsOf(dialect, cut).filter((stamp) => !Number.isNaN(stamp)).length;
-      assert.equal(dialect.read(sectionOf(cut)).length, found, cut);
+      const truncated = `${CREATE.slice(0, end)}\n`;
+      const found = stampsOf(dialect, truncated).filter((stamp) => !Number.isNaN(stamp)).length;
+      assert.equal(dialect.read(sectionOf(truncated)).length, found, truncated);
     }
   });
 
@@ -112,22 +112,22 @@ describe('an audit event in the log of the server', () => {
   });
 });
 
-const HEAD = '2023-10-24 10:32:31,666 [myid:] - INFO  [main:QuorumPeerConfig@177] - ';
+const HEADER = '2023-10-24 10:32:31,666 [myid:] - INFO  [main:QuorumPeerConfig@177] - ';
 
 describe('other console output', () => {
-  it('hides no head line, whether it comes before or between them', () => {
+  it('hides no record, whether it comes before or between them', () => {
     const text = `ZooKeeper JMX enabled by default
 Using config: /opt/zookeeper/bin/../conf/zoo.cfg
 OpenJDK 64-Bit Server VM warning: Option UseConcMarkSweepGC was deprecated in version 9.0
 
-${HEAD}Reading configuration from: /etc/zookeeper/zoo.cfg
-${HEAD}
+${HEADER}Reading configuration from: /etc/zookeeper/zoo.cfg
+${HEADER}
 
 2023-10-24 10:32:40
 Full thread dump OpenJDK 64-Bit Server VM (11.0.20+8 mixed mode):
 "main" #1 prio=5 os_prio=0 cpu=1.00ms elapsed=3.00s tid=0x00007f0000000000 nid=0x1 runnable
    java.lang.Thread.State: RUNNABLE
-${HEAD}Reading configuration from: /etc/zookeeper/zoo.cfg
+${HEADER}Reading configuration from: /etc/zookeeper/zoo.cfg
 `;
     const dialect = dialectOf(zookeeper, text, 'zookeeper.out');
     assert.deepEqual(
@@ -142,11 +142,11 @@ ${HEAD}Reading configuration from: /etc/zookeeper/zoo.cfg
 });
 
 describe('non-text bytes', () => {
-  const dialect = dialectOf(zookeeper, `${HEAD}x`);
+  const dialect = dialectOf(zookeeper, `${HEADER}x`);
 
-  it('NULs before a head, as copytruncate leaves them, do not hide it from the finder or the reader', () => {
+  it('NULs before a header, as copytruncate leaves them, do not hide it from the finder or the reader', () => {
     for (const nuls of ['\0', '\0'.repeat(5_000)]) {
-      const text = `${nuls}${HEAD}Reading configuration from: /z\n${nuls}\tat a.B.c(B.java:1)\n${HEAD}x\n`;
+      const text = `${nuls}${HEADER}Reading configuration from: /z\n${nuls}\tat a.B.c(B.java:1)\n${HEADER}x\n`;
       assert.deepEqual(
         stampsOf(dialect, text).map((stamp) => Number.isNaN(stamp)),
         [false, true, false],
@@ -170,20 +170,21 @@ describe('non-text bytes', () => {
 
   it('invalid UTF-8 and NULs within a message are kept', () => {
     const message = 'Got user-level \uFFFD\uFFFD\0\0 x';
-    assert.equal(dialect.read(sectionOf(HEAD + message))[0]?.message, message);
+    assert.equal(dialect.read(sectionOf(HEADER + message))[0]?.message, message);
   });
 });
 
 describe('lines of megabytes', () => {
-  const dialect = dialectOf(zookeeper, `${HEAD}x`);
+  const dialect = dialectOf(zookeeper, `${HEADER}x`);
   const shapes: Record<string, (length: number) => string> = {
     'a dump': (length) =>
-      `${HEAD.replace('QuorumPeerConfig', 'PrepRequestProcessor')}Dumping request buffer: 0x${'0a'.repeat(length / 2)}`,
-    'an exception of dollars': (length) => `${HEAD}x\n${'a$'.repeat(length / 2)}\n${'a.'.repeat(length / 2)}`,
-    'a head that never ends': (length) => `${HEAD.slice(0, 40)}${':Q@1] '.repeat(length / 6)}`,
+      `${HEADER.replace('QuorumPeerConfig', 'PrepRequestProcessor')}Dumping request buffer: 0x${'0a'.repeat(length / 2)}`,
+    'continuation lines that resemble endless class names': (length) =>
+      `${HEADER}x\n${'a$'.repeat(length / 2)}\n${'a.'.repeat(length / 2)}`,
+    'a header that never ends': (length) => `${HEADER.slice(0, 40)}${':Q@1] '.repeat(length / 6)}`,
     'an audit event': (length) =>
-      `${HEAD.replace('QuorumPeerConfig', 'Slf4jAuditLogger')}${'a=b\t'.repeat(length / 4)}result=success`,
-    ids: (length) => `${HEAD}${'session 0x2001776d0d90000 '.repeat(length / 26)}`,
+      `${HEADER.replace('QuorumPeerConfig', 'Slf4jAuditLogger')}${'a=b\t'.repeat(length / 4)}result=success`,
+    ids: (length) => `${HEADER}${'session 0x2001776d0d90000 '.repeat(length / 26)}`,
   };
   for (const [name, shape] of Object.entries(shapes)) {
     const read = (length: number): void => {
@@ -192,7 +193,7 @@ describe('lines of megabytes', () => {
       section.lines.forEach((_, index) => dialect.tokens(section.lines, index));
     };
 
-    it(`${name}: nothing is lost`, () => {
+    it(`${name}: is read as one record`, () => {
       read(2_000_000);
     });
 

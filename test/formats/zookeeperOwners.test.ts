@@ -10,14 +10,24 @@ import {
   checkClassesUnder,
 } from './zookeeperOwnersHelpers.ts';
 
-describe('the owner of a class', () => {
-  const inExpressions = [...`${SERVER.source} ${AMBIGUOUS.source}`.matchAll(/[A-Z]\w+/g)].map(
+describe('whether a class belongs to a server, is ambiguous, or belongs to another program', () => {
+  const namesInPatterns = [...`${SERVER.source} ${AMBIGUOUS.source}`.matchAll(/[A-Z]\w+/g)].map(
     ([name]) => name,
   );
-  const halves = ['SaslQuorumServerCallbackHandler', 'SaslQuorumCallbackHandler', 'WatchManagerOptimized'];
+  const composedNames = [
+    'SaslQuorumServerCallbackHandler',
+    'SaslQuorumCallbackHandler',
+    'WatchManagerOptimized',
+  ];
 
   it('matches the reference patterns for every name in them, and for every concatenated pair', () => {
-    const names = [...inExpressions, ...halves, 'WatchManager', 'ClientCnxnSocketNIO', 'LearnerHandlerBean'];
+    const names = [
+      ...namesInPatterns,
+      ...composedNames,
+      'WatchManager',
+      'ClientCnxnSocketNIO',
+      'LearnerHandlerBean',
+    ];
     const pairs = names.flatMap((first) => names.map((other) => first + other));
     const all = [...names.flatMap(variantsOf), ...pairs];
     assert.deepEqual(

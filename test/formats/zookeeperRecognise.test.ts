@@ -55,7 +55,7 @@ describe('the log of a program with an embedded ZooKeeper client', () => {
     assert.ok(confidence(log(client, client, client)) > 0.9);
   });
 
-  it('is not one with an embedded server either, until enough lines are the server’s', () => {
+  it('is not a ZooKeeper log with an embedded server either, unless enough lines are the server’s', () => {
     assert.equal(confidence(log(server, foreignLine, foreignLine, foreignLine, foreignLine)), 0);
     assert.ok(confidence(log(server, server, foreignLine, foreignLine)) > 0.9);
   });
@@ -66,7 +66,7 @@ describe('the log of a program with an embedded ZooKeeper client', () => {
   });
 });
 
-/** A head line for each layout and logging back end of ZooKeeper 3.0 to 3.9, with its expected parts. */
+/** A header line for each layout and logging back end of ZooKeeper 3.0 to 3.9, with its expected parts. */
 const LAYOUTS: Readonly<
   Record<string, readonly [line: string, dialect: RegExp, thread: string, message: string]>
 > = {
@@ -141,15 +141,15 @@ const LAYOUTS: Readonly<
 describe('each layout', () => {
   for (const [name, [line, dialect, thread, message]] of Object.entries(LAYOUTS)) {
     it(`${name}: is detected from one line, and parsed`, () => {
-      const found = detect(headOf(line));
-      assert.equal(found?.format.id, 'zookeeper');
-      assert.match(found.dialect.name, dialect);
-      const [record, ...more] = found.dialect.read(sectionOf(line));
+      const detected = detect(headOf(line));
+      assert.equal(detected?.format.id, 'zookeeper');
+      assert.match(detected.dialect.name, dialect);
+      const [record, ...more] = detected.dialect.read(sectionOf(line));
       assert.deepEqual(more, []);
       assert.equal(record?.fields['thread'], thread);
       assert.equal(record.message, message);
-      const written = line.slice(0, 23).replace(' ', 'T').replace(',', '.');
-      assert.equal(record.stamp, Date.parse(`${written}Z`));
+      const dateText = line.slice(0, 23).replace(' ', 'T').replace(',', '.');
+      assert.equal(record.stamp, Date.parse(`${dateText}Z`));
     });
   }
 });
@@ -199,8 +199,10 @@ describe('zookeeper.out with console output', () => {
   });
 
   it('is recognised if a restart truncated it and the new run follows without a line break', () => {
-    const cut = `${OUT}\n2023-10-12 09:5${OUT.slice(OUT.indexOf('2023'))}`;
-    const heads = stampsOf(dialectOf(zookeeper, cut), cut).filter((stamp) => !Number.isNaN(stamp));
-    assert.equal(heads.length, 9, 'the head glued to the cut one begins no record');
+    const truncated = `${OUT}\n2023-10-12 09:5${OUT.slice(OUT.indexOf('2023'))}`;
+    const headers = stampsOf(dialectOf(zookeeper, truncated), truncated).filter(
+      (stamp) => !Number.isNaN(stamp),
+    );
+    assert.equal(headers.length, 9, 'a header directly after a truncated one starts no record');
   });
 });

@@ -4,14 +4,14 @@ import { formatSessionId } from '../../server/src/cluster/ids.ts';
 import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
 
-const HEAD = '2023-10-24T10:32:31,666 [myid:] - INFO  [main:QuorumPeer@1] - ';
-const dialect = dialectOf(zookeeper, `${HEAD}x`);
+const HEADER = '2023-10-24T10:32:31,666 [myid:] - INFO  [main:QuorumPeer@1] - ';
+const dialect = dialectOf(zookeeper, `${HEADER}x`);
 
 /**
  * Returns the timestamp and the values on a line, as `session 0x… "as printed"`, without explanations. Fails
  * if the dialect's `ids` returns different ones.
  */
-function named(line: string, lines = [line], index = 0): string[] {
+function valuesOnLine(line: string, lines = [line], index = 0): string[] {
   const tokens = dialect.tokens(lines, index);
   const ids = tokens.filter(({ kind }) => kind === 'session' || kind === 'zxid' || kind === 'touches');
   assert.deepEqual(dialect.ids?.(line), ids);
@@ -37,26 +37,26 @@ function named(line: string, lines = [line], index = 0): string[] {
  * Returns the ids in a message as `session 0x…` or `zxid 0x…`, without the timestamp and their printed form.
  */
 const valuesOf = (message: string): string[] =>
-  named(HEAD + message)
+  valuesOnLine(HEADER + message)
     .slice(1)
     .map((text) => text.replace(/ ".*"$/, ''));
 
 const ID = '0x2001776d0d90000';
 const DECIMAL = '144140987153317888';
-const HIGH = '0xc8000025e8330000';
+const HIGH_BIT_ID = '0xc8000025e8330000';
 
 describe('session ids as they are printed', () => {
   const session = `session ${ID}`;
-  const high = `session ${HIGH}`;
+  const highBitSession = `session ${HIGH_BIT_ID}`;
   const forms: [message: string, ...values: string[]][] = [
     [`Revalidating client: ${DECIMAL}`, session],
-    ['Revalidating client: -4035225103314518016', high],
+    ['Revalidating client: -4035225103314518016', highBitSession],
     [`Revalidating client: ${ID}`, session],
     [`Got unexpected packet from leader: REVALIDATE ffffffffffffffff  sessionid = ${DECIMAL}`, session],
     [`closeSession sessionid:0x${DECIMAL}`, session],
-    ['closeSession sessionid:0x-4035225103314518016', high],
+    ['closeSession sessionid:0x-4035225103314518016', highBitSession],
     [`creating ssl handler for session ${DECIMAL}`, session],
-    ['creating plaintext handler for session -4035225103314518016', high],
+    ['creating plaintext handler for session -4035225103314518016', highBitSession],
     [`Unable to closeSession() for session: 0x${ID}`, session],
     [`ConnectionBean{ClientIP=/10.255.0.96,ObjectName=x,SessionId=0x${ID}}`, session],
     ['Somehow session 2001776d0d90000 expired right after being renewed! (impossible)', session],
@@ -103,7 +103,10 @@ describe('session ids as they are printed', () => {
       'zxid 0x11100200bfb',
     ],
     [`Expiring session ${ID}, timeout of 4000ms exceeded`, session],
-    [`Established session ${HIGH} with negotiated timeout 4000 for client /10.255.0.96:51874`, high],
+    [
+      `Established session ${HIGH_BIT_ID} with negotiated timeout 4000 for client /10.255.0.96:51874`,
+      highBitSession,
+    ],
     [`Committing global session ${ID}`, session],
     [`Submitting global closeSession request for session ${ID}`, session],
     [
@@ -321,50 +324,50 @@ describe('numbers that are not ids', () => {
     it(message.slice(0, 110), () => assert.deepEqual(valuesOf(message), []));
   }
 
-  it('an address in a stack frame, which is padded unlike any session id', () => {
+  it('a memory address in a stack frame, which is padded unlike any session id', () => {
     const lines = [
-      `${HEAD}boom`,
+      `${HEADER}boom`,
       '\tat org.apache.zookeeper.Foo$$Lambda$14/0x0000000840064c40.run(Unknown Source)',
     ];
-    assert.deepEqual(named(lines[1]!, lines, 1), []);
+    assert.deepEqual(valuesOnLine(lines[1]!, lines, 1), []);
   });
 });
 
-describe('the positions of values on a line', () => {
-  it('the timestamp first, then the ids by column', () => {
-    const line = `${HEAD}sessionid:${ID} type:create cxid:0x1b zxid:0x11100200bfb txntype:1 reqpath:n/a`;
-    assert.deepEqual(named(line), [
+describe('the search for values on a line', () => {
+  it('lists the timestamp first, then the ids by column', () => {
+    const line = `${HEADER}sessionid:${ID} type:create cxid:0x1b zxid:0x11100200bfb txntype:1 reqpath:n/a`;
+    assert.deepEqual(valuesOnLine(line), [
       'timestamp 2023-10-24T10:32:31.666Z "2023-10-24T10:32:31,666"',
       `session ${ID} "${ID}"`,
       'zxid 0x11100200bfb "0x11100200bfb"',
     ]);
   });
 
-  it('on continuation lines too', () => {
+  it('finds ids on continuation lines', () => {
     const exception = `EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /127.0.1.23:46901, session = ${ID}`;
-    assert.deepEqual(named(exception, [`${HEAD}Unexpected exception`, exception], 1), [
+    assert.deepEqual(valuesOnLine(exception, [`${HEADER}Unexpected exception`, exception], 1), [
       `session ${ID} "${ID}"`,
     ]);
   });
 
-  it('not in thread names', () => {
+  it('finds no ids in thread names', () => {
     const line = `2023-10-24T10:32:31,666 [myid:] - INFO  [session ${ID}:QuorumPeer@1] - LOOKING`;
-    assert.equal(named(line).length, 1);
+    assert.equal(valuesOnLine(line).length, 1);
   });
 
-  it("a learner's ping, on one line or wrapped", () => {
+  it("decodes a learner's ping, on one line or wrapped", () => {
     const payload = 'AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fRWReIEAAAu4';
     const touches = `touches 0x3008ee1681708b1 0x80000a2fea824c4 0x70295ea6cc275e5 0x902bc7d15917881 "${payload}"`;
-    const whole = `${HEAD}Learner ping writePacket() takes 0ms, data len: 48, view: 0ms, data: ${payload}`;
-    assert.deepEqual(named(whole).slice(1), [touches]);
+    const whole = `${HEADER}Learner ping writePacket() takes 0ms, data len: 48, view: 0ms, data: ${payload}`;
+    assert.deepEqual(valuesOnLine(whole).slice(1), [touches]);
     const lines = whole.split(/ (?=len:)/);
-    assert.deepEqual(named(lines[1]!, lines, 1), [touches]);
+    assert.deepEqual(valuesOnLine(lines[1]!, lines, 1), [touches]);
   });
 
-  it('a ping of thousands of sessions in full, and never a part of a longer one', () => {
+  it('decodes a ping of thousands of sessions in full, and never a part of a longer one', () => {
     const countsIn = (padding: number, sessions: number): number[] => {
       const data = 'AwCO4WgXCLEAAAfQ'.repeat(sessions);
-      const line = `${HEAD}Learner ping writePacket() takes ${'1'.repeat(padding)}ms, data: ${data}`;
+      const line = `${HEADER}Learner ping writePacket() takes ${'1'.repeat(padding)}ms, data: ${data}`;
       return dialect
         .tokens([line], 0)
         .flatMap((token) => (token.kind === 'touches' ? [token.touches.length] : []));
@@ -376,16 +379,19 @@ describe('the positions of values on a line', () => {
     }
   });
 
-  it('after the NULs of a file that was truncated while being written', () => {
-    assert.deepEqual(named(`\0\0${HEAD}Expiring session ${ID}, timeout of 4000ms exceeded`).slice(1), [
-      `session ${ID} "${ID}"`,
-    ]);
+  it('finds ids after the NULs of a file that was truncated while being written', () => {
+    assert.deepEqual(
+      valuesOnLine(`\0\0${HEADER}Expiring session ${ID}, timeout of 4000ms exceeded`).slice(1),
+      [`session ${ID} "${ID}"`],
+    );
   });
 
-  it('in the fields, in canonical form', () => {
-    const [record] = dialect.read(sectionOf(`${HEAD}closeSession sessionid:0x${DECIMAL}`));
+  it('puts ids into the fields in canonical form', () => {
+    const [record] = dialect.read(sectionOf(`${HEADER}closeSession sessionid:0x${DECIMAL}`));
     assert.equal(record?.fields['sessionId'], ID);
-    const [other] = dialect.read(sectionOf(`${HEAD}Current zxid 17179869201 is <= 17179869202 for setData`));
+    const [other] = dialect.read(
+      sectionOf(`${HEADER}Current zxid 17179869201 is <= 17179869202 for setData`),
+    );
     assert.equal(other?.fields['zxid'], '0x400000011');
     assert.equal(other.fields['sessionId'], undefined);
   });

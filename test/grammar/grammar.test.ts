@@ -36,10 +36,10 @@ for (const format of formats) {
           writeFileSync(expected, actual);
           return;
         }
-        assert.ok(existsSync(expected), `no ${name}.tokens; UPDATE_EXPECT=1 writes it, to be read then`);
+        assert.ok(existsSync(expected), `no ${name}.tokens; create it with UPDATE_EXPECT=1 and review it`);
         assert.equal(actual, readFileSync(expected, 'utf8'));
         for (const line of text.split('\n')) {
-          assert.ok(endsInInitialState(grammar, line), `colours the lines after it: ${line}`);
+          assert.ok(endsInInitialState(grammar, line), `affects the colours of later lines: ${line}`);
         }
       });
     }
@@ -60,12 +60,12 @@ function expectTokens(grammar: IGrammar, line: string, expected: [text: string, 
       if (scope.startsWith('token.')) return scopes.at(-1) === scope;
       return scopes.some((s) => s === scope || s.startsWith(`${scope}.`));
     };
-    const found = tokens.findIndex((token, i) => i >= at && token.text === text && fits(token.scopes));
+    const position = tokens.findIndex((token, i) => i >= at && token.text === text && fits(token.scopes));
     assert.ok(
-      found >= 0,
+      position >= 0,
       `no ${JSON.stringify(text)} with ${scope || 'no scope'} in\n${snapshot(grammar, line)}`,
     );
-    at = found + 1;
+    at = position + 1;
   }
 }
 
@@ -83,7 +83,7 @@ interface Expectations {
   none: (line: string, ...scopes: string[]) => void;
 }
 
-function cases(format: Format, run: (expectations: Expectations) => void): void {
+function describeTokens(format: Format, run: (expectations: Expectations) => void): void {
   describe(`${format}: tokens`, () => {
     let grammar: IGrammar;
     before(async () => {
@@ -96,16 +96,16 @@ function cases(format: Format, run: (expectations: Expectations) => void): void 
   });
 }
 
-cases('zookeeper-log', ({ tokens, none }) => {
-  const head = (level: string) => `2026-11-23 08:15:12,277 [myid:] - ${level}[main:Foo@1] - text`;
+describeTokens('zookeeper-log', ({ tokens, none }) => {
+  const header = (level: string) => `2026-11-23 08:15:12,277 [myid:] - ${level}[main:Foo@1] - text`;
 
   it('levels use scopes that every theme colours', () => {
-    tokens(head('FATAL '), [['FATAL', 'token.error-token']]);
-    tokens(head('ERROR '), [['ERROR', 'token.error-token']]);
-    tokens(head('WARN  '), [['WARN', 'token.warn-token']]);
-    tokens(head('INFO  '), [['INFO', 'token.info-token']]);
-    tokens(head('DEBUG '), [['DEBUG', 'comment.level.debug']]);
-    tokens(head('TRACE '), [['TRACE', 'comment.level.debug']]);
+    tokens(header('FATAL '), [['FATAL', 'token.error-token']]);
+    tokens(header('ERROR '), [['ERROR', 'token.error-token']]);
+    tokens(header('WARN  '), [['WARN', 'token.warn-token']]);
+    tokens(header('INFO  '), [['INFO', 'token.info-token']]);
+    tokens(header('DEBUG '), [['DEBUG', 'comment.level.debug']]);
+    tokens(header('TRACE '), [['TRACE', 'comment.level.debug']]);
   });
 
   it('timestamps: T or space, comma or point', () => {
@@ -287,7 +287,7 @@ cases('zookeeper-log', ({ tokens, none }) => {
     none('data', 'constant', 'comment');
   });
 
-  it('a truncated head still shows its timestamp and level', () => {
+  it('a truncated header still shows its timestamp and level', () => {
     tokens('2026-11-23 08:16:31,415 [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48', [
       ['2026-11-23 08:16:31,415', 'comment.timestamp'],
       ['2', 'constant.numeric.server-id'],
@@ -331,7 +331,7 @@ cases('zookeeper-log', ({ tokens, none }) => {
   });
 });
 
-cases('gc-log', ({ tokens, none }) => {
+describeTokens('gc-log', ({ tokens, none }) => {
   it('legacy: the pause, its cause, sizes, the duration of the whole pause, the times', () => {
     tokens(
       '2023-10-29T21:08:07.590+0800: 181251.642: [GC (Allocation Failure) 2023-10-29T21:08:07.590+0800: 181251.642: [DefNew: 144922K->4957K(157376K), 0.0059715 secs] 243454K->103767K(506944K), 0.0060672 secs] [Times: user=0.01 sys=0.00, real=0.00 secs]',
@@ -490,7 +490,7 @@ cases('gc-log', ({ tokens, none }) => {
   });
 });
 
-cases('tcpmon-export', ({ tokens }) => {
+describeTokens('tcpmon-export', ({ tokens }) => {
   const socket =
     'tcp,LocalAddr=::ffff:10.255.0.143:2888,PeerAddr=::ffff:10.255.0.141:41168,Hostname=elf-43,Process=cmd:java;pid:5283;fd:167';
 

@@ -190,9 +190,14 @@ describe('languages', { skip: ours.length === 0 && 'none contributed yet' }, () 
   it('a first line of 1,000 characters causes no exponential backtracking', () => {
     // The editor looks at no more than 1,000 characters. With exponential backtracking, this test would never
     // end.
-    for (const run of [':a@1', '[a]', '(()', ',Hostname=', ' a=1', '1.', 'K->']) {
-      for (const head of ['', '2023-10-12 09:48:39,123 - INFO  [', '[GC (', 'tcp,LocalAddr=1,PeerAddr=1,']) {
-        languageOf('noname', (head + run.repeat(1000)).slice(0, 1000));
+    for (const repeated of [':a@1', '[a]', '(()', ',Hostname=', ' a=1', '1.', 'K->']) {
+      for (const prefix of [
+        '',
+        '2023-10-12 09:48:39,123 - INFO  [',
+        '[GC (',
+        'tcp,LocalAddr=1,PeerAddr=1,',
+      ]) {
+        languageOf('noname', (prefix + repeated.repeat(1000)).slice(0, 1000));
       }
     }
   });

@@ -10,7 +10,7 @@ import { engineCode, formats, grammarOf, type Format } from './grammars.ts';
  * quadratic time would freeze the window. Doubling a line may double the steps, but not quadruple them.
  */
 
-const runs: Record<string, string> = {
+const repeatedTexts: Record<string, string> = {
   '[': '[',
   ']': ']',
   '[]': '[]',
@@ -78,7 +78,7 @@ const runs: Record<string, string> = {
   mix: '[a(1.0x:/K->,b=c "\' ',
 };
 
-/** Line starts after which rules are already committed. */
+/** Line starts that lead the grammar into each of its rules. */
 const prefixes: Record<Format, string[]> = {
   'zookeeper-log': [
     '',
@@ -127,7 +127,9 @@ const prefixes: Record<Format, string[]> = {
     '2023-10-24T02:32:24.118Z session 0x1 cxid 0x1 zxid 0x1 multi ',
   ],
 };
-/** Characters without which the engine immediately knows that a rule cannot match. */
+/**
+ * Characters that rules require. Without them, the engine would reject a rule at once instead of searching.
+ */
 const requiredCharacters = ` ~"'=:;/@?] - )K->0x1ms secs] [Times Exception Error more Audit: zxid`;
 /** Line ends: those characters, and text that keeps a rule anchored at the end of the line matching. */
 const suffixes: Record<Format, string[]> = {
@@ -143,8 +145,8 @@ const suffixes: Record<Format, string[]> = {
  * Builds a line whose repeated part has this length. It uses whole repetitions, so that lines of all lengths
  * end in the same state.
  */
-const lineOf = (prefix: string, run: string, suffix: string, length: number): string =>
-  prefix + run.repeat(Math.floor(length / run.length)) + suffix;
+const lineOf = (prefix: string, repeated: string, suffix: string, length: number): string =>
+  prefix + repeated.repeat(Math.floor(length / repeated.length)) + suffix;
 
 const engine = new CountedEngine(engineCode());
 
@@ -166,9 +168,9 @@ for (const format of formats) {
       it(prefix === '' ? 'from the start of the line' : `after ${prefix}`, () => {
         // First a line with only the repeated text, then suffixes that keep rules busy to the end.
         for (const suffix of prefix === '' ? ['', ...suffixes[format]] : suffixes[format]) {
-          for (const [name, run] of Object.entries(runs)) {
+          for (const [name, repeated] of Object.entries(repeatedTexts)) {
             const read = (length: number): void => {
-              const line = lineOf(prefix, run, suffix, length);
+              const line = lineOf(prefix, repeated, suffix, length);
               const { tokens, stoppedEarly } = grammar.tokenizeLine(line, INITIAL);
               assert.equal(stoppedEarly, false);
               assert.ok(tokens.at(-1)!.endIndex >= line.length, `${name}: tokenised to its end`);

@@ -68,22 +68,22 @@ describe('in Chinese', () => {
     assert.deepEqual([...new Set(answer)], []);
   });
 
-  const shows = (name: string, words: () => string, text: string): void =>
+  const itShows = (name: string, render: () => string, text: string): void =>
     void it(name, async () => {
-      assert.equal((await inChinese(words)).answer, text);
+      assert.equal((await inChinese(render)).answer, text);
     });
 
-  shows(
+  itShows(
     'a layout is named, even if its file has several logs',
     () => layoutText('log4j 2 layout, [myid:], zk-1'),
     'log4j 2 布局，有 [myid:]、zk-1',
   );
-  shows(
+  itShows(
     'a message between servers is named',
     () => messageTitle('vote from server 8 for server 8 (zxid 0x111001e1d10, epoch 273, round 43)'),
     '8 投给 8 的票（zxid 0x111001e1d10，epoch 273，第 43 轮）',
   );
-  shows(
+  itShows(
     'a command has help',
     () => help('session').split('\n')[1]!,
     '  解码会话 ID（myid、时间戳、计数器），再显示日志中该会话的历史',

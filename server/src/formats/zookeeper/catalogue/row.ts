@@ -3,7 +3,7 @@ import type { Level } from '../../../log/record.ts';
 
 /**
  * One message that ZooKeeper prints, in all wordings it has had. Rows are data: a new message is a new row, and its
- * sample line goes into the catalogue's test.
+ * sample line goes into test/formats/zookeeperCatalogueSamples.ts.
  *
  * A template is the message as printed, with placeholders:
  * ```

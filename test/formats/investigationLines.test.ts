@@ -7,20 +7,20 @@ import { type Clock, localClock, utcClock } from '../../server/src/log/clock.ts'
 import type { LogFormat } from '../../server/src/log/format.ts';
 import { formatIso } from '../../server/src/log/zone.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
-import { type Quote, ZOOKEEPER, GC } from './seedNotesHelpers.ts';
+import { type Quote, ZOOKEEPER_QUOTES, GC_QUOTES } from './investigationLines.ts';
 
 const zone = (name: string) => ({ name, reason: 'as the notes say', assumed: false });
 const LOCAL = localClock(zone('+08:00'));
 
 function check(format: LogFormat, { name, text, records }: Quote, clock: Clock): void {
   it(name, () => {
-    const found = dialectOf(format, text).read(sectionOf(text));
+    const actualRecords = dialectOf(format, text).read(sectionOf(text));
     assert.deepEqual(
-      found.map(({ stamp }) => formatIso(clock.toInstant(stamp), clock.zone.name)),
+      actualRecords.map(({ stamp }) => formatIso(clock.toInstant(stamp), clock.zone.name)),
       records.map(([time]) => time),
     );
     records.forEach(([, expected], index) => {
-      const { level, message, fields } = found[index]!;
+      const { level, message, fields } = actualRecords[index]!;
       const actual: Record<string, unknown> = { level, message, ...fields };
       assert.deepEqual(
         Object.fromEntries(Object.keys(expected).map((name) => [name, actual[name]])),
@@ -30,11 +30,11 @@ function check(format: LogFormat, { name, text, records }: Quote, clock: Clock):
   });
 }
 
-describe('every ZooKeeper line of the incident notes', () => {
-  for (const quote of ZOOKEEPER) check(zookeeper, quote, LOCAL);
+describe('ZooKeeper lines from a real investigation', () => {
+  for (const quote of ZOOKEEPER_QUOTES) check(zookeeper, quote, LOCAL);
 
   it("the learner's ping lists the four sessions that it touched", () => {
-    const { text } = ZOOKEEPER.find(({ name }) => name.includes('ping'))!;
+    const { text } = ZOOKEEPER_QUOTES.find(({ name }) => name.includes('ping'))!;
     const lines = text.split('\n').slice(0, 2);
     const [token, ...more] = dialectOf(zookeeper, text).tokens(lines, 1);
     assert.ok(token?.kind === 'touches' && more.length === 0);
@@ -50,13 +50,13 @@ describe('every ZooKeeper line of the incident notes', () => {
   });
 });
 
-describe('every GC line of the incident notes', () => {
-  for (const quote of GC) {
-    const written = quote.text.includes('+0800') ? '+08:00' : '+00:00';
-    check(gc, quote, utcClock(zone(written)));
-    it(`${quote.name}: has the offset ${written} and the logged duration`, () => {
+describe('GC lines from a real investigation', () => {
+  for (const quote of GC_QUOTES) {
+    const offset = quote.text.includes('+0800') ? '+08:00' : '+00:00';
+    check(gc, quote, utcClock(zone(offset)));
+    it(`${quote.name}: has the offset ${offset} and the logged duration`, () => {
       const dialect = dialectOf(gc, quote.text);
-      assert.deepEqual([dialect.timeBase, dialect.writtenOffset], ['utc', written]);
+      assert.deepEqual([dialect.timeBase, dialect.writtenOffset], ['utc', offset]);
       for (const { kind, stamp, eventPeriod, fields } of dialect.read(sectionOf(quote.text))) {
         assert.equal(kind, 'pause');
         assert.equal(eventPeriod?.start, stamp);

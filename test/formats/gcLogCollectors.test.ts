@@ -31,8 +31,8 @@ const LEGACY: readonly (readonly [second: number, line: string])[] = [
   ],
 ];
 
-const started = Date.UTC(2024, 2, 5, 8, 0, 0);
-const iso = (second: number): string => new Date(started + second * 1000).toISOString().slice(0, 19);
+const jvmStart = Date.UTC(2024, 2, 5, 8, 0, 0);
+const iso = (second: number): string => new Date(jvmStart + second * 1000).toISOString().slice(0, 19);
 
 /** How log collectors wrap a line. */
 const COLLECTORS: Record<string, (line: string, second: number, index: number) => string> = {
@@ -48,9 +48,9 @@ const COLLECTORS: Record<string, (line: string, second: number, index: number) =
 };
 
 const recordsOf = (text: string) => {
-  const found = detect(headOf(text));
-  assert.equal(found?.format.id, 'gc');
-  return { dialect: found.dialect, records: found.dialect.read(sectionOf(text)) };
+  const detected = detect(headOf(text));
+  assert.equal(detected?.format.id, 'gc');
+  return { dialect: detected.dialect, records: detected.dialect.read(sectionOf(text)) };
 };
 
 describe("GC lines with a log collector's prefix", () => {
@@ -59,7 +59,7 @@ describe("GC lines with a log collector's prefix", () => {
       ['unified', UNIFIED, [4.012, 1310.44]],
       ['legacy', LEGACY, [4.012, 1310.44, 3]],
     ] as const) {
-      it(`reads the ${syntax} log of ${name}`, () => {
+      it(`reads a ${syntax} log collected by ${name}`, () => {
         const text = lines.map(([second, line], index) => collect(line, second, index)).join('\n');
         const { dialect, records } = recordsOf(text);
         const found = records.filter(({ kind }) => kind === 'pause');
@@ -80,7 +80,7 @@ describe("GC lines with a log collector's prefix", () => {
     const anchor = recordsOf(text).dialect.anchorAt?.(bytes, 0, bytes.length);
     assert.deepEqual(
       { wall: anchor?.wall, stamp: anchor?.stamp, isLate: anchor?.isLate },
-      { wall: started + 61_512, stamp: 61_204, isLate: true },
+      { wall: jvmStart + 61_512, stamp: 61_204, isLate: true },
     );
   });
 
@@ -101,7 +101,7 @@ describe("GC lines with a log collector's prefix", () => {
   });
 });
 
-describe('GC logs of other settings and JVMs', () => {
+describe('a GC log from unusual JVM options or another JVM', () => {
   it('may begin in the middle of a region table', () => {
     const region = (index: number): string =>
       `[2024-03-05T09:01:01.204+0100][3.204s][trace] GC(2) |  ${index}|0x00000000f${index}000000, 0x00000000f${index}000000|  0%| F|`;

@@ -10,17 +10,17 @@ export interface Quote {
 const TIMEOUT = `java.net.SocketTimeoutException: Read timed out
         at java.net.SocketInputStream.socketRead0(Native Method) ~[?:1.8.0_131]`;
 
-const lost = (port: string, sourceLine: number): Fields => ({
+const lostLearner = (address: string, sourceLine: number): Fields => ({
   level: 'ERROR',
   message: 'Unexpected exception causing shutdown while sock still open',
-  thread: `LearnerHandler-/${port}`,
+  thread: `LearnerHandler-/${address}`,
   class: 'LearnerHandler',
   sourceLine,
-  address: port,
+  address,
   exception: 'java.net.SocketTimeoutException: Read timed out',
 });
 
-const follower = (myid: number, thread: string): Fields => ({
+const lostLeader = (myid: number, thread: string): Fields => ({
   level: 'WARN',
   message: 'Exception when following the leader',
   myid,
@@ -28,43 +28,43 @@ const follower = (myid: number, thread: string): Fields => ({
   class: 'Follower',
   sourceLine: 100,
 });
-const NODE_7 = 'QuorumPeer[myid=7](plain=10.255.0.109:2181)(secure=disabled)';
-const NODE_8 = 'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)';
+const SERVER_7_THREAD = 'QuorumPeer[myid=7](plain=10.255.0.109:2181)(secure=disabled)';
+const SERVER_8_THREAD = 'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)';
 
-const goodbye = (port: string): Fields => ({
+const goodbye = (address: string): Fields => ({
   level: 'WARN',
-  message: `******* GOODBYE /${port} ********`,
-  thread: `LearnerHandler-/${port}`,
+  message: `******* GOODBYE /${address} ********`,
+  thread: `LearnerHandler-/${address}`,
   class: 'LearnerHandler',
   sourceLine: 630,
-  address: port,
+  address,
 });
 
-export const ZOOKEEPER: readonly Quote[] = [
+export const ZOOKEEPER_QUOTES: readonly Quote[] = [
   {
-    name: 'the first follower that lost its leader',
+    name: 'a follower loses its leader',
     text: '2023-10-12T09:48:39,123 [myid:] - WARN  [QuorumPeer[myid=7](plain=10.255.0.109:2181)(secure=disabled):Follower@100] - Exception when following the leader',
-    records: [['2023-10-12T09:48:39.123+08:00', follower(7, NODE_7)]],
+    records: [['2023-10-12T09:48:39.123+08:00', lostLeader(7, SERVER_7_THREAD)]],
   },
   {
-    name: 'the next one, a day later',
+    name: 'another follower loses its leader',
     text: '2023-10-13T01:00:29,502 [myid:] - WARN  [QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled):Follower@100] - Exception when following the leader',
-    records: [['2023-10-13T01:00:29.502+08:00', follower(8, NODE_8)]],
+    records: [['2023-10-13T01:00:29.502+08:00', lostLeader(8, SERVER_8_THREAD)]],
   },
   {
-    name: 'the new storm, as grep -A2 shows it',
+    name: 'a leader loses a learner twice, in the output of grep -A2',
     text: `2023-10-20T13:38:53,486 [myid:] - ERROR [LearnerHandler-/10.255.0.143:41668:LearnerHandler@629] - Unexpected exception causing shutdown while sock still open
 ${TIMEOUT}
 --
 2023-10-20T13:39:28,618 [myid:] - ERROR [LearnerHandler-/10.255.0.143:32828:LearnerHandler@629] - Unexpected exception causing shutdown while sock still open
 ${TIMEOUT}`,
     records: [
-      ['2023-10-20T13:38:53.486+08:00', lost('10.255.0.143:41668', 629)],
-      ['2023-10-20T13:39:28.618+08:00', lost('10.255.0.143:32828', 629)],
+      ['2023-10-20T13:38:53.486+08:00', lostLearner('10.255.0.143:41668', 629)],
+      ['2023-10-20T13:39:28.618+08:00', lostLearner('10.255.0.143:32828', 629)],
     ],
   },
   {
-    name: 'day 3: one learner lost five times, with a new port each time',
+    name: 'a leader loses one learner five times, with a new port each time',
     text: `2023-10-24T07:01:13,084 [myid:] - ERROR [LearnerHandler-/10.255.0.141:33556:LearnerHandler@615] - Unexpected exception causing shutdown while sock still open
 ${TIMEOUT}
 --
@@ -80,15 +80,15 @@ ${TIMEOUT}
 2023-10-24T10:39:17,733 [myid:] - ERROR [LearnerHandler-/10.255.0.141:41480:LearnerHandler@615] - Unexpected exception causing shutdown while sock still open
 ${TIMEOUT}`,
     records: [
-      ['2023-10-24T07:01:13.084+08:00', lost('10.255.0.141:33556', 615)],
-      ['2023-10-24T10:32:31.666+08:00', lost('10.255.0.141:41168', 615)],
-      ['2023-10-24T10:32:42.971+08:00', lost('10.255.0.141:56950', 615)],
-      ['2023-10-24T10:36:22.892+08:00', lost('10.255.0.141:57366', 615)],
-      ['2023-10-24T10:39:17.733+08:00', lost('10.255.0.141:41480', 615)],
+      ['2023-10-24T07:01:13.084+08:00', lostLearner('10.255.0.141:33556', 615)],
+      ['2023-10-24T10:32:31.666+08:00', lostLearner('10.255.0.141:41168', 615)],
+      ['2023-10-24T10:32:42.971+08:00', lostLearner('10.255.0.141:56950', 615)],
+      ['2023-10-24T10:36:22.892+08:00', lostLearner('10.255.0.141:57366', 615)],
+      ['2023-10-24T10:39:17.733+08:00', lostLearner('10.255.0.141:41480', 615)],
     ],
   },
   {
-    name: 'the leader says goodbye',
+    name: 'the leader logs GOODBYE twice',
     text: `2023-10-26T17:51:46,625 [myid:] - WARN  [LearnerHandler-/10.255.0.141:37630:LearnerHandler@630] - ******* GOODBYE /10.255.0.141:37630 ********
 2023-10-26T17:55:44,304 [myid:] - WARN  [LearnerHandler-/10.255.0.141:42652:LearnerHandler@630] - ******* GOODBYE /10.255.0.141:42652 ********`,
     records: [
@@ -97,12 +97,12 @@ ${TIMEOUT}`,
     ],
   },
   {
-    name: 'and the follower notices',
+    name: 'the follower logs both lost connections',
     text: `2023-10-26T17:51:46,648 [myid:] - WARN  [QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled):Follower@100] - Exception when following the leader
 2023-10-26T17:55:44,888 [myid:] - WARN  [QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled):Follower@100] - Exception when following the leader`,
     records: [
-      ['2023-10-26T17:51:46.648+08:00', follower(8, NODE_8)],
-      ['2023-10-26T17:55:44.888+08:00', follower(8, NODE_8)],
+      ['2023-10-26T17:51:46.648+08:00', lostLeader(8, SERVER_8_THREAD)],
+      ['2023-10-26T17:55:44.888+08:00', lostLeader(8, SERVER_8_THREAD)],
     ],
   },
   {
@@ -117,7 +117,7 @@ len: 48, view: 0ms, data: AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fR
           level: 'WARN',
           message: 'Learner ping writePacket() takes 0ms, data',
           myid: 8,
-          thread: NODE_8,
+          thread: SERVER_8_THREAD,
           class: 'Learner',
           sourceLine: 706,
           durationMs: 0,
@@ -129,7 +129,7 @@ len: 48, view: 0ms, data: AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fR
           level: 'WARN',
           message: 'Follower ping() takes 468',
           myid: 8,
-          thread: NODE_8,
+          thread: SERVER_8_THREAD,
           class: 'Follower',
           sourceLine: 123,
           durationMs: 468,
@@ -178,7 +178,7 @@ const pause = (
   realS,
 });
 
-export const GC: readonly Quote[] = [
+export const GC_QUOTES: readonly Quote[] = [
   {
     name: 'a young collection that became a full one, wrapped onto three lines',
     text: `2023-10-24T17:51:04.410+0800: 85165.817: [GC (Allocation Failure) 2023-10-24T17:51:04.410+0800: 85165.817: [DefNew: 147487K->7751K(157248K)
@@ -199,7 +199,7 @@ taspace: 15997K->15997K(1064960K)], 0.2079389 secs] [Times: user=0.14 sys=0.06, 
     ],
   },
   {
-    name: 'real=1.19',
+    name: 'a full GC of 1.19 s',
     text: '2023-10-25T09:34:55.761+0000: 3181.004: [Full GC (Ergonomics) [PSYoungGen: 232448K->147728K(412160K)] [ParOldGen: 1228786K->1228665K(1228800K)] 1461234K->1376394K(1640960K), [Metaspace: 16501K->16501K(1064960K)], 1.1882767 secs] [Times: user=3.84 sys=0.30, real=1.19 secs]',
     records: [
       [
@@ -209,7 +209,7 @@ taspace: 15997K->15997K(1064960K)], 0.2079389 secs] [Times: user=0.14 sys=0.06, 
     ],
   },
   {
-    name: 'real=1.23',
+    name: 'a young GC of 1.23 s',
     text: '2023-10-25T08:41:51.730+0000: 3.113: [GC (Allocation Failure) [PSYoungGen: 283839K->21478K(284672K)] 391035K->213657K(634368K), 1.2315290 secs] [Times: user=5.79 sys=9.66, real=1.23 secs]',
     records: [
       [
@@ -226,7 +226,7 @@ taspace: 15997K->15997K(1064960K)], 0.2079389 secs] [Times: user=0.14 sys=0.06, 
     ],
   },
   {
-    name: 'real=1.41',
+    name: 'a full GC of 1.41 s',
     text: '2023-10-25T09:44:48.819+0000: 3780.203: [Full GC (Ergonomics) [PSYoungGen: 204800K->148570K(409600K)] [ParOldGen: 1228615K->1228733K(1228800K)] 1433415K->1377303K(1638400K), [Metaspace: 16701K->16701K(1064960K)], 1.4087995 secs] [Times: user=3.00 sys=0.00, real=1.41 secs]',
     records: [
       [
@@ -236,7 +236,7 @@ taspace: 15997K->15997K(1064960K)], 0.2079389 secs] [Times: user=0.14 sys=0.06, 
     ],
   },
   {
-    name: 'three young collections of two days later',
+    name: 'three short young collections',
     text: `2023-10-29T21:08:07.590+0800: 181251.642: [GC (Allocation Failure) 2023-10-29T21:08:07.590+0800: 181251.642: [DefNew: 144922K->4957K(157376K), 0.0059715 secs] 243454K->103767K(506944K), 0.0060672 secs] [Times: user=0.01 sys=0.00, real=0.00 secs]
 2023-10-29T21:09:09.714+0800: 181313.767: [GC (Allocation Failure) 2023-10-29T21:09:09.714+0800: 181313.767: [DefNew: 144861K->5137K(157376K), 0.0063592 secs] 243671K->104230K(506944K), 0.0064391 secs] [Times: user=0.00 sys=0.00, real=0.01 secs]
 2023-10-29T21:20:03.650+0800: 181967.702: [GC (Allocation Failure) 2023-10-29T21:20:03.650+0800: 181967.702: [DefNew: 145041K->7433K(157376K), 0.0119320 secs] 244134K->106847K(506944K), 0.0126431 secs] [Times: user=0.01 sys=0.00, real=0.01 secs]`,

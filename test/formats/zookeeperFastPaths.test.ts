@@ -41,7 +41,7 @@ describe('the quick check for ids in a message', () => {
       'ab',
       '72057594037927936',
     ];
-    const glue = [' ', ': ', '=', '', ' = ', ' (', ' is '];
+    const separators = [' ', ': ', '=', '', ' = ', ' (', ' is '];
     const words = lines
       .flatMap((line) => line.split(/(?<=[ =:(])/))
       .concat(
@@ -66,7 +66,8 @@ describe('the quick check for ids in a message', () => {
     for (let round = 0; round < 30_000; round++) {
       let message = '';
       for (let piece = randomInt(random, 1, 6); piece > 0; piece--)
-        message += oneOf(random, words) + oneOf(random, glue) + (random() < 0.5 ? oneOf(random, ids) : '');
+        message +=
+          oneOf(random, words) + oneOf(random, separators) + (random() < 0.5 ? oneOf(random, ids) : '');
       messages.push(message);
     }
     const phrases = [
@@ -105,50 +106,50 @@ describe('the quick check for ids in a message', () => {
       'older than the last zxid,',
     ];
     for (const phrase of phrases)
-      for (const between of ['', ...glue])
+      for (const between of ['', ...separators])
         for (const id of ids)
           for (const after of ['', ' (n.zxid)', '(next log)', ' without seeing txn'])
             messages.push(`${oneOf(random, ['', 'x ', 'Got '])}${phrase}${between}${id}${after}`);
-    const found = { session: 0, zxid: 0 };
+    const counts = { session: 0, zxid: 0 };
     for (const message of messages) {
       const kinds = new Set(valuesIn(message).map(({ kind }) => kind));
       for (const kind of ['session', 'zxid'] as const) {
         if (!kinds.has(kind)) continue;
-        found[kind]++;
+        counts[kind]++;
         assert.ok(
           mayContainId(message, { session: kind === 'session', zxid: kind === 'zxid' }),
           `${kind}: ${message}`,
         );
       }
     }
-    assert.ok(found.session > 1000 && found.zxid > 1000, JSON.stringify(found));
+    assert.ok(counts.session > 1000 && counts.zxid > 1000, JSON.stringify(counts));
     assert.ok(!mayContainId('Shutting down', { session: true, zxid: true }));
     assert.ok(!mayContainId('session 0x2001776d0d90000 zxid 0x5', { session: false, zxid: false }));
   });
 });
 
 describe('the ends of placeholders', () => {
-  const same: [string, FindEnd, RegExp][] = [
+  const finders: [string, FindEnd, RegExp][] = [
     ['digits', endOfDigits, /\d{1,19}/y],
     ['integer', endOfInteger, /-?\d{1,19}/y],
     ['bare hex', endOfBareHex, /[0-9a-f]{1,16}/y],
     ['hex', endOfHex, /0x[0-9a-f]{1,16}/iy],
     ['session', endOfSession, /(?:0x){1,2}[0-9a-f]{1,16}/iy],
   ];
-  for (const [name, end, pattern] of same) {
+  for (const [name, end, pattern] of finders) {
     it(`${name}: matches the regular expression`, () => {
       const random = seeded(72);
       const expected = endOfPattern(pattern);
-      let met = 0;
+      let matchCount = 0;
       for (let round = 0; round < 20_000; round++) {
         let text = '';
         for (let length = randomInt(random, 0, 44); length > 0; length--)
           text += oneOf(random, ['0', '0', 'x', 'X', '0x', '1', '9', 'a', 'F', 'g', '-', '٣']);
         const at = randomInt(random, 0, Math.min(3, text.length));
         assert.equal(end(text, at), expected(text, at), `${text} at ${at}`);
-        if (expected(text, at) >= 0) met++;
+        if (expected(text, at) >= 0) matchCount++;
       }
-      assert.ok(met > 500, `${met}`);
+      assert.ok(matchCount > 500, `${matchCount}`);
     });
   }
 
@@ -166,7 +167,7 @@ describe('the ends of placeholders', () => {
   });
 });
 
-describe('a cached head', () => {
+describe('a cached header', () => {
   const tail = 'Class@12] - message] - more';
   const odd = [
     'main',
@@ -190,14 +191,14 @@ describe('a cached head', () => {
     ),
   );
 
-  it('equals the parsed head, on the first lookup and on the second', () => {
-    let heads = 0;
+  it('equals the parsed header, on the first lookup and on the second', () => {
+    let headers = 0;
     for (const line of [...odd, ...lines, ...odd, ...lines]) {
       const header = parseHeaderLeniently(line);
-      if (header) heads++;
+      if (header) headers++;
       if (header) assert.deepEqual(knownHead(line)?.header, header, line);
     }
-    assert.ok(heads > 500, `${heads}`);
+    assert.ok(headers > 500, `${headers}`);
   });
 });
 

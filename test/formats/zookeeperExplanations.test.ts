@@ -7,7 +7,7 @@ import { dialectOf } from '../support/section.ts';
 const STAMP = '2023-10-24T10:32:31,666';
 const dialect = dialectOf(zookeeper, `${STAMP} [myid:] - INFO  [main:QuorumPeer@1] - x`);
 
-const headLine = (thread: string, className: string, message: string, level = 'WARN '): string =>
+const headerLine = (thread: string, className: string, message: string, level = 'WARN '): string =>
   `${STAMP} [myid:] - ${level} [${thread}:${className}@615] - ${message}`;
 
 /** Returns the tokens of one line, and asserts that they are sorted and do not overlap. */
@@ -22,11 +22,11 @@ function tokensOn(lines: readonly string[], index = 0): Token[] {
 }
 
 /** The kinds of the tokens of one line with the text that each covers. */
-const painted = (lines: readonly string[], index = 0): string[] =>
+const tokenTexts = (lines: readonly string[], index = 0): string[] =>
   tokensOn(lines, index).map(({ kind, start, end }) => `${kind} ${(lines[index] ?? '').slice(start, end)}`);
 
 /** Returns the explanation of the token that covers `text` on a line. */
-function explained(lines: readonly string[], text: string, index = 0): Explanation | undefined {
+function explanationAt(lines: readonly string[], text: string, index = 0): Explanation | undefined {
   const at = (lines[index] ?? '').indexOf(text);
   assert.ok(at >= 0, `${text} is not on the line`);
   const token = tokensOn(lines, index).find(({ start, end }) => start <= at && at < end);
@@ -36,14 +36,14 @@ function explained(lines: readonly string[], text: string, index = 0): Explanati
 const rowOf = (explanation: Explanation | undefined, label: string): string | undefined =>
   explanation?.rows.find(([name]) => name === label)?.[1];
 
-describe('facts on a head line', () => {
+describe('explanations on a header line', () => {
   it('cover thread, class and the words of the message between its ids', () => {
-    const line = headLine(
+    const line = headerLine(
       'SessionTracker',
       'o.a.z.s.ZooKeeperServer',
       'Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded',
     );
-    assert.deepEqual(painted([line]), [
+    assert.deepEqual(tokenTexts([line]), [
       `timestamp ${STAMP}`,
       'fact [myid:]',
       'fact WARN',
@@ -56,13 +56,13 @@ describe('facts on a head line', () => {
   });
 
   it("give a message's meaning, its values and the versions that print it", () => {
-    const line = headLine(
+    const line = headerLine(
       'LearnerHandler-/10.255.0.141:41168',
       'LearnerHandler',
       'Synchronizing with Learner sid: 2 maxCommittedLog=0x11100200bfb minCommittedLog=0x11100200a01 lastProcessedZxid=0x11100200bfb peerLastZxid=0x11100200c00',
       'INFO ',
     );
-    const explanation = explained([line], 'Synchronizing');
+    const explanation = explanationAt([line], 'Synchronizing');
     assert.equal(explanation?.title, 'Syncing a learner');
     assert.deepEqual(explanation.rows, [
       [
@@ -82,7 +82,7 @@ describe('facts on a head line', () => {
   it('give the start of the period that a message reports', () => {
     const message =
       'fsync-ing the write ahead log in SyncThread:2 took 5003ms which will adversely effect operation latency.File size is 1 bytes. See the ZooKeeper troubleshooting guide';
-    const explanation = explained([headLine('SyncThread:2', 'FileTxnLog', message)], 'fsync-ing');
+    const explanation = explanationAt([headerLine('SyncThread:2', 'FileTxnLog', message)], 'fsync-ing');
     const end = Date.UTC(2023, 9, 24, 10, 32, 31, 666);
     assert.equal(explanation?.title, 'Slow fsync: 5003 ms');
     assert.deepEqual({ ...explanation.eventPeriod }, { start: end - 5003, end });
@@ -90,15 +90,15 @@ describe('facts on a head line', () => {
 
   it('include the exception after a message', () => {
     const lines = [
-      headLine('QuorumPeer[myid=7]', 'Follower', 'Exception when following the leader'),
+      headerLine('QuorumPeer[myid=7]', 'Follower', 'Exception when following the leader'),
       'java.io.EOFException',
     ];
-    assert.match(String(rowOf(explained(lines, 'Exception when'), 'Exception')), /process exited/);
+    assert.match(String(rowOf(explanationAt(lines, 'Exception when'), 'Exception')), /process exited/);
   });
 
   it('are absent for a message that is not in the catalogue', () => {
-    const line = headLine('main', 'Unheard', 'something new');
-    assert.deepEqual(painted([line]), [
+    const line = headerLine('main', 'Unheard', 'something new');
+    assert.deepEqual(tokenTexts([line]), [
       `timestamp ${STAMP}`,
       'fact [myid:]',
       'fact WARN',
@@ -107,8 +107,8 @@ describe('facts on a head line', () => {
   });
 
   it('warn that source line numbers differ between versions', () => {
-    const explanation = explained(
-      [headLine('main', 'o.a.z.s.q.QuorumCnxManager$RecvWorker', 'x')],
+    const explanation = explanationAt(
+      [headerLine('main', 'o.a.z.s.q.QuorumCnxManager$RecvWorker', 'x')],
       'o.a.z.s.q',
     );
     assert.equal(explanation?.title, 'Logged by QuorumCnxManager$RecvWorker');
@@ -119,8 +119,8 @@ describe('facts on a head line', () => {
     assert.match(explanation.notes?.[0] ?? '', /^Line numbers differ between versions/);
   });
 
-  it('explain no words of a truncated head, because the last may be incomplete', () => {
-    assert.deepEqual(painted([`${STAMP} [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48`]), [
+  it('skip the words of a truncated header, because the last may be incomplete', () => {
+    assert.deepEqual(tokenTexts([`${STAMP} [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48`]), [
       `timestamp ${STAMP}`,
       'fact [myid:2]',
       'fact WARN',
@@ -128,18 +128,18 @@ describe('facts on a head line', () => {
   });
 
   it('include ids that only the catalogue can identify', () => {
-    assert.deepEqual(painted([headLine('main', 'Learner', 'Not able to truncate the log 12')]).slice(4), [
-      'fact Not able to truncate the log',
-      'zxid 12',
-    ]);
     assert.deepEqual(
-      painted([headLine('main', 'Learner', 'Revalidating client: 72340172838076673')]).slice(4),
+      tokenTexts([headerLine('main', 'Learner', 'Not able to truncate the log 12')]).slice(4),
+      ['fact Not able to truncate the log', 'zxid 12'],
+    );
+    assert.deepEqual(
+      tokenTexts([headerLine('main', 'Learner', 'Revalidating client: 72340172838076673')]).slice(4),
       ['fact Revalidating client:', 'session 72340172838076673'],
     );
   });
 });
 
-describe('facts on thread names', () => {
+describe('explanations of thread names', () => {
   const threads: [thread: string, title: string | undefined, row?: [label: string, value: string]][] = [
     ['LearnerHandler-/10.255.0.141:41168', "Leader's handler for one learner", ['Learner', '10.255.0.141']],
     [
@@ -168,17 +168,17 @@ describe('facts on thread names', () => {
   ];
   for (const [thread, title, row] of threads) {
     it(thread, () => {
-      const explanation = explained([headLine(thread, 'Unheard', 'x')], `${thread}:Unheard`);
+      const explanation = explanationAt([headerLine(thread, 'Unheard', 'x')], `${thread}:Unheard`);
       assert.equal(explanation?.title, title);
       if (row) assert.equal(rowOf(explanation, row[0]), row[1]);
     });
   }
 });
 
-describe('facts on exceptions', () => {
-  const leader = headLine('LearnerHandler-/10.255.0.141:41168', 'LearnerHandler', 'x', 'ERROR');
-  const follower = headLine('QuorumPeer[myid=7]', 'o.a.z.s.q.Follower', 'x');
-  const exceptions: [head: string, line: string, title: string | undefined, side?: RegExp][] = [
+describe('explanations of exceptions', () => {
+  const leader = headerLine('LearnerHandler-/10.255.0.141:41168', 'LearnerHandler', 'x', 'ERROR');
+  const follower = headerLine('QuorumPeer[myid=7]', 'o.a.z.s.q.Follower', 'x');
+  const exceptions: [header: string, line: string, title: string | undefined, side?: RegExp][] = [
     [
       leader,
       'java.net.SocketTimeoutException: Read timed out',
@@ -219,9 +219,9 @@ describe('facts on exceptions', () => {
     [leader, '\tat java.lang.Error.x(Error.java:1)', undefined],
     [leader, 'no exception', undefined],
   ];
-  for (const [head, line, title, side] of exceptions) {
+  for (const [header, line, title, side] of exceptions) {
     it(line, () => {
-      const [fact] = tokensOn([head, line], 1);
+      const [fact] = tokensOn([header, line], 1);
       const explanation = fact?.kind === 'fact' ? fact.explanation : undefined;
       assert.equal(explanation?.title, title);
       if (fact) assert.match(line.slice(fact.start, fact.end), /^[\w.$]+(?:Exception|Error)$/);
@@ -232,7 +232,7 @@ describe('facts on exceptions', () => {
   it('leave the ids after them as separate tokens', () => {
     const line =
       'org.apache.zookeeper.server.ServerCnxn$EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /127.0.1.23:46901, session = 0x2001776d0d90000';
-    assert.deepEqual(painted([headLine('main', 'NIOServerCnxn', 'Unexpected exception'), line], 1), [
+    assert.deepEqual(tokenTexts([headerLine('main', 'NIOServerCnxn', 'Unexpected exception'), line], 1), [
       'fact org.apache.zookeeper.server.ServerCnxn$EndOfStreamException',
       'fact Unable to read additional data from client, it probably closed the socket: address =',
       'endpoint /127.0.1.23:46901',
