@@ -20,7 +20,7 @@ import {
   checkPings,
   checkVotes,
   checkZxids,
-  sessionsOf,
+  sessionMentions,
 } from './checks/zookeeper.mjs';
 
 const samples = dirname(fileURLToPath(import.meta.url));
@@ -158,7 +158,7 @@ function main() {
   assert.equal(joins[0].port, ports[1], 'the second dropout has the port of the first rejoin');
   checkVotes(hosts);
   checkZxids(hosts);
-  const mentions = sessionsOf(hosts, pings);
+  const mentions = sessionMentions(hosts, pings);
   checkSessions(mentions, joins, truth);
   checkExpiry(hosts, pings, truth, timing);
   const steps = checkTcpmon(leader, follower, {

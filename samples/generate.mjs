@@ -59,7 +59,7 @@ writeFileSync(join(samples, 'incident-truth.json'), `${json}\n`);
 const { text, anchors } = readme(truth);
 writeFileSync(join(samples, 'README.md'), text);
 
-for (const [what, anchor] of anchors) {
-  console.log(`${anchor.padEnd(46)} ${what}`);
+for (const [eventName, anchor] of anchors) {
+  console.log(`${anchor.padEnd(46)} ${eventName}`);
 }
 console.log(`${files.length} files, ${(bytes / 1024 / 1024).toFixed(2)} MB in samples/incident`);

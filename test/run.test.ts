@@ -16,8 +16,8 @@ describe('npm test', () => {
     'an unknown file': [['test/nowhere.test.ts'], /^No test file has test\/nowhere\.test\.ts in its path/],
     'files and stages': [['test/run.test.ts', '--only', 'unit'], /^Name files or stages, not both/],
   };
-  for (const [what, [args, message]] of Object.entries(usageErrors)) {
-    it(`reports ${what} in one line`, () => {
+  for (const [mistake, [args, message]] of Object.entries(usageErrors)) {
+    it(`reports ${mistake} in one line`, () => {
       const { status, stdout, stderr } = spawnSync(process.execPath, [RUN, ...args], { encoding: 'utf8' });
       assert.equal(status, 2);
       assert.equal(stdout, '');

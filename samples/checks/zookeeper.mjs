@@ -78,7 +78,7 @@ export function checkVotes(hosts) {
     for (const { message: text, instant, line } of recordsMatching(host, /^Notification: 2/)) {
       const vote =
         /, (\d) \(n\.leader\), (0x\w+) .* (0x\w+) \(n\.round\), (\w+) \(n\.state\), (\d) \(n\.sid\), 0x111 .*, (\w+) \(my state\)0 /;
-      const [, elected, , round, state, sid, my] = vote.exec(text);
+      const [, elected, , round, state, sid, ownState] = vote.exec(text);
       assert.deepEqual(
         [elected, round],
         state === 'LOOKING' ? ['8', '0x2b'] : ['9', '0x2a'],
@@ -86,7 +86,7 @@ export function checkVotes(hosts) {
       );
       assert.equal(state, state === 'LOOKING' ? 'LOOKING' : sid === '9' ? 'LEADING' : 'FOLLOWING');
       if (host.myid !== 8) {
-        assert.equal(my, host.myid === 9 ? 'LEADING' : 'FOLLOWING');
+        assert.equal(ownState, host.myid === 9 ? 'LEADING' : 'FOLLOWING');
         assert.ok(
           recordsMatching(hosts.get(8), /^New election/).some((record) => record.instant <= instant),
           'a vote was sent first',
@@ -98,20 +98,20 @@ export function checkVotes(hosts) {
 
 /** Checks that all zxids follow one rising curve, and that the leader's own never repeat. */
 export function checkZxids(hosts) {
-  const seen = [];
+  const zxids = [];
   for (const host of hosts.values()) {
     for (const { message: text, instant, line } of host.log) {
-      for (const [, found] of text.matchAll(/(?:0x|log\.|snapshot\.)(111[0-9a-f]{8})\b/g)) {
-        seen.push({
+      for (const [, hexDigits] of text.matchAll(/(?:0x|log\.|snapshot\.)(111[0-9a-f]{8})\b/g)) {
+        zxids.push({
           instant,
-          counter: Number.parseInt(found.slice(3), 16),
+          counter: Number.parseInt(hexDigits.slice(3), 16),
           at: `${host.name}:${line}`,
-          old: /Removing|minCommitted|n\.zxid|peerLast|Got zxid|New election/.test(text),
+          isHistorical: /Removing|minCommitted|n\.zxid|peerLast|Got zxid|New election/.test(text),
         });
       }
     }
   }
-  const current = seen.filter(({ old }) => !old).sort((a, b) => a.instant - b.instant);
+  const current = zxids.filter(({ isHistorical }) => !isHistorical).sort((a, b) => a.instant - b.instant);
   const [first, last] = [current[0], current.at(-1)];
   const rate = (last.counter - first.counter) / (last.instant - first.instant);
   for (const { instant, counter, at } of current) {
@@ -169,7 +169,7 @@ export function checkPings(host) {
 }
 
 /** Lists every mention of a session in the logs and in the pings. */
-export function sessionsOf(hosts, pings) {
+export function sessionMentions(hosts, pings) {
   const mentions = [];
   for (const host of hosts.values()) {
     for (const record of host.log) {

@@ -82,8 +82,8 @@ export function failedRequests(sessions, log) {
   ) {
     const unreachable = nearDropOut(at) ? 8 : undefined;
     const alive = sessions.filter((session) => {
-      const here = serverOf(session, at);
-      return here && here !== unreachable && here === serverOf(session, at + 5);
+      const server = serverOf(session, at);
+      return server && server !== unreachable && server === serverOf(session, at + 5);
     });
     const recent = alive.filter(({ closedAt }) => closedAt);
     const session = random.pick(recent.length && random.happens(0.5) ? recent : alive);
@@ -128,8 +128,8 @@ export function purge(node, log) {
   log.info(at + 1.3, 'PurgeTask', 'FileTxnSnapLog@115', 'zookeeper.snapshot.trust.empty : false');
   let step = at + random.between(4, 9);
   for (const kind of ['log', 'snapshot'].filter(() => random.happens(0.7))) {
-    const written = at - random.between(11, 13) * HOUR;
-    const text = `Removing file: ${javaDate(written, node.zone)}\t${DATA}/${kind}.${zxidAt(written).slice(2)}`;
+    const fileTime = at - random.between(11, 13) * HOUR;
+    const text = `Removing file: ${javaDate(fileTime, node.zone)}\t${DATA}/${kind}.${zxidAt(fileTime).slice(2)}`;
     log.info(step, 'PurgeTask', 'PurgeTxnLog@156', text);
     step += random.between(2, 80);
   }
@@ -158,8 +158,8 @@ export function slowPings(nodes, sessions, serverLogs, truth) {
   const random = randomStream('slow pings');
   for (const slowPing of SLOW_PINGS) {
     const node = nodes.find(({ id }) => id === slowPing.node);
-    const here = sessions.filter((session) => serverOf(session, slowPing.ping) === node.id);
-    const touched = here.filter(() => random.happens(0.5)).slice(0, 6);
+    const connected = sessions.filter((session) => serverOf(session, slowPing.ping) === node.id);
+    const touched = connected.filter(() => random.happens(0.5)).slice(0, 6);
     const end = slowPing.pause
       ? Math.floor(slowPing.ping + 2.6 + slowPing.pause) + 2
       : slowPing.ping + slowPing.took;
@@ -169,7 +169,7 @@ export function slowPings(nodes, sessions, serverLogs, truth) {
       serverLogs.get(node.id),
       slowPing.ping,
       end,
-      touched.length ? touched : here.slice(0, 4),
+      touched.length ? touched : connected.slice(0, 4),
       key,
       truth,
     );

@@ -100,13 +100,13 @@ export function firstDropOut(serverLogs, sessions, truth) {
 
   // Data that the kernel buffered is read first: the proposals up to the second ping, whose reply fails.
   const lastCounter = zxidCounter(pingFrom(pingFrom(FIRST.pauseStart) + 1) + 0.3);
-  const more = (at) => {
+  const logExtraLines = (at) => {
     const text = 'Closing connection to leader, exception during packet send';
     followerLog.warn(at, `SyncThread:${DROPPED.id}`, 'SendAckRequestProcessor@64', text, {
       trace: traces.ACK_INTO_BROKEN_PIPE,
     });
   };
-  const exception = { trace: traces.PING_INTO_BROKEN_PIPE, more };
+  const exception = { trace: traces.PING_INTO_BROKEN_PIPE, logExtraLines };
   const looking = loseRole(followerLog, wake + 13.4, { exception, lastCounter, key: 'first' });
   for (const session of sessions.filter(survivesThePause).slice(0, 3)) {
     const text = `Exception causing close of session ${hex(session.id)}: ${NOT_RUNNING}`;
@@ -152,13 +152,13 @@ function votesToTheLeader(serverLogs, lastZxid, delivered, sent) {
   for (let vote = 0; vote < sent; vote++) {
     const key = vote === 0 ? 'second.voteSeen.9' : undefined;
     receiveVote(leader, LEADER, delivered + 1.4 + vote * 0.3, ownVote(lastZxid), 'LEADING', key);
-    const my = vote === 0 ? 'LOOKING' : 'FOLLOWING';
+    const ownState = vote === 0 ? 'LOOKING' : 'FOLLOWING';
     receiveVote(
       followerLog,
       DROPPED,
       delivered + 3.1 + (vote === 0 ? 0 : 2.1 + vote * 0.3),
       quorumVote(LEADER),
-      my,
+      ownState,
     );
   }
 }

@@ -86,11 +86,11 @@ export class LogBuilder {
     const lines = [];
     const marks = [];
     for (const { instant, level, thread, site, message, trace, key } of this.#entries) {
-      const stamp = zookeeperTimestamp(instant, this.#node.zone);
+      const timestamp = zookeeperTimestamp(instant, this.#node.zone);
       if (key) {
         marks.push({ key, instant: Math.floor(instant), line: lines.length + 1 });
       }
-      lines.push(`${stamp} [myid:] - ${level.padEnd(5)} [${thread}:${site}] - ${message}`, ...trace);
+      lines.push(`${timestamp} [myid:] - ${level.padEnd(5)} [${thread}:${site}] - ${message}`, ...trace);
     }
     return { text: `${lines.join('\n')}\n`, marks };
   }

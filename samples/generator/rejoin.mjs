@@ -48,12 +48,12 @@ export const quorumVote = (node) => ({
  * @returns {number} the instant of `LOOKING`
  */
 export function loseRole(log, at, { exception, lastCounter, key }) {
-  const { trace, more = () => {} } = exception;
+  const { trace, logExtraLines = () => {} } = exception;
   log.warn(at, PEER, 'Follower@96', 'Exception when following the leader', {
     trace,
     key: `${key}.exception`,
   });
-  more(at + 0.4);
+  logExtraLines(at + 0.4);
   log.info(at + 1.1, PEER, 'Follower@201', 'shutdown called', { trace: FOLLOWER_SHUT_DOWN });
   const down = at + 3.2;
   log.info(down, PEER, 'LearnerZooKeeperServer@165', 'Shutting down');

@@ -11,8 +11,8 @@ import { LEADER, nearDropOut, nodeOf } from './story.mjs';
  * 16-bit counter.
  */
 export function createId(node, servingSince, counter) {
-  const stamp = BigInt(Math.floor(servingSince - node.upSince)) & 0xffffffffffn;
-  return (BigInt(node.id) << 56n) | (stamp << 16n) | BigInt(counter);
+  const uptime = BigInt(Math.floor(servingSince - node.upSince)) & 0xffffffffffn;
+  return (BigInt(node.id) << 56n) | (uptime << 16n) | BigInt(counter);
 }
 
 export const hex = (id) => `0x${id.toString(16)}`;

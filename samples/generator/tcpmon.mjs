@@ -38,7 +38,7 @@ const process = (node, fd) => `,Process=cmd:java;pid:${{ 8: 58329, 9: 5426 }[nod
 /** Returns a server's ends of the quorum connections between servers 8 and 9, before and after the cut. */
 function quorumSockets(node, joinedAgain, serving) {
   const leads = node === LEADER;
-  const [here, there] = leads ? [LEADER, DROPPED] : [DROPPED, LEADER];
+  const [local, peer] = leads ? [LEADER, DROPPED] : [DROPPED, LEADER];
   const worst = leads
     ? { rtt: 60.925, rttvar: 62.26, rto: leaderRto }
     : { rtt: 58.412, rttvar: 57.39, rto: followerRto };
@@ -62,7 +62,7 @@ function quorumSockets(node, joinedAgain, serving) {
     rates,
   });
   const ends = (port) =>
-    leads ? [mapped(here.ip, 2888), mapped(there.ip, port)] : [mapped(here.ip, port), mapped(there.ip, 2888)];
+    leads ? [mapped(local.ip, 2888), mapped(peer.ip, port)] : [mapped(local.ip, port), mapped(peer.ip, 2888)];
   return [
     { ends: ends(PORTS.between), fd: 167, read: old },
     {

@@ -81,15 +81,15 @@ export function busySocket({ name, since, retransmitted, rates, rtt = 0.31 }) {
 export function electionSocket(exchanges) {
   return (at) => {
     const last = exchanges.findLast((moment) => moment < at);
-    const seen = exchanges.filter((moment) => moment < at).length;
+    const exchangeCount = exchanges.filter((moment) => moment < at).length;
     const age = Math.floor(at - last);
     return {
       ...DEFAULTS,
       ...pathValues(0.294, 0.118, 10),
-      BytesAcked: 1361 + seen * 341,
-      BytesReceived: 1023 + seen * 341,
-      SegsOut: 21 + seen * 2,
-      SegsIn: 20 + seen * 2,
+      BytesAcked: 1361 + exchangeCount * 341,
+      BytesReceived: 1023 + exchangeCount * 341,
+      SegsOut: 21 + exchangeCount * 2,
+      SegsIn: 20 + exchangeCount * 2,
       RcvSpace: 28960,
       Lastsnd: age,
       Lastrcv: age + 1,
@@ -124,7 +124,7 @@ export function expireTime(milliseconds) {
  * @param {object} end
  * @param {number} end.since when it was established
  * @param {number} end.lost when the first segment was sent that never arrived
- * @param {number} end.lastReceived when the last packet of the other side came in
+ * @param {number} end.lastReceived when the last packet arrived from the peer
  * @param {number} end.closed when the process gave up and closed it
  * @param {number} end.reset when the kernel removed it
  * @param {{rtt: number, rttvar: number, rto: number}} end.worst the path just before it broke

@@ -4,8 +4,8 @@ import { isSameValue, parseExportLine, seriesKey, seriesKeyOfRecord } from './ex
 import { retransmissionSteps } from './tcpmonSteps.mjs';
 
 /**
- * Extra checks by file name, besides that exactly the intact lines are read. Each gets the lines and records,
- * and returns what is wrong.
+ * Additional checks by file name, which run after `checkLines` and `checkSteps`. Each gets the lines and
+ * records, and returns what is wrong.
  */
 const extraChecks = {
   'crlf.txt': (lines, records) =>
@@ -97,7 +97,7 @@ function checkLines(lines, records) {
   return undefined;
 }
 
-/** Checks that the reported retransmission steps are exactly those that the counters show. */
+/** Checks that exactly the increases of RetransTotal are reported as retransmissions. */
 function checkSteps(lines, records) {
   const expected = expectedSteps(lines);
   const actual = retransmissionSteps(records);

@@ -16,8 +16,8 @@ export async function measureForeignFiles(files) {
   }
   return [
     {
-      what: `no false recognition: of ${foreign.length} logs of other programs claimed`,
-      found: String(notes.length),
+      label: `no false recognition: of ${foreign.length} logs of other programs claimed`,
+      measured: String(notes.length),
       bound: '0',
       met: notes.length === 0,
       notes,

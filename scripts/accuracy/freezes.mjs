@@ -35,8 +35,8 @@ export async function measureFreezes(/** @type {string[]} */ files) {
     : '';
   return [
     {
-      what: 'still: frozen processes named where service was lost',
-      found: `${formatShare(withOutage.named, withOutage.frozen)}; elsewhere ${formatShare(withoutOutage.named, withoutOutage.frozen)}${errorText}`,
+      label: 'still: frozen processes named where service was lost',
+      measured: `${formatShare(withOutage.named, withOutage.frozen)}; elsewhere ${formatShare(withoutOutage.named, withoutOutage.frozen)}${errorText}`,
       bound: '≥ 95 %',
       met: withOutage.named >= 0.95 * withOutage.frozen,
       notes,

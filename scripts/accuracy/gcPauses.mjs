@@ -45,11 +45,11 @@ export async function measureGcPauses(files) {
   ].filter((row) => row !== undefined);
 }
 
-function resultRow(what, { ok, all, notes }, bound) {
+function resultRow(label, { ok, all, notes }, bound) {
   if (all === 0 && notes.length === 0) return undefined;
   return {
-    what,
-    found: formatShare(ok, all),
+    label,
+    measured: formatShare(ok, all),
     bound: `≥ ${bound * 100} % of files`,
     met: ok >= bound * all,
     notes,

@@ -33,15 +33,15 @@ export async function measureIncidents(files) {
   if (totals.losses === 0) return [];
   return [
     {
-      what: 'incidents: provoked losses of service reported with the right first server and cause',
-      found: formatShare(totals.right, totals.losses),
+      label: 'incidents: provoked losses of service reported with the right first server and cause',
+      measured: formatShare(totals.right, totals.losses),
       bound: '≥ 95 %',
       met: totals.right >= 0.95 * totals.losses,
       notes: wrong,
     },
     {
-      what: 'incidents: listed without a provoked cause',
-      found: `${unprovoked.length} of ${totals.listed}`,
+      label: 'incidents: listed without a provoked cause',
+      measured: `${unprovoked.length} of ${totals.listed}`,
       bound: '≤ 1 in 10',
       met: unprovoked.length <= totals.listed / 10,
       notes: unprovoked,
@@ -66,11 +66,11 @@ function compare(losses, faults, listed, leeway) {
   const near = (a, b) => Math.abs(a - b) <= leeway;
   const during = ({ from }, loss) => loss.isGradual && loss.from <= from && from <= loss.to;
   const takeMatch = (loss, fits) => {
-    const [found] = [...unmatched]
+    const [nearest] = [...unmatched]
       .filter((incident) => (near(incident.from, loss.from) || during(incident, loss)) && fits(incident))
       .sort((a, b) => Math.abs(a.from - loss.from) - Math.abs(b.from - loss.from));
-    unmatched.delete(found);
-    return found;
+    unmatched.delete(nearest);
+    return nearest;
   };
   const isPartOfSeries = (loss) =>
     listed.some(

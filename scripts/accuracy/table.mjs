@@ -1,7 +1,7 @@
 /**
- * The result of one measure. `what` is its label, `found` the measured figure, `bound` the threshold, and
- * `met` whether it was reached. `notes` list the failures and the missing input.
- * @typedef {{ what: string, found: string, bound: string, met: boolean, notes: string[] }} Row
+ * The result of one measure: its label, the measured figure, the threshold (`bound`), and whether that was
+ * met. `notes` list the failures and the missing input.
+ * @typedef {{ label: string, measured: string, bound: string, met: boolean, notes: string[] }} Row
  */
 
 /** The maximum number of notes printed for one row. */
@@ -14,7 +14,7 @@ const MAX_NOTES = 60;
 export function asMarkdown(rows) {
   const cells = [
     ['what', 'measured', 'bound', 'met'],
-    ...rows.map(({ what, found, bound, met }) => [what, found, bound, met ? 'yes' : '**no**']),
+    ...rows.map(({ label, measured, bound, met }) => [label, measured, bound, met ? 'yes' : '**no**']),
   ];
   const widths = cells[0].map((_, column) => Math.max(...cells.map((row) => row[column].length)));
   const line = (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(' | ')} |\n`;
@@ -22,10 +22,10 @@ export function asMarkdown(rows) {
   const table = [line(header), line(widths.map((width) => '-'.repeat(width))), ...body.map(line)].join('');
   const notes = rows
     .filter((row) => row.notes.length > 0)
-    .map(({ what, notes: all }) => {
+    .map(({ label, notes: all }) => {
       const listed = all.slice(0, MAX_NOTES).map((note) => `- ${note}\n`);
       const rest = all.length > MAX_NOTES ? [`- and ${all.length - MAX_NOTES} more\n`] : [];
-      return `\n${what}:\n\n${[...listed, ...rest].join('')}`;
+      return `\n${label}:\n\n${[...listed, ...rest].join('')}`;
     });
   return table + notes.join('');
 }

@@ -30,8 +30,8 @@ export async function measureEdgeCases(files) {
       else problems.push(`${name}: ${problem} (${note})`);
     }
     rows.push({
-      what: `tcpmon: damaged and unusual files as their notes say, ${shortPath(folder)}`,
-      found: formatShare(right, all),
+      label: `tcpmon: damaged and unusual files as their notes say, ${shortPath(folder)}`,
+      measured: formatShare(right, all),
       bound: '100 %',
       met: right === all,
       notes: [...problems, ...(absent.length > 0 ? [`absent: ${absent.join(', ')}`] : [])],

@@ -43,8 +43,8 @@ export async function measureRawValues(files) {
     }
     if (all === 0) continue;
     rows.push({
-      what: `tcpmon: values of raw data as in the export, ${shortPath(folder)}`,
-      found: formatShare(equal, all),
+      label: `tcpmon: values of raw data as in the export, ${shortPath(folder)}`,
+      measured: formatShare(equal, all),
       bound: '100 %, none missing',
       met: equal === all,
       notes,

@@ -13,24 +13,24 @@ export async function measureRetransmissions(files) {
   for (const truth of filesNamed(files, 'truth.json')) {
     const folder = path.dirname(truth);
     const { hosts = {} } = JSON.parse(readFileSync(truth, 'utf8'));
-    const totals = { right: 0, wanted: 0, false: 0, logs: 0 };
+    const totals = { right: 0, expectedCount: 0, false: 0, logs: 0 };
     const notes = [];
     for (const [host, { retrans = [] }] of Object.entries(hosts)) {
-      const wanted = new Set(retrans.map(({ conn, from, to, by }) => `${conn} ${from} → ${to} +${by}`));
+      const expected = new Set(retrans.map(({ conn, from, to, by }) => `${conn} ${from} → ${to} +${by}`));
       for (const file of files.filter(
         (candidate) => candidate.startsWith(folder) && isExportOf(candidate, host),
       )) {
         totals.logs++;
-        totals.wanted += wanted.size;
+        totals.expectedCount += expected.size;
         const records = await recordsOf(file);
         const actual = typeof records === 'string' ? new Set() : retransmissionSteps(records);
         if (typeof records === 'string') notes.push(`${shortPath(file)}: not read: ${records}`);
-        for (const step of wanted) {
+        for (const step of expected) {
           if (actual.has(step)) totals.right++;
           else notes.push(`${shortPath(file)}: not reported: ${step}`);
         }
         for (const step of actual) {
-          if (wanted.has(step)) continue;
+          if (expected.has(step)) continue;
           totals.false++;
           notes.push(`${shortPath(file)}: not so: ${step}`);
         }
@@ -38,10 +38,10 @@ export async function measureRetransmissions(files) {
     }
     if (totals.logs === 0) continue;
     rows.push({
-      what: `tcpmon: steps of retransmissions in ${totals.logs} exports, ${shortPath(folder)}`,
-      found: `${formatShare(totals.right, totals.wanted)}, ${totals.false} false`,
+      label: `tcpmon: steps of retransmissions in ${totals.logs} exports, ${shortPath(folder)}`,
+      measured: `${formatShare(totals.right, totals.expectedCount)}, ${totals.false} false`,
       bound: '100 %, 0 false',
-      met: totals.right === totals.wanted && totals.false === 0,
+      met: totals.right === totals.expectedCount && totals.false === 0,
       notes,
     });
   }

@@ -59,22 +59,22 @@ export async function measureZookeeperRecords(files) {
   if (totals.logs === 0) return [];
   return [
     {
-      what: `ZooKeeper: head lines of ${totals.logs} logs: stamp, level, class, message`,
-      found: formatShare(totals.parsed, totals.firstLines),
+      label: `ZooKeeper: head lines of ${totals.logs} logs: stamp, level, class, message`,
+      measured: formatShare(totals.parsed, totals.firstLines),
       bound: '100 %',
       met: totals.parsed === totals.firstLines,
       notes: notes.firstLines,
     },
     {
-      what: 'ZooKeeper: continuation lines taken for head lines',
-      found: String(totals.mistaken),
+      label: 'ZooKeeper: continuation lines taken for head lines',
+      measured: String(totals.mistaken),
       bound: '0',
       met: totals.mistaken === 0,
       notes: notes.mistaken,
     },
     {
-      what: 'ZooKeeper: head lines at WARN and above with a kind',
-      found: formatShare(totals.withKind, totals.warnings),
+      label: 'ZooKeeper: head lines at WARN and above with a kind',
+      measured: formatShare(totals.withKind, totals.warnings),
       bound: `≥ ${MIN_SHARE_WITH_KIND * 100} %`,
       met: totals.withKind >= MIN_SHARE_WITH_KIND * totals.warnings,
       notes: [...notes.kinds].sort((a, b) => b[1] - a[1]).map(([site, count]) => `${count} × ${site}`),

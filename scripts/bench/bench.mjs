@@ -70,8 +70,8 @@ const { values } = parseArgs({
     help: { type: 'boolean', short: 'h' },
   },
 });
-const wanted = values.only.split(',');
-const unknown = wanted.filter((name) => !(name in PARTS));
+const selectedParts = values.only.split(',');
+const unknown = selectedParts.filter((name) => !(name in PARTS));
 if (values.help) console.log(HELP);
 else if (unknown.length > 0) {
   console.error(`--only ${unknown.join(',')}: give some of ${Object.keys(PARTS).join(',')}`);
@@ -96,9 +96,9 @@ async function bench() {
   };
   const load = loadavg()[0].toFixed(1);
   const figures = [];
-  for (const name of Object.keys(PARTS).filter((part) => wanted.includes(part)))
+  for (const name of Object.keys(PARTS).filter((part) => selectedParts.includes(part)))
     figures.push(...(await PARTS[name](run)));
-  const only = wanted.length < Object.keys(PARTS).length ? ` --only ${values.only}` : '';
+  const only = selectedParts.length < Object.keys(PARTS).length ? ` --only ${values.only}` : '';
   const command = `npm run bench -- --size ${values.size} --rounds ${run.rounds}${only}`;
   const machine = `${type()}, ${cpus().length} cores (${cpus()[0]?.model.trim() ?? 'unknown'}), ${Math.round(totalmem() / 1e9)} GB, Node ${process.versions.node}`;
   const date = new Date().toISOString().slice(0, 10);

@@ -40,8 +40,8 @@ export async function exactness({ size, dir, server: program }) {
   await server.stop();
   if (differing.length > 0) console.error(differing.slice(0, 10).join('\n'));
   const measured = differing.length === 0 ? 'all' : `${differing.length} of ${answers} differ`;
-  const what = 'Answers that match a full scan, with clocks set back and lines out of order';
-  return [figure(what, measured, 'all', differing.length === 0)];
+  const label = 'Answers that match a full scan, with clocks set back and lines out of order';
+  return [figure(label, measured, 'all', differing.length === 0)];
 }
 
 /** Describes how an answer contradicts the timestamps of its log. Returns undefined if it does not. */

@@ -1,6 +1,6 @@
 /** One row of the report. `isReached` is omitted if there is no goal. */
-export const figure = (what, measured, goal = '', isReached) => ({
-  what,
+export const figure = (label, measured, goal = '', isReached) => ({
+  label,
   measured,
   goal,
   isReached,
@@ -10,21 +10,21 @@ export const figure = (what, measured, goal = '', isReached) => ({
 export function tableOf(figures) {
   const reached = (isReached) => (isReached === undefined ? '' : isReached ? 'yes' : '**no**');
   const lines = figures.map(
-    ({ what, measured, goal, isReached }) => `| ${what} | ${goal} | ${measured} | ${reached(isReached)} |`,
+    ({ label, measured, goal, isReached }) => `| ${label} | ${goal} | ${measured} | ${reached(isReached)} |`,
   );
   return ['| | goal | measured | reached |', '| --- | ---: | ---: | --- |', ...lines].join('\n');
 }
 
 /** A duration with its goal, both in milliseconds. */
-export const durationFigure = (what, value, maxMs) =>
-  maxMs === undefined ? figure(what, ms(value)) : figure(what, ms(value), `≤ ${maxMs} ms`, value <= maxMs);
+export const durationFigure = (label, value, maxMs) =>
+  maxMs === undefined ? figure(label, ms(value)) : figure(label, ms(value), `≤ ${maxMs} ms`, value <= maxMs);
 
 /**
  * A duration as a multiple of a baseline, with its goal. Includes seconds and peak memory if they were
  * measured.
  */
 export function ratioFigure(
-  what,
+  label,
   ratio,
   baseline,
   maxRatio,
@@ -35,7 +35,7 @@ export function ratioFigure(
   const cpu = cpuRatio === undefined ? '' : `, CPU ${times(cpuRatio)}`;
   const measured = `${times(ratio)} ${baseline}${seconds ? ` (${seconds.toFixed(1)} s)` : ''}${cpu}${memory(peak)}`;
   const isReached = ratio <= maxRatio && (!hasPeak || peak <= maxPeak);
-  return figure(what, measured, `≤ ${times(maxRatio)}${memory(maxPeak)}`, isReached);
+  return figure(label, measured, `≤ ${times(maxRatio)}${memory(maxPeak)}`, isReached);
 }
 
 /** The goal for the editor's first answer, in ms. */

@@ -42,6 +42,6 @@ export async function layouts({ size, dir, server: program, rounds }) {
     });
     medians.push(median(times));
   }
-  const what = 'Editor: first correlation, slowest of the Kafka, `kubectl` and application layouts';
-  return [durationFigure(what, Math.max(...medians), FIRST_ANSWER_MS)];
+  const label = 'Editor: first correlation, slowest of the Kafka, `kubectl` and application layouts';
+  return [durationFigure(label, Math.max(...medians), FIRST_ANSWER_MS)];
 }

@@ -26,7 +26,7 @@ export function outagesIn(start, hours) {
   return outages;
 }
 
-/** What a server logs about its role, in time order: `[ms, line without the timestamp, role from then on]`. */
+/** Returns a server's lines about its role, in time order: `[ms, line without timestamp, new role]`. */
 function roleLines(id, start, outages) {
   const lines = [];
   let zxid = '0x0';

@@ -157,11 +157,11 @@ async function compare({ rounds }, name, { baseline, commands }, rows) {
       })),
     );
   }
-  return rows.map(([what, goal], index) => {
+  return rows.map(([label, goal], index) => {
     const [ratio, cpuRatio, seconds, peak] = ['ratio', 'cpuRatio', 'seconds', 'peak'].map((figureName) =>
       median(runs.map((run) => run[index][figureName])),
     );
-    return ratioFigure(`Terminal: ${what}`, ratio, name, goal, {
+    return ratioFigure(`Terminal: ${label}`, ratio, name, goal, {
       seconds,
       cpuRatio,
       peak,

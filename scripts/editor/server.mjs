@@ -79,7 +79,7 @@ export async function startServer(options) {
   ];
   const child = spawn(server.node, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // Its own process group, so that extension hosts end with the server.
+    // The server gets its own process group, so that extension hosts end with the server.
     detached: true,
     env: {
       ...cleanEnvironment(),
@@ -171,8 +171,11 @@ function workbenchUrl(authority, token, { folder, workspace, payload = [] }) {
 function linkBuiltInExtensions(server, runFolder, others) {
   const folder = path.join(runFolder, 'built-in-extensions');
   fs.mkdirSync(folder);
-  const own = path.join(server.root, 'extensions');
-  for (const extension of [...fs.readdirSync(own).map((name) => path.join(own, name)), ...others]) {
+  const builtInFolder = path.join(server.root, 'extensions');
+  for (const extension of [
+    ...fs.readdirSync(builtInFolder).map((name) => path.join(builtInFolder, name)),
+    ...others,
+  ]) {
     fs.symlinkSync(extension, path.join(folder, path.basename(extension)));
   }
   return folder;

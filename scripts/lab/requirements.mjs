@@ -1,4 +1,4 @@
-// What the lab needs on this machine, and how to get it.
+// Checks the programs and jars that the lab needs, and says how to install missing ones.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
