@@ -19,25 +19,33 @@ import { runCli } from '../support/terminal.ts';
 const timeAt = (seconds: number): string =>
   new Date(Date.UTC(2026, 2, 2, 10, 1) + seconds * 1000).toISOString().slice(11, 23);
 
-/** Three servers commit a session every two seconds from 10:01:00. `ahead` is how many seconds later server 1 logs the nth. */
-function commitLogs(ahead: (nth: number) => number, myids = [1, 2, 3], at = (nth: number) => 2 * nth): Files {
+/**
+ * The logs of servers that commit 20 sessions, by default every two seconds from 10:01:00. For each commit,
+ * `aheadSeconds` gives the clock error of server 1, and `trueSeconds` the true time.
+ */
+function commitLogs(
+  aheadSeconds: (index: number) => number,
+  myids = [1, 2, 3],
+  trueSeconds = (index: number) => 2 * index,
+): Files {
   const commits = (myid: number): string[] =>
-    Array.from({ length: 20 }, (_, nth) => {
-      const time = timeAt(at(nth) + (myid === 1 ? ahead(nth) : 0));
-      return `${time} INFO LearnerSessionTracker: Committing global session 0x2000000a00${1000 + nth}`;
+    Array.from({ length: 20 }, (_, index) => {
+      const time = timeAt(trueSeconds(index) + (myid === 1 ? aheadSeconds(index) : 0));
+      return `${time} INFO LearnerSessionTracker: Committing global session 0x2000000a00${1000 + index}`;
     });
   const log = (myid: number): string =>
     serverLog(myid, starts('10:00:00'), (myid === 3 ? leads : follows)('10:00:02'), ...commits(myid));
   return Object.fromEntries(myids.map((myid) => [`zk-${myid}/zookeeper.log`, log(myid)]));
 }
 
-const stepBy = (seconds: number) => (nth: number) => (nth < 10 ? 0 : seconds);
+/** A clock error that begins at the eleventh commit. */
+const stepBy = (seconds: number) => (index: number) => (index < 10 ? 0 : seconds);
 
-/** A GC every ten seconds; from the fourth on, the dates are `ahead` seconds later. */
-const gcLog = (ahead: number): string =>
-  Array.from({ length: 6 }, (_, nth) => {
-    const date = `2026-03-02T${timeAt(10 * nth + (nth < 3 ? 0 : ahead))}+0000`;
-    return `[${date}][${60 + 10 * nth}.000s][info][gc] GC(${nth}) Pause Young (Allocation Failure) 30M->6M(96M) 4.100ms\n`;
+/** A GC log with a GC every ten seconds. From the fourth on, the dates are `aheadSeconds` ahead. */
+const gcLog = (aheadSeconds: number): string =>
+  Array.from({ length: 6 }, (_, index) => {
+    const date = `2026-03-02T${timeAt(10 * index + (index < 3 ? 0 : aheadSeconds))}+0000`;
+    return `[${date}][${60 + 10 * index}.000s][info][gc] GC(${index}) Pause Young (Allocation Failure) 30M->6M(96M) 4.100ms\n`;
   }).join('');
 
 async function run<Answer>(files: Files, command: string, ...more: string[]): Promise<Answer> {
@@ -107,12 +115,12 @@ describe('a clock step', () => {
       commitLogs(
         () => 0,
         [1, 2, 3],
-        (nth) => 2 * nth + stepBy(70)(nth),
+        (index) => 2 * index + stepBy(70)(index),
       ),
     );
     await checkNoDiagnosis(
       'clock/step',
-      commitLogs((nth) => (nth >= 6 && nth < 14 ? 28 - 2 * nth : 0)),
+      commitLogs((index) => (index >= 6 && index < 14 ? 28 - 2 * index : 0)),
     );
   });
 

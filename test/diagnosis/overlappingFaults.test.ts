@@ -46,8 +46,8 @@ describe('a quiet follower that its leader timed out on', () => {
 });
 
 describe('a follower that stays unavailable for an unknown reason', () => {
-  const waits = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
-  const stillOut = ensemble({ 1: [losesLeader('10:01:00', TIMED_OUT), waits] });
+  const waitsForVotes = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
+  const stillOut = ensemble({ 1: [losesLeader('10:01:00', TIMED_OUT), waitsForVotes] });
   const impactIn = async (files: Files): Promise<string> =>
     JSON.stringify((await diagnose(files)).incidents[0]);
 
@@ -56,7 +56,7 @@ describe('a follower that stays unavailable for an unknown reason', () => {
     assert.match(
       await impactIn({
         ...stillOut,
-        'zk-2/zookeeper.log': serverLog(2, ...restarted, waits, runs('10:05:00')),
+        'zk-2/zookeeper.log': serverLog(2, ...restarted, waitsForVotes, runs('10:05:00')),
         'zk-3/zookeeper.log': (stillOut['zk-3/zookeeper.log'] ?? '').replace(/.*10:05:00.*\n?/, ''),
       }),
       /The quorum was kept at first\./,
@@ -68,12 +68,12 @@ describe('a follower that stays unavailable for an unknown reason', () => {
 });
 
 describe('an internal error of a follower', () => {
-  const DEFECT = 'java.lang.NullPointerException: null';
+  const NULL_POINTER = 'java.lang.NullPointerException: null';
 
   it('is the cause if it ended the connection', () =>
     checkDiagnosis(
       'internal-error/following',
-      ensemble({ 1: [losesLeader('10:01:00', DEFECT), follows('10:01:02')] }),
+      ensemble({ 1: [losesLeader('10:01:00', NULL_POINTER), follows('10:01:02')] }),
       { certainty: 'proven', servers: [1], words: /internal error/, evidence: /NullPointerException/ },
     ));
 
@@ -84,7 +84,7 @@ describe('an internal error of a follower', () => {
         1: [
           losesLeader('10:01:00', TIMED_OUT),
           '10:01:00.500 INFO QuorumPeer: FOLLOWING',
-          losesLeader('10:01:00.800', DEFECT),
+          losesLeader('10:01:00.800', NULL_POINTER),
           follows('10:01:04'),
         ],
       }),
@@ -92,17 +92,17 @@ describe('an internal error of a follower', () => {
 });
 
 describe('a server that finds no leader after a restart', () => {
-  const incidentsIf = async (leaderEnds: readonly string[]): Promise<string> => {
-    const waits = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
+  const incidentsIf = async (leaderLines: readonly string[]): Promise<string> => {
+    const waitsForVotes = '10:04:00 INFO FastLeaderElection: Notification time out: 60000 ms';
     const { incidents } = await diagnose({
       ...ensemble({
-        1: ['10:01:00 INFO QuorumPeer: QuorumPeer main thread exited', starts('10:02:00'), waits],
+        1: ['10:01:00 INFO QuorumPeer: QuorumPeer main thread exited', starts('10:02:00'), waitsForVotes],
       }),
       'zk-3/zookeeper.log': serverLog(
         3,
         starts('10:00:00'),
         leads('10:00:02'),
-        ...leaderEnds,
+        ...leaderLines,
         runs('10:05:00'),
       ),
     });
@@ -150,7 +150,7 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
       /o writes were possible for (?:about |at most )?40/,
     ));
 
-  it('counts it only from the restart if the leader saw that connection close', async () =>
+  it('counts the time without writes from the restart if the leader saw that connection close', async () =>
     assert.match(
       await impactIf(drops('10:01:06', 2, 'java.io.EOFException')),
       /o writes were possible for (?:about |at most )?34/,

@@ -30,7 +30,7 @@ const dropsOut = (second: number): string =>
   line(second, 'WARN', 'Follower', 'Exception when following the leader') +
   joins(second + 2);
 
-/** The log of some minutes: one ordinary line in each. */
+/** The log for a range of minutes, with one routine line per minute and the dropouts in that range. */
 function logOfMinutes(from: number, to: number): string {
   return Array.from({ length: to - from }, (_, index) => {
     const minute = from + index;
@@ -51,6 +51,7 @@ function logOfMinutes(from: number, to: number): string {
 const snapshotOf = (files: Record<string, string | Uint8Array>): Promise<Snapshot> =>
   createWorkspace(new LogFolder(files)).snapshot(undefined);
 
+/** Returns the minutes of the incidents that are found if only the log from `fromMinute` on is read. */
 async function newestMinutes(snapshot: Snapshot, fromMinute: number): Promise<number[] | undefined> {
   const newest = await newestIncidents(snapshot, {}, logOfMinutes(fromMinute, 3_000).length);
   return newest?.incidents.map(({ from }) => Math.floor((from - START) / 60_000));

@@ -8,13 +8,16 @@ import type { SearchScope } from './bug.ts';
 import { knownBugs } from './index.ts';
 import { type BugMatch, matchBug } from './matchBug.ts';
 
-/** Adds the known bug that explains a finding: a sentence, its line, the workaround and the upgrade. */
+/**
+ * Adds the known bug that explains a finding, if any, with its description, evidence, workaround and upgrade
+ * advice.
+ */
 export async function withKnownBug<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
   scope: SearchScope,
 ): Promise<Diagnosed<Result>> {
   for (const bug of knownBugs.filter(({ causes }) => causes.includes(finding.id))) {
-    // The server at fault may not be the one that is unavailable.
+    // Searches the logs of the finding's servers, which may not be the ones that are unavailable.
     const match = await matchBug(
       bug,
       finding.servers.length > 0 ? { ...scope, servers: finding.servers } : scope,
@@ -34,6 +37,7 @@ function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
   const { fix, prevention } = finding;
   const added: Partial<Finding> = {
     knownBug: { id, fixedIn: [...fixedIn], words: text, at: lineLocationOf(line) },
+    // Only a problem has `count`. Its `text` is whole sentences, while other findings have `detail` for that.
     ...('count' in finding
       ? { text: sentences(finding.text, text) }
       : { detail: sentences(finding.detail, text) }),
