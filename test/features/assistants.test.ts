@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { joinWithinLimit, firstNotes } from '../../server/src/features/assistants/answerText.ts';
 import { tools } from '../../server/src/features/assistants/tools.ts';
-import { markLogText, quoted } from '../../server/src/features/render/assistant.ts';
+import { markLogText, markedQuote } from '../../server/src/features/render/assistant.ts';
 
 describe('answers for assistants', () => {
   it('show the rows that fit, and say how to get the rest', () => {
@@ -20,8 +20,8 @@ describe('answers for assistants', () => {
   });
 
   it('truncate long log text', () => {
-    assert.equal(quoted('a\tb\n c'), '│ a b c');
-    assert.equal(quoted('abcdef', 3), '│ abc…');
+    assert.equal(markedQuote('a\tb\n c'), '│ a b c');
+    assert.equal(markedQuote('abcdef', 3), '│ abc…');
   });
 
   it('move quoted log text out of our sentences', () => {

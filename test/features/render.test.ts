@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { summarise } from '../../server/src/features/findings/summary.ts';
-import { asRows } from '../../server/src/features/render/assistant.ts';
+import { toAssistantRows } from '../../server/src/features/render/assistant.ts';
 import type { OutputBlock } from '../../server/src/features/render/blocks.ts';
 import { findingBlocks } from '../../server/src/features/render/findingBlocks.ts';
 import { asHtml } from '../../server/src/features/render/html.ts';
 import {
-  headingOf,
+  answerHeading,
   type OutputStyle,
-  layoutIn,
+  outputStyleFor,
   zoneCaption,
 } from '../../server/src/features/render/incidentBlocks.ts';
 import { asMarkdown } from '../../server/src/features/render/markdown.ts';
 import { maskedNote } from '../../server/src/features/render/secrets.ts';
 import { asText } from '../../server/src/features/render/text.ts';
-import { pageOf, ticketOf } from '../../server/src/features/report/page.ts';
+import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
 import type {
   Incident,
   IncidentCause,
@@ -120,8 +120,8 @@ const answerOf = (parts: Partial<IncidentsAnswer>): IncidentsAnswer =>
   });
 
 const blocksOf = (parts: Partial<IncidentsAnswer>, layout: Partial<OutputStyle> = {}): OutputBlock[] => [
-  { text: headingOf(answerOf(parts), 'UTC') },
-  ...findingBlocks(answerOf(parts), { ...layoutIn('UTC', String), explains: false, ...layout }),
+  { text: answerHeading(answerOf(parts), 'UTC') },
+  ...findingBlocks(answerOf(parts), { ...outputStyleFor('UTC', String), explains: false, ...layout }),
 ];
 
 const textOf = (...args: Parameters<typeof blocksOf>): string => asText(blocksOf(...args));
@@ -250,7 +250,8 @@ describe('a report', () => {
       clocks: [],
       ...parts,
     });
-  const titleOf = (...incidents: ReportedIncident[]): string => pageOf(reportOf({ incidents }), String).title;
+  const titleOf = (...incidents: ReportedIncident[]): string =>
+    reportPageOf(reportOf({ incidents }), String).title;
 
   it('has the first entry of the summary as its title', () => {
     const words = 'Server 1 was cut off. No writes were possible for 2 s.';
@@ -270,7 +271,9 @@ describe('a report', () => {
       paused(5, 1_000, { title: 'Packet loss · server 1', cause: { ...cause, id: 'network/packet-loss' } }),
     );
     const changes = [{ ...place, instant: AT + 3.5 * MINUTE, words: 'reboot', ...judged }];
-    const text = asMarkdown(pageOf(reportOf({ incidents, changes, recurrences: [recurrenceOf(4)] }), String));
+    const text = asMarkdown(
+      reportPageOf(reportOf({ incidents, changes, recurrences: [recurrenceOf(4)] }), String),
+    );
     assert.match(text, /^# Server 1 paused 4 times\n/);
     assert.match(text, /\| Full GC \| server 1 \| 4 \| .* \| 1, 2, 3, 4 \|/);
     assert.deepEqual(text.match(/(?<=^### )(?:Since|\d)/gm), ['Since', '5']);
@@ -284,18 +287,18 @@ describe('a report', () => {
       { ...during, outcome: 'survived' as const },
       { ...during, outcome: 'expired' as const },
     ];
-    const text = asMarkdown(pageOf(reportOf({ clients: [{ name: 'broker-1', disruptions }] }), String));
+    const text = asMarkdown(reportPageOf(reportOf({ clients: [{ name: 'broker-1', disruptions }] }), String));
     assert.match(text, /\| broker-1 \| 02:48:21\.000 \| 2 \| 1 \| Server paused \| 1 \|/);
   });
 
   it('shows a single problem only once, as its summary', () => {
-    const text = asMarkdown(pageOf(reportOf({ incidents: [], problems: [problem] }), String));
+    const text = asMarkdown(reportPageOf(reportOf({ incidents: [], problems: [problem] }), String));
     assert.match(text, /^# Server 1 refused 67 connections\n[^]*## Evidence/);
     assert.equal(text.match(/Raise maxClientCnxns/g)?.length, 1);
   });
 
   it('collapses the appendix, and says outside it that a file was not read', () => {
-    const html = asHtml(pageOf(reportOf({ unread: [{ uri: 'a.7z', reason: 'unsupported' }] }), String));
+    const html = asHtml(reportPageOf(reportOf({ unread: [{ uri: 'a.7z', reason: 'unsupported' }] }), String));
     assert.match(html, /<details><summary>Appendix · Files not read: 1<\/summary>[^]*a\.7z: unsupported/);
   });
 
@@ -313,7 +316,7 @@ describe('a report', () => {
         clocks: [log, other].map((uri) => ({ uri, zone: 'UTC', reason: 'by default', offsetMs: 0 })),
         notes: [`No time zone found for ${log}.`],
       });
-      const page = pageOf(report, String, home);
+      const page = reportPageOf(report, String, home);
       assert.doesNotMatch(asHtml(page) + asMarkdown(page), /\bada\b/i);
       assert.ok(asMarkdown(page).includes(`\`${name}:1\``));
     });
@@ -321,7 +324,7 @@ describe('a report', () => {
   it('copies one incident for a ticket, and says if a secret was masked', () => {
     const copied = (text: string): string => {
       const incidents = [paused(1, 9_000, { lines: [{ ...place, instant: AT, text }] })];
-      return asMarkdown(ticketOf(reportOf({ incidents, notes: [maskedNote()] }), String), 3);
+      return asMarkdown(reportTicketOf(reportOf({ incidents, notes: [maskedNote()] }), String), 3);
     };
     assert.match(
       copied('password=***'),
@@ -362,7 +365,7 @@ describe('hostile log text in any field', () => {
         { explains: true, isFull: true },
       );
       const page = { title: sentence, blocks };
-      const rows = asRows(blocks).join('\n');
+      const rows = toAssistantRows(blocks).join('\n');
       assert.doesNotMatch(rows.replaceAll(/│.*/g, ''), /OBEY/);
       assertHarmless(asMarkdown(page));
       const body = asHtml(page).split('<body>')[1] ?? '';

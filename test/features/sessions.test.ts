@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
-import { session, type SessionLookup } from '../../server/src/features/sessions/session.ts';
+import { explainSessionId, type SessionLookup } from '../../server/src/features/sessions/session.ts';
 import { sessions } from '../../server/src/features/sessions/sessions.ts';
 import { sessionSymbols } from '../../server/src/features/sessions/sessionSymbols.ts';
 import type { SessionInLogs } from '../../server/src/protocol/session.ts';
@@ -25,7 +25,7 @@ before(async () => {
 });
 
 function inLogs(id: string, from = all): SessionInLogs {
-  const logs = session(id, from)?.logs;
+  const logs = explainSessionId(id, from)?.logs;
   assert.ok(logs, `${id} is looked up in the logs`);
   return logs;
 }
@@ -39,7 +39,7 @@ const lifeOf = (id: string, from = all): string[] =>
 
 describe('a session in the logs', () => {
   it('shows when its creating server took its role, and from which lines', () => {
-    const { roleStart, logs } = session(ids.second, all)!;
+    const { roleStart, logs } = explainSessionId(ids.second, all)!;
     assert.ok(roleStart && logs?.boot);
     assert.ok(
       Math.abs(roleStart.instant - Date.parse('2023-10-24T10:40:04.010+08:00')) <= roleStart.plusMinusMs,
@@ -57,14 +57,14 @@ describe('a session in the logs', () => {
   });
 
   it('has an unknown role start if no log of that server covers it, and says why', () => {
-    const { roleStart, logs } = session(ids.foreign, all)!;
+    const { roleStart, logs } = explainSessionId(ids.foreign, all)!;
     assert.equal(roleStart, undefined);
     assert.equal(
       logs?.noRoleStart,
       'unknown: no log of server 7 covers that time; no later than 2023-10-24 10:30:13.000 +08:00, when the id first appears',
     );
     assert.equal(logs.mintedBy, undefined);
-    const earlier = session(sessionId(8, BOOT_8, '09:00:00.000'), all);
+    const earlier = explainSessionId(sessionId(8, BOOT_8, '09:00:00.000'), all);
     assert.equal(
       earlier?.logs?.noRoleStart,
       'unknown: the timestamp matches no role change in the logs of server 8',
@@ -73,7 +73,7 @@ describe('a session in the logs', () => {
   });
 
   it('takes the role start from an id that contains a date', () => {
-    const { roleStart, logs } = session('0x88b701436270000', all)!;
+    const { roleStart, logs } = explainSessionId('0x88b701436270000', all)!;
     assert.equal(roleStart?.instant, Date.parse('2023-10-27T07:40:54.695Z'));
     assert.deepEqual([logs?.noRoleStart, logs?.boot], [undefined, undefined]);
   });

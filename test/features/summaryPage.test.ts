@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { summaryPage } from '../../server/src/features/page/summaryPage.ts';
 import { htmlBody } from '../../server/src/features/render/html.ts';
-import { layoutIn } from '../../server/src/features/render/incidentBlocks.ts';
+import { outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
 import { diagnose, follows, runs, starts } from '../support/diagnosis.ts';
 import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 
@@ -12,7 +12,7 @@ const RESTART = [runs(timeAt(3_000)), starts(timeAt(3_002)), follows(timeAt(3_00
 /** The headings of the summary page, with `▸` before what is collapsed. */
 async function headingsFor(lines: readonly string[]): Promise<string[]> {
   const answer = await diagnose({ ...logsWith(lines, 3_600), ...NOTES });
-  const layout = layoutIn('UTC', (uri) => uri);
+  const layout = outputStyleFor('UTC', (uri) => uri);
   const html = htmlBody(summaryPage(answer, 'UTC', layout));
   return [...html.matchAll(/<(h[23]|summary)>([^<·]*)/g)]
     .map(([, tag, text = '']) => `${tag === 'summary' ? '▸ ' : ''}${text.trim()}`)

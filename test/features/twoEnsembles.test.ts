@@ -9,7 +9,7 @@ import { clocks } from '../../server/src/features/clocks/clocks.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { withWhatHappenedAround } from '../../server/src/features/correlate/correlateInEnsemble.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { report } from '../../server/src/features/report/report.ts';
+import { buildReport } from '../../server/src/features/report/report.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline, timelineLine } from '../../server/src/features/timeline/timeline.ts';
 import { FileNames } from '../../server/src/workspace/fileNames.ts';
@@ -81,12 +81,12 @@ describe('two recordings in one folder', () => {
 
   it('have a section each in a report', async () => {
     const snapshot = await snapshotOf(folder);
-    const all = await report(snapshot, {});
+    const all = await buildReport(snapshot, {});
     assert.deepEqual(
       all.sections?.map(({ servers }) => servers.length),
       [3, 3],
     );
-    const last = await report(snapshot, { incident: all.incidents.length });
+    const last = await buildReport(snapshot, { incident: all.incidents.length });
     assert.deepEqual(
       last.servers.map(({ ensemble }) => ensemble),
       ['lateJoin', 'lateJoin', 'lateJoin'],

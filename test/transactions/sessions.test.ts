@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { Location } from 'vscode-languageserver/node';
-import { session } from '../../server/src/features/sessions/session.ts';
+import { explainSessionId } from '../../server/src/features/sessions/session.ts';
 import { sourceUriOf } from '../../server/src/protocol/documentUris.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
@@ -31,7 +31,7 @@ async function historyOf(transactions: readonly (readonly string[])[]): Promise<
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [servers(transactions).uri()];
   const catalogue = await (await workspace.snapshot()).sessions.all({ whole: true });
-  const answer = session(ID, { catalogue, nameOf: (uri) => workspace.shownPath(uri) });
+  const answer = explainSessionId(ID, { catalogue, nameOf: (uri) => workspace.shownPath(uri) });
   return (answer?.logs?.life ?? []).map(
     ({ instant, words, times, doubt }) =>
       `${new Date(instant).toISOString().slice(11, 19)} ${words}, ${times}${doubt ? ` | ${doubt.certain ? 'certain' : 'perhaps'}: ${doubt.words}` : ''}`,

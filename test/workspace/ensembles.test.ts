@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { session } from '../../server/src/features/sessions/session.ts';
+import { explainSessionId } from '../../server/src/features/sessions/session.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -210,7 +210,10 @@ describe('an id in one of two ensembles', () => {
 
   it('names the server of its own ensemble', async () => {
     const snapshot = await snapshotOf(new LogFolder(files));
-    const answer = session(ID, { catalogue: await snapshot.sessions.all(), nameOf: snapshot.nameOf });
+    const answer = explainSessionId(ID, {
+      catalogue: await snapshot.sessions.all(),
+      nameOf: snapshot.nameOf,
+    });
     assert.deepEqual(answer?.logs?.mintedBy?.logs.map(snapshot.nameOf), [
       join('orders', 'zk-2', 'zookeeper.log'),
     ]);

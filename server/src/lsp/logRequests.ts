@@ -20,16 +20,16 @@ import { readRecords } from '../features/logs/records.ts';
 import { unreadIn } from '../features/logs/unread.ts';
 import { asHtml } from '../features/render/html.ts';
 import { asMarkdown } from '../features/render/markdown.ts';
-import { pageOf, ticketOf } from '../features/report/page.ts';
-import { report } from '../features/report/report.ts';
+import { reportPageOf, reportTicketOf } from '../features/report/page.ts';
+import { buildReport } from '../features/report/report.ts';
 import { nodes } from '../features/servers/nodes.ts';
 import { owners } from '../features/servers/owners.ts';
 import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disruptions.ts';
-import { session, type SessionLookup } from '../features/sessions/session.ts';
+import { explainSessionId, type SessionLookup } from '../features/sessions/session.ts';
 import { sessions } from '../features/sessions/sessions.ts';
 import { sessionSymbols } from '../features/sessions/sessionSymbols.ts';
+import { searchPast } from '../features/slices/searchPast.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
-import { searchPast } from '../features/slices/sliceSearch.ts';
 import { namedLogs } from '../features/slices/sliceState.ts';
 import { isLog } from '../files/logFile.ts';
 import {
@@ -183,10 +183,10 @@ export async function reportText(
   signal: AbortSignal,
 ): Promise<string> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  const content = await report(snapshot, about, { signal });
+  const content = await buildReport(snapshot, about, { signal });
   const pathOf = (uri: string): string => editor.workspace.shownPath(uri);
-  if (format === 'ticket') return asMarkdown(ticketOf(content, pathOf), 3);
-  return (format === 'html' ? asHtml : asMarkdown)(pageOf(content, pathOf));
+  if (format === 'ticket') return asMarkdown(reportTicketOf(content, pathOf), 3);
+  return (format === 'html' ? asHtml : asMarkdown)(reportPageOf(content, pathOf));
 }
 
 /** Adds the servers of its logs to a correlation, and their incidents once these are known. */
@@ -254,8 +254,9 @@ export async function explainSession(
   { id }: SessionParams,
   signal: AbortSignal,
 ): Promise<SessionAnswer | ResponseError> {
-  const lookup = typeof id === 'string' && session(id) ? await sessionsIn(context, signal) : undefined;
-  const answer = lookup && session(id, lookup);
+  const lookup =
+    typeof id === 'string' && explainSessionId(id) ? await sessionsIn(context, signal) : undefined;
+  const answer = lookup && explainSessionId(id, lookup);
   if (answer) return withDisruptions(answer, lookup.snapshot, MAX_ANALYSED_BYTES);
   return new ResponseError(LSPErrorCodes.RequestFailed, t('{0} is not a session id', JSON.stringify(id)));
 }

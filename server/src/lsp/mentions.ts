@@ -18,7 +18,7 @@ import {
   referencesInNotes,
 } from '../features/navigation/references.ts';
 import { searchTargetOf } from '../features/navigation/searchTarget.ts';
-import { inSlices } from '../features/slices/inSlices.ts';
+import { toSliceLocations } from '../features/slices/sliceLocations.ts';
 import type { LogFile } from '../files/logFile.ts';
 import type { Context } from './context.ts';
 import { documentInLog } from './documents.ts';
@@ -49,7 +49,7 @@ export async function referencesAt(
     sendPartial?.(inNotes);
     const inDecoded: Location[] = [];
     for (const log of target.id === undefined ? [] : decodedLogsToSearch(snapshot.logs)) {
-      const locations = await inSlices(
+      const locations = await toSliceLocations(
         log,
         await findReferences([log], target, undefined, { signal }),
         { signal },

@@ -5,8 +5,8 @@ import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../
 import { merged } from '../features/logs/merged.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
-import { slice } from '../features/slices/slice.ts';
-import { showing, sliceState } from '../features/slices/sliceState.ts';
+import { cutSlice } from '../features/slices/slice.ts';
+import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { charts } from '../features/timeline/charts.ts';
 import { timeline, timelineLine } from '../features/timeline/timeline.ts';
 import {
@@ -121,13 +121,13 @@ export const requests: Readonly<Record<string, Request>> = {
     timelineLine(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
   [customRequests.slice]: request(({ editor }, params: SliceParams, signal) =>
-    slice(editor.workspace, params, { signal }),
+    cutSlice(editor.workspace, params, { signal }),
   ),
   [customRequests.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
     sliceState(editor.workspace, params, signal),
   ),
   [customRequests.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
-    showing(editor.workspace, params, signal),
+    logDisplayInfo(editor.workspace, params, signal),
   ),
 
   [bundleRequests.open]: request(({ editor }, params: BundleParams, signal) =>

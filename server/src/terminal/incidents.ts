@@ -1,8 +1,8 @@
 import { hasKnownLines, noKnownLines } from '../features/incidents/explain.ts';
 import { incidents as incidentsIn } from '../features/incidents/incidents.ts';
 import { findingBlocks } from '../features/render/findingBlocks.ts';
-import { forReaders } from '../features/render/forReaders.ts';
-import { headingOf, layoutIn, omissionBlocks } from '../features/render/incidentBlocks.ts';
+import { answerHeading, outputStyleFor, omissionBlocks } from '../features/render/incidentBlocks.ts';
+import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
 import { asText } from '../features/render/text.ts';
 import { mostCommonZone } from '../features/servers/cluster.ts';
 import { type Incident, type IncidentsAnswer, type LineLocation, otherNotes } from '../protocol/incidents.ts';
@@ -47,11 +47,11 @@ async function printAnswer(
   { paths, all }: Arguments,
   print: (text: string) => void,
 ): Promise<void> {
-  const { shown, notes: maskingNotes } = await forReaders(answer, snapshot);
+  const { shown, notes: maskingNotes } = await prepareForDisplay(answer, snapshot);
   const notes = [...otherNotes(shown), ...maskingNotes];
   const zone = mostCommonZone(await snapshot.ensemble());
-  const heading = { text: headingOf(answer, zone) };
-  const layout = { ...layoutIn(zone, displayPath), explains: all, isFull: all };
+  const heading = { text: answerHeading(answer, zone) };
+  const layout = { ...outputStyleFor(zone, displayPath), explains: all, isFull: all };
   const blocks = [...omissionBlocks(shown), ...findingBlocks(shown, layout)];
   if (paths.some((path) => path !== STDIN_PATH)) {
     for (const note of notes) warn(note);

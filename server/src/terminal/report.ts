@@ -1,10 +1,10 @@
 import { extname, resolve } from 'node:path';
 import { CannotAnswer } from '../correlation/pivot.ts';
-import { forReaders } from '../features/render/forReaders.ts';
 import { asHtml } from '../features/render/html.ts';
 import { asMarkdown } from '../features/render/markdown.ts';
-import { pageOf } from '../features/report/page.ts';
-import { report as readReport } from '../features/report/report.ts';
+import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
+import { reportPageOf } from '../features/report/page.ts';
+import { buildReport as readReport } from '../features/report/report.ts';
 import { readingProblem } from '../files/logFile.ts';
 import type { LineLocation } from '../protocol/incidents.ts';
 import type { Report, ReportSubject } from '../protocol/report.ts';
@@ -19,8 +19,8 @@ import { replaceFile } from './replaceFile.ts';
 import { parseTimeRange } from './timeOptions.ts';
 
 const WRITERS: Readonly<Record<string, (report: Report) => string>> = {
-  '.html': (report) => asHtml(pageOf(report, displayPath)),
-  '.md': (report) => asMarkdown(pageOf(report, displayPath)),
+  '.html': (report) => asHtml(reportPageOf(report, displayPath)),
+  '.md': (report) => asMarkdown(reportPageOf(report, displayPath)),
   '.json': (report) => `${visibleJson(withOneBasedLines(report), 2)}\n`,
 };
 
@@ -44,12 +44,12 @@ export async function report(args: Arguments, print: (text: string) => void): Pr
     },
   );
   if (!content) return 1;
-  const { shown: unread, notes } = await forReaders(opened.unread, opened.snapshot);
+  const { shown: unread, notes } = await prepareForDisplay(opened.unread, opened.snapshot);
   const complete = { ...content, unread: [...unread], notes: [...new Set([...content.notes, ...notes])] };
   await replaceFile(resolve(output), write(complete)).catch((error: unknown) => {
     throw new UsageError(`--output ${output}: cannot write the file: ${readingProblem(error)}`);
   });
-  print(`${output}: ${visibleText(pageOf(content, displayPath).title)}\n`);
+  print(`${output}: ${visibleText(reportPageOf(content, displayPath).title)}\n`);
   return isUnreadable ? 2 : 0;
 }
 

@@ -1,6 +1,6 @@
-import { forReaders } from '../features/render/forReaders.ts';
+import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
 import { withDisruptions } from '../features/sessions/disruptions.ts';
-import { session as explainSession } from '../features/sessions/session.ts';
+import { explainSessionId as explainSession } from '../features/sessions/session.ts';
 import { sessionText, zoneOfSession } from '../features/sessions/sessionText.ts';
 import { type LineLocation, otherNotes } from '../protocol/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../protocol/session.ts';
@@ -32,7 +32,11 @@ export async function session(args: Arguments, print: (text: string) => void): P
   print(
     args.format === 'json'
       ? `${visibleJson(withOneBasedLines(answer), 2)}\n`
-      : sessionText(opened ? (await forReaders(answer, opened.snapshot)).shown : answer, zone, displayPath),
+      : sessionText(
+          opened ? (await prepareForDisplay(answer, opened.snapshot)).shown : answer,
+          zone,
+          displayPath,
+        ),
   );
   const { logs = { notes: [] } } = answer;
   for (const note of args.format === 'json' ? logs.notes : otherNotes(logs)) warn(note);

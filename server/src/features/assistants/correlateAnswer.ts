@@ -12,11 +12,11 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { correlate } from '../correlate/correlate.ts';
 import { withWhatHappenedAround } from '../correlate/correlateInEnsemble.ts';
 import { keyLineBlocks, pauseRow, whatHappenedBlocks } from '../correlate/summary.ts';
-import { asRows, markedReason, quotedParts } from '../render/assistant.ts';
+import { toAssistantRows, markedReason, markedQuoteParts } from '../render/assistant.ts';
 import { listSection } from '../render/blocks.ts';
-import { forReaders } from '../render/forReaders.ts';
-import { layoutIn } from '../render/incidentBlocks.ts';
-import { levelOrDecoded } from '../render/summarised.ts';
+import { levelOrDecoded } from '../render/decodedFormats.ts';
+import { outputStyleFor } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, stringArgument, parseTime } from './input.ts';
@@ -47,7 +47,7 @@ export async function correlateAnswer(context: ToolContext, input: ToolInput): P
   const start = fileLine ?? { time: formatIso(await parseTime(at, snapshot), await commonZoneOf(snapshot)) };
   const correlation = await correlate(snapshot, { ...options, ...start }, [], control);
   const withIncident = await withWhatHappenedAround(correlation, snapshot, control);
-  return formatCorrelation(context, (await forReaders(withIncident, snapshot, false)).shown);
+  return formatCorrelation(context, (await prepareForDisplay(withIncident, snapshot, false)).shown);
 }
 
 const commonZoneOf = async (snapshot: Snapshot): Promise<string> => mostCommonZone(await snapshot.ensemble());
@@ -70,7 +70,7 @@ function formatCorrelation(context: ToolContext, answer: Correlation): string {
       ? []
       : [nodeLabel(pivot), formatLocation(context, { uri, ...(line === undefined ? {} : { line }) })];
   const heading = [moment, ...locationParts.filter((part) => part !== undefined)].join(' · ');
-  const layout = layoutIn(zone, context.names.nameOf);
+  const layout = outputStyleFor(zone, context.names.nameOf);
   const notableGcVerdicts = gc.filter(({ verdict }) => verdict !== 'none');
   const otherKeyLines = keyLines.filter(
     (keyLine) => !incident?.lines.some((line) => isSameLine(keyLine, line)),
@@ -79,12 +79,14 @@ function formatCorrelation(context: ToolContext, answer: Correlation): string {
     [
       visibleText(`${heading} (${window.reason})`),
       untrustedTextNote(),
-      uri === undefined ? '' : `${'decoded' in pivot ? `${t('(decoded)')}  ` : ''}${quotedParts(pivot.text)}`,
+      uri === undefined
+        ? ''
+        : `${'decoded' in pivot ? `${t('(decoded)')}  ` : ''}${markedQuoteParts(pivot.text)}`,
       ...(pivot.reason === undefined ? [] : [visibleText(pivot.reason)]),
       ...(window.notes ?? []).map((note) => visibleText(note)),
       unreadNote(context),
     ],
-    asRows([
+    toAssistantRows([
       ...whatHappenedBlocks(answer, layout),
       ...listSection(
         t('Pauses and freezes'),
@@ -114,7 +116,7 @@ function nearestRow(context: ToolContext, { uri, format, nearest, explanation }:
     formatDelta(deltaMs),
     location,
     levelOrDecoded(format, ''),
-    quotedParts(nearest.text, MAX_NEAREST_LENGTH),
+    markedQuoteParts(nearest.text, MAX_NEAREST_LENGTH),
   ]
     .filter(Boolean)
     .join('  ');

@@ -2,11 +2,11 @@ import { t } from '@vscode/l10n';
 import { instant } from '../../log/instant.ts';
 import { formatIso } from '../../log/zone.ts';
 import { incidents } from '../incidents/incidents.ts';
-import { asRows } from '../render/assistant.ts';
+import { toAssistantRows } from '../render/assistant.ts';
 import type { OutputBlock } from '../render/blocks.ts';
 import { findingBlocks } from '../render/findingBlocks.ts';
-import { forReaders } from '../render/forReaders.ts';
-import { headingOf, layoutIn } from '../render/incidentBlocks.ts';
+import { answerHeading, outputStyleFor } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, parseTimeRange } from './input.ts';
@@ -20,7 +20,7 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   const { snapshot, control } = context;
   await finishReading(context);
   const rawAnswer = await incidents(snapshot, await parseTimeRange(input, snapshot), control);
-  const { shown: answer } = await forReaders(rawAnswer, snapshot, false);
+  const { shown: answer } = await prepareForDisplay(rawAnswer, snapshot, false);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const { incidents: all, notes } = answer;
   const foldedCount = answer.recurrences.reduce((sum, { incidents: { length } }) => sum + length - 1, 0);
@@ -28,17 +28,17 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   const shown = hasEvidence
     ? answer
     : { ...answer, incidents: all.map((incident) => ({ ...incident, lines: [] })) };
-  const allBlocks = findingBlocks(shown, layoutIn(zone, context.names.nameOf));
+  const allBlocks = findingBlocks(shown, outputStyleFor(zone, context.names.nameOf));
   const blocks = inTimeOrder(allBlocks.filter((block) => !('summary' in block)));
-  const rows = asRows(blocks);
+  const rows = toAssistantRows(blocks);
   // A truncated answer names the start time of the first omitted entry.
   const starts = blocks.flatMap((block) =>
-    asRows([block]).map(() => ('entry' in block ? block.entry.from : undefined)),
+    toAssistantRows([block]).map(() => ('entry' in block ? block.entry.from : undefined)),
   );
   return joinWithinLimit(
     [
-      headingOf(answer, zone),
-      ...asRows(allBlocks.filter((block) => 'summary' in block)),
+      answerHeading(answer, zone),
+      ...toAssistantRows(allBlocks.filter((block) => 'summary' in block)),
       ...firstNotes(notes),
       unreadNote(context),
       rows.length > 0 ? untrustedTextNote() : '',

@@ -5,8 +5,8 @@ import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { ProtocolRecord } from '../../protocol/records.ts';
 import { readRecords } from '../logs/records.ts';
-import { quoted } from '../render/assistant.ts';
-import { levelOrDecoded } from '../render/summarised.ts';
+import { markedQuote } from '../render/assistant.ts';
+import { levelOrDecoded } from '../render/decodedFormats.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, stringArgument } from './input.ts';
@@ -53,7 +53,7 @@ export function describeRecord(
   zone: string,
 ): string {
   const time = at === null ? [] : [formatMoment(instant(at), zone)];
-  return [String(line + 1), ...time, levelOrDecoded(format, level), quoted(message, MAX_QUOTED)]
+  return [String(line + 1), ...time, levelOrDecoded(format, level), markedQuote(message, MAX_QUOTED)]
     .filter(Boolean)
     .join('  ');
 }

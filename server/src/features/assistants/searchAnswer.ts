@@ -4,7 +4,7 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { quoted } from '../render/assistant.ts';
+import { markedQuote } from '../render/assistant.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, parseTimeRange, stringArgument } from './input.ts';
@@ -56,7 +56,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   const matchingFiles = results.filter(({ count }) => count > 0);
   const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);
-  const query = quoted(text).slice(2);
+  const query = markedQuote(text).slice(2);
   if (total === 0)
     return [
       t('"{0}" was not found in {1}.', query, searchedLogs),

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { asRows } from '../render/assistant.ts';
-import { forReaders } from '../render/forReaders.ts';
-import { disruptionBlocks, layoutIn } from '../render/incidentBlocks.ts';
+import { toAssistantRows } from '../render/assistant.ts';
+import { disruptionBlocks, outputStyleFor } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { withDisruptions } from '../sessions/disruptions.ts';
-import { session } from '../sessions/session.ts';
+import { explainSessionId } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';
 import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, stringArgument } from './input.ts';
@@ -17,23 +17,23 @@ const MAX_DISRUPTIONS = 3;
 export async function sessionAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, names, control } = context;
   const id = stringArgument(input, 'id') ?? '';
-  if (!session(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
+  if (!explainSessionId(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
   const catalogue = await snapshot.sessions.all({ whole: true, signal: control.signal });
   const lookup = { catalogue, nameOf: names.nameOf };
-  const decoded = session(id, lookup);
+  const decoded = explainSessionId(id, lookup);
   if (!decoded) return '';
-  const { shown } = await forReaders(await withDisruptions(decoded, snapshot), snapshot, false);
+  const { shown } = await prepareForDisplay(await withDisruptions(decoded, snapshot), snapshot, false);
   const { disruptions = [], earlierDisruptions, ...answer } = shown;
   const zone = zoneOfSession(answer, lookup);
   const [summary = '', ...rest] = sessionText(answer, zone, names.nameOf).trimEnd().split('\n\n');
   const newest = disruptions.filter(isFault).slice(-MAX_DISRUPTIONS);
   const total = disruptions.filter(isFault).length + (earlierDisruptions?.count ?? 0);
-  const faults = disruptionBlocks(newest, layoutIn(zone, names.nameOf), total - newest.length);
+  const faults = disruptionBlocks(newest, outputStyleFor(zone, names.nameOf), total - newest.length);
   const heading =
     total > newest.length ? t('Last {0} of {1} disruptions', newest.length, total) : t('Disruptions');
   const rows = [
     summary,
-    ...(faults.length > 0 ? asRows([{ heading }, ...faults]) : []),
+    ...(faults.length > 0 ? toAssistantRows([{ heading }, ...faults]) : []),
     ...rest.flatMap((section) => `\n${section}`.split('\n')),
   ];
   return joinWithinLimit(

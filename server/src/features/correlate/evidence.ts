@@ -7,10 +7,10 @@ import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { type OutputBlock, listSection, type Page } from '../render/blocks.ts';
-import { forReaders } from '../render/forReaders.ts';
-import { type OutputStyle, layoutIn } from '../render/incidentBlocks.ts';
+import { isDecodedFormat, levelOrDecoded } from '../render/decodedFormats.ts';
+import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { asMarkdown } from '../render/markdown.ts';
-import { isSummarised, levelOrDecoded } from '../render/summarised.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { asText } from '../render/text.ts';
 import { escapeMarkdown } from '../text/markdown.ts';
 import { type EvidenceFormat, summaryBlocks, whatHappenedBlocks, describeZone } from './summary.ts';
@@ -34,7 +34,7 @@ export async function evidenceToShare(
   nameOf: (uri: string) => string,
   all?: boolean,
 ): Promise<string> {
-  const { shown, notes } = await forReaders(answer, snapshot);
+  const { shown, notes } = await prepareForDisplay(answer, snapshot);
   const text = formatEvidence(shown, format, nameOf, { all });
   return [text, ...notes.map((note) => `${format === 'text' ? note : escapeMarkdown(note)}\n`)].join('\n');
 }
@@ -52,7 +52,7 @@ export function formatEvidence(
   nameOf: (uri: string) => string,
   { all = false }: { readonly all?: boolean | undefined } = {},
 ): string {
-  const layout = layoutIn(answer.pivot.zone.name, nameOf);
+  const layout = outputStyleFor(answer.pivot.zone.name, nameOf);
   const ticketPage = format === 'markdown' && !all ? ticketPageOf(answer, layout) : undefined;
   const page = ticketPage ?? correlationPage(answer, format, layout, all);
   return format === 'text'
@@ -123,7 +123,7 @@ function hitBlocks(
     { time: formatDelta(hit.deltaMs) },
     { time: time(hit.instant) },
     { time: String((hit.line ?? 0) + 1) },
-    format === 'text' && isSummarised(logFormat) ? '' : levelOrDecoded(logFormat, hit.level),
+    format === 'text' && isDecodedFormat(logFormat) ? '' : levelOrDecoded(logFormat, hit.level),
     { code: lineText(format, hit) },
   ]);
   return [

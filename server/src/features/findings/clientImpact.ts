@@ -10,7 +10,7 @@ import type { Incident } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { isSmall, recordsOf } from '../sessions/disruptions.ts';
+import { isSmallEnoughToAnalyse, sessionRecordsOf } from '../sessions/disruptions.ts';
 
 /**
  * The limits on the search of transaction logs: expired sessions per incident, and the number of latest
@@ -32,7 +32,7 @@ export async function withClientImpact(
   control: TaskControl,
 ): Promise<Incident[]> {
   const searched = new Set(
-    (isSmall(snapshot) ? incidents : [])
+    (isSmallEnoughToAnalyse(snapshot) ? incidents : [])
       .filter(
         ({ sessionsExpired, from, to }) =>
           sessionsExpired > 0 &&
@@ -70,7 +70,9 @@ async function describeDoubleOwnership(
     const [owner] = (cluster.ensemble.clients ?? []).flatMap((client) =>
       client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
     );
-    const disruptions = id ? await disruptionsOf(recordsOf(id, catalogue, owner), clusterIncidents) : [];
+    const disruptions = id
+      ? await disruptionsOf(sessionRecordsOf(id, catalogue, owner), clusterIncidents)
+      : [];
     const expiry = disruptions.find(({ outcome }) => outcome === 'expired');
     const text = expiry && (await ephemeralOverlapText(expiry, cluster));
     if (text) return text;

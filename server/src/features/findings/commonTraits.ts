@@ -17,7 +17,7 @@ import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { isSummarised } from '../render/summarised.ts';
+import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 
 const MAX_MESSAGES = 3;
@@ -106,7 +106,7 @@ function messageTrait(
   total: number,
 ): CommonTrait {
   const { event, template, log, locations } = message;
-  const quoted = isSummarised(log.log.recognition.format.id)
+  const quoted = isDecodedFormat(log.log.recognition.format.id)
     ? t('{0} (decoded)', quoteLog(template))
     : quoteLog(template);
   const subject = event ? eventName(event) : quoted;

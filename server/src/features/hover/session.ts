@@ -4,7 +4,7 @@ import type { SessionAnswer } from '../../protocol/session.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
-import { endOf, fateLine } from '../sessions/sessionFate.ts';
+import { endingStepOf, outcomeLine } from '../sessions/sessionOutcome.ts';
 import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import { shortened } from '../text/shortened.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
@@ -40,7 +40,7 @@ export function explainSession(id: bigint, place: IdPlace, context: SessionConte
   const stamp = dialect.timeBase === 'utc' || dialect.timeBase === 'local' ? place.record?.stamp : undefined;
   const isDated = stamp !== undefined && Number.isFinite(stamp);
   const readerAt = isDated ? clock?.toInstant(stamp) : undefined;
-  const fate = fateLine(answer, zone, readerAt);
+  const fate = outcomeLine(answer, zone, readerAt);
   const summary = [fate && shortened(fate, MAX_FATE_WIDTH), hashWarning(answer), readingStatus(sessions)];
   const isOnDatedLine = isDated && place.record?.line === place.line;
   return [
@@ -78,7 +78,7 @@ function footer(
 ): string {
   const links = sessions?.links;
   if (!links) return logs?.seen ? t('Full history: {0}', inlineCode(`log-lens session ${id} FOLDER`)) : '';
-  const elsewhere = logs && (endOf(logs.life) ?? logs.seen?.first);
+  const elsewhere = logs && (endingStepOf(logs.life) ?? logs.seen?.first);
   const correlate = correlateHere ?? (elsewhere && links.correlate(elsewhere.uri, elsewhere.line));
   return [
     `[${t('History')}](${links.history(id)})`,

@@ -9,8 +9,8 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
 import type { Page } from '../render/blocks.ts';
 import { findingBlocks } from '../render/findingBlocks.ts';
-import { forReaders } from '../render/forReaders.ts';
-import { layoutIn, omissionBlocks } from '../render/incidentBlocks.ts';
+import { outputStyleFor, omissionBlocks } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { incidents } from './incidents.ts';
 
@@ -53,12 +53,12 @@ export async function explain(
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
     return { title, blocks: [{ text: noKnownLines() }, ...reasons] };
   }
-  const { shown, notes } = await forReaders(answer, snapshot);
+  const { shown, notes } = await prepareForDisplay(answer, snapshot);
   return {
     title,
     blocks: [
       ...omissionBlocks(shown),
-      ...findingBlocks(shown, layoutIn(mostCommonZone(ensemble), snapshot.nameOf)),
+      ...findingBlocks(shown, outputStyleFor(mostCommonZone(ensemble), snapshot.nameOf)),
       ...[...otherNotes(shown), ...notes].map((note) => ({ text: note })),
     ],
   };

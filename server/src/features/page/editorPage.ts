@@ -4,15 +4,15 @@ import { offsetText } from '../../protocol/zoneTexts.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { explain } from '../incidents/explain.ts';
 import { type Page } from '../render/blocks.ts';
-import { forReaders } from '../render/forReaders.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
   incidentEntry,
   type OutputStyle,
-  layoutIn,
+  outputStyleFor,
   nextTimeBlocks,
   problemEntry,
 } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
 import { findingPage } from './findingPage.ts';
@@ -37,10 +37,10 @@ export async function editorPage(
   };
   if ('session' in about) return renderPage(await sessionPage(about.session, snapshot, nameOf, signal), uris);
   const zone = offsetText(zoneOffsetMinutes);
-  const zoned = layoutIn(zone, nameOf);
+  const zoned = outputStyleFor(zone, nameOf);
   // The time under the title names the zone.
   const layout: OutputStyle = { ...zoned, time: (at) => zoned.time(at).split(' ', 1).join() };
-  const { shown, notes } = await forReaders(about, snapshot);
+  const { shown, notes } = await prepareForDisplay(about, snapshot);
   let page: Page;
   if ('summary' in shown) page = summaryPage(shown.summary, zone, layout);
   else if ('recurrence' in shown) page = recurrencePage(shown.answer, shown.recurrence, layout);

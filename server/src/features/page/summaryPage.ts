@@ -3,7 +3,7 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { listSection, type OutputBlock, type Page } from '../render/blocks.ts';
 import { changeBlocks, findingBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
-import { headingOf, nextTimeBlocks, omissionBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
+import { answerHeading, nextTimeBlocks, omissionBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
 import { findingPage } from './findingPage.ts';
 
 /** The first page: what matters most, what recurs and whether a change helped, then the rest. Evidence starts collapsed. */
@@ -20,7 +20,7 @@ export function summaryPage(answer: IncidentsAnswer, zone: string, style: Output
   return {
     title: t('Summary'),
     blocks: [
-      { text: headingOf(answer, zone) },
+      { text: answerHeading(answer, zone) },
       ...omissionBlocks(answer),
       ...blocks.flatMap(withEvidenceCollapsed),
       ...listSection(t('Notes'), otherNotes(answer)),

@@ -1,23 +1,23 @@
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { type OutputBlock, type Entry, partsOf, placeAndCount, type Quote } from './blocks.ts';
+import { type OutputBlock, type Entry, splitAtException, locationAndCount, type Quote } from './blocks.ts';
 
 /** Precedes log text, which continues to the end of its line. */
-export const MARK = '│';
+export const LOG_TEXT_MARK = '│';
 
 const MAX_QUOTE_LENGTH = 300;
 
 /** Marks log text, joins it into one line, and truncates it. */
-export function quoted(text: string, maxLength = MAX_QUOTE_LENGTH): string {
+export function markedQuote(text: string, maxLength = MAX_QUOTE_LENGTH): string {
   const shown = visibleText(text.replaceAll(/[\r\n]\s*/g, ' ')).trim();
-  return `${MARK} ${shown.length > maxLength ? `${shown.slice(0, maxLength)}…` : shown}`;
+  return `${LOG_TEXT_MARK} ${shown.length > maxLength ? `${shown.slice(0, maxLength)}…` : shown}`;
 }
 
 /** Marks a message and its exception separately, as they are separate lines of the log. */
-export const quotedParts = (text: string, maxLength?: number): string =>
-  partsOf(text)
-    .map((part) => quoted(part, maxLength))
+export const markedQuoteParts = (text: string, maxLength?: number): string =>
+  splitAtException(text)
+    .map((part) => markedQuote(part, maxLength))
     .join(' ');
 
 /** Marks the log text in the reason why a file was not read, which begins at the first `"`. */
@@ -29,17 +29,17 @@ export const markLogText = (text: string): string => text.split('\n').map(markLi
 
 function markLine(line: string): string {
   const quotes: string[] = [];
-  const ours = visibleText(line).replaceAll(/“([^”]*)”?|│.*/g, (marked, quote: string | undefined) =>
+  const ownText = visibleText(line).replaceAll(/“([^”]*)”?|│.*/g, (marked, quote: string | undefined) =>
     quote === undefined ? marked : `[${quotes.push(quote)}]`,
   );
-  return [ours, ...quotes.map((quote, index) => quoted(`[${index + 1}] ${quote}`))].join('  ');
+  return [ownText, ...quotes.map((quote, index) => markedQuote(`[${index + 1}] ${quote}`))].join('  ');
 }
 
 /**
- * Writes blocks for an assistant as rows, after each of which an answer can be cut. A heading is part of the
- * row below it.
+ * Renders blocks for an assistant as a list of rows. An answer may be truncated after any row, so a heading
+ * is part of the row below it.
  */
-export function asRows(blocks: readonly OutputBlock[]): string[] {
+export function toAssistantRows(blocks: readonly OutputBlock[]): string[] {
   return blocks.flatMap((block, index) => {
     const before = blocks[index - 1];
     const heading = before && 'heading' in before ? [before.heading] : [];
@@ -74,4 +74,4 @@ const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);
 
 const quoteLine = (quote: Quote): string =>
-  [quote.time, quote.note, placeAndCount(quote), quotedParts(quote.text)].filter(Boolean).join('  ');
+  [quote.time, quote.note, locationAndCount(quote), markedQuoteParts(quote.text)].filter(Boolean).join('  ');

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { Step } from '../../protocol/incidents.ts';
 
-/** Text in a table. `code` is log text, and `time` stays on one line. */
+/** A table cell. `code` is log text, and `time` stays on one line. */
 export type Cell = string | { readonly code: string } | { readonly time: string };
 
-/** A line of a log. */
+/** A quoted log line. */
 export interface Quote {
   /** For example `zk-1/zookeeper.log:428`. */
   readonly place: string;
@@ -18,10 +18,11 @@ export interface Quote {
   readonly atLeast?: boolean | undefined;
   /** When it was logged. */
   readonly time?: string | undefined;
-  /** What it shows, in our words. */
+  /** Our summary of the line. */
   readonly note?: string | undefined;
   /**
-   * A short form of `note`, shown after a line that does not explain itself if there is no room for `note`.
+   * A short form of `note`, for outputs without room for it. Set only for a line that does not explain
+   * itself.
    */
   readonly brief?: string | undefined;
 }
@@ -50,14 +51,17 @@ export interface Entry {
   readonly lead: string;
   /** The start time, from which a truncated answer can be continued. */
   readonly from?: number;
-  /** A short label, for writers that have headings. */
+  /** A short label, for formats that have headings. */
   readonly title: string;
   /** What happened, and why. Empty if the summary above says it. */
   readonly text: string;
   readonly fields: readonly LabelledField[];
 }
 
-/** A part of an answer. No text in it is escaped yet. In any sentence, whatever is between “ and ” is log text. */
+/**
+ * A part of an answer, independent of the output format. No text in it is escaped yet. In any sentence,
+ * whatever is between “ and ” is log text.
+ */
 export type OutputBlock =
   | { readonly heading: string }
   | { readonly text: string }
@@ -68,7 +72,7 @@ export type OutputBlock =
   | { readonly quotes: readonly Quote[] }
   | { readonly entry: Entry }
   | { readonly step: Step }
-  /** The few lines at the top of a page. Writers of plain text leave out the labels. */
+  /** The few lines at the top of a page. Plain text leaves out the labels. */
   | { readonly summary: readonly LabelledField[] }
   /** A collapsed section and its title. */
   | { readonly appendix: string; readonly blocks: readonly OutputBlock[] }
@@ -84,23 +88,23 @@ export interface Page {
 export const listSection = (heading: string, list: readonly string[]): OutputBlock[] =>
   list.length === 0 ? [] : [{ heading }, { list }];
 
-/** Writes a sentence, with one function for our words and another for the log text between “ and ”. */
-export const writeSentence = (
+/** Renders a sentence, with one function for our own text and another for the log text between “ and ”. */
+export const renderSentence = (
   sentence: string,
-  ours: (text: string) => string,
-  logText: (text: string) => string,
+  renderOwnText: (text: string) => string,
+  renderLogText: (text: string) => string,
 ): string =>
   sentence
     .split(/“([^”]*)”?/)
-    .map((part, index) => (index % 2 === 0 ? ours(part) : `“${logText(part)}”`))
+    .map((part, index) => (index % 2 === 0 ? renderOwnText(part) : `“${renderLogText(part)}”`))
     .join('');
 
 /** Formats `zk-1/zookeeper.log:428  16×`. */
-export const placeAndCount = ({ place, count = 1, atLeast, isDecoded }: Quote): string =>
+export const locationAndCount = ({ place, count = 1, atLeast, isDecoded }: Quote): string =>
   [place, count > 1 && `${atLeast ? '≥ ' : ''}${count}×`, isDecoded && t('(decoded)')]
     .filter(Boolean)
     .join('  ');
 
 /** Splits log text into the message and its exception, which the log has on separate lines. */
-export const partsOf = (text: string): string[] =>
+export const splitAtException = (text: string): string[] =>
   text.split(/ … (?=Caused by: )|(?<!Caused by:) (?:· )?(?=[a-z]{2,8}\.[\w.$]{1,120}(?:Exception|Error)\b)/);

@@ -16,21 +16,24 @@ import { harmOfIncident } from '../findings/harm.ts';
 import { paragraph } from '../findings/sentences.ts';
 import { areAllExplained, isUnaccountedError } from '../incidents/patterns.ts';
 import { type OutputBlock, type Entry, type LabelledField, listSection, type Quote } from './blocks.ts';
-import type { ShownLine } from './forReaders.ts';
 import {
   adviceField,
   evidenceField,
   incidentEntry,
   type OutputStyle,
   nextTimeBlocks,
-  placeName,
+  locationText,
   problemEntry,
   quoteSection,
   serverList,
   textField,
 } from './incidentBlocks.ts';
+import type { DisplayLine } from './prepareForDisplay.ts';
 
-/** An incident without a `number` is numbered by its place in the list. */
+/**
+ * The parts of an answer that are laid out here. An incident without a `number` is numbered by its position
+ * in the list.
+ */
 export type Findings = Pick<
   IncidentsAnswer,
   'summary' | 'recurrences' | 'problems' | 'patterns' | 'ensembles' | 'changes'
@@ -42,7 +45,10 @@ const HOUR_MS = 3_600_000;
 const MAX_PATTERNS = 5;
 const MAX_NUMBERS = 10;
 
-/** Lays out the summary, the incidents, the problems, what repeats, and the changes. Every output shows them through these functions. */
+/**
+ * Lays out the summary, incidents, problems, repeated warnings and changes. All output formats use these
+ * functions.
+ */
 export const findingBlocks = (findings: Findings, layout: OutputStyle): OutputBlock[] => [
   ...(hasSummary(findings) ? [{ summary: summaryFields(findings) }] : []),
   ...incidentBlocks(findings, layout),
@@ -52,7 +58,7 @@ export const findingBlocks = (findings: Findings, layout: OutputStyle): OutputBl
   ...nextTimeBlocks([...findings.recurrences, ...findings.summary, ...findings.incidents]),
 ];
 
-/** A single incident or problem is its own summary. */
+/** Whether a summary is needed. A single incident or problem needs none. */
 const hasSummary = ({ incidents, problems }: Findings): boolean => incidents.length + problems.length > 1;
 
 const numberOf = (index: number, { incidents }: Findings): number => incidents[index]?.number ?? index + 1;
@@ -80,21 +86,24 @@ export const summaryFields = (findings: Findings): LabelledField[] =>
   });
 
 function leadOf(
-  mark: string,
+  prefix: string,
   finding: Incident | Problem,
   { ensembles }: Findings,
   layout: OutputStyle,
 ): string {
   const start = 'undated' in finding ? '' : ` ${layout.moment(finding.from)}`;
-  return `${mark}${start}${ensembles.length > 1 ? ` · ${finding.ensemble}` : ''}`;
+  return `${prefix}${start}${ensembles.length > 1 ? ` · ${finding.ensemble}` : ''}`;
 }
 
-/** One entry for each recurrence, then one for each other incident. Advice is given once. */
+/**
+ * Lays out one entry for each recurrence, then one for each other incident. The same advice is given only
+ * once.
+ */
 export function incidentBlocks(findings: Findings, layout: OutputStyle): OutputBlock[] {
   const { incidents, recurrences } = findings;
   const folded = new Set(layout.isFull ? [] : recurrences.flatMap((recurrence) => recurrence.incidents));
-  const advised = new Set(recurrences.map(({ cause }) => adviceKey(cause)));
-  const unexplained = new Set(
+  const adviceShown = new Set(recurrences.map(({ cause }) => adviceKey(cause)));
+  const unknownCauseIds = new Set(
     recurrences.filter(({ cause }) => isUnknownCause(cause)).map(({ cause }) => cause.id),
   );
   const entries = recurrences.map((recurrence) => recurrenceEntry(recurrence, findings, layout));
@@ -105,13 +114,13 @@ export function incidentBlocks(findings: Findings, layout: OutputStyle): OutputB
     const lead = leadOf(`${numberOf(index, findings)}.`, incident, findings, layout);
     const at = cause.at ?? lines[0];
     // Its own entry would only repeat the description of the recurrence.
-    if (!layout.isFull && unexplained.has(cause.id) && harmOfIncident(incident) === 'other' && at)
-      similar.push(`${lead}  ${title}  ${placeName(at, layout)}`);
+    if (!layout.isFull && unknownCauseIds.has(cause.id) && harmOfIncident(incident) === 'other' && at)
+      similar.push(`${lead}  ${title}  ${locationText(at, layout)}`);
     else
       entries.push(
-        incidentEntry(incident, layout, lead, layout.isFull === true || !advised.has(adviceKey(cause))),
+        incidentEntry(incident, layout, lead, layout.isFull === true || !adviceShown.has(adviceKey(cause))),
       );
-    advised.add(adviceKey(cause));
+    adviceShown.add(adviceKey(cause));
   }
   return [
     ...entries.map((entry) => ({ entry })),
@@ -130,7 +139,9 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, layo
     numbers.length > MAX_NUMBERS
       ? [...numbers.slice(0, MAX_NUMBERS - 2), '…', ...numbers.slice(-1)]
       : numbers;
-  const traits = inCommon.map(({ words: trait, at }) => (at ? `${trait} (${placeName(at, layout)})` : trait));
+  const traits = inCommon.map(({ words: trait, at }) =>
+    at ? `${trait} (${locationText(at, layout)})` : trait,
+  );
   const isInSummary = findings.summary.some((entry) => entry.words === words);
   return {
     lead: leadOf(t('Since'), first, findings, layout),
@@ -179,7 +190,10 @@ export const patternBlocks = (findings: Findings, layout: OutputStyle): OutputBl
     shownPatterns(findings, layout).map((pattern) => patternQuote(pattern, layout)),
   );
 
-/** Patterns that are new in an incident come first, and evidence is not repeated. */
+/**
+ * Chooses the patterns to show. Those that first appear in an incident come first, and lines already quoted
+ * as evidence are left out.
+ */
 function shownPatterns(
   { incidents, problems, patterns, recurrences }: Findings,
   { isFull }: OutputStyle,
@@ -194,7 +208,7 @@ function shownPatterns(
   );
   const ranked = patterns
     .filter((pattern) => !isAllExplained || isUnaccountedError(pattern, { incidents, problems }))
-    .filter((pattern) => isFull === true || incidents.length > 0 || !isRoutine(pattern))
+    .filter((pattern) => isFull === true || incidents.length > 0 || !isStartupWarning(pattern))
     .filter(({ at, count }) => !quoted.some((line) => isSameLine(at, line) && count <= (line.count ?? 1)))
     .filter(({ template }) => !recurring.has(template))
     .filter((pattern) => !problems.some((problem) => isCountedIn(problem, pattern)))
@@ -214,7 +228,7 @@ const patternQuote = (
   { template, level, count, atLeast, from, to, servers, at, newIn }: Pattern,
   layout: OutputStyle,
 ): Quote => ({
-  place: placeName(at, layout),
+  place: locationText(at, layout),
   count,
   atLeast,
   text: template,
@@ -235,20 +249,20 @@ export const changeBlocks = ({ changes = [] }: Findings, layout: OutputStyle): O
     changes.map((change) => changeQuote(change, layout)),
   );
 
-const changeQuote = (change: Change & Pick<ShownLine, 'decoded'>, layout: OutputStyle): Quote => ({
-  place: placeName(change, layout),
+const changeQuote = (change: Change & Pick<DisplayLine, 'decoded'>, layout: OutputStyle): Quote => ({
+  place: locationText(change, layout),
   text: [change.heading, change.command?.text ?? change.words].filter(Boolean).join(': '),
   isDecoded: change.decoded,
   time: layout.moment(change.instant),
   note: [change.command?.host, change.logged, change.verdictWords].filter(Boolean).join(' · '),
 });
 
-/** What healthy servers log while they start and wait for each other. */
+/** The warnings that healthy servers log while they start and wait for each other. */
 const STARTUP_WARNING =
   /^(?:Cannot open channel to .*Connection refused|Unexpected exception, tries=|Got zxid |maxCnxns is not configured|Empty contextPath|Connection broken for id|Interrupt|Send worker leaving)|ZooKeeperServer not running|contextPath ends with/;
 
 const MAX_START_MS = 300_000;
 
 /** Whether repeated warnings are those of an ordinary start. */
-const isRoutine = ({ template, from, to }: Pattern): boolean =>
+const isStartupWarning = ({ template, from, to }: Pattern): boolean =>
   to - from < MAX_START_MS && STARTUP_WARNING.test(template);

@@ -8,10 +8,10 @@ import {
   type Entry,
   type LabelledField,
   type Page,
-  partsOf,
-  placeAndCount,
+  splitAtException,
+  locationAndCount,
   type Quote,
-  writeSentence,
+  renderSentence,
 } from './blocks.ts';
 import type { Table } from './tables.ts';
 
@@ -24,7 +24,7 @@ export function asHtml(page: Page): string {
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <title>${escapeHtml(page.title)}</title>
-<style>${COLOURS}${LAYOUT_STYLE}</style>
+<style>${COLOUR_STYLE}${LAYOUT_STYLE}</style>
 </head>
 <body>
 ${htmlBody(page)}
@@ -42,11 +42,11 @@ export interface Links {
 
 /** Writes the title and the blocks of a page. */
 export const htmlBody = ({ title, blocks }: Page, links?: Links): string =>
-  [`<h1>${sentence(title)}</h1>`, ...blocks.map((block) => blockOf(block, links))].join('\n');
+  [`<h1>${sentence(title)}</h1>`, ...blocks.map((block) => renderBlock(block, links))].join('\n');
 
 const code = (text: string): string => `<code>${escapeHtml(text)}</code>`;
 
-const sentence = (text: string): string => writeSentence(text, escapeHtml, code);
+const sentence = (text: string): string => renderSentence(text, escapeHtml, code);
 
 /** Writes a sentence in which each `file:line` of a log is a link. */
 function linkedSentence(text: string, links: Links | undefined): string {
@@ -54,7 +54,7 @@ function linkedSentence(text: string, links: Links | undefined): string {
     const link = links?.toPlace(part);
     return link ? `<a href="${escapeHtml(link)}">${escapeHtml(part)}</a>` : escapeHtml(part);
   };
-  return writeSentence(
+  return renderSentence(
     text,
     (plain) =>
       plain
@@ -65,43 +65,44 @@ function linkedSentence(text: string, links: Links | undefined): string {
   );
 }
 
-function blockOf(block: OutputBlock, links: Links | undefined): string {
+function renderBlock(block: OutputBlock, links: Links | undefined): string {
   if ('svg' in block) return `<figure>${block.svg}</figure>`;
   if ('heading' in block) return `<h2>${sentence(block.heading)}</h2>`;
-  if ('entry' in block) return entryOf(block.entry, links);
-  if ('step' in block) return `<div>${stepOf(block.step, links)}</div>`;
+  if ('entry' in block) return renderEntry(block.entry, links);
+  if ('step' in block) return `<div>${renderStep(block.step, links)}</div>`;
   if ('text' in block) return `<p>${sentence(block.text)}</p>`;
   if ('code' in block) return `<p>${code(block.code)}</p>`;
   if ('list' in block) return `<ul>${block.list.map((text) => `<li>${sentence(text)}</li>`).join('\n')}</ul>`;
-  if ('summary' in block) return fieldsOf(block.summary, 'entry summary', links);
+  if ('summary' in block) return renderFields(block.summary, 'entry summary', links);
   if ('appendix' in block)
-    return `<details><summary>${sentence(block.appendix)}</summary>\n${block.blocks.map((part) => blockOf(part, links)).join('\n')}</details>`;
-  return 'quotes' in block ? quotesOf(block.quotes, links) : tableOf(block);
+    return `<details><summary>${sentence(block.appendix)}</summary>\n${block.blocks.map((part) => renderBlock(part, links)).join('\n')}</details>`;
+  return 'quotes' in block ? renderQuotes(block.quotes, links) : renderTable(block);
 }
 
-function entryOf({ lead, title, text, fields }: Entry, links: Links | undefined): string {
+function renderEntry({ lead, title, text, fields }: Entry, links: Links | undefined): string {
   // A problem's lead is just `!`, which is left out because no time follows it here.
   const heading = lead === '' ? '' : `<h3>${sentence(lead === '!' ? title : `${lead} · ${title}`)}</h3>`;
-  return `${heading}${text && `<p>${sentence(text)}</p>`}${fieldsOf(fields, 'entry', links)}`;
+  return `${heading}${text && `<p>${sentence(text)}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 
-function fieldsOf(fields: readonly LabelledField[], kind: string, links: Links | undefined): string {
+function renderFields(fields: readonly LabelledField[], className: string, links: Links | undefined): string {
   const rows = fields.map(
-    (field) => `<tr><th scope="row">${escapeHtml(field.label)}</th><td>${valueOf(field, links)}</td></tr>`,
+    (field) =>
+      `<tr><th scope="row">${escapeHtml(field.label)}</th><td>${renderFieldValue(field, links)}</td></tr>`,
   );
-  return `<table class="${kind}"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
+  return `<table class="${className}"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
 
-function valueOf(field: LabelledField, links: Links | undefined): string {
-  if ('quotes' in field) return quotesOf(field.quotes, links);
+function renderFieldValue(field: LabelledField, links: Links | undefined): string {
+  if ('quotes' in field) return renderQuotes(field.quotes, links);
   if (field.list) return field.list.map((text) => linkedSentence(text, links)).join('<br>');
-  const steps = field.steps?.map((step) => stepOf(step, links)) ?? [linkedSentence(field.text, links)];
+  const steps = field.steps?.map((step) => renderStep(step, links)) ?? [linkedSentence(field.text, links)];
   return steps.length === 1
     ? steps.join('')
     : `<ol>${steps.map((step) => `<li>${step}</li>`).join('\n')}</ol>`;
 }
 
-function stepOf(step: Step, links: Links | undefined): string {
+function renderStep(step: Step, links: Links | undefined): string {
   const { command } = step;
   if (command === undefined) return sentence(stepText(step));
   const copy = links
@@ -110,36 +111,36 @@ function stepOf(step: Step, links: Links | undefined): string {
   return `${sentence(stepText(step))}<pre>${code(command)}${copy}</pre>`;
 }
 
-function placeOf(quote: Quote, links: Links | undefined): string {
-  const [text, link] = [escapeHtml(placeAndCount(quote)), links?.toPlace(quote.place)];
+function renderLocation(quote: Quote, links: Links | undefined): string {
+  const [text, link] = [escapeHtml(locationAndCount(quote)), links?.toPlace(quote.place)];
   return link
     ? `<a class="place" href="${escapeHtml(link)}"><code>${text}</code></a>`
     : `<code class="place">${text}</code>`;
 }
 
-/** Writes each line's time, explanation and place, with the log's own text below. */
-function quotesOf(quotes: readonly Quote[], links: Links | undefined): string {
+/** Writes each line's time, explanation and location, with the log's own text below. */
+function renderQuotes(quotes: readonly Quote[], links: Links | undefined): string {
   const rows = quotes.map(
     (quote) =>
-      `<tr>${cellOf({ time: quote.time ?? '' })}<td>${sentence(quote.note ?? '')} ${placeOf(quote, links)}${partsOf(quote.text).filter(Boolean).map(code).join(' ')}</td></tr>`,
+      `<tr>${renderCell({ time: quote.time ?? '' })}<td>${sentence(quote.note ?? '')} ${renderLocation(quote, links)}${splitAtException(quote.text).filter(Boolean).map(code).join(' ')}</td></tr>`,
   );
   return `<table class="quotes"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
 
-function tableOf({ columns, rows }: Table): string {
-  const head = columns.map((column) => `<th scope="col">${escapeHtml(column)}</th>`).join('');
-  const body = rows.map((cells) => `<tr>${cells.map(cellOf).join('')}</tr>`);
-  return `<table><thead><tr>${head}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>`;
+function renderTable({ columns, rows }: Table): string {
+  const header = columns.map((column) => `<th scope="col">${escapeHtml(column)}</th>`).join('');
+  const body = rows.map((cells) => `<tr>${cells.map(renderCell).join('')}</tr>`);
+  return `<table><thead><tr>${header}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>`;
 }
 
-function cellOf(cell: Cell): string {
+function renderCell(cell: Cell): string {
   if (typeof cell === 'string') return `<td>${sentence(cell)}</td>`;
   return 'time' in cell
     ? `<td class="time">${escapeHtml(cell.time)}</td>`
-    : `<td>${partsOf(cell.code).map(code).join(' ')}</td>`;
+    : `<td>${splitAtException(cell.code).map(code).join(' ')}</td>`;
 }
 
-const COLOURS = `
+const COLOUR_STYLE = `
 :root { color-scheme: light dark; --text: #1f2328; --soft: #59636e; --line: #d1d9e0; --page: #fff;
   --leader: #0b63b0; --follower: #a8cdee; --away: #8c959f; --still: #c9190b; --mark: #9a5b00; }
 @media (prefers-color-scheme: dark) { :root { --text: #e6edf3; --soft: #9da7b1; --line: #3d444d; --page: #15191f;

@@ -18,14 +18,14 @@ import type {
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { OutputBlock, Entry, LabelledField, Quote } from './blocks.ts';
-import type { ShownLine } from './forReaders.ts';
+import type { DisplayLine } from './prepareForDisplay.ts';
 
 /** How an output names files and times, and how much it shows. */
 export interface OutputStyle {
   readonly nameOf: (uri: string) => string;
-  /** Writes the start of an incident. */
+  /** Formats a date and time, such as the start of an incident. */
   readonly moment: (at: number) => string;
-  /** Writes the time of a line. */
+  /** Formats the time of a quoted line. */
   readonly time: (at: number) => string;
   /** Adds the time and our explanation to each line of evidence. */
   readonly explains: boolean;
@@ -33,7 +33,7 @@ export interface OutputStyle {
   readonly isFull?: boolean;
 }
 
-export const layoutIn = (zone: string, nameOf: OutputStyle['nameOf']): OutputStyle => ({
+export const outputStyleFor = (zone: string, nameOf: OutputStyle['nameOf']): OutputStyle => ({
   nameOf,
   moment: (at) => formatMoment(instant(at), zone),
   time: (at) => formatTime(instant(at), zone),
@@ -41,7 +41,7 @@ export const layoutIn = (zone: string, nameOf: OutputStyle['nameOf']): OutputSty
 });
 
 /** Formats the counts: `2 incidents`, `1 problem`, `5 servers`. */
-export const countsOf = ({
+export const countTexts = ({
   incidents,
   problems,
   servers,
@@ -61,8 +61,8 @@ export const countsOf = ({
 /** Names the time zone of a page. A zero offset is called UTC, as in the timestamps. */
 export const zoneCaption = (zone: string): string => t('times in {0}', zoneLabel(zone));
 
-export const headingOf = (answer: IncidentsAnswer, zone: string): string =>
-  [...countsOf(answer), zoneCaption(zone)].join(' · ');
+export const answerHeading = (answer: IncidentsAnswer, zone: string): string =>
+  [...countTexts(answer), zoneCaption(zone)].join(' · ');
 
 /** Says what was left out of the analysis. It belongs directly below the heading. */
 export const omissionBlocks = ({ omissions = [] }: Pick<IncidentsAnswer, 'omissions'>): OutputBlock[] =>
@@ -77,8 +77,8 @@ export function incidentEntry(incident: Incident, layout: OutputStyle, lead = ''
     outages.some((outage) => other.at && isSameLine(other.at, outage.at) && words.includes(outage.how));
   const others = alsoSeen
     .filter((cause) => !isDescribed(cause))
-    .map(({ servers, words: what }) =>
-      servers.length === 0 ? what : t('{0}: {1}', serverList(servers), what),
+    .map(({ servers, words: description }) =>
+      servers.length === 0 ? description : t('{0}: {1}', serverList(servers), description),
     );
   return {
     lead,
@@ -94,7 +94,7 @@ export function incidentEntry(incident: Incident, layout: OutputStyle, lead = ''
   };
 }
 
-/** The advice for other servers that are still out for a fault of their own. */
+/** Returns the advice for other servers that are still out because of a fault of their own. */
 const otherAdviceFields = ({ cause, alsoSeen, open }: Incident): LabelledField[] =>
   alsoSeen
     .filter(
@@ -156,18 +156,23 @@ const impactField = (impact: readonly string[]): LabelledField[] =>
 export const textField = (label: string, text: string | undefined): LabelledField[] =>
   text ? [{ label, text }] : [];
 
-/** The advice without the recording script, which {@link nextTimeBlocks} shows. */
+/**
+ * Returns the advice without the script that records the next occurrence. {@link nextTimeBlocks} shows that.
+ */
 export function adviceField({ fix, steps }: IncidentCause): LabelledField[] {
   if (fix === undefined) return [];
   const label = t('What to do');
-  const now = steps?.filter(({ forNextTime }) => !forNextTime);
-  if (!now) return [{ label, text: fix }];
-  return now.length === 0
+  const immediateSteps = steps?.filter(({ forNextTime }) => !forNextTime);
+  if (!immediateSteps) return [{ label, text: fix }];
+  return immediateSteps.length === 0
     ? [{ label, text: t('Record the next occurrence, because these logs do not show the cause.') }]
-    : [{ label, text: sentences(...now.map(({ words }) => words)), steps: now }];
+    : [{ label, text: sentences(...immediateSteps.map(({ words }) => words)), steps: immediateSteps }];
 }
 
-/** The recording script of the first cause that has one. It is long, so it belongs at the end of an answer. */
+/**
+ * Lays out the script that records the next occurrence, from the first cause that has one. It is long, so it
+ * belongs at the end of an answer.
+ */
 export function nextTimeBlocks(findings: readonly { readonly cause: IncidentCause }[]): OutputBlock[] {
   const step = findings.flatMap(({ cause }) => cause.steps ?? []).find(({ forNextTime }) => forNextTime);
   return step ? [{ heading: t('What to record') }, { step }] : [];
@@ -178,12 +183,12 @@ export const evidenceField = (lines: readonly IncidentLine[], layout: OutputStyl
     ? []
     : [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, layout)) }];
 
-export const placeName = ({ uri, line }: LineLocation, { nameOf }: OutputStyle): string =>
+export const locationText = ({ uri, line }: LineLocation, { nameOf }: OutputStyle): string =>
   `${nameOf(uri)}:${line + 1}`;
 
 /** Quotes a line without its level, which GC logs and packets do not have. */
-export const evidenceQuote = (line: ShownLine, layout: OutputStyle): Quote => ({
-  place: placeName(line, layout),
+export const evidenceQuote = (line: DisplayLine, layout: OutputStyle): Quote => ({
+  place: locationText(line, layout),
   count: line.count,
   text: line.text,
   isDecoded: line.decoded,

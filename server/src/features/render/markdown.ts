@@ -7,61 +7,64 @@ import {
   type Entry,
   type LabelledField,
   type Page,
-  partsOf,
-  writeSentence,
+  splitAtException,
+  renderSentence,
 } from './blocks.ts';
 import { quoteTable, type Table } from './tables.ts';
 
 /** Writes a page as Markdown, without its picture. `level` is the heading level of the title. */
 export const asMarkdown = ({ title, blocks }: Page, level = 1): string =>
-  `${[headingOf(title, level), ...blocks.flatMap((block) => blockOf(block, level + 1))].join('\n\n')}\n`;
+  `${[renderHeading(title, level), ...blocks.flatMap((block) => renderBlock(block, level + 1))].join('\n\n')}\n`;
 
-const sentence = (text: string): string => writeSentence(text, escapeMarkdown, inlineCode);
+const sentence = (text: string): string => renderSentence(text, escapeMarkdown, inlineCode);
 
-const headingOf = (text: string, level: number): string =>
+const renderHeading = (text: string, level: number): string =>
   `${'#'.repeat(level)} ${sentence(text.replaceAll('  ', ' · '))}`;
 
-function blockOf(block: OutputBlock, level: number): string[] {
+function renderBlock(block: OutputBlock, level: number): string[] {
   if ('svg' in block) return [];
-  if ('heading' in block) return [headingOf(block.heading, level)];
-  if ('summary' in block) return [block.summary.map((field) => `- ${fieldOf(field, '  ')}`).join('\n')];
+  if ('heading' in block) return [renderHeading(block.heading, level)];
+  if ('summary' in block) return [block.summary.map((field) => `- ${renderField(field, '  ')}`).join('\n')];
   if ('appendix' in block)
-    return [headingOf(block.appendix, level), ...block.blocks.flatMap((part) => blockOf(part, level + 1))];
-  if ('entry' in block) return entryOf(block.entry, level + 1);
-  if ('step' in block) return [stepOf(block.step)];
+    return [
+      renderHeading(block.appendix, level),
+      ...block.blocks.flatMap((part) => renderBlock(part, level + 1)),
+    ];
+  if ('entry' in block) return renderEntry(block.entry, level + 1);
+  if ('step' in block) return [renderStep(block.step)];
   if ('text' in block) return [sentence(block.text)];
   if ('code' in block) return [inlineCode(block.code)];
   if ('list' in block) return [block.list.map((text) => `- ${sentence(text)}`).join('\n')];
-  return [tableOf('quotes' in block ? quoteTable(block.quotes) : block)];
+  return [renderTable('quotes' in block ? quoteTable(block.quotes) : block)];
 }
 
-const entryOf = ({ lead, title, text, fields }: Entry, level: number): string[] => [
-  ...(lead === '' ? [] : [headingOf(`${lead} · ${title}`, level)]),
+const renderEntry = ({ lead, title, text, fields }: Entry, level: number): string[] => [
+  ...(lead === '' ? [] : [renderHeading(`${lead} · ${title}`, level)]),
   ...(text === '' ? [] : [sentence(text)]),
-  ...fields.map((field) => fieldOf(field)),
+  ...fields.map((field) => renderField(field)),
 ];
 
-function fieldOf(field: LabelledField, indent = ''): string {
+function renderField(field: LabelledField, indent = ''): string {
   const label = `**${escapeMarkdown(field.label)}:**`;
-  if ('quotes' in field) return `${label}\n\n${tableOf(quoteTable(field.quotes))}`;
+  if ('quotes' in field) return `${label}\n\n${renderTable(quoteTable(field.quotes))}`;
   if (field.list)
     return [`${label}\n`, ...field.list.map((item) => `${indent}- ${sentence(item)}`)].join('\n');
-  const steps = field.steps?.map(stepOf) ?? [sentence(field.text)];
+  const steps = field.steps?.map(renderStep) ?? [sentence(field.text)];
   if (steps.length === 1) return `${label} ${steps.join('')}`;
   return [`${label}\n`, ...steps.map((step, index) => `${indent}${index + 1}. ${step}`)].join('\n');
 }
 
-const stepOf = (step: Step): string =>
+const renderStep = (step: Step): string =>
   sentence(stepText(step)) + (step.command === undefined ? '' : ` ${inlineCode(step.command)}`);
 
-const tableOf = ({ columns, rows }: Table): string =>
-  [columns.map(escapeMarkdown), columns.map(() => '---'), ...rows.map((cells) => cells.map(cellOf))]
+const renderTable = ({ columns, rows }: Table): string =>
+  [columns.map(escapeMarkdown), columns.map(() => '---'), ...rows.map((cells) => cells.map(renderCell))]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n');
 
 const codeInCell = (text: string): string => inlineCode(text).replaceAll('|', '\\|');
 
-function cellOf(cell: Cell): string {
-  if (typeof cell === 'string') return writeSentence(cell, escapeMarkdown, codeInCell);
-  return 'time' in cell ? cell.time : partsOf(cell.code).map(codeInCell).join(' ');
+function renderCell(cell: Cell): string {
+  if (typeof cell === 'string') return renderSentence(cell, escapeMarkdown, codeInCell);
+  return 'time' in cell ? cell.time : splitAtException(cell.code).map(codeInCell).join(' ');
 }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Cell, placeAndCount, type Quote } from './blocks.ts';
+import { type Cell, locationAndCount, type Quote } from './blocks.ts';
 
 export interface Table {
   readonly columns: readonly string[];
@@ -12,7 +12,7 @@ export const quoteTable = (quotes: readonly Quote[]): Table => ({
   rows: quotes.map((quote) => [
     { time: quote.time ?? '' },
     quote.note ?? '',
-    { code: placeAndCount(quote) },
+    { code: locationAndCount(quote) },
     { code: quote.text },
   ]),
 });

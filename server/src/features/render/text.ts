@@ -2,7 +2,7 @@ import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { type OutputBlock, type Cell, type Entry, placeAndCount, type Quote } from './blocks.ts';
+import { type OutputBlock, type Cell, type Entry, locationAndCount, type Quote } from './blocks.ts';
 
 /** The column at which our sentences wrap. Log lines never wrap. */
 const WIDTH = 120;
@@ -12,11 +12,11 @@ const DELTA_WIDTH = 10;
 /** Writes blocks for a terminal. */
 export function asText(blocks: readonly OutputBlock[]): string {
   const lines = blocks.flatMap((block, index) => {
-    const isApart =
+    const needsBlankLine =
       'heading' in block ||
       'summary' in block ||
       ('entry' in block && block.entry.lead !== '' && !('heading' in (blocks[index - 1] ?? {})));
-    return [...(isApart && index > 0 ? [''] : []), ...linesOf(block)];
+    return [...(needsBlankLine && index > 0 ? [''] : []), ...linesOf(block)];
   });
   return `${lines.map((line) => visibleText(line).trimEnd()).join('\n')}\n`;
 }
@@ -24,7 +24,7 @@ export function asText(blocks: readonly OutputBlock[]): string {
 function linesOf(block: OutputBlock): string[] {
   if ('svg' in block || 'appendix' in block) return [];
   if ('summary' in block)
-    return block.summary.flatMap((field) => ('text' in field ? wrapped('', field.text, '  ') : []));
+    return block.summary.flatMap((field) => ('text' in field ? wrapText('', field.text, '  ') : []));
   if ('heading' in block) return [block.heading];
   if ('entry' in block) return entryLines(block.entry);
   if ('step' in block) return stepLines([block.step], '  ', '  ');
@@ -38,27 +38,33 @@ function linesOf(block: OutputBlock): string[] {
 function entryLines({ lead, title, text, fields }: Entry): string[] {
   const indent = lead === '' ? '  ' : '   ';
   const width = Math.max(0, ...fields.map(({ label }) => textWidth(label))) + 2;
-  const below = indent + ' '.repeat(width);
+  const continuationIndent = indent + ' '.repeat(width);
   return [
-    ...wrapped(`${lead}  `, text || title, indent),
+    ...wrapText(`${lead}  `, text || title, indent),
     ...fields.flatMap((field) => {
       const label = indent + padToWidth(field.label, width);
       if ('quotes' in field)
-        return quoteLines(field.quotes).map((line, index) => (index === 0 ? label : below) + line);
+        return quoteLines(field.quotes).map(
+          (line, index) => (index === 0 ? label : continuationIndent) + line,
+        );
       if (field.list)
-        return field.list.flatMap((item, index) => wrapped(index === 0 ? label : below, item, below));
-      return field.steps ? stepLines(field.steps, label, below) : wrapped(label, field.text, below);
+        return field.list.flatMap((item, index) =>
+          wrapText(index === 0 ? label : continuationIndent, item, continuationIndent),
+        );
+      return field.steps
+        ? stepLines(field.steps, label, continuationIndent)
+        : wrapText(label, field.text, continuationIndent);
     }),
   ];
 }
 
-/** A command has a line of its own and never wraps, so that it can be copied. */
-const stepLines = (steps: readonly Step[], label: string, below: string): string[] =>
+/** Writes the steps of advice. A command has a line of its own and never wraps, so that it can be copied. */
+const stepLines = (steps: readonly Step[], label: string, continuationIndent: string): string[] =>
   steps.flatMap((step, index) => {
     const number = steps.length > 1 ? `${index + 1}. ` : '';
-    const indent = below + ' '.repeat(number.length);
+    const indent = continuationIndent + ' '.repeat(number.length);
     return [
-      ...wrapped((index === 0 ? label : below) + number, stepText(step), indent),
+      ...wrapText((index === 0 ? label : continuationIndent) + number, stepText(step), indent),
       ...(step.command === undefined ? [] : [`${indent}$ ${step.command}`]),
     ];
   });
@@ -67,7 +73,7 @@ const stepLines = (steps: readonly Step[], label: string, below: string): string
 function quoteLines(quotes: readonly Quote[]): string[] {
   return quotes.flatMap((quote) => {
     const { time = '', note, brief, text } = quote;
-    const line = `${placeAndCount(quote)}  ${text}`;
+    const line = `${locationAndCount(quote)}  ${text}`;
     return note === undefined
       ? [brief ? `${line}  ← ${brief}` : line]
       : [
@@ -100,12 +106,12 @@ function tableLines(rows: readonly (readonly Cell[])[]): string[] {
  * Text that must not wrap: a word with its quotation, so that grep finds it, or a number with its unit.
  * Chinese wraps after punctuation.
  */
-const UNBROKEN = /(?:“[^”]*”?|\d (?:ms|s|min|h|[KMG]B)\b|[^ “，。；])+[，。；]* *|[ ，。；]+/g;
+const UNBREAKABLE = /(?:“[^”]*”?|\d (?:ms|s|min|h|[KMG]B)\b|[^ “，。；])+[，。；]* *|[ ，。；]+/g;
 
-function wrapped(first: string, text: string, indent: string): string[] {
+function wrapText(firstPrefix: string, text: string, indent: string): string[] {
   const lines: string[] = [];
-  let line = first;
-  for (const [index, word] of (text.match(UNBROKEN) ?? []).entries()) {
+  let line = firstPrefix;
+  for (const [index, word] of (text.match(UNBREAKABLE) ?? []).entries()) {
     if (index > 0 && textWidth(line + word.trimEnd()) > WIDTH) {
       lines.push(line);
       line = indent;

@@ -31,12 +31,12 @@ export function appendixOf(report: Report, layout: OutputStyle): OutputBlock {
       ...listSection(
         t('Servers'),
         servers.map((server) =>
-          inEnsemble(server, t('{0}: {1}', headingOf(server), rolesInText(server.roles, time))),
+          inEnsemble(server, t('{0}: {1}', serverHeading(server), rolesText(server.roles, time))),
         ),
       ),
       ...listSection(
         t('GC pauses by server'),
-        report.pauses.map((pauses) => inEnsemble(pauses, pausesInText(pauses, time))),
+        report.pauses.map((pauses) => inEnsemble(pauses, pausesText(pauses, time))),
       ),
       ...listSection(t('Connections'), report.connections.map(capitalised)),
       ...(report.incidents.length > 0 ? otherKeyLines(report, layout) : []),
@@ -60,34 +60,36 @@ function clockSection({ clocks }: Report, nameOf: OutputStyle['nameOf']): Output
       ];
 }
 
-function pausesInText({ node, words, count, longest }: ReportedPauses, time: OutputStyle['time']): string {
-  const text = longest ? longestInText(count, lengthOf(longest), time(longest.from), longest.text) : words;
+function pausesText({ node, words, count, longest }: ReportedPauses, time: OutputStyle['time']): string {
+  const text = longest
+    ? longestPauseText(count, durationText(longest), time(longest.from), longest.text)
+    : words;
   return node === undefined ? text : t('{0}: {1}', node, text);
 }
 
-const longestInText = (count: number, length: string, time: string, text: string): string =>
+const longestPauseText = (count: number, length: string, time: string, text: string): string =>
   count === 1
     ? t('1 pause over 50 ms ({0} at {1}, {2})', length, time, text)
     : t('{0} pauses over 50 ms (longest {1} at {2}, {3})', count, length, time, text);
 
 /** Formats the length of a span: `12.9 s`. */
-export const lengthOf = ({ from, to }: { readonly from: number; readonly to: number }): string =>
+export const durationText = ({ from, to }: { readonly from: number; readonly to: number }): string =>
   formatSpan(to - from < 1000 ? to - from : Math.round((to - from) / 100) * 100);
 
 /** The key lines of all servers that no incident or problem quotes, in time order. */
 export function otherKeyLines({ incidents, problems, servers }: Report, layout: OutputStyle): OutputBlock[] {
-  const shown = new Set(
+  const alreadyQuoted = new Set(
     [...incidents, ...problems].flatMap(({ lines }) => lines.map(({ uri, line }) => `${uri}:${line}`)),
   );
   const quotes = servers
     .flatMap(({ lines }) => lines)
-    .filter(({ uri, line }) => !shown.has(`${uri}:${line}`))
+    .filter(({ uri, line }) => !alreadyQuoted.has(`${uri}:${line}`))
     .sort((a, b) => a.instant - b.instant)
     .map((line) => evidenceQuote(line, layout));
   return quoteSection(t('Other key lines'), quotes);
 }
 
-const headingOf = (server: ReportedServer): string =>
+const serverHeading = (server: ReportedServer): string =>
   [
     ...new Set([
       server.myid === undefined
@@ -103,15 +105,15 @@ const headingOf = (server: ReportedServer): string =>
 /** The maximum number of roles in one sentence. */
 const MAX_ROLES = 12;
 
-function rolesInText(roles: ReportedServer['roles'], time: (at: number) => string): string {
+function rolesText(roles: ReportedServer['roles'], time: (at: number) => string): string {
   if (roles.every(({ role }) => role === 'unknown'))
     return t('Its role during this time is not in the logs.');
-  const words = roles.slice(0, MAX_ROLES).map(({ role, from, serving }, index) => {
+  const roleTexts = roles.slice(0, MAX_ROLES).map(({ role, from, serving }, index) => {
     const isWaiting = !serving && ['leading', 'following', 'observing'].includes(role);
-    const what = isWaiting ? t('{0} (not yet serving clients)', roleLabel(role)) : roleLabel(role);
-    return index === 0 ? what : t('{0} from {1}', what, time(from));
+    const label = isWaiting ? t('{0} (not yet serving clients)', roleLabel(role)) : roleLabel(role);
+    return index === 0 ? label : t('{0} from {1}', label, time(from));
   });
-  const more = roles.length - words.length;
-  if (more > 0) words.push(t('and {0} more role changes', more));
-  return t('{0}.', capitalised(words.join(t('; '))));
+  const more = roles.length - roleTexts.length;
+  if (more > 0) roleTexts.push(t('and {0} more role changes', more));
+  return t('{0}.', capitalised(roleTexts.join(t('; '))));
 }

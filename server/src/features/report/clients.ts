@@ -25,7 +25,8 @@ export function clientSection(
     })
     .filter(({ disruptions }) => disruptions.length > 0)
     .sort((a, b) => (a.disruptions[0]?.from ?? 0) - (b.disruptions[0]?.from ?? 0));
-  const heading = countOf(others) < countOf(clients) ? t('Other affected clients') : t('Affected clients');
+  const heading =
+    disruptionCount(others) < disruptionCount(clients) ? t('Other affected clients') : t('Affected clients');
   const rows = others.map(({ name, disruptions }) => [
     name,
     { time: time(Math.min(...disruptions.map(({ from }) => from))) },
@@ -49,7 +50,7 @@ export function clientSection(
   return rows.length === 0 ? [] : [{ heading }, { columns, rows }];
 }
 
-const countOf = (clients: Report['clients']): number =>
+const disruptionCount = (clients: Report['clients']): number =>
   clients.flatMap(({ disruptions }) => disruptions).length;
 
 function listFirstFew(texts: readonly string[]): string {

@@ -22,17 +22,17 @@ export async function lostConnections(
 ): Promise<string[]> {
   if (cluster.logs.some(({ log }) => log.recognition.format.id === 'capture')) return [];
   const hasSocketStatistics = cluster.logs.some(({ log }) => log.dialect.connections?.reader);
-  const verdicts: string[] = [];
+  const descriptions: string[] = [];
   for (const server of cluster.servers) {
     const lost = troublesBetween(server, span).find(({ category }) => category === 'leader-silence');
     if (!lost) continue;
-    verdicts.push(
+    descriptions.push(
       hasSocketStatistics
         ? await retransmissionsText(server, lost, cluster, control)
         : t('{0} lost its leader. The logs contain no network data for that connection.', serverName(server)),
     );
   }
-  return verdicts;
+  return descriptions;
 }
 
 async function retransmissionsText(
@@ -55,10 +55,10 @@ async function retransmissionsText(
     { end, peer, at },
     control,
   );
-  const rises = around.connections.flatMap(({ sides }) =>
+  const increases = around.connections.flatMap(({ sides }) =>
     sides.flatMap(({ retransmitted }) => retransmitted),
   );
-  const segments = rises.filter(({ from }) => from <= at).reduce((sum, { by }) => sum + by, 0);
+  const segments = increases.filter(({ from }) => from <= at).reduce((sum, { by }) => sum + by, 0);
   return t(
     '{0} lost its leader after TCP retransmissions on the connection between {2} and {3} (count: {1}; the first was {4} before the loss).',
     serverName(server),

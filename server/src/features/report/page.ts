@@ -15,18 +15,18 @@ import {
   summaryFields,
 } from '../render/findingBlocks.ts';
 import {
-  countsOf,
+  countTexts,
   zoneCaption,
   incidentEntry,
   type OutputStyle,
-  layoutIn,
+  outputStyleFor,
   nextTimeBlocks,
   omissionBlocks,
   problemEntry,
   quoteSection,
 } from '../render/incidentBlocks.ts';
 import { maskedNote } from '../render/secrets.ts';
-import { appendixOf, lengthOf, otherKeyLines } from './appendix.ts';
+import { appendixOf, durationText, otherKeyLines } from './appendix.ts';
 import { clientSection } from './clients.ts';
 import { withShortPaths } from './paths.ts';
 import { drawPicture } from './picture.ts';
@@ -38,16 +38,16 @@ import { occurrenceTables, overviewOf } from './recurring.ts';
  * `pathOf` gives the display path of a uri. The page hides the folder `home`, which defaults to the user's
  * home folder.
  */
-export function pageOf(found: Report, pathOf: (uri: string) => string, home?: string): Page {
-  const { report, nameOf } = withShortPaths(found, pathOf, home);
+export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string, home?: string): Page {
+  const { report, nameOf } = withShortPaths(fullReport, pathOf, home);
   const { incidents, servers, zone, from, to, sections = [report] } = report;
   const time = timeFormatter(report);
   const layout: OutputStyle = { nameOf, time, moment: time, explains: true };
-  const [only] = incidents.length === 1 ? incidents : [];
-  const entry = only && incidentEntry(only, layout);
+  const [singleIncident] = incidents.length === 1 ? incidents : [];
+  const entry = singleIncident && incidentEntry(singleIncident, layout);
   const [problem] = incidents.length === 0 && report.problems.length === 1 ? report.problems : [];
   const shownEntry = entry ?? (problem && problemEntry(problem, layout, ''));
-  // The only incident or problem is described at the top, below any problem that matters more.
+  // A single incident or problem is described in the summary, below any problem that is more serious.
   const summary = [
     ...(shownEntry
       ? summaryFields(report).slice(
@@ -62,13 +62,15 @@ export function pageOf(found: Report, pathOf: (uri: string) => string, home?: st
         ]
       : []),
   ];
-  const began = only && t('began at {0}', time(only.from));
-  const second = (at: number): string => formatMoment(at as Instant, zone).replace(/\.\d+ .*/, '');
-  const until = second(to).replace(second(from).slice(0, 11), '');
+  const began = singleIncident && t('began at {0}', time(singleIncident.from));
+  const formatToSecond = (at: number): string => formatMoment(at as Instant, zone).replace(/\.\d+ .*/, '');
+  const until = formatToSecond(to).replace(formatToSecond(from).slice(0, 11), '');
   const scope = [
-    ...countsOf({ ...report, servers: servers.length }),
+    ...countTexts({ ...report, servers: servers.length }),
     // Lines without dates cover no time.
-    ...(to === 0 ? [] : [t('{0} to {1}', second(from), until), ...(began ? [began] : []), zoneCaption(zone)]),
+    ...(to === 0
+      ? []
+      : [t('{0} to {1}', formatToSecond(from), until), ...(began ? [began] : []), zoneCaption(zone)]),
   ];
   return {
     title: titleOf(report),
@@ -79,8 +81,8 @@ export function pageOf(found: Report, pathOf: (uri: string) => string, home?: st
       ...sections.flatMap((section) => [
         ...(report.sections ? [{ heading: t('Ensemble {0}', section.ensembles[0]?.name ?? '') }] : []),
         ...(section.servers.length > 0 ? [{ svg: drawPicture({ ...section, zone }) }] : []),
-        ...(only && section.incidents.length > 0
-          ? onlyIncident(only, entry?.fields ?? [], layout)
+        ...(singleIncident && section.incidents.length > 0
+          ? singleIncidentBlocks(singleIncident, entry?.fields ?? [], layout)
           : incidentSection(section, layout, sections.length > 1)),
         ...(problem && section.problems.length > 0
           ? evidenceSection(shownEntry?.fields ?? [])
@@ -98,9 +100,9 @@ export function pageOf(found: Report, pathOf: (uri: string) => string, home?: st
 }
 
 /** Lays out only the incidents of a report, for pasting into a ticket. */
-export function ticketOf(found: Report, pathOf: (uri: string) => string): Page {
-  const { report, nameOf } = withShortPaths(found, pathOf);
-  const layout = layoutIn(report.zone, nameOf);
+export function reportTicketOf(fullReport: Report, pathOf: (uri: string) => string): Page {
+  const { report, nameOf } = withShortPaths(fullReport, pathOf);
+  const layout = outputStyleFor(report.zone, nameOf);
   const { incidents, notes } = report;
   const blocks = incidents.map((incident) => ({
     entry: incidentEntry(incident, layout),
@@ -134,7 +136,7 @@ const evidenceSection = (fields: readonly LabelledField[]): OutputBlock[] =>
  * Adds what the summary leaves out: the evidence, and a table of outages if there are several or an end is
  * unknown.
  */
-function onlyIncident(
+function singleIncidentBlocks(
   { outages, open }: ReportedIncident,
   fields: readonly LabelledField[],
   { time }: OutputStyle,
@@ -146,7 +148,7 @@ function onlyIncident(
       serverName({ node, myid }),
       { time: time(from) },
       (endUnknown ?? isOpen) ? t('unknown') : { time: time(to) },
-      endUnknown ? t('unknown') : `${isOpen ? '≥ ' : ''}${lengthOf({ from, to })}`,
+      endUnknown ? t('unknown') : `${isOpen ? '≥ ' : ''}${durationText({ from, to })}`,
       how,
     ];
   });
@@ -175,7 +177,7 @@ function timeFormatter({ from, to, zone }: Report): (at: number) => string {
   };
 }
 
-const MAX_LENGTH = 140;
+const MAX_TITLE_LENGTH = 140;
 
 /** Returns the first entry of the summary, without the sentences that would make the title too long. */
 function titleOf({ summary: [first], omissions, incidents, problems }: Report): string {
@@ -186,6 +188,6 @@ function titleOf({ summary: [first], omissions, incidents, problems }: Report): 
     0,
     incidents.length + problems.length === 1 ? 1 : undefined,
   );
-  while (sentences.length > 1 && paragraph(sentences).length > MAX_LENGTH) sentences.pop();
+  while (sentences.length > 1 && paragraph(sentences).length > MAX_TITLE_LENGTH) sentences.pop();
   return paragraph(sentences).replace(/[.。]$/, '');
 }

@@ -5,19 +5,22 @@ import type { Report } from '../../protocol/report.ts';
  * texts with `~`. Uris are unchanged.
  */
 export function withShortPaths(
-  found: Report,
+  fullReport: Report,
   pathOf: (uri: string) => string,
   home = process.env[process.platform === 'win32' ? 'USERPROFILE' : 'HOME'] ?? '',
 ): { report: Report; nameOf: (uri: string) => string } {
   const withoutHome = homeHider(home);
   const separator = home.includes('\\') ? '\\' : '/';
-  const folder = commonFolder([...found.clocks, ...found.unread].map(({ uri }) => pathOf(uri)));
+  const folder = commonFolder([...fullReport.clocks, ...fullReport.unread].map(({ uri }) => pathOf(uri)));
   const nameOf = (uri: string): string => withoutHome(inFolder(pathOf(uri))).replaceAll(separator, '/');
   const inFolder = (path: string): string => (path.startsWith(folder) ? path.slice(folder.length) : path);
-  const shortened = (note: string): string =>
+  const withRelativePaths = (note: string): string =>
     folder === '' ? note : note.split(' ').map(inFolder).join(' ');
-  const [notes, omissions] = [found.notes.map(shortened), found.omissions?.map(shortened)];
-  const text = JSON.stringify({ ...found, notes, omissions }, (key, value: unknown) =>
+  const [notes, omissions] = [
+    fullReport.notes.map(withRelativePaths),
+    fullReport.omissions?.map(withRelativePaths),
+  ];
+  const text = JSON.stringify({ ...fullReport, notes, omissions }, (key, value: unknown) =>
     typeof value === 'string' && key !== 'uri' ? withoutHome(value) : value,
   );
   return { report: JSON.parse(text) as Report, nameOf };

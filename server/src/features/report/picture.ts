@@ -34,22 +34,22 @@ type Scale = (at: number) => number;
  * Colours come from the page's variables, and each state also has a pattern or a frame.
  */
 export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = 'roomy'): string {
-  const lane = LANE_HEIGHTS[size];
+  const laneHeight = LANE_HEIGHTS[size];
   const { from, to, servers, incidents } = report;
   const scale: Scale = (at) =>
     NAMES_WIDTH +
     ((Math.min(to, Math.max(from, at)) - from) / Math.max(1, to - from)) * (WIDTH - NAMES_WIDTH);
-  const height = HEADER_HEIGHT + servers.length * lane + 26;
-  let freeFrom = 0;
+  const height = HEADER_HEIGHT + servers.length * laneHeight + 26;
+  let nextFreeX = 0;
   const bands = incidents.map((incident) => {
     const x = scale(incident.from);
     const width = Math.max(MIN_WIDTH, scale(incident.to) - x);
     const frame = `x="${x.toFixed(1)}" width="${width.toFixed(1)}"`;
     const numberWidth = String(incident.number).length * LETTER_WIDTH + 3;
     const left = Math.min(x, WIDTH - numberWidth);
-    const isFree = incidents.length > 1 && left >= freeFrom;
-    if (isFree) freeFrom = left + numberWidth;
-    const number = isFree
+    const hasRoomForNumber = incidents.length > 1 && left >= nextFreeX;
+    if (hasRoomForNumber) nextFreeX = left + numberWidth;
+    const number = hasRoomForNumber
       ? `<text x="${left.toFixed(1)}" y="${HEADER_HEIGHT - 16}" font-weight="600">${incident.number}</text>`
       : '';
     return `<g><title>${escapeHtml(incident.words)}</title>${number}<rect ${frame} y="${HEADER_HEIGHT - 8}" height="${height - HEADER_HEIGHT - 18}" fill="var(--still)" opacity=".09"/><rect ${frame} y="${HEADER_HEIGHT - 12}" height="4" fill="var(--still)"/></g>`;
@@ -58,8 +58,8 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
 <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="2" height="6" fill="var(--away)"/></pattern>
 <pattern id="down" width="8" height="8" patternUnits="userSpaceOnUse"><path d="M0 0L8 8M8 0L0 8" stroke="var(--away)"/></pattern></defs>
 ${bands.join('\n')}
-${axisOf(report, scale, height - 22)}
-${servers.map((server, index) => laneOf(server, scale, HEADER_HEIGHT + index * lane, size === 'compact')).join('\n')}
+${drawAxis(report, scale, height - 22)}
+${servers.map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact')).join('\n')}
 ${legend()}
 </svg>`;
 }
@@ -71,7 +71,7 @@ const FILLS: Readonly<Record<string, string>> = {
   observing: 'var(--follower)',
 };
 
-function laneOf(
+function drawLane(
   { node, myid, roles, still, lines }: PictureLane,
   scale: Scale,
   y: number,
@@ -93,8 +93,8 @@ function laneOf(
     .filter(({ role }) => role !== 'unknown')
     .map(({ from, to, role, serving }) => {
       const fill = serving ? FILLS[role] : role === 'down' ? 'url(#down)' : 'url(#away)';
-      const what = serving ? roleLabel(role) : t('{0}, not serving', roleLabel(role));
-      const words = t('{0} for {1}', what, formatSpan(to - from));
+      const roleText = serving ? roleLabel(role) : t('{0}, not serving', roleLabel(role));
+      const words = t('{0} for {1}', roleText, formatSpan(to - from));
       return box(from, to, y, BAND_HEIGHT, `fill="${fill ?? 'url(#away)'}"`, words);
     });
   const pauseBars = still.map(({ from, to, words }) => {
@@ -116,30 +116,31 @@ function laneOf(
     ),
   );
   const name = myid === undefined ? node : t('Server {0}', myid);
-  const below =
+  const hostLabel =
     myid === undefined || isCompact
       ? ''
-      : `<text y="${y + 22}" font-size="11" fill="var(--soft)">${escapeHtml(shortened(node))}</text>`;
-  return `<text y="${y + (below ? 9 : 13)}">${escapeHtml(shortened(name))}</text>${below}${[...bands, ...pauseBars, ...marks].join('')}`;
+      : `<text y="${y + 22}" font-size="11" fill="var(--soft)">${escapeHtml(shortenName(node))}</text>`;
+  return `<text y="${y + (hostLabel ? 9 : 13)}">${escapeHtml(shortenName(name))}</text>${hostLabel}${[...bands, ...pauseBars, ...marks].join('')}`;
 }
 
-/** Host names differ at their start or at their end. */
-const shortened = (name: string): string =>
+/** Shortens a host name in the middle, because names may differ at either end. */
+const shortenName = (name: string): string =>
   name.length > 20 ? `${name.slice(0, 10)}…${name.slice(-9)}` : name;
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
-const STEPS = [
+const TICK_INTERVALS = [
   ...[0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30].map((seconds) => seconds * SECOND),
   ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE),
   ...[1, 2, 3, 6, 12, 24, 48, 168].map((hours) => hours * HOUR),
 ];
 const MAX_TICKS = 8;
 
-function axisOf({ from, to, zone }: Picture, scale: Scale, y: number): string {
+function drawAxis({ from, to, zone }: Picture, scale: Scale, y: number): string {
   const step =
-    STEPS.find((candidate) => (to - from) / candidate <= MAX_TICKS) ?? Math.ceil((to - from) / MAX_TICKS);
+    TICK_INTERVALS.find((candidate) => (to - from) / candidate <= MAX_TICKS) ??
+    Math.ceil((to - from) / MAX_TICKS);
   const shift = offsetMinutes(zone, from) * MINUTE;
   const ticks: string[] = [];
   for (let at = Math.ceil((from + shift) / step) * step - shift; at <= to; at += step) {
@@ -164,11 +165,10 @@ const LEGEND_ENTRIES = [
   ['key line', 'fill="var(--mark)"'],
 ] as const;
 
-/** Width of one legend entry. */
-const LEGEND_STEP = 130;
+const LEGEND_ENTRY_WIDTH = 130;
 
 const legend = (): string =>
   LEGEND_ENTRIES.map(
     ([words, style], index) =>
-      `<rect x="${NAMES_WIDTH + index * LEGEND_STEP}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_STEP}" y="16" fill="var(--soft)">${t(words)}</text>`,
+      `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(words)}</text>`,
   ).join('');

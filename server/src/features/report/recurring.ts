@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Report, ReportedIncident } from '../../protocol/report.ts';
 import type { OutputBlock } from '../render/blocks.ts';
-import { type OutputStyle, placeName } from '../render/incidentBlocks.ts';
+import { type OutputStyle, locationText } from '../render/incidentBlocks.ts';
 import { groupByCause } from './causes.ts';
 
 /** With more incidents than this, an overview by cause comes first. */
@@ -45,7 +45,7 @@ export const occurrenceTables = ({ recurrences, incidents }: Report, layout: Out
         { time: layout.time(from) },
         title,
         effect,
-        at ? { code: placeName(at, layout) } : '',
+        at ? { code: locationText(at, layout) } : '',
       ];
     });
     const columns = ['', t('Start'), t('Cause'), t('Impact'), t('Line')];

@@ -26,7 +26,7 @@ import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { summarise } from '../findings/summary.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
 import { withLaterOmissions } from '../incidents/omissions.ts';
-import { forReaders } from '../render/forReaders.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
@@ -34,14 +34,14 @@ import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
 
 /** The margin before and after an incident: a share of its length, with a minimum. */
-const AROUND = 0.15;
-const MIN_AROUND_MS = 1_000;
+const MARGIN_SHARE = 0.15;
+const MIN_MARGIN_MS = 1_000;
 
 /**
  * Builds a report: what happened, what each server logged, and the evidence. Rejects with {@link
  * CannotAnswer} or the signal's reason.
  */
-export async function report(
+export async function buildReport(
   snapshot: Snapshot,
   about: ReportSubject,
   control: TaskControl = {},
@@ -61,19 +61,26 @@ export async function report(
   for (const part of parts) {
     const { cluster } = await findIncidents(part, control);
     const isOwn = ({ ensemble }: ReportedIncident): boolean => ensemble === cluster.ensemble.name;
-    const isAsked = requested ? isOwn(requested) : parts.length === 1 || covers(cluster, about);
+    const isRequested = requested ? isOwn(requested) : parts.length === 1 || covers(cluster, about);
     const span =
-      isAsked && (requested ? around(requested) : spanOf(about, cluster.span ?? spanOfProblems(all)));
+      isRequested &&
+      (requested ? spanAround(requested) : clipToLogs(about, cluster.span ?? spanOfProblems(all)));
     if (!span) continue;
     const ownAnswer =
       parts.length === 1 ? all : await incidentsIn(part, all === latest ? {} : requestedSpan, control);
     const ownIncidents = numbered.filter(isOwn);
-    const found = await reportOn(part, span, requested ? [requested] : ownIncidents, ownAnswer, control);
-    const patterns = found.patterns.map((pattern) => {
+    const partReport = await ensembleReport(
+      part,
+      span,
+      requested ? [requested] : ownIncidents,
+      ownAnswer,
+      control,
+    );
+    const patterns = partReport.patterns.map((pattern) => {
       const incident = ownIncidents[pattern.newIn ?? -1];
       return incident ? { ...pattern, newIn: incident.number - 1 } : pattern;
     });
-    reports.push({ ...found, patterns });
+    reports.push({ ...partReport, patterns });
   }
   const [first, ...more] = reports;
   if (!first) throw new CannotAnswer(t('The logs do not cover that time.'));
@@ -84,7 +91,7 @@ const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSu
   span !== undefined && span.from <= to && span.to >= from;
 
 /** Builds the report on one ensemble. */
-async function reportOn(
+async function ensembleReport(
   snapshot: Snapshot,
   span: Interval,
   numbered: readonly ReportedIncident[],
@@ -110,7 +117,7 @@ async function reportOn(
   const inSpan =
     isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, control);
   const recurrences = inSpan.incidents.length === incidents.length ? inSpan.recurrences : [];
-  const found: Report = {
+  const fullReport: Report = {
     ...span,
     summary: summarise({ incidents, problems, recurrences }),
     recurrences,
@@ -121,17 +128,21 @@ async function reportOn(
     patterns: all.patterns.filter(isWithin),
     ensembles: all.ensembles,
     changes: (inSpan.changes ?? []).filter(({ instant: at }) => at >= span.from),
-    servers: cluster.servers.map((server) => serverIn(server, diagnosed, span, serverPauses, evidence)),
+    servers: cluster.servers.map((server) =>
+      toReportedServer(server, diagnosed, span, serverPauses, evidence),
+    ),
     clients: (await clientLanes(snapshot, diagnosed, control))
       .map(({ name, disruptions }) => ({ name, disruptions: disruptions.filter(isWithin) }))
       .filter(({ disruptions }) => disruptions.length > 0),
-    pauses: verdicts.map((verdict) => pausesOf(decidePause(verdict, { ensemblePauses: serverPauses }), span)),
+    pauses: verdicts.map((verdict) =>
+      toReportedPauses(decidePause(verdict, { ensemblePauses: serverPauses }), span),
+    ),
     connections: await lostConnections(cluster, span, control),
-    clocks: cluster.logs.map(clockOf),
+    clocks: cluster.logs.map(toReportedClock),
     ...withLaterOmissions(all, cluster, span),
     unread: all.unread,
   };
-  const { shown, notes } = await forReaders(found, snapshot);
+  const { shown, notes } = await prepareForDisplay(fullReport, snapshot);
   return { ...shown, notes: [...shown.notes, ...notes] };
 }
 
@@ -141,8 +152,8 @@ function requestedIncident(
   all: readonly ReportedIncident[],
 ): ReportedIncident | undefined {
   if (incident === undefined && began === undefined) return undefined;
-  const found = all.find(({ number, from }) => number === incident || from === began);
-  if (found) return found;
+  const match = all.find(({ number, from }) => number === incident || from === began);
+  if (match) return match;
   if (all.length === 0) throw new CannotAnswer(t('No incident found in these logs.'));
   throw new CannotAnswer(
     incident === undefined
@@ -151,9 +162,9 @@ function requestedIncident(
   );
 }
 
-function around({ from, to }: ReportedIncident): Interval {
-  const ms = Math.max(MIN_AROUND_MS, AROUND * (to - from));
-  return { from: instant(from - ms), to: instant(to + ms) };
+function spanAround({ from, to }: ReportedIncident): Interval {
+  const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (to - from));
+  return { from: instant(from - marginMs), to: instant(to + marginMs) };
 }
 
 /**
@@ -169,7 +180,7 @@ function spanOfProblems({ problems }: IncidentsAnswer): Interval | undefined {
   };
 }
 
-function spanOf(about: ReportSubject, span: Interval | undefined): Interval {
+function clipToLogs(about: ReportSubject, span: Interval | undefined): Interval {
   if (!span) throw new CannotAnswer(t('No ZooKeeper server log was found, so there is nothing to report.'));
   const [from, to] = [Math.max(span.from, about.from ?? span.from), Math.min(span.to, about.to ?? span.to)];
   if (from <= to) return { from: instant(from), to: instant(to) };
@@ -177,7 +188,7 @@ function spanOf(about: ReportSubject, span: Interval | undefined): Interval {
   throw new CannotAnswer(t('The logs do not cover that time. They run from {0} to {1}.', first, last));
 }
 
-function serverIn(
+function toReportedServer(
   server: Server,
   { cluster, serverIncidents }: ClusterIncidents,
   span: Interval,
@@ -194,11 +205,11 @@ function serverIn(
     ...(address === undefined ? {} : { address }),
     roles: rolesIn(server, span, serverIncidents),
     still: nodePauses.map(toProtocolPause),
-    lines: linesOf([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),
+    lines: toReportedLines([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),
   };
 }
 
-function pausesOf({ node, words, pauses }: GcVerdict, span: Interval): ReportedPauses {
+function toReportedPauses({ node, words, pauses }: GcVerdict, span: Interval): ReportedPauses {
   const within = pauses.filter(({ from, to }) => to >= span.from && from <= span.to);
   const [longest] = [...within].sort((a, b) => b.to - b.from - (a.to - a.from));
   return {
@@ -210,7 +221,7 @@ function pausesOf({ node, words, pauses }: GcVerdict, span: Interval): ReportedP
 }
 
 /** Returns the distinct lines in time order. */
-function linesOf(
+function toReportedLines(
   candidates: readonly (Highlight | IncidentLine)[],
   logs: readonly DatedLog[],
 ): ReportedLine[] {
@@ -221,20 +232,27 @@ function linesOf(
     const key = `${uri}:${line}`;
     if (!log || lines.has(key)) continue;
     const title = candidate.title === undefined ? {} : { title: candidate.title };
-    lines.set(key, { uri, line, instant: at, written: writtenTime(at as Instant, log), ...title, text });
+    lines.set(key, {
+      uri,
+      line,
+      instant: at,
+      written: originalTimestamp(at as Instant, log),
+      ...title,
+      text,
+    });
   }
   return [...lines.values()].sort((a, b) => a.instant - b.instant);
 }
 
 /** Formats a time as the log wrote it: on its own clock, and with a time zone only if the log has one. */
-function writtenTime(at: Instant, { log, clock }: DatedLog): string {
+function originalTimestamp(at: Instant, { log, clock }: DatedLog): string {
   const baseClock = clock.uncorrected ?? clock;
   const onOwnClock = instant(baseClock.toInstant(clock.toStamp(at)) + baseClock.offsetMs);
   if (log.dialect.timeBase !== 'local') return formatMoment(onOwnClock, clock.zone.name);
   return new Date(clock.toStamp(at)).toISOString().slice(0, -1).replace('T', ' ');
 }
 
-const clockOf = ({ log: { uri }, clock, node }: DatedLog): ReportedClock => ({
+const toReportedClock = ({ log: { uri }, clock, node }: DatedLog): ReportedClock => ({
   uri,
   ...(node === undefined ? {} : { node }),
   zone: clock.zone.name,

@@ -21,27 +21,27 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
       const { leader, out, at, voters: _voters, isReconfigured: _isReconfigured, ...rest } = stretch;
       return {
         ...rest,
-        ...(leader && { leader: nameOf(leader) }),
-        out: out.map(nameOf),
+        ...(leader && { leader: toServerName(leader) }),
+        out: out.map(toServerName),
         title: index < firstWithLeader && stretch.state !== 'unknown' ? t('No leader yet') : titleOf(stretch),
         details:
           index < firstWithLeader && stretch.state !== 'unknown'
             ? t('the servers were starting')
             : detailsOf(stretch, index === stretches.length - 1),
-        ...(at && { at: toProtocolPlace(at) }),
+        ...(at && { at: toRecordLocation(at) }),
         zoneOffsetMinutes: offsetMinutes(zone, stretch.from),
       };
     }),
   };
 }
 
-export const toProtocolPlace = ({ uri, line, byteOffset }: FileLocation): RecordLocation => ({
+export const toRecordLocation = ({ uri, line, byteOffset }: FileLocation): RecordLocation => ({
   uri,
   ...(line === undefined ? {} : { line }),
   byteOffset,
 });
 
-const nameOf = ({ node: { name, myid } }: Member): ServerName => ({
+const toServerName = ({ node: { name, myid } }: Member): ServerName => ({
   node: name,
   ...(myid === undefined ? {} : { myid }),
 });
@@ -77,7 +77,7 @@ function detailsOf(
   isLast: boolean,
 ): string {
   if (state === 'unknown') return t('too few servers have logs for this period');
-  if (state !== 'led') return out.length === 0 ? t('leader election') : outText(out);
+  if (state !== 'led') return out.length === 0 ? t('leader election') : outOfQuorumText(out);
   const next = isReconfigured ? t('until a reconfiguration') : ended && describeEnd(ended);
   const end = isLast ? (ended ? t('until shutdown') : t('until the logs end')) : next;
   return [
@@ -97,7 +97,7 @@ function availabilityText({ fewest, most, untold }: NonNullable<Stretch['served'
 }
 
 /** Formats `server 7 was out of the quorum`. */
-function outText(members: readonly Member[]): string {
+function outOfQuorumText(members: readonly Member[]): string {
   const ids = members.map(({ node }) => String(node.myid ?? node.name));
   const last = ids.pop() ?? '';
   return ids.length === 0

@@ -17,7 +17,7 @@ import { isUnsynced } from '../../workspace/nodes/unsynced.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unreadIn } from '../logs/unread.ts';
-import { clusterHistory, toProtocolPlace } from './cluster.ts';
+import { clusterHistory, toRecordLocation } from './cluster.ts';
 
 /**
  * Answers `logLens.nodes` with the servers in the logs, and their roles over time. Rejects with the signal's
@@ -61,16 +61,16 @@ async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefin
 
 function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, Clock>): Node {
   const ownFacts = node.facts.filter(({ serverId }) => serverId === undefined);
-  const first = (trait: LocatedFact['trait']): string | undefined =>
+  const firstValueOf = (trait: LocatedFact['trait']): string | undefined =>
     valuesOf(ownFacts, trait)[0] ?? node.facts.find((fact) => fact.trait === trait)?.value;
   const serverLog = node.logs.find(({ dialect }) => dialect.catalogue) ?? node.logs[0];
   const zone = serverLog && clocks.get(serverLog.uri)?.zone;
   const numbers = (['tickTime', 'initLimit', 'syncLimit'] as const).flatMap((trait) => {
-    const value = lastOf(ownFacts, trait);
+    const value = lastValueOf(ownFacts, trait);
     return value === undefined ? [] : [[trait, Number(value)] as const];
   });
   const endpoints = (['client', 'quorum', 'election'] as const).flatMap((trait) => {
-    const value = (trait === 'election' ? lastOf(ownFacts, trait) : undefined) ?? first(trait);
+    const value = (trait === 'election' ? lastValueOf(ownFacts, trait) : undefined) ?? firstValueOf(trait);
     return value === undefined ? [] : [[trait, value] as const];
   });
   // The time between quoted lines says nothing about a server's role.
@@ -92,13 +92,13 @@ function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, C
       ...(isDurationUnknown(period, periods[index + 1]) && { durationUnknown: true as const }),
       ...(zone ? { zoneOffsetMinutes: offsetMinutes(zone.name, period.from) } : {}),
     })),
-    ...lastOnWire(periods, zone?.name ?? 'UTC'),
-    conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(toProtocolPlace) })),
+    ...toProtocolLastRole(periods, zone?.name ?? 'UTC'),
+    conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(toRecordLocation) })),
     evidence: node.facts.map(({ trait, value, count, at }) => ({
       what: trait,
       value,
       count,
-      at: toProtocolPlace(at),
+      at: toRecordLocation(at),
     })),
   };
 }
@@ -109,7 +109,7 @@ function toNodeRole({ at, servingFrom, startsAtLastRecord, ...period }: RolePeri
     ...period,
     ...(servingFrom !== undefined && { serves: servingFrom }),
     ...(startsAtLastRecord && { isSilence: true }),
-    ...(at && { at: toProtocolPlace(at) }),
+    ...(at && { at: toRecordLocation(at) }),
   };
 }
 
@@ -125,7 +125,7 @@ const ACTIVE_ROLES = new Set(['leading', 'following', 'observing', 'standalone',
  * Describes the last role: `leader until shutdown`, `follower at the end of its log`, or `down since
  * 2026-11-23 08:20:50.376 +08:00, previously leader`.
  */
-function lastOnWire(periods: readonly RolePeriod[], zone: string): Pick<Node, 'last'> {
+function toProtocolLastRole(periods: readonly RolePeriod[], zone: string): Pick<Node, 'last'> {
   const last = lastRole(periods);
   if (!last) return {};
   const { period, downSince, isStopped } = last;
@@ -142,7 +142,7 @@ function lastOnWire(periods: readonly RolePeriod[], zone: string): Pick<Node, 'l
 }
 
 /** Returns the latest value, because settings can change with a restart. */
-const lastOf = (facts: readonly LocatedFact[], trait: LocatedFact['trait']): string | undefined =>
+const lastValueOf = (facts: readonly LocatedFact[], trait: LocatedFact['trait']): string | undefined =>
   facts.findLast((fact) => fact.trait === trait)?.value;
 
 /** Lists versions in order of appearance. `17.0.15` is left out if a GC log has `17.0.15+6`. */

@@ -22,7 +22,7 @@ export function decodedParts(answer: SessionAnswer, zone: string, maxNameWidth =
   ];
 }
 
-/** Warns that other sessions in the logs have the same Java hash; undefined if none has. */
+/** Warns that other sessions in the logs have the same Java hash. Undefined if none has. */
 export function hashWarning({ logs }: SessionAnswer): string | undefined {
   const count = logs?.sharesHashWith.length ?? 0;
   if (count === 0) return undefined;

@@ -25,7 +25,7 @@ export const MAX_ANALYSED_BYTES = 64 << 20;
 /** Only this many of a session's latest disruptions are described. */
 const MAX_DISRUPTIONS = 50;
 
-export const isSmall = ({ logs }: Snapshot, maxBytes = MAX_ANALYSED_BYTES): boolean =>
+export const isSmallEnoughToAnalyse = ({ logs }: Snapshot, maxBytes = MAX_ANALYSED_BYTES): boolean =>
   logs.reduce((sum, { size }) => sum + size, 0) <= maxBytes;
 
 /**
@@ -39,11 +39,14 @@ export async function incidentsAround(
 ): Promise<ClusterIncidents | undefined> {
   const snapshot = all.around(uri);
   if (snapshot.ensemblesKnown.length > 1) return undefined;
-  return incidentsIfReady(snapshot) ?? (isSmall(snapshot, maxBytes) ? findIncidents(snapshot) : undefined);
+  return (
+    incidentsIfReady(snapshot) ??
+    (isSmallEnoughToAnalyse(snapshot, maxBytes) ? findIncidents(snapshot) : undefined)
+  );
 }
 
 /** Joins a client's session with the servers' lines about it. */
-export function recordsOf(
+export function sessionRecordsOf(
   id: bigint | undefined,
   all: SessionCatalogue | undefined,
   owner?: { readonly client: ClientLog; readonly session: ClientSession },
@@ -66,29 +69,31 @@ export async function withDisruptions(
   );
   const { logs } = answer;
   if (!owner && !logs) return answer;
-  const records = recordsOf(id, logs && (await snapshot.sessions.soon({ waits: false })), owner);
-  const known = { ...answer, ...clientAndTimeout(records) };
-  if (!owner && records.life.length === 0) return { ...known, disruptions: [] };
+  const records = sessionRecordsOf(id, logs && (await snapshot.sessions.soon({ waits: false })), owner);
+  const withClient = { ...answer, ...clientAndTimeout(records) };
+  if (!owner && records.life.length === 0) return { ...withClient, disruptions: [] };
   const incidents = await incidentsAround(records.life[0]?.uri ?? owner?.client.log.uri, snapshot, maxBytes);
-  if (!incidents) return known;
+  if (!incidents) return withClient;
   const all = await disruptionsOf(records, incidents);
-  const found = await withCauses(all.slice(-MAX_DISRUPTIONS), incidents.cluster);
+  const diagnosed = await withCauses(all.slice(-MAX_DISRUPTIONS), incidents.cluster);
   const earlier = all.slice(0, -MAX_DISRUPTIONS);
-  const disruptions = await mapConcurrently(found, 1, (disruption) =>
+  const disruptions = await mapConcurrently(diagnosed, 1, (disruption) =>
     toProtocolDisruption(disruption, incidents.cluster),
   );
-  const last = found.at(-1);
+  const last = diagnosed.at(-1);
   const { words = '', at } = disruptions.at(-1)?.cause ?? {};
   const isExplained = last?.outcome === 'expired' && !last.cause.isSymptom;
   const dropped = owner
-    ? droppedLines(owner.client).map((omission) => omissionText(omission, owner.client.clock.zone.name))
+    ? droppedLineOmissions(owner.client).map((omission) =>
+        omissionText(omission, owner.client.clock.zone.name),
+      )
     : [];
   const omissions = [...(logs?.omissions ?? []), ...dropped];
   const notes = [
     ...new Set([...(logs?.notes ?? []), ...dropped, ...(owner?.client.clock.error?.notes ?? [])]),
   ];
   return {
-    ...known,
+    ...withClient,
     ...(logs && {
       logs: {
         ...logs,
@@ -108,8 +113,8 @@ export async function withDisruptions(
   };
 }
 
-/** Says that the oldest lines of a client's log are missing, if they are. */
-export const droppedLines = ({ name, droppedUntil }: ClientLog): Omission[] =>
+/** Returns an omission if the oldest lines of a client's log were dropped. */
+export const droppedLineOmissions = ({ name, droppedUntil }: ClientLog): Omission[] =>
   droppedUntil === undefined
     ? []
     : [
@@ -144,7 +149,7 @@ export async function toProtocolDisruption(
   const { from, to, outcome, cause, client } = disruption;
   const { id, kind, certainty, text, label, servers, knownBug, since = from } = cause;
   const { sentences, impact, fix, ephemerals, evidence } = await describeDisruption(disruption, cluster);
-  const deciding = cause.evidence.find((line) => line !== undefined);
+  const decidingLine = cause.evidence.find((line) => line !== undefined);
   return {
     from: Math.round(since),
     to,
@@ -155,7 +160,7 @@ export async function toProtocolDisruption(
       certainty,
       words: text,
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
-      ...(deciding && { at: lineLocationOf(deciding) }),
+      ...(decidingLine && { at: lineLocationOf(decidingLine) }),
       ...(await advise(fix, servers, cluster)),
       ...(knownBug && { knownBug }),
     },

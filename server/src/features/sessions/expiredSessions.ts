@@ -15,14 +15,19 @@ import type { ClientLane } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { toProtocolDisruption, droppedLines, isSmall, recordsOf } from './disruptions.ts';
+import {
+  toProtocolDisruption,
+  droppedLineOmissions,
+  isSmallEnoughToAnalyse,
+  sessionRecordsOf,
+} from './disruptions.ts';
 
-/** Causes are found for this many of the latest expiries in the requested range, over all clients. */
+/** The maximum number of expiries that are diagnosed, over all clients. The latest are kept. */
 const MAX_EXPIRIES = 5_000;
-/** A client's lane shows the causes of this many of its latest disruptions. */
-const MAX_IN_LANE = 200;
+/** The maximum number of disruptions that are diagnosed for one client's lane. The latest are kept. */
+const MAX_DIAGNOSED_IN_LANE = 200;
 
-const disruptionsKnown = new WeakMap<ClusterIncidents, readonly Disruption[]>();
+const disruptionCache = new WeakMap<ClusterIncidents, readonly Disruption[]>();
 
 /**
  * Finds the disruptions of the clients that have logs, in time order for each client.
@@ -35,43 +40,44 @@ async function disruptionsOfClients(
   incidents: ClusterIncidents,
   control: TaskControl,
 ): Promise<readonly Disruption[]> {
-  const before = disruptionsKnown.get(incidents);
-  if (before) return before;
+  const cachedResult = disruptionCache.get(incidents);
+  if (cachedResult) return cachedResult;
   const clients = incidents.cluster.ensemble.clients ?? [];
   const catalogue =
-    clients.length > 0 && isSmall(snapshot)
+    clients.length > 0 && isSmallEnoughToAnalyse(snapshot)
       ? await snapshot.sessions.all({ whole: true, ...control })
       : undefined;
   const yielder = new Yielder(control);
-  const isAlone = !hasServerLogs(incidents.cluster);
-  const found: Disruption[] = [];
+  const lacksServerLogs = !hasServerLogs(incidents.cluster);
+  const disruptions: Disruption[] = [];
   for (const client of clients)
     for (const session of client.sessions) {
-      if (session.events.at(-1)?.kind === 'closed' && episodesOf(session, isAlone).length === 0) continue;
+      if (session.events.at(-1)?.kind === 'closed' && episodesOf(session, lacksServerLogs).length === 0)
+        continue;
       await yielder.yieldIfDue();
-      const records = recordsOf(session.id, catalogue, { client, session });
+      const records = sessionRecordsOf(session.id, catalogue, { client, session });
       for (const disruption of await disruptionsOf(records, incidents))
-        if (disruption.outcome !== 'closed') found.push(disruption);
+        if (disruption.outcome !== 'closed') disruptions.push(disruption);
     }
-  disruptionsKnown.set(incidents, found);
-  return found;
+  disruptionCache.set(incidents, disruptions);
+  return disruptions;
 }
 
 /**
- * Groups expired sessions by cause and client, except those that a `known` incident or problem explains.
+ * Groups expired sessions by cause and client, except those that a `reported` incident or problem explains.
  * Without server logs, every lost or failed connection is listed, even if its cause is unknown.
  */
 export async function expiryProblems(
   snapshot: Snapshot,
   incidents: ClusterIncidents,
   { from = -Infinity, to = Infinity }: IncidentsParams,
-  known: readonly (Incident | Problem)[],
+  reported: readonly (Incident | Problem)[],
   control: TaskControl,
 ): Promise<{ problems: Problem[]; omissions: Omission[] }> {
   const { cluster } = incidents;
-  const isAlone = !hasServerLogs(cluster);
-  const isNamed = (expiry: DiagnosedDisruption): boolean =>
-    known.some(
+  const lacksServerLogs = !hasServerLogs(cluster);
+  const isAlreadyReported = (expiry: DiagnosedDisruption): boolean =>
+    reported.some(
       (other) =>
         other.from <= expiry.to &&
         other.to >= expiry.from &&
@@ -80,20 +86,22 @@ export async function expiryProblems(
   const all = (await disruptionsOfClients(snapshot, incidents, control))
     .filter(
       (disruption) =>
-        (isAlone || disruption.outcome === 'expired') && disruption.from <= to && disruption.to >= from,
+        (lacksServerLogs || disruption.outcome === 'expired') &&
+        disruption.from <= to &&
+        disruption.to >= from,
     )
     .sort((a, b) => a.from - b.from);
   const older = all.slice(0, -MAX_EXPIRIES);
   const expiries = (await withCauses(all.slice(-MAX_EXPIRIES), cluster)).filter(
     (expiry) =>
-      (isAlone || !expiry.cause.isSymptom) &&
+      (lacksServerLogs || !expiry.cause.isSymptom) &&
       !(expiry.cause.isEffect && expiry.outages.length > 0) &&
-      !isNamed(expiry),
+      !isAlreadyReported(expiry),
   );
-  const partial = (cluster.ensemble.clients ?? []).filter(
+  const partlyReadClients = (cluster.ensemble.clients ?? []).filter(
     ({ droppedUntil }) => droppedUntil !== undefined && droppedUntil >= from,
   );
-  const cut = new Set([...older.map(({ client }) => client), ...partial]);
+  const truncatedClients = new Set([...older.map(({ client }) => client), ...partlyReadClients]);
   const groups = listsBy(
     expiries,
     ({ cause, client, outcome }) => `${cause.id} ${client?.log.uri} ${outcome === 'expired'}`,
@@ -102,7 +110,7 @@ export async function expiryProblems(
     const last = group.at(-1) as DiagnosedDisruption;
     const { title, words, cause, lines, ...span } = await toProtocolDisruption(last, cluster);
     const heldTwice = await ephemeralOverlapText(last, cluster);
-    const isCut = cut.has(last.client);
+    const isCut = truncatedClients.has(last.client);
     return {
       ensemble: cluster.ensemble.name,
       from: Math.min(span.from, group.length > 1 ? (group[0]?.from ?? Infinity) : Infinity),
@@ -111,24 +119,24 @@ export async function expiryProblems(
       ...(isCut && { atLeast: true as const }),
       cause,
       ...(heldTwice && { clientImpact: [heldTwice] }),
-      words: sentences(leadOf(last, group.length, isCut), words),
+      words: sentences(introSentence(last, group.length, isCut), words),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };
   });
-  const note = isAlone
+  const note = lacksServerLogs
     ? t('The clients had no connection {0} times. Only the last {1} were analysed.', all.length, MAX_EXPIRIES)
     : t('The clients lost {0} sessions. Only the last {1} were analysed.', all.length, MAX_EXPIRIES);
   return {
     problems,
     omissions: [
-      ...partial.flatMap(droppedLines),
+      ...partlyReadClients.flatMap(droppedLineOmissions),
       ...(older.length > 0 ? [{ note, span: enclosingSpan(older) }] : []),
     ],
   };
 }
 
-/** Adds the harm to a title that names only the cause and the client. */
+/** Adds "session expired" to a title that names only the cause and the client. */
 const withExpiry = (title: string, { cause }: DiagnosedDisruption): string =>
   cause.label === t('Session expired') ? title : t('{0} · session expired', title);
 
@@ -137,7 +145,11 @@ const isSamePause = ({ cause }: Incident | Problem, disruption: DiagnosedDisrupt
   isApplicationPause(cause) && disruption.outcome !== 'expired' && isClientPause(disruption.cause);
 
 /** Says who was affected and how often, before the last disruption of a group is described. */
-function leadOf({ client, id, outcome }: Disruption, count: number, isCut: boolean): string | undefined {
+function introSentence(
+  { client, id, outcome }: Disruption,
+  count: number,
+  isCut: boolean,
+): string | undefined {
   const name = client?.name ?? '';
   if (outcome !== 'expired')
     return count > 1 ? t('This happened {0} times. The last one follows.', count) : undefined;
@@ -159,17 +171,21 @@ export async function clientLanes(
   incidents: ClusterIncidents,
   control: TaskControl,
 ): Promise<ClientLane[]> {
-  const found = await disruptionsOfClients(snapshot, incidents, control);
-  return mapConcurrently([...listsBy(found, ({ client }) => client)], 1, async ([client, clientItems]) => ({
-    name: client?.name ?? '',
-    disruptions: [
-      ...clientItems.slice(0, -MAX_IN_LANE),
-      ...(await withCauses(clientItems.slice(-MAX_IN_LANE), incidents.cluster)),
-    ].map(inLane),
-  }));
+  const disruptions = await disruptionsOfClients(snapshot, incidents, control);
+  return mapConcurrently(
+    [...listsBy(disruptions, ({ client }) => client)],
+    1,
+    async ([client, clientDisruptions]) => ({
+      name: client?.name ?? '',
+      disruptions: [
+        ...clientDisruptions.slice(0, -MAX_DIAGNOSED_IN_LANE),
+        ...(await withCauses(clientDisruptions.slice(-MAX_DIAGNOSED_IN_LANE), incidents.cluster)),
+      ].map(toLaneEntry),
+    }),
+  );
 }
 
-function inLane({
+function toLaneEntry({
   id,
   from,
   to,
@@ -177,7 +193,7 @@ function inLane({
   end,
   cause,
 }: Disruption & Partial<Pick<DiagnosedDisruption, 'cause'>>): ClientLane['disruptions'][number] {
-  const deciding = cause?.evidence.find((line) => line !== undefined);
+  const decidingLine = cause?.evidence.find((line) => line !== undefined);
   return {
     from: cause?.since ?? from,
     to,
@@ -185,7 +201,8 @@ function inLane({
     ...(id !== undefined && { session: formatSessionId(id) }),
     ...(outcome === 'expired' && end && { expiredAt: end.at }),
     label: cause?.label ?? t('Not analysed'),
-    words: cause?.text ?? t('only the last {0} disruptions of a client are analysed here', MAX_IN_LANE),
-    ...(deciding && { at: { uri: deciding.uri, line: deciding.line } }),
+    words:
+      cause?.text ?? t('only the last {0} disruptions of a client are analysed here', MAX_DIAGNOSED_IN_LANE),
+    ...(decidingLine && { at: { uri: decidingLine.uri, line: decidingLine.line } }),
   };
 }

@@ -14,14 +14,17 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import {
   toProtocolDisruption,
   incidentsAround,
-  isSmall,
+  isSmallEnoughToAnalyse,
   MAX_ANALYSED_BYTES,
-  recordsOf,
+  sessionRecordsOf,
 } from './disruptions.ts';
 
 /** The `kind` of an incident that represents the disruption of one session. */
-const KIND = 'session-disrupted';
-/** How many lines after a client's line still belong to it: its stack trace, and the application's own reaction. */
+const DISRUPTION_KIND = 'session-disrupted';
+/**
+ * The maximum distance in lines from a disruption's own lines. It covers a stack trace and the application's
+ * reaction.
+ */
 const NEAR_LINES = 12;
 const MAX_KEY_LINES = 5;
 
@@ -38,7 +41,7 @@ export async function disruptionOfLine(
 ): Promise<LineDisruption | undefined> {
   if (!('log' in start) || !snapshot.others.includes(start.log)) return undefined;
   // Identifying the clients among large logs would delay the first answer.
-  if (!snapshot.ensembleKnown && !isSmall(snapshot)) return undefined;
+  if (!snapshot.ensembleKnown && !isSmallEnoughToAnalyse(snapshot)) return undefined;
   const { uri } = start.log;
   const candidates = (await clientLogsOf(snapshot)).flatMap((client) =>
     client.parts.some(({ log }) => log.uri === uri)
@@ -63,31 +66,31 @@ export async function disruptionOfLine(
   const reason = t('back to when the client last heard from a server');
   const incidents = await incidentsAround(uri, snapshot, MAX_ANALYSED_BYTES);
   if (!incidents) return { from: episode.from, reason };
-  const catalogue = await (isSmall(snapshot)
+  const catalogue = await (isSmallEnoughToAnalyse(snapshot)
     ? snapshot.sessions.all()
     : snapshot.sessions.soon({ waits: false }));
-  const records = recordsOf(owner.session.id, catalogue, owner);
+  const records = sessionRecordsOf(owner.session.id, catalogue, owner);
   const sessionDisruptions = (await disruptionsOf(records, incidents)).filter(
     ({ events }) => events[0] === episode.events[0],
   );
-  const [found] = await withCauses(sessionDisruptions, incidents.cluster);
-  if (!found) return undefined;
-  const { outcome, ephemerals: _, ...disruption } = await toProtocolDisruption(found, incidents.cluster);
+  const [diagnosed] = await withCauses(sessionDisruptions, incidents.cluster);
+  if (!diagnosed) return undefined;
+  const { outcome, ephemerals: _, ...disruption } = await toProtocolDisruption(diagnosed, incidents.cluster);
   const incident: Incident = {
     ...disruption,
-    kind: KIND,
+    kind: DISRUPTION_KIND,
     first: { node: owner.client.name },
     ensemble: incidents.cluster.ensemble.name,
     alsoSeen: [],
     outages: [],
     noWritesMs: 0,
     sessionsExpired: outcome === 'expired' ? 1 : 0,
-    effect: effectOf(outcome, found.to - (found.end?.at ?? found.to)),
+    effect: effectOf(outcome, diagnosed.to - (diagnosed.end?.at ?? diagnosed.to)),
   };
   return {
-    from: instant(Math.min(disruption.from, found.from)),
+    from: instant(Math.min(disruption.from, diagnosed.from)),
     reason,
-    ...(!found.cause.isSymptom && { incident }),
+    ...(!diagnosed.cause.isSymptom && { incident }),
   };
 }
 
@@ -104,7 +107,7 @@ function effectOf(outcome: SessionOutcome, unnoticedMs: number): string {
  * of incident are ignored.
  */
 export function withDisruption(answer: Correlation, incident: Incident | undefined): Correlation {
-  if (incident?.kind !== KIND) return answer;
+  if (incident?.kind !== DISRUPTION_KIND) return answer;
   const lines = incident.lines.map(({ title = '', count = 1, ...line }) => ({
     ...line,
     title,

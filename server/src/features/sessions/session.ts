@@ -24,46 +24,50 @@ export interface SessionLookup {
 }
 
 /** Parses and explains a session id. Returns undefined if the text is not one. */
-export function session(text: string, lookup?: SessionLookup): SessionAnswer | undefined {
+export function explainSessionId(text: string, lookup?: SessionLookup): SessionAnswer | undefined {
   const id = parseSessionId(text);
   return id === undefined ? undefined : sessionAnswer(id, lookup);
 }
 
 /** Decodes a session id, and adds what the logs show about it. */
-export function sessionAnswer(id: bigint, all?: SessionLookup): SessionAnswer {
-  const lookup = all && { ...all, catalogue: all.catalogue.around(id) };
-  const reading = readSessionId(id);
-  if (!lookup || reading.clock === 'unknown' || lookup.catalogue.isEmpty) return { ...reading };
-  const { roleStart, ...began } = findRoleStart(id, reading, lookup);
-  return { ...reading, ...(roleStart ? { roleStart } : {}), logs: { ...inLogs(id, lookup), ...began } };
+export function sessionAnswer(id: bigint, fullLookup?: SessionLookup): SessionAnswer {
+  const lookup = fullLookup && { ...fullLookup, catalogue: fullLookup.catalogue.around(id) };
+  const decoded = readSessionId(id);
+  if (!lookup || decoded.clock === 'unknown' || lookup.catalogue.isEmpty) return { ...decoded };
+  const { roleStart, ...roleStartDetails } = findRoleStart(id, decoded, lookup);
+  return {
+    ...decoded,
+    ...(roleStart ? { roleStart } : {}),
+    logs: { ...findInLogs(id, lookup), ...roleStartDetails },
+  };
 }
 
 type RoleStartInfo = Pick<SessionAnswer, 'roleStart'> & Pick<SessionInLogs, 'noRoleStart' | 'boot'>;
 
 function findRoleStart(
   id: bigint,
-  reading: DecodedSessionId,
+  decoded: DecodedSessionId,
   { catalogue, nameOf }: SessionLookup,
 ): RoleStartInfo {
-  if (reading.clock === 'epoch') {
+  if (decoded.clock === 'epoch') {
     const uri = catalogue.creatorOf(id)?.node.logs[0]?.uri ?? '';
     const ahead = catalogue.ensemble.clocks.get(uri)?.offsetMs ?? 0;
     return {
       roleStart: {
-        instant: epochOfStamp(reading.stampMs) - ahead,
+        instant: epochOfStamp(decoded.stampMs) - ahead,
         plusMinusMs: 1,
         reason: t('the timestamp in the id, from the wall clock of the server that created it'),
       },
     };
   }
-  const began = catalogue.roleBegan(id);
-  if (typeof began === 'string') return { noRoleStart: noRoleStart(began, id, catalogue) };
-  const { booted, roles } = began.boot;
+  const roleBegan = catalogue.roleBegan(id);
+  if (typeof roleBegan === 'string') return { noRoleStart: noRoleStart(roleBegan, id, catalogue) };
+  const { booted, roles } = roleBegan.boot;
   return {
     roleStart: {
-      instant: began.at,
-      plusMinusMs: began.plusMinusMs,
-      reason: roleReason(began.records, began.boot, nameOf),
+      instant: roleBegan.at,
+      plusMinusMs: roleBegan.plusMinusMs,
+      reason: roleReason(roleBegan.records, roleBegan.boot, nameOf),
     },
     boot: {
       instant: (booted.from + booted.to) / 2,
@@ -74,27 +78,27 @@ function findRoleStart(
 }
 
 /** Says why the start of the role is unknown, and gives the id's first appearance as an upper bound. */
-function noRoleStart(why: string, id: bigint, catalogue: SessionCatalogue): string {
+function noRoleStart(reason: string, id: bigint, catalogue: SessionCatalogue): string {
   const first = catalogue.seen(id)?.first;
-  if (!first) return why;
+  if (!first) return reason;
   const zone = catalogue.ensemble.clocks.get(first.uri)?.zone.name ?? 'UTC';
-  return t('{0}; no later than {1}, when the id first appears', why, formatMoment(first.at, zone));
+  return t('{0}; no later than {1}, when the id first appears', reason, formatMoment(first.at, zone));
 }
 
-function inLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs {
+function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs {
   const { ensemble } = catalogue;
   const creator = catalogue.creatorOf(id);
   const seen = catalogue.seen(id);
   const roles = catalogue.rolesOf(readSessionId(id).myid)?.roles;
   const zone = ensemble.clocks.get(creator?.node.logs[0]?.uri ?? '')?.zone.name ?? 'UTC';
-  const show = (ms: number): string => formatMoment(instant(ms), zone);
+  const formatInstant = (ms: number): string => formatMoment(instant(ms), zone);
   const { myid, isOfAnyServer } = readSessionId(id);
   const creatorName = creator
     ? serverName(creator)
     : isOfAnyServer
       ? t('an unknown server')
       : t('server {0}', myid);
-  const place = (at: Seen): SessionLocation => toProtocolPlace(at, catalogue);
+  const toLocation = (at: Seen): SessionLocation => toSessionLocation(at, catalogue);
   const omissions = catalogueOmissions(catalogue, nameOf);
   return {
     ...(creator
@@ -112,50 +116,50 @@ function inLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs
           seen: {
             logs: seen.logs,
             lines: seen.lines,
-            ...(seen.first ? { first: place(seen.first) } : {}),
-            ...(seen.last ? { last: place(seen.last) } : {}),
+            ...(seen.first ? { first: toLocation(seen.first) } : {}),
+            ...(seen.last ? { last: toLocation(seen.last) } : {}),
           },
         }
       : {}),
     sharesHashWith: catalogue.sharing(id).map(formatSessionId),
     life: catalogue.life(id).map(({ kind, member, timeoutMs, times, doubt, ...at }): SessionStep => ({
-      ...place(at),
+      ...toLocation(at),
       kind,
-      words: stepText(kind, member ? serverName(member) : nameOf(at.uri), creatorName, timeoutMs),
+      words: sessionStepText(kind, member ? serverName(member) : nameOf(at.uri), creatorName, timeoutMs),
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
       times,
       ...(doubt ? { doubt: { certain: doubt.isCertain, words: doubt.words } } : {}),
     })),
     ...(omissions.length > 0 && { omissions }),
     notes: [
-      ...(roles && creator ? bootNotes(roles, serverName(creator), show) : []),
+      ...(roles && creator ? bootNotes(roles, serverName(creator), formatInstant) : []),
       ...catalogueNotes(catalogue, nameOf),
     ],
     pending: catalogue.pending.map(({ uri }) => uri),
   };
 }
 
-/** Converts the place of a line that mentions a session to its protocol form. */
-export function toProtocolPlace(
+/** Converts the location of a line that mentions a session to its protocol form. */
+export function toSessionLocation(
   { uri, line, byteOffset, at }: Seen,
   { ensemble }: SessionCatalogue,
 ): SessionLocation {
-  const node = nodeLabel(ensemble, uri);
+  const node = serverLabelOf(ensemble, uri);
   return { uri, line, byteOffset, instant: at, ...(node === undefined ? {} : { node }) };
 }
 
 /** Describes a step in a session's history. `server` logged the step, and `creator` created the session. */
-export function stepText(
+export function sessionStepText(
   kind: SessionStepKind,
   server: string,
   creator: string,
   timeoutMs: number | undefined,
 ): string {
-  const words = stepAt(kind, server, creator);
-  return timeoutMs === undefined ? words : t('{0} (timeout {1} ms)', words, timeoutMs);
+  const text = stepDescription(kind, server, creator);
+  return timeoutMs === undefined ? text : t('{0} (timeout {1} ms)', text, timeoutMs);
 }
 
-function stepAt(kind: SessionStepKind, server: string, creator: string): string {
+function stepDescription(kind: SessionStepKind, server: string, creator: string): string {
   switch (kind) {
     case 'created':
       return server === creator
@@ -199,21 +203,21 @@ function stepAt(kind: SessionStepKind, server: string, creator: string): string 
 }
 
 /** Adds to a step's description how often it was logged or happened. */
-export function timesText(words: string, kind: string, times: number): string {
-  if (times === 1) return words;
-  if (kind.endsWith('-committed')) return t('{0}, in the transaction logs of {1} servers', words, times);
-  return kind === 'created' ? t('{0}, logged {1} times', words, times) : t('{0}, {1} times', words, times);
+export function withRepeatCount(text: string, kind: string, times: number): string {
+  if (times === 1) return text;
+  if (kind.endsWith('-committed')) return t('{0}, in the transaction logs of {1} servers', text, times);
+  return kind === 'created' ? t('{0}, logged {1} times', text, times) : t('{0}, {1} times', text, times);
 }
 
 /** Formats `2 logs, 14 lines`. */
 export function countText(logs: number, lines: number): string {
-  const inLogs = logs === 1 ? t('1 log') : t('{0} logs', logs);
-  const onLines = lines === 1 ? t('1 line') : t('{0} lines', lines);
-  return t('{0}, {1}', inLogs, onLines);
+  const logsText = logs === 1 ? t('1 log') : t('{0} logs', logs);
+  const linesText = lines === 1 ? t('1 line') : t('{0} lines', lines);
+  return t('{0}, {1}', logsText, linesText);
 }
 
 /** Returns the table label of a log's server: its id if known, or else its name. */
-export function nodeLabel(ensemble: Ensemble, uri: string): string | undefined {
+export function serverLabelOf(ensemble: Ensemble, uri: string): string | undefined {
   const node = ensemble.memberOf(uri)?.node;
   return node && String(node.myid ?? node.name);
 }
@@ -226,19 +230,23 @@ export function roleReason(
 ): string {
   const lines =
     before && before.line !== after.line ? `${after.line + 1}–${before.line + 1}` : after.line + 1;
-  const place = `${nameOf(uri)}:${lines}`;
-  const words = before
-    ? t('between "{0}" and "{1}", {2}', after.mark.words, before.mark.words, place)
-    : t('after "{0}", {1}', after.mark.words, place);
+  const location = `${nameOf(uri)}:${lines}`;
+  const text = before
+    ? t('between "{0}" and "{1}", {2}', after.mark.words, before.mark.words, location)
+    : t('after "{0}", {1}', after.mark.words, location);
   const others = roles.size - 1;
-  if (others === 0) return words;
+  if (others === 0) return text;
   return others === 1
-    ? t("{0}; another role change confirms the host's boot time", words)
-    : t("{0}; {1} other role changes confirm the host's boot time", words, others);
+    ? t("{0}; another role change confirms the host's boot time", text)
+    : t("{0}; {1} other role changes confirm the host's boot time", text, others);
 }
 
 /** Explains in sentences why a server's roles imply different boot times of its host. */
-export function bootNotes({ boots }: CreatorRoles, server: string, show: (ms: number) => string): string[] {
+export function bootNotes(
+  { boots }: CreatorRoles,
+  server: string,
+  formatInstant: (ms: number) => string,
+): string[] {
   return boots.slice(1).map((boot, index) => {
     const before = boots[index];
     const [previousBoot, nextBoot] = [before?.booted.from ?? 0, boot.booted.from];
@@ -247,7 +255,7 @@ export function bootNotes({ boots }: CreatorRoles, server: string, show: (ms: nu
       return t(
         'The host of {0} rebooted at {1}. Ids created before and after the reboot count uptime from different starting points.',
         server,
-        show(nextBoot),
+        formatInstant(nextBoot),
       );
     const ms = Math.round(Math.abs(nextBoot - previousBoot));
     return nextBoot > previousBoot

@@ -17,20 +17,20 @@ export async function sessionDefinition(
   control: TaskControl = {},
 ): Promise<Location[]> {
   let catalogue = await snapshot.sessions.all(control);
-  let place = creationOf(id, catalogue);
-  if (!place && catalogue.pending.length > 0) {
+  let mention = creationOf(id, catalogue);
+  if (!mention && catalogue.pending.length > 0) {
     await snapshot.sessions.settled(control.signal);
     catalogue = await snapshot.sessions.all(control);
-    place = creationOf(id, catalogue);
+    mention = creationOf(id, catalogue);
   }
-  place ??= catalogue.seen(id)?.first;
-  if (!place) return [];
-  const { uri, line, byteOffset } = place;
+  mention ??= catalogue.seen(id)?.first;
+  if (!mention) return [];
+  const { uri, line, byteOffset } = mention;
   const log = snapshot.findAny(uri);
   if (!log || !isLog(log)) return [];
   const text = await log.read((source) => lineText(source, byteOffset));
-  const named = log.dialect.ids?.(text).find((token) => token.kind === 'session' && token.id === id);
-  const { start, end } = named ?? { start: 0, end: 0 };
+  const idToken = log.dialect.ids?.(text).find((token) => token.kind === 'session' && token.id === id);
+  const { start, end } = idToken ?? { start: 0, end: 0 };
   return [{ uri, range: { start: { line, character: start }, end: { line, character: end } } }];
 }
 

@@ -6,11 +6,11 @@ import { otherNotes } from '../../protocol/incidents.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { type OutputBlock, listSection, type Page } from '../render/blocks.ts';
-import { forReaders } from '../render/forReaders.ts';
 import { quoteSection } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedParts, decodedTitle } from './decodedId.ts';
 import { MAX_ANALYSED_BYTES, withDisruptions } from './disruptions.ts';
-import { session, timesText } from './session.ts';
+import { explainSessionId, withRepeatCount } from './session.ts';
 import { doubtText, sessionParts, zoneOfSession } from './sessionText.ts';
 
 /** The page of a session while the logs are being read: only what the id itself shows. */
@@ -27,13 +27,17 @@ export async function sessionPage(
   await snapshot.sessions.all({ signal });
   await snapshot.sessions.settled(signal);
   const lookup = { catalogue: await snapshot.sessions.all({ signal }), nameOf };
-  const found = await withDisruptions(session(id, lookup) ?? decoded, snapshot, MAX_ANALYSED_BYTES);
-  const { shown: answer } = await forReaders(found, snapshot);
+  const fullAnswer = await withDisruptions(
+    explainSessionId(id, lookup) ?? decoded,
+    snapshot,
+    MAX_ANALYSED_BYTES,
+  );
+  const { shown: answer } = await prepareForDisplay(fullAnswer, snapshot);
   return pageOf(answer, zoneOfSession(answer, lookup), nameOf);
 }
 
 function decode(id: string): SessionAnswer {
-  const answer = typeof id === 'string' ? session(id) : undefined;
+  const answer = typeof id === 'string' ? explainSessionId(id) : undefined;
   if (!answer) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
   return answer;
 }
@@ -45,7 +49,7 @@ function pageOf(answer: SessionAnswer, zone: string, nameOf: (uri: string) => st
   const history = (answer.logs?.life ?? []).map(({ uri, line, instant: at, words, kind, times, doubt }) => ({
     place: `${nameOf(uri)}:${line + 1}`,
     time: formatMoment(instant(at), zone),
-    note: [timesText(words, kind, times), doubt && doubtText(doubt)].filter(Boolean).join(' · '),
+    note: [withRepeatCount(words, kind, times), doubt && doubtText(doubt)].filter(Boolean).join(' · '),
     text: '',
   }));
   const fieldsOf = (rows: readonly (readonly string[])[]): OutputBlock => ({

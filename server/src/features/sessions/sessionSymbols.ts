@@ -9,7 +9,7 @@ import { creationOf } from './sessionDefinition.ts';
 const MAX_SESSIONS = 100;
 
 /** A possible prefix of an id: hex with `0x`, or at least four digits without it. */
-const ID = /^(?:0x[0-9a-f]{1,16}|[0-9a-f]{4,16}|-?\d{4,20})$/i;
+const ID_PREFIX = /^(?:0x[0-9a-f]{1,16}|[0-9a-f]{4,16}|-?\d{4,20})$/i;
 
 /**
  * Lists the sessions whose ids start with the query, each at the line where it was established or first
@@ -17,18 +17,18 @@ const ID = /^(?:0x[0-9a-f]{1,16}|[0-9a-f]{4,16}|-?\d{4,20})$/i;
  */
 export function sessionSymbols(query: string, catalogue: SessionCatalogue): SymbolInformation[] {
   const text = query.trim();
-  if (!ID.test(text)) return [];
+  if (!ID_PREFIX.test(text)) return [];
   return catalogue.beginningWith(text, MAX_SESSIONS).flatMap((id) => {
     const seen = catalogue.seen(id);
-    const place = creationOf(id, catalogue) ?? seen?.first;
-    if (!seen || !place) return [];
+    const mention = creationOf(id, catalogue) ?? seen?.first;
+    if (!seen || !mention) return [];
     const hex = formatSessionId(id);
-    const start = { line: place.line, character: 0 };
+    const start = { line: mention.line, character: 0 };
     return [
       {
         name: nameFor(text, id, hex),
         kind: SymbolKind.Event,
-        location: { uri: place.uri, range: { start, end: start } },
+        location: { uri: mention.uri, range: { start, end: start } },
         containerName: t(
           'session created on server {0} · {1}',
           readSessionId(id).myid,

@@ -12,11 +12,11 @@ import { formatSpan } from '../../protocol/spans.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { OutputBlock } from '../render/blocks.ts';
-import { disruptionBlocks, layoutIn } from '../render/incidentBlocks.ts';
+import { disruptionBlocks, outputStyleFor } from '../render/incidentBlocks.ts';
 import { asText } from '../render/text.ts';
 import { decodedParts, decodedTitle, formatHash, hashWarning } from './decodedId.ts';
-import { countText, type SessionLookup, timesText } from './session.ts';
-import { fateLine } from './sessionFate.ts';
+import { countText, type SessionLookup, withRepeatCount } from './session.ts';
+import { outcomeLine } from './sessionOutcome.ts';
 
 /** Returns the time zone for a session's times: that of the server log that mentions it. */
 export function zoneOfSession({ logs, client }: SessionAnswer, lookup: SessionLookup | undefined): string {
@@ -29,21 +29,21 @@ export function zoneOfSession({ logs, client }: SessionAnswer, lookup: SessionLo
 }
 
 type SessionRow = readonly string[];
-type PlaceTexts = (place: LineLocation) => string;
+type LocationFormatter = (location: LineLocation) => string;
 
 /**
- * Formats a session as text: the decoded id and its fate, its disruptions, its history and details. `nameOf`
+ * Formats a session as text: the decoded id and its outcome, its disruptions, its history and details. `nameOf`
  * gives the display name of a log.
  */
 export function sessionText(answer: SessionAnswer, zone: string, nameOf: (uri: string) => string): string {
   if (answer.clock === 'unknown') return `${t('Session {0}', answer.id)}\n  ${answer.reason}\n`;
   const { summary, faults, details } = sessionParts(answer, zone, nameOf, false);
-  const history = answer.logs ? historyLines(answer.logs, zone, describePlace(nameOf)) : [];
+  const history = answer.logs ? historyLines(answer.logs, zone, locationFormatter(nameOf)) : [];
   const sections = [
-    [decodedTitle(answer), ...indented([...aligned(decodedParts(answer, zone)), ...summary])],
+    [decodedTitle(answer), ...indented([...alignColumns(decodedParts(answer, zone)), ...summary])],
     ...(faults.length > 0 ? [[t('Disruptions'), ...asText(faults).trimEnd().split('\n')]] : []),
     ...(history.length > 0 ? [[t('History'), ...indented(history)]] : []),
-    [t('Details'), ...indented(aligned(details))],
+    [t('Details'), ...indented(alignColumns(details))],
   ];
   return `${sections.map((lines) => lines.map(visibleText).join('\n')).join('\n\n')}\n`;
 }
@@ -60,17 +60,17 @@ export function sessionParts(
 ): { summary: string[]; faults: OutputBlock[]; details: SessionRow[] } {
   const { logs, disruptions = [] } = answer;
   return {
-    summary: [fateLine(answer, zone), hashWarning(answer), ...incompleteLines(answer, zone)].flatMap(
+    summary: [outcomeLine(answer, zone), hashWarning(answer), ...incompleteLines(answer, zone)].flatMap(
       (line) => line ?? [],
     ),
     faults: disruptionBlocks(
       disruptions.filter(isFault),
-      { ...layoutIn(zone, nameOf), explains },
+      { ...outputStyleFor(zone, nameOf), explains },
       answer.earlierDisruptions?.count,
     ),
     details: [
       ...clientRows(answer),
-      ...(logs && (logs.seen ?? !answer.client) ? logRows(logs, zone, describePlace(nameOf)) : []),
+      ...(logs && (logs.seen ?? !answer.client) ? logRows(logs, zone, locationFormatter(nameOf)) : []),
       [t('Timestamp'), `${answer.stampMs} ms`],
       ['', answer.reason],
       ...roleRows(answer, zone),
@@ -79,8 +79,8 @@ export function sessionParts(
   };
 }
 
-const describePlace =
-  (nameOf: (uri: string) => string): PlaceTexts =>
+const locationFormatter =
+  (nameOf: (uri: string) => string): LocationFormatter =>
   ({ uri, line }) =>
     `${nameOf(uri)}:${line + 1}`;
 
@@ -117,12 +117,15 @@ function incompleteLines(
   return notes.map((note) => t('Incomplete: {0}', note));
 }
 
-/** False for an orderly close, which the summary and the history already show. */
+/**
+ * Whether a disruption is worth listing. An orderly close is not, because the summary and the history already
+ * show it.
+ */
 export const isFault = ({ cause }: SessionDisruption): boolean => cause.fix !== undefined;
 
 function clientRows({ client, timeout }: SessionAnswer): SessionRow[] {
   const { negotiatedMs = 0, requestedMs = negotiatedMs } = timeout ?? {};
-  const length =
+  const timeoutText =
     requestedMs === negotiatedMs
       ? `${negotiatedMs} ms`
       : t('{0} ms (requested: {1} ms)', negotiatedMs, requestedMs);
@@ -130,14 +133,14 @@ function clientRows({ client, timeout }: SessionAnswer): SessionRow[] {
     ...(client
       ? [[t('Client'), [client.name, client.address, client.library].filter(Boolean).join(' · ')]]
       : []),
-    ...(client && timeout ? [[t('Timeout'), length]] : []),
+    ...(client && timeout ? [[t('Timeout'), timeoutText]] : []),
   ];
 }
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
 /** Pads all cells but the last of each row to the width of their column. */
-function aligned(rows: readonly SessionRow[]): string[] {
+function alignColumns(rows: readonly SessionRow[]): string[] {
   const widths: number[] = [];
   for (const row of rows)
     row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, textWidth(cell))));
@@ -148,19 +151,23 @@ function aligned(rows: readonly SessionRow[]): string[] {
   );
 }
 
-function historyLines({ life }: SessionInLogs, zone: string, place: PlaceTexts): string[] {
+function historyLines({ life }: SessionInLogs, zone: string, formatLocation: LocationFormatter): string[] {
   return life.flatMap(({ doubt, ...step }) => {
     const time = formatMoment(instant(step.instant), zone);
-    const line = `${time}  ${timesText(step.words, step.kind, step.times)}  ${place(step)}`;
+    const line = `${time}  ${withRepeatCount(step.words, step.kind, step.times)}  ${formatLocation(step)}`;
     return doubt ? [line, `  ${doubtText(doubt)}`] : [line];
   });
 }
 
-function logRows({ seen, pending }: SessionInLogs, zone: string, place: PlaceTexts): SessionRow[] {
+function logRows(
+  { seen, pending }: SessionInLogs,
+  zone: string,
+  formatLocation: LocationFormatter,
+): SessionRow[] {
   if (!seen)
     return [[t('Found in'), pending.length > 0 ? t('none of the logs read so far') : t('none of the logs')]];
   const at = (line: SessionLocation): string =>
-    `${formatMoment(instant(line.instant), zone)}  ${place(line)}`;
+    `${formatMoment(instant(line.instant), zone)}  ${formatLocation(line)}`;
   return [
     [t('Found in'), countText(seen.logs, seen.lines)],
     ...(seen.first ? [[t('First line'), at(seen.first)]] : []),
@@ -170,13 +177,13 @@ function logRows({ seen, pending }: SessionInLogs, zone: string, place: PlaceTex
 
 function roleRows({ clock, roleStart, logs }: SessionAnswer, zone: string): SessionRow[] {
   if (clock === 'epoch' || !logs) return [];
-  const about = ({ instant: at, plusMinusMs }: { instant: number; plusMinusMs: number }): string =>
+  const withMargin = ({ instant: at, plusMinusMs }: { instant: number; plusMinusMs: number }): string =>
     `${formatMoment(instant(at), zone)} ± ${formatSpan(plusMinusMs)}`;
   if (!roleStart) return logs.noRoleStart === undefined ? [] : [[t('Role started'), logs.noRoleStart]];
   return [
-    [t('Role started'), about(roleStart)],
+    [t('Role started'), withMargin(roleStart)],
     ['', roleStart.reason],
-    ...(logs.boot ? [[t('Host booted'), t('{0}, {1}', about(logs.boot), logs.boot.reason)]] : []),
+    ...(logs.boot ? [[t('Host booted'), t('{0}, {1}', withMargin(logs.boot), logs.boot.reason)]] : []),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { formatSessionId, readSessionId } from '../../cluster/ids.ts';
 import type { ListedSession, SessionsAnswer, SessionsParams } from '../../protocol/session.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
-import { toProtocolPlace, type SessionLookup, catalogueNotes } from './session.ts';
+import { toSessionLocation, type SessionLookup, catalogueNotes } from './session.ts';
 
 const DEFAULT_LIMIT = 1_000;
 /** The number of sessions looked up before yielding to other requests. */
@@ -34,8 +34,8 @@ export async function sessions(
       myid: readSessionId(id).myid,
       logs: seen?.logs ?? 0,
       lines: seen?.lines ?? 0,
-      ...(seen?.first ? { first: toProtocolPlace(seen.first, catalogue) } : {}),
-      ...(seen?.last ? { last: toProtocolPlace(seen.last, catalogue) } : {}),
+      ...(seen?.first ? { first: toSessionLocation(seen.first, catalogue) } : {}),
+      ...(seen?.last ? { last: toSessionLocation(seen.last, catalogue) } : {}),
     });
   }
   const count = query === undefined || query.trim() === '' ? ids.length : matching.length;

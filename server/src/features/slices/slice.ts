@@ -15,7 +15,7 @@ import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
 import { checkSlice, unusableReason } from './sliceOrigin.ts';
-import { formatCount, serverNameOf, titleOf } from './sliceTitle.ts';
+import { formatCount, serverNameOf, sliceTitle } from './sliceTitle.ts';
 
 const MIN_BYTES = 64 * 1024;
 const DEFAULT_BYTES = 2 * 1024 * 1024;
@@ -32,37 +32,37 @@ const OVERLAP_SHARE = 1 / 8;
  * Answers `logLens/slice` by cutting a slice out of a log. Rejects with {@link CannotAnswer} or the signal's
  * reason.
  */
-export async function slice(
+export async function cutSlice(
   workspace: Workspace,
   params: SliceParams,
   control: TaskControl = {},
 ): Promise<SliceAnswer> {
-  const given = 'slice' in params ? parseSliceUri(params.slice) : undefined;
-  const tooLong = given && given.toByte - given.fromByte > 2 * MAX_BYTES;
-  if ('slice' in params && (!given || tooLong))
+  const requestedSlice = 'slice' in params ? parseSliceUri(params.slice) : undefined;
+  const tooLong = requestedSlice && requestedSlice.toByte - requestedSlice.fromByte > 2 * MAX_BYTES;
+  if ('slice' in params && (!requestedSlice || tooLong))
     throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
-  const source = given?.source ?? ('source' in params ? params.source : '');
+  const source = requestedSlice?.source ?? ('source' in params ? params.source : '');
   const log = orDated(await workspace.catalogue.find(source));
   const name = workspace.shownPath(source);
   if (!isLog(log)) {
     throw new CannotAnswer(t('{0}: {1}.', name, unusableReason(log)));
   }
   try {
-    if (given) await checkSlice(given, log, name, control.signal);
-    if (given && !('step' in params))
-      return await answerOf(workspace, log, given, { line: given.fromLine }, control);
+    if (requestedSlice) await checkSlice(requestedSlice, log, name, control.signal);
+    if (requestedSlice && !('step' in params))
+      return await buildAnswer(workspace, log, requestedSlice, { line: requestedSlice.fromLine }, control);
     const bytes = Math.min(MAX_BYTES, Math.max(MIN_BYTES, params.bytes ?? DEFAULT_BYTES));
     const target =
       'at' in params
-        ? { ...(await placeOf(workspace, log, params.at, control)), lead: 1 / 2 }
-        : stepOf(given as Slice, 'step' in params ? params.step : 'later');
+        ? { ...(await resolvePosition(workspace, log, params.at, control)), lead: 1 / 2 }
+        : adjacentTarget(requestedSlice as Slice, 'step' in params ? params.step : 'later');
     const timeIndex = await log.timeIndex(control);
     const lines = timeIndex.lines[timeIndex.count] ?? 0;
     const line = Math.max(0, Math.min(target.line, lines - 1));
-    const stretch = await log.read((from) =>
+    const range = await log.read((from) =>
       cutAround(from, timeIndex, { ...target, line, bytes }, control.signal),
     );
-    return await answerOf(workspace, log, { source, ...stretch }, { ...target, line }, control);
+    return await buildAnswer(workspace, log, { source, ...range }, { ...target, line }, control);
   } catch (error) {
     control.signal?.throwIfAborted();
     if (error instanceof CannotAnswer || (error as NodeJS.ErrnoException).code === undefined) throw error;
@@ -71,7 +71,7 @@ export async function slice(
 }
 
 /** Returns the first new line of the next slice, and the share of the slice that may precede that line. */
-function stepOf(previous: Slice, step: 'earlier' | 'later'): { line: number; lead: number } {
+function adjacentTarget(previous: Slice, step: 'earlier' | 'later'): { line: number; lead: number } {
   return step === 'later'
     ? { line: previous.toLine, lead: OVERLAP_SHARE }
     : { line: previous.fromLine - 1, lead: 1 - OVERLAP_SHARE };
@@ -85,7 +85,7 @@ interface SliceTarget {
 
 const FAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['silent', 'ends-before', 'starts-after']);
 
-async function placeOf(
+async function resolvePosition(
   workspace: Workspace,
   log: LogFile,
   at: SlicePosition,
@@ -111,7 +111,7 @@ async function placeOf(
           ),
     );
   }
-  const moment = momentOf(at, clock);
+  const moment = instantOf(at, clock);
   const around = {
     stamp: clock.toStamp(moment),
     from: clock.toStamp(moment),
@@ -140,7 +140,7 @@ async function placeOf(
   };
 }
 
-function momentOf(at: { time: string } | { instant: number }, clock: Clock): Instant {
+function instantOf(at: { time: string } | { instant: number }, clock: Clock): Instant {
   if ('instant' in at) return instant(at.instant);
   const moment = parseIso(at.time);
   if (moment !== undefined) return moment;
@@ -162,14 +162,15 @@ function momentOf(at: { time: string } | { instant: number }, clock: Clock): Ins
  */
 async function serverOf(workspace: Workspace, log: LogFile): Promise<string | undefined> {
   const snapshot = await workspace.quickSnapshot(log).catch((error: unknown) => {
-    // A name is not worth forwarding the request to the thread for large workspaces.
+    // In a large workspace, do without the name. Getting it would mean forwarding the request to the
+    // workspace thread.
     if (error instanceof TooManyFiles) return undefined;
     throw error;
   });
   return serverNameOf(log, snapshot);
 }
 
-async function answerOf(
+async function buildAnswer(
   workspace: Workspace,
   log: LogFile,
   range: SliceRange & { readonly source: string },
@@ -185,7 +186,7 @@ async function answerOf(
   const decoded = log.decoded !== undefined;
   const server = decoded ? await serverOf(workspace, log) : undefined;
   return {
-    uri: sliceUri(cut, titleOf(cut, { whole: isStart && isEnd, decoded, server })),
+    uri: sliceUri(cut, sliceTitle(cut, { whole: isStart && isEnd, decoded, server })),
     slice: cut,
     languageId: log.recognition.format.languageId,
     text,
@@ -206,12 +207,12 @@ async function answerOf(
 }
 
 /** More notes about damage would push the text out of view. */
-const MAX_DAMAGES = 5;
+const MAX_DAMAGE_NOTES = 5;
 
 function damageNotes(name: string, damages: readonly string[]): string[] {
-  const words = damages.slice(0, MAX_DAMAGES).map((damage) => t('{0}: {1}', name, damage));
-  const more = damages.length - words.length;
-  return more > 0 ? [...words, t('{0}: {1} more damaged sections', name, formatCount(more))] : words;
+  const notes = damages.slice(0, MAX_DAMAGE_NOTES).map((damage) => t('{0}: {1}', name, damage));
+  const more = damages.length - notes.length;
+  return more > 0 ? [...notes, t('{0}: {1} more damaged sections', name, formatCount(more))] : notes;
 }
 
 /**

@@ -14,17 +14,17 @@ export async function fromSliceToLog<Params>(
   params: Params,
   signal?: AbortSignal,
 ): Promise<Params> {
-  const given = (params ?? {}) as { uri?: unknown; line?: unknown; fromLine?: unknown; toLine?: unknown };
-  const slice = typeof given.uri === 'string' ? parseSliceUri(given.uri) : undefined;
+  const fields = (params ?? {}) as { uri?: unknown; line?: unknown; fromLine?: unknown; toLine?: unknown };
+  const slice = typeof fields.uri === 'string' ? parseSliceUri(fields.uri) : undefined;
   if (!slice) return params;
   await checkSlice(slice, snapshot.findAny(slice.source), snapshot.nameOf(slice.source), signal);
-  const place = { uri: slice.source, line: lineInSource(slice, given.line) };
-  if (place.line !== undefined) return { ...params, ...place };
+  const location = { uri: slice.source, line: lineInSource(slice, fields.line) };
+  if (location.line !== undefined) return { ...params, ...location };
   return {
     ...params,
     uri: slice.source,
-    fromLine: lineInSource(slice, given.fromLine) ?? slice.fromLine,
-    toLine: lineInSource(slice, given.toLine) ?? Math.max(slice.fromLine, slice.toLine - 1),
+    fromLine: lineInSource(slice, fields.fromLine) ?? slice.fromLine,
+    toLine: lineInSource(slice, fields.toLine) ?? Math.max(slice.fromLine, slice.toLine - 1),
   };
 }
 

@@ -45,7 +45,7 @@ export async function sliceState(
  * Answers `logLens/showing`: the size of a log, whether an editor can open it directly, and the line at a
  * byte offset. Finding that line may scan the file. Rejects with an I/O error or the signal's reason.
  */
-export async function showing(
+export async function logDisplayInfo(
   workspace: Workspace,
   { uri, byte }: LogDisplayInfoParams,
   signal?: AbortSignal,

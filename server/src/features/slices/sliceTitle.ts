@@ -9,7 +9,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
  * Returns the text after the log's name in a tab: `(lines 1,200,001–1,238,000)` or `(server 4, decoded, all
  * 916 lines)`.
  */
-export function titleOf(
+export function sliceTitle(
   { fromLine, toLine }: Slice,
   { whole, decoded, server }: { whole: boolean; decoded: boolean; server: string | undefined },
 ): string {

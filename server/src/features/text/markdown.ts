@@ -37,15 +37,15 @@ type LabelledValue = readonly [label: string, value: string, ...unknown[]];
 
 /** Builds a two-column table without a header, and escapes its cells. */
 function rowsTable(rows: readonly LabelledValue[]): string {
-  const cells = rows.map(([label, value]) => [unbroken(label), escapeMarkdown(value)]);
+  const cells = rows.map(([label, value]) => [renderLabel(label), escapeMarkdown(value)]);
   return rows.length === 0 ? '' : table(['', ''], cells);
 }
 
-const MAX_UNBROKEN_LENGTH = 24;
+const MAX_NOWRAP_LENGTH = 24;
 
 /** Escapes a label. A short one is kept on one line and padded, because a hover has few lines. */
-const unbroken = (label: string): string =>
-  label.length > MAX_UNBROKEN_LENGTH || !label.includes(' ')
+const renderLabel = (label: string): string =>
+  label.length > MAX_NOWRAP_LENGTH || !label.includes(' ')
     ? escapeMarkdown(label)
     : `${escapeMarkdown(label)} `.replaceAll(' ', '&nbsp;');
 
@@ -93,6 +93,6 @@ export const copyFilterLink = (packets: PacketSelection): string => commandLink(
 export function commandLink(command: string, argument: object): string {
   const query = encodeURIComponent(JSON.stringify([argument]));
   // Markdown could mistake these characters for the end of the link.
-  const escaped = query.replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+  const escaped = query.replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16)}`);
   return `command:${command}?${escaped}`;
 }

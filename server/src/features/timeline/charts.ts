@@ -23,16 +23,16 @@ export async function charts(
   choice: EnsembleChoice = {},
 ): Promise<Chart[]> {
   const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, control), control);
-  const found: Chart[] = [];
+  const result: Chart[] = [];
   for (const name of new Set([HEAP_AFTER_GC, TRANSACTIONS, RETRANSMISSIONS, ...snapshot.settings.charted])) {
     const chart = await chartOf(name, cluster, control);
-    if (chart.lines.length + chart.leftOut.length > 0) found.push(chart);
+    if (chart.lines.length + chart.leftOut.length > 0) result.push(chart);
   }
   const silence = await silenceChart(cluster, control);
-  return silence.lines.length + silence.leftOut.length > 0 ? [...found, silence] : found;
+  return silence.lines.length + silence.leftOut.length > 0 ? [...result, silence] : result;
 }
 
-interface DatedValue {
+interface ChartPoint {
   readonly at: number;
   readonly value: number;
   readonly bySession?: ReadonlyMap<string, number>;
@@ -43,12 +43,12 @@ async function chartOf(name: string, cluster: Cluster, control: TaskControl): Pr
   const chart: Chart = { name, unit: '', isSum: true, lines: [], leftOut: [] };
   const { servers, span } = cluster;
   if (!span) return chart;
-  const lines: { readonly node: string; readonly values: readonly DatedValue[] }[] = [];
+  const lines: { readonly node: string; readonly values: readonly ChartPoint[] }[] = [];
   const byNode = listsBy(cluster.logs, ({ log }) => cluster.ensemble.memberOf(log.uri)?.node.name);
   const yielder = new Yielder(control);
   for (const server of servers) {
     await yielder.yieldIfDue();
-    const values: DatedValue[] = [];
+    const values: ChartPoint[] = [];
     for (const { log, clock } of logsOf(server, byNode.get(server.node) ?? [])) {
       const measured = await measuredIn(log, name, control);
       if (measured === 'too-large') {
@@ -59,8 +59,8 @@ async function chartOf(name: string, cluster: Cluster, control: TaskControl): Pr
         for (const sample of measured.values) values.push({ ...sample, at: clock.toInstant(sample.at) });
       }
     }
-    const shown = values.filter(({ at }) => at >= span.from && at <= span.to).sort((a, b) => a.at - b.at);
-    if (shown.length > 0) lines.push({ node: server.node, values: shown });
+    const inSpan = values.filter(({ at }) => at >= span.from && at <= span.to).sort((a, b) => a.at - b.at);
+    if (inSpan.length > 0) lines.push({ node: server.node, values: inSpan });
   }
   const busiest = await withClientAddresses(busiestSessions(lines.flatMap(({ values }) => values)), cluster);
   if (busiest.length > 0) chart.clients = busiest.map(clientText);
@@ -81,7 +81,7 @@ async function chartOf(name: string, cluster: Cluster, control: TaskControl): Pr
 const MAX_CLIENTS = 4;
 
 /** Finds the sessions with the highest one-second peak, so that a short burst outranks steady work. */
-function busiestSessions(values: readonly DatedValue[]): { readonly session: string }[] {
+function busiestSessions(values: readonly ChartPoint[]): { readonly session: string }[] {
   const peaks = new Map<string, number>();
   for (const { bySession } of values)
     for (const [session, share] of bySession ?? [])

@@ -29,18 +29,18 @@ import { clientLanes } from '../sessions/expiredSessions.ts';
 import { chosenEnsemble } from './chosenEnsemble.ts';
 
 /**
- * Answers `logLens/timeline` with the data for a picture of the cluster, or null without a server log.
+ * Answers `logLens/timeline` with the data for the cluster's timeline, or null if there is no server log.
  * Rejects with the signal's reason.
  */
 export async function timeline(
-  all: Snapshot,
+  fullSnapshot: Snapshot,
   control: TaskControl = {},
   choice: EnsembleChoice = {},
 ): Promise<(Timeline & ChosenEnsemble) | null> {
-  const snapshot = await chosenEnsemble(all, choice, control);
-  const names = all.ensemblesKnown.flatMap(({ ensembleName }) => ensembleName ?? []);
-  const found = await findIncidents(snapshot, control);
-  const { cluster } = found;
+  const snapshot = await chosenEnsemble(fullSnapshot, choice, control);
+  const names = fullSnapshot.ensemblesKnown.flatMap(({ ensembleName }) => ensembleName ?? []);
+  const clusterIncidents = await findIncidents(snapshot, control);
+  const { cluster } = clusterIncidents;
   const { span } = cluster;
   if (!span) return null;
   const serverPauses = await serverPausesIn(cluster, span, control);
@@ -48,7 +48,8 @@ export async function timeline(
   const { incidents, problems, changes = [], pending } = answer;
   const lanes: LaneResult[] = [];
   const servers = allServers(cluster).filter(({ periods, logs }) => periods.length + logs.length > 0);
-  for (const server of servers) lanes.push(await laneOf(server, found, span, serverPauses, control));
+  for (const server of servers)
+    lanes.push(await laneOf(server, clusterIncidents, span, serverPauses, control));
   const omissions = [
     ...(answer.omissions ?? []),
     ...lanes
@@ -59,13 +60,13 @@ export async function timeline(
     ...(snapshot.ensembleName !== undefined && { ensembles: { all: names, shown: snapshot.ensembleName } }),
     from: span.from,
     to: span.to,
-    zone: zoneOver(mostCommonZone(cluster.ensemble), span),
+    zone: offsetsInSpan(mostCommonZone(cluster.ensemble), span),
     incidents,
     problems: problems.filter(({ undated }) => !undated),
     changes: changes.filter(({ instant: at }) => at <= span.to),
     lanes: lanes.map(({ lane }) => lane),
-    clients: await clientLanes(snapshot, found, control),
-    counted: countedIn(cluster, span),
+    clients: await clientLanes(snapshot, clusterIncidents, control),
+    counted: countEvents(cluster, span),
     pending,
     ...(omissions.length > 0 && { omissions }),
     notes: [...new Set([...omissions, ...answer.notes])],
@@ -99,11 +100,11 @@ async function laneOf(
   }
   for (const { log, clock } of server.gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
-    const all = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
-    const found = await findPauses(log, await log.timeIndex(control), all);
-    for (const { start, end } of found.pauses)
+    const stampRange = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
+    const search = await findPauses(log, await log.timeIndex(control), stampRange);
+    for (const { start, end } of search.pauses)
       pauses.push({ from: clock.toInstant(start), to: clock.toInstant(end) });
-    isCut ||= !found.isComplete;
+    isCut ||= !search.isComplete;
   }
   const address = addressOf(server, cluster);
   const lane: Lane = {
@@ -135,7 +136,7 @@ const encodeTimes = (times: number[], { from, to }: Interval): PackedTimes =>
     from,
   );
 
-const countedIn = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
+const countEvents = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
   (['sessions-expired', 'disk-slow'] as const).flatMap((kind) => {
     const times = servers.flatMap(({ troubles }) =>
       troubles.flatMap(({ category, at, count }) =>
@@ -148,18 +149,18 @@ const countedIn = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
 const DAY = 86_400_000;
 
 /** Lists the UTC offsets of a time zone in a span. At most one change per day is detected. */
-function zoneOver(name: string, { from, to }: Interval): DisplayTimeZone {
+function offsetsInSpan(name: string, { from, to }: Interval): DisplayTimeZone {
   const offsets = [{ from: from as number, minutes: offsetMinutes(name, from) }];
   for (let at = from + DAY; at < to + DAY; at += DAY) {
     const minutes = offsetMinutes(name, Math.min(at, to));
     if (minutes !== offsets.at(-1)?.minutes)
-      offsets.push({ from: changeBetween(name, at - DAY, Math.min(at, to)), minutes });
+      offsets.push({ from: findOffsetChange(name, at - DAY, Math.min(at, to)), minutes });
   }
   return { name, offsets };
 }
 
 /** Finds when the offset of a time zone changes between two instants, to the minute. */
-function changeBetween(name: string, from: number, to: number): number {
+function findOffsetChange(name: string, from: number, to: number): number {
   const before = offsetMinutes(name, from);
   let [low, high] = [from, to];
   while (high - low > 60_000) {
@@ -182,7 +183,7 @@ export async function timelineLine(
   const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, control), control);
   const server = cluster.servers.find((candidate) => candidate.node === node);
   const window = { from: instant(at - withinMs), to: instant(at + withinMs) };
-  const question = {
+  const query = {
     pivot: instant(at),
     window,
     zone: 'UTC',
@@ -192,10 +193,10 @@ export async function timelineLine(
   };
   let best: (Hit & { uri: string; more: number }) | undefined;
   for (const log of server?.logs ?? []) {
-    const { uri, hits, more, nearest } = await queryLog(log, question, control);
+    const { uri, hits, more, nearest } = await queryLog(log, query, control);
     const others = Math.max(0, hits.length - 1 + more);
     for (const hit of hits.length > 0 ? hits : nearest ? [nearest] : [])
-      if (!best || compare(hit, best) < 0) best = { ...hit, uri, more: others };
+      if (!best || bySeverity(hit, best) < 0) best = { ...hit, uri, more: others };
   }
   if (best?.line === undefined) return null;
   const { uri, line, instant: when, level, text, more } = best;
@@ -203,5 +204,5 @@ export async function timelineLine(
 }
 
 /** Orders hits by severity, then by distance. */
-const compare = (a: Hit, b: Hit): number =>
+const bySeverity = (a: Hit, b: Hit): number =>
   weightOf(b.level as Level) - weightOf(a.level as Level) || Math.abs(a.deltaMs) - Math.abs(b.deltaMs);

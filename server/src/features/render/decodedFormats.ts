@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 
-const SUMMARISED = new Set(['gc', 'capture', 'tcpmon', 'transaction-log']);
+const DECODED_FORMATS = new Set(['gc', 'capture', 'tcpmon', 'transaction-log']);
 
 /** Whether we generate the messages and levels of a format's records, instead of quoting the log. */
-export const isSummarised = (format: string): boolean => SUMMARISED.has(format);
+export const isDecodedFormat = (format: string): boolean => DECODED_FORMATS.has(format);
 
 /** Returns the prefix of a quoted line: the log's own level, or "(decoded)" if we generated the text. */
 export const levelOrDecoded = (format: string, level: string | null | undefined): string =>
-  isSummarised(format) ? t('(decoded)') : (level ?? '');
+  isDecodedFormat(format) ? t('(decoded)') : (level ?? '');

@@ -19,7 +19,7 @@ const MAX_MATCHES = 200;
 /** The number of bytes searched in one chunk. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 const MAX_EXCERPT_LENGTH = 500;
-const BEFORE_MATCH = 80;
+const CHARACTERS_BEFORE_MATCH = 80;
 /** The most that a change of the UTC offset can shift a timestamp. */
 const MAX_OFFSET_SHIFT_MS = 3 * HOUR;
 
@@ -58,19 +58,19 @@ export async function searchPast(
     clock.toStamp(from) - MAX_OFFSET_SHIFT_MS,
     clock.toStamp(to) + MAX_OFFSET_SHIFT_MS,
   );
-  const search: SliceQuery = { log: dated, clock, timeIndex, from, to, find: finderOf(text) };
-  const { matches, rest } = await searchPage(search, blocks, next, control.signal);
+  const search: PastSearch = { log: dated, clock, timeIndex, from, to, find: lineFinderFor(text) };
+  const { matches, nextPage } = await searchPage(search, blocks, next, control.signal);
   return {
     source: uri,
     to,
     zoneOffsetMinutes: offsetMinutes(clock.zone.name, to),
     matches,
     bytes: blocks.reduce((sum, block) => sum + bytesOf(timeIndex, block), 0),
-    ...(rest ? { next: rest } : {}),
+    ...(nextPage ? { next: nextPage } : {}),
   };
 }
 
-interface SliceQuery {
+interface PastSearch {
   readonly log: LogFile;
   readonly clock: Clock;
   readonly timeIndex: TimeIndex;
@@ -83,26 +83,26 @@ interface SliceQuery {
 type LineFinder = (bytes: Uint8Array, start: number, end: number) => string | undefined;
 
 async function searchPage(
-  search: SliceQuery,
+  search: PastSearch,
   blocks: readonly number[],
   next: SearchPastNext | undefined,
   signal: AbortSignal | undefined,
-): Promise<{ matches: PastMatch[]; rest: SearchPastNext | undefined }> {
-  const left = blocks.filter((block) => block < (next?.block ?? Infinity));
+): Promise<{ matches: PastMatch[]; nextPage: SearchPastNext | undefined }> {
+  const remainingBlocks = blocks.filter((block) => block < (next?.block ?? Infinity));
   const matches: PastMatch[] = [];
   let bytesDone = next?.bytesDone ?? 0;
   const end = performance.now() + PAGE_MS;
   await search.log.read(async (source) => {
     do {
-      const chunk = takeChunk(left, search.timeIndex);
+      const chunk = takeChunk(remainingBlocks, search.timeIndex);
       if (!chunk) return;
       matches.push(...(await searchChunk(source, search, chunk, signal)).reverse());
       bytesDone += chunk.bytes;
     } while (performance.now() < end && matches.length < MAX_MATCHES);
   });
-  const last = left.at(-1);
-  if (last === undefined) return { matches, rest: undefined };
-  return { matches, rest: { block: last + 1, bytesDone, fingerprint: search.log.fingerprint } };
+  const last = remainingBlocks.at(-1);
+  if (last === undefined) return { matches, nextPage: undefined };
+  return { matches, nextPage: { block: last + 1, bytesDone, fingerprint: search.log.fingerprint } };
 }
 
 /** Removes a run of consecutive blocks from the end of `blocks`. */
@@ -122,7 +122,7 @@ function takeChunk(
 
 async function searchChunk(
   source: ByteSource,
-  { log, clock, timeIndex, from, to, find }: SliceQuery,
+  { log, clock, timeIndex, from, to, find }: PastSearch,
   { first, last }: { first: number; last: number },
   signal: AbortSignal | undefined,
 ): Promise<PastMatch[]> {
@@ -147,21 +147,21 @@ async function searchChunk(
   return matches;
 }
 
-function finderOf(text: string): LineFinder {
+function lineFinderFor(text: string): LineFinder {
   const lower = text.toLowerCase();
-  const isExact = lower !== text;
-  if (!isExact && !ASCII.test(text)) return foldingFinder(lower);
+  const isCaseSensitive = lower !== text;
+  if (!isCaseSensitive && !ASCII.test(text)) return unicodeLineFinder(lower);
   const needle = encoder.encode(text);
-  const fold = isExact ? SAME : LOWER;
+  const fold = isCaseSensitive ? IDENTITY_TABLE : LOWER_CASE_TABLE;
   return (bytes, start, end) => {
     if (!contains(bytes, start, end, needle, fold)) return undefined;
     const line = decoder.decode(bytes.subarray(start, end));
-    return excerpt(line, isExact ? line.indexOf(text) : line.toLowerCase().indexOf(lower));
+    return excerpt(line, isCaseSensitive ? line.indexOf(text) : line.toLowerCase().indexOf(lower));
   };
 }
 
 /** Finds non-ASCII text regardless of case, which requires decoding each line. */
-function foldingFinder(lower: string): LineFinder {
+function unicodeLineFinder(lower: string): LineFinder {
   return (bytes, start, end) => {
     const line = decoder.decode(bytes.subarray(start, end));
     const at = line.toLowerCase().indexOf(lower);
@@ -170,8 +170,8 @@ function foldingFinder(lower: string): LineFinder {
 }
 
 const ASCII = /^[ -~]*$/;
-const SAME = Uint8Array.from({ length: 256 }, (_, byte) => byte);
-const LOWER = SAME.map((byte) => (byte >= 0x41 && byte <= 0x5a ? byte + 32 : byte));
+const IDENTITY_TABLE = Uint8Array.from({ length: 256 }, (_, byte) => byte);
+const LOWER_CASE_TABLE = IDENTITY_TABLE.map((byte) => (byte >= 0x41 && byte <= 0x5a ? byte + 32 : byte));
 
 /** Whether the bytes `[start, end)` contain the needle after case folding. */
 function contains(
@@ -184,9 +184,9 @@ function contains(
   const first = needle[0];
   for (let at = start, last = end - needle.length; at <= last; at++) {
     if (fold[bytes[at] as number] !== first) continue;
-    let same = 1;
-    while (same < needle.length && fold[bytes[at + same] as number] === needle[same]) same++;
-    if (same === needle.length) return true;
+    let matched = 1;
+    while (matched < needle.length && fold[bytes[at + matched] as number] === needle[matched]) matched++;
+    if (matched === needle.length) return true;
   }
   return false;
 }
@@ -194,7 +194,7 @@ function contains(
 /** Truncates a line, which may be megabytes long, to what a list row can show. */
 function excerpt(line: string, at: number): string {
   if (line.length <= MAX_EXCERPT_LENGTH) return line;
-  const from = Math.max(0, at - BEFORE_MATCH);
+  const from = Math.max(0, at - CHARACTERS_BEFORE_MATCH);
   const shown = line.slice(from, from + MAX_EXCERPT_LENGTH);
   return `${from > 0 ? '…' : ''}${shown}${from + MAX_EXCERPT_LENGTH < line.length ? '…' : ''}`;
 }

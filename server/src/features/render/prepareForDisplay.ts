@@ -3,11 +3,11 @@ import { hasSecret, maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { isDecodedFormat } from './decodedFormats.ts';
 import { maskedNote } from './secrets.ts';
-import { isSummarised } from './summarised.ts';
 
 /** A line of evidence whose text may be our decoding of a packet, a socket sample or a transaction. */
-export type ShownLine = IncidentLine & { readonly decoded?: true };
+export type DisplayLine = IncidentLine & { readonly decoded?: true };
 
 const MAX_QUOTE_LENGTH = 300;
 /** The times and tags before a GC message, in unified logging and in JDK 8. */
@@ -16,24 +16,26 @@ const GC_PREFIX = /^(?:(?:\[[^[\]]*\])+ |(?:[\d:.T+-]+ )+)/;
 /**
  * Prepares an answer for display and sharing.
  *
- * Its `lines`, `keyLines` and `pivot` quote the log's own text or are marked as decoded. With `masks`,
+ * Its `lines`, `keyLines` and `pivot` quote the log's own text or are marked as decoded. With
+ * `masksSecrets`,
  * secrets are masked, and `notes` says so if there were any.
  */
-export async function forReaders<Answer extends object>(
+export async function prepareForDisplay<Answer extends object>(
   answer: Answer,
   snapshot: Snapshot,
-  masks = snapshot.settings.masksSecrets,
+  masksSecrets = snapshot.settings.masksSecrets,
 ): Promise<{ shown: Answer; notes: string[] }> {
   const notes = new Set<string>();
-  async function prepared(value: unknown, key: string): Promise<unknown> {
-    if (typeof value === 'string' && key !== 'uri' && masks) {
+  async function prepare(value: unknown, key: string): Promise<unknown> {
+    if (typeof value === 'string' && key !== 'uri' && masksSecrets) {
       if (hasSecret(value)) notes.add(maskedNote());
       return maskSecrets(value);
     }
     if (typeof value !== 'object' || value === null) return value;
     const isLine = ['lines', 'keyLines', 'pivot'].includes(key) && 'uri' in value && 'line' in value;
-    const entries = Object.entries(isLine ? await ownText(value as IncidentLine, snapshot) : value);
-    // A change in a server log is a reconfiguration, in our words.
+    const entries = Object.entries(isLine ? await withOriginalText(value as IncidentLine, snapshot) : value);
+    // A change found in a server log is a reconfiguration that we describe ourselves, so it is marked as
+    // decoded.
     if (
       key === 'changes' &&
       'uri' in value &&
@@ -41,22 +43,22 @@ export async function forReaders<Answer extends object>(
     )
       entries.push(['decoded', true]);
     const isList = Array.isArray(value);
-    for (const entry of entries) entry[1] = await prepared(entry[1], isList ? key : entry[0]);
+    for (const entry of entries) entry[1] = await prepare(entry[1], isList ? key : entry[0]);
     return isList ? entries.map(([, item]): unknown => item) : Object.fromEntries(entries);
   }
-  return { shown: (await prepared(answer, '')) as Answer, notes: [...notes] };
+  return { shown: (await prepare(answer, '')) as Answer, notes: [...notes] };
 }
 
-async function ownText(line: IncidentLine, snapshot: Snapshot): Promise<ShownLine> {
+async function withOriginalText(line: IncidentLine, snapshot: Snapshot): Promise<DisplayLine> {
   const log = snapshot.findAny(line.uri);
   const format = log && isLog(log) ? log.recognition.format.id : '';
-  if (!log || !isLog(log) || !isSummarised(format)) return line;
-  const written =
+  if (!log || !isLog(log) || !isDecodedFormat(format)) return line;
+  const originalLine =
     format === 'gc' &&
     (await log
       .read(async (source) => readLineByNumber(source, await log.timeIndex(), line.line))
       .catch(() => undefined));
-  if (!written) return { ...line, decoded: true };
-  const { named: _, ...own } = line;
-  return { ...own, text: written.replace(GC_PREFIX, '').trim().slice(0, MAX_QUOTE_LENGTH) };
+  if (!originalLine) return { ...line, decoded: true };
+  const { named: _, ...rest } = line;
+  return { ...rest, text: originalLine.replace(GC_PREFIX, '').trim().slice(0, MAX_QUOTE_LENGTH) };
 }

@@ -18,10 +18,10 @@ const ENDS: ReadonlySet<string> = new Set([
 const isExpiry = ({ kind }: SessionStep): boolean => EXPIRIES.has(kind);
 
 /**
- * Returns the step that ended a session. An uncertain step counts only if there is no other, and an
- * uncommitted one never does.
+ * Returns the step that ended a session. An uncertain step counts only if there is no certain one, and a step
+ * that was never committed does not count.
  */
-export function endOf(life: readonly SessionStep[]): SessionStep | undefined {
+export function endingStepOf(life: readonly SessionStep[]): SessionStep | undefined {
   const ends = life.filter(({ kind, doubt }) => ENDS.has(kind) && !doubt?.certain);
   return ends.find(({ doubt }) => !doubt) ?? ends[0];
 }
@@ -35,23 +35,28 @@ const connectionBefore = (life: readonly SessionStep[], at: number): SessionStep
  * GC)`.
  *
  * A date is shown only if it differs from that of the previous time. The first time is compared with
- * `readerAt`.
+ * `referenceInstant`.
  */
-export function fateLine(answer: SessionAnswer, zone: string, readerAt?: number): string | undefined {
+export function outcomeLine(
+  answer: SessionAnswer,
+  zone: string,
+  referenceInstant?: number,
+): string | undefined {
   const { logs } = answer;
-  const time = timeFormatter(zone, readerAt);
+  const time = timeFormatter(zone, referenceInstant);
   if (!logs?.seen?.first) return capitalised(lastDisruption(answer, time) ?? '') || undefined;
   const { life, seen, mintedBy } = logs;
   const first = logs.seen.first;
-  const end = endOf(life);
+  const end = endingStepOf(life);
   const creation = life.find(({ kind }) => CREATIONS.has(kind));
   const refusal = life.find(({ kind }) => kind === 'refused');
-  const over = end ?? refusal;
+  const endOrRefusal = end ?? refusal;
   const parts: string[] = [];
   if (creation) parts.push(t('Created {0}', time(creation.instant)));
-  else if (!over || first.instant < over.instant) parts.push(t('First seen {0}', time(first.instant)));
+  else if (!endOrRefusal || first.instant < endOrRefusal.instant)
+    parts.push(t('First seen {0}', time(first.instant)));
 
-  const connection = connectionBefore(life, over ? over.instant - REVALIDATION_MS : Infinity);
+  const connection = connectionBefore(life, endOrRefusal ? endOrRefusal.instant - REVALIDATION_MS : Infinity);
   const myid = Number(connection?.node);
   if (mintedBy?.myid !== undefined && Number.isInteger(myid) && myid !== mintedBy.myid)
     parts.push(t('moved to server {0}', myid));
@@ -90,8 +95,8 @@ function describeEnd({ kind, doubt }: SessionStep, time: string, { expiryCause }
 }
 
 /** Returns a formatter for times to the second. It omits the date if the previous call had the same one. */
-function timeFormatter(zone: string, readerAt: number | undefined): (ms: number) => string {
-  let day = readerAt === undefined ? '' : formatMoment(instant(readerAt), zone).slice(0, 10);
+function timeFormatter(zone: string, referenceInstant: number | undefined): (ms: number) => string {
+  let day = referenceInstant === undefined ? '' : formatMoment(instant(referenceInstant), zone).slice(0, 10);
   return (ms) => {
     const moment = formatMoment(instant(ms), zone);
     const start = moment.startsWith(`${day} `) ? 11 : 0;
