@@ -10,15 +10,15 @@ const CREATE = 1;
 function packetsIn(path) {
   const bytes = readFileSync(path);
   const packets = [];
-  for (let at = 24; at < bytes.length; at += 16 + bytes.readUInt32LE(at + 8)) {
-    const ip = at + 30;
+  for (let offset = 24; offset < bytes.length; offset += 16 + bytes.readUInt32LE(offset + 8)) {
+    const ip = offset + 30;
     const tcp = ip + (bytes[ip] & 15) * 4;
     const headerBytes = tcp - ip + (bytes[tcp + 12] >> 4) * 4;
     packets.push({
-      at: bytes.readUInt32LE(at) * 1000 + bytes.readUInt32LE(at + 4) / 1000,
+      instant: bytes.readUInt32LE(offset) * 1000 + bytes.readUInt32LE(offset + 4) / 1000,
       from: bytes.subarray(ip + 12, ip + 16).join('.'),
       to: bytes.subarray(ip + 16, ip + 20).join('.'),
-      data: bytes.readUInt16BE(ip + 2) - headerBytes,
+      payloadBytes: bytes.readUInt16BE(ip + 2) - headerBytes,
     });
   }
   return packets;
@@ -27,18 +27,20 @@ function packetsIn(path) {
 function transactionsIn(path) {
   const bytes = readFileSync(path);
   const transactions = [];
-  for (let at = 16; bytes.readInt32BE(at + 8) > 0; at += 13 + bytes.readInt32BE(at + 8)) {
-    const session = `0x${bytes.readBigUInt64BE(at + 12).toString(16)}`;
-    const [time, operation] = [Number(bytes.readBigUInt64BE(at + 32)), bytes.readInt32BE(at + 40)];
+  for (let offset = 16; bytes.readInt32BE(offset + 8) > 0; offset += 13 + bytes.readInt32BE(offset + 8)) {
+    const session = `0x${bytes.readBigUInt64BE(offset + 12).toString(16)}`;
+    const [time, operation] = [Number(bytes.readBigUInt64BE(offset + 32)), bytes.readInt32BE(offset + 40)];
     const path =
-      operation === CREATE && bytes.toString('utf8', at + 48, at + 48 + bytes.readInt32BE(at + 44));
+      operation === CREATE &&
+      bytes.toString('utf8', offset + 48, offset + 48 + bytes.readInt32BE(offset + 44));
     transactions.push({ session, time, operation, path });
   }
   return transactions;
 }
 
 /** Returns the longest gap between these packets, in ms. */
-const longestGap = (packets) => Math.max(...packets.slice(1).map(({ at }, index) => at - packets[index].at));
+const longestGap = (packets) =>
+  Math.max(...packets.slice(1).map(({ instant }, index) => instant - packets[index].instant));
 
 export function checkRecorded(folder) {
   const path = (name) => join(folder, name);
@@ -48,15 +50,21 @@ export function checkRecorded(folder) {
     readFileSync(path('zk-4/gc.log'), 'utf8'),
   );
   const gcEnd = Date.parse(end);
-  const inPause = arrived.filter(({ at }) => at > gcEnd - Number(ms) && at < gcEnd);
-  assert.ok(Number(ms) > 12_000 && inPause.every(({ data }) => data === 0), 'no data during the collection');
+  const inPause = arrived.filter(({ instant }) => instant > gcEnd - Number(ms) && instant < gcEnd);
+  assert.ok(
+    Number(ms) > 12_000 && inPause.every(({ payloadBytes }) => payloadBytes === 0),
+    'no data during the collection',
+  );
   assert.ok(
     inPause.length > 10 && longestGap(inPause) < 5_000,
     'the kernel of the paused server still sends ACKs',
   );
-  assert.ok(longestGap(arrived.filter(({ at }) => at > gcEnd)) > 12_000, 'no packet passes the cut link');
+  assert.ok(
+    longestGap(arrived.filter(({ instant }) => instant > gcEnd)) > 12_000,
+    'no packet passes the cut link',
+  );
   const lost = sentBy4('zk-4/capture/quorum.pcap').filter(
-    ({ at }) => !arrived.some((packet) => Math.abs(packet.at - at) < 100),
+    ({ instant }) => !arrived.some((packet) => Math.abs(packet.instant - instant) < 100),
   );
   assert.ok(lost.length > 3, 'what server 4 sends meanwhile does not arrive');
 

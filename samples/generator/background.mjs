@@ -6,7 +6,17 @@
  */
 import { localTime, javaDate } from './clock.mjs';
 import { randomStream } from './random.mjs';
-import { FROM, HOUR, LEADER, MANUAL_CHECKS, MINUTE, NODES, SECOND, SLOW_PINGS, TO } from './story.mjs';
+import {
+  HOUR_START,
+  HOUR,
+  LEADER,
+  MANUAL_CHECKS,
+  MINUTE,
+  NODES,
+  SECOND,
+  SLOW_PINGS,
+  HOUR_END,
+} from './story.mjs';
 import { nearDropOut, purgeAt, zxid, zxidAt, zxidCounter } from './story.mjs';
 import { hex, pingPayload, serverOf } from './sessions.mjs';
 
@@ -25,10 +35,18 @@ export function probes(node, log) {
       'NIOServerCnxn@518',
       `Processing ${word} command from /${from}:${random.port()}`,
     );
-  for (let at = FROM + random.between(0, 20) * SECOND; at < TO; at += 20 * SECOND + random.between(-40, 45)) {
+  for (
+    let at = HOUR_START + random.between(0, 20) * SECOND;
+    at < HOUR_END;
+    at += 20 * SECOND + random.between(-40, 45)
+  ) {
     command(at, 'mntr', '127.0.0.1');
   }
-  for (let at = FROM + random.between(0, 60) * SECOND; at < TO; at += MINUTE + random.between(-15, 90)) {
+  for (
+    let at = HOUR_START + random.between(0, 60) * SECOND;
+    at < HOUR_END;
+    at += MINUTE + random.between(-15, 90)
+  ) {
     command(at, 'ruok', '10.20.0.5');
     if (random.happens(0.7)) {
       const check = at + random.between(3, 22) * SECOND;
@@ -76,8 +94,8 @@ export function failedRequests(sessions, log) {
   const random = randomStream('failed requests');
   let lastCounter = 0;
   for (
-    let at = FROM + random.between(1, 9) * SECOND;
-    at < TO;
+    let at = HOUR_START + random.between(1, 9) * SECOND;
+    at < HOUR_END;
     at += random.wait(10.5 * SECOND, 0.2 * SECOND)
   ) {
     const unreachable = nearDropOut(at) ? 8 : undefined;
@@ -110,7 +128,11 @@ export function failedRequests(sessions, log) {
 /** Logs the snapshot and new transaction log that a server starts every 50,000 to 100,000 transactions. */
 export function snapshots(node, log) {
   const random = randomStream(`snapshots ${node.id}`);
-  for (let at = FROM + random.between(3, 40) * MINUTE; at < TO; at += random.between(37, 70) * MINUTE) {
+  for (
+    let at = HOUR_START + random.between(3, 40) * MINUTE;
+    at < HOUR_END;
+    at += random.between(37, 70) * MINUTE
+  ) {
     const moment = nearDropOut(at) ? at + 2 * MINUTE : at;
     const rolled = zxidCounter(moment);
     const file = `${DATA}/snapshot.${zxid(rolled).slice(2)}`;
@@ -139,7 +161,11 @@ export function purge(node, log) {
 /** Logs occasional slow fsyncs. The timestamp is the end of the write. */
 export function slowDisk(node, log, truth) {
   const random = randomStream(`slow disk ${node.id}`);
-  for (let at = FROM + random.between(2, 17) * MINUTE; at < TO; at += random.between(16, 44) * MINUTE) {
+  for (
+    let at = HOUR_START + random.between(2, 17) * MINUTE;
+    at < HOUR_END;
+    at += random.between(16, 44) * MINUTE
+  ) {
     if (nearDropOut(at)) {
       continue;
     }
@@ -164,7 +190,7 @@ export function slowPings(nodes, sessions, serverLogs, truth) {
       ? Math.floor(slowPing.ping + 2.6 + slowPing.pause) + 2
       : slowPing.ping + slowPing.took;
     const key = `slowPing.${node.id}.${localTime(slowPing.ping, 'Asia/Shanghai').slice(11, 16).replace(':', '')}`;
-    pingLines(
+    logSlowPing(
       node,
       serverLogs.get(node.id),
       slowPing.ping,
@@ -177,7 +203,7 @@ export function slowPings(nodes, sessions, serverLogs, truth) {
 }
 
 /** Logs one pair of ping lines. The timestamps differ by the stated duration. */
-export function pingLines(node, log, begin, end, touched, key, truth) {
+export function logSlowPing(node, log, begin, end, touched, key, truth) {
   const took = Math.floor(end) - Math.floor(begin);
   const payload = pingPayload(touched);
   const text = `Learner ping writePacket() takes 0ms, data len: ${payload.length}, view: 0ms, data: ${payload.toString('base64')}`;
@@ -196,7 +222,11 @@ export function pingLines(node, log, begin, end, touched, key, truth) {
 /** Logs clients that lose their connection in normal operation and reconnect elsewhere. */
 export function ordinaryMoves(sessions, serverLogs, truth) {
   const random = randomStream('ordinary moves');
-  for (let at = FROM + 5 * MINUTE; at < TO - 3 * MINUTE; at += random.wait(4.2 * MINUTE, MINUTE)) {
+  for (
+    let at = HOUR_START + 5 * MINUTE;
+    at < HOUR_END - 3 * MINUTE;
+    at += random.wait(4.2 * MINUTE, MINUTE)
+  ) {
     const session = random.pick(sessions);
     if (nearDropOut(at) || nearDropOut(at + 20 * SECOND)) {
       continue;
@@ -204,7 +234,7 @@ export function ordinaryMoves(sessions, serverLogs, truth) {
     const from = serverOf(session, at);
     const to = random.pick(NODES.filter(({ id }) => id !== from && id !== 8));
     logDisconnect(session, at, serverLogs);
-    moveTo(session, to.id, at + random.between(40, 1300), serverLogs, truth);
+    moveSession(session, to.id, at + random.between(40, 1300), serverLogs, truth);
   }
 }
 
@@ -214,7 +244,7 @@ export function returnsToServer8(sessions, serverLogs, truth) {
   for (const session of sessions) {
     const at = MANUAL_CHECKS[1] + random.between(60, 260) * SECOND;
     logDisconnect(session, at, serverLogs);
-    moveTo(session, 8, at + random.between(40, 1300), serverLogs, truth);
+    moveSession(session, 8, at + random.between(40, 1300), serverLogs, truth);
   }
 }
 
@@ -226,7 +256,7 @@ function logDisconnect(session, at, serverLogs) {
 }
 
 /** Moves a session to a server. A learner logs its revalidation, but the leader logs nothing. */
-export function moveTo(session, id, at, serverLogs, truth, key) {
+export function moveSession(session, id, at, serverLogs, truth, key) {
   session.stays.push({ from: at, node: id });
   if (id !== LEADER.id) {
     const log = serverLogs.get(id);

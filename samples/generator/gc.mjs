@@ -3,7 +3,7 @@ import { shanghaiTime } from './clock.mjs';
 import { fileHeader, parallelHeap, serialHeap } from './gcLegacy.mjs';
 import { g1Heap } from './gcUnified.mjs';
 import { randomStream } from './random.mjs';
-import { FIRST, SECOND, SLOW_PINGS, TO, nodeOf } from './story.mjs';
+import { FIRST_DROPOUT, SECOND, SLOW_PINGS, HOUR_END, nodeOf } from './story.mjs';
 
 const FLAGS =
   '-XX:+PrintGC -XX:+PrintGCDateStamps -XX:+PrintGCDetails -XX:+PrintGCTimeStamps ' +
@@ -20,7 +20,7 @@ const pingPausesOf = (id) =>
 /** Returns irregular instants, none of them close to one of the given pauses. */
 function randomInstants(random, from, mean, fixedPauses) {
   const instants = [];
-  for (let at = from; at < TO; at += random.wait(mean, mean * 0.6)) {
+  for (let at = from; at < HOUR_END; at += random.wait(mean, mean * 0.6)) {
     const moment = at + random.next();
     if (
       fixedPauses.every(
@@ -52,7 +52,7 @@ function droppedFollower() {
     ...slow,
     left: [214212, 251371, 282944, 311082, 331557][index],
   }));
-  const fullGc = { at: FIRST.pauseStart, ms: FIRST.pauseSeconds * SECOND, left: 98211 };
+  const fullGc = { at: FIRST_DROPOUT.pauseStart, ms: FIRST_DROPOUT.pauseSeconds * SECOND, left: 98211 };
   const fixedPauses = [...plannedPauses, fullGc];
   const instants = randomInstants(random, created + 41 * SECOND, 58 * SECOND, fixedPauses);
   const shortPauseMs = () => random.around(11, 4.5);

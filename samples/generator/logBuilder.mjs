@@ -4,7 +4,7 @@
  */
 import { zookeeperTimestamp } from './clock.mjs';
 import { randomStream } from './random.mjs';
-import { FROM, TO } from './story.mjs';
+import { HOUR_START, HOUR_END } from './story.mjs';
 
 /**
  * @typedef {object} Entry
@@ -63,7 +63,7 @@ export class LogBuilder {
         entry.instant = Math.ceil(pause.end) + this.#random.between(3, 12);
       }
     }
-    this.#entries = this.#entries.filter(({ instant }) => instant >= FROM && instant < TO);
+    this.#entries = this.#entries.filter(({ instant }) => instant >= HOUR_START && instant < HOUR_END);
     this.#entries.sort((a, b) => a.instant - b.instant || a.order - b.order);
     for (let index = 1; index < this.#entries.length; index++) {
       const [earlier, later] = this.#entries.slice(index - 1, index + 1);

@@ -2,11 +2,11 @@
  * How a 3.5.9 follower loses its role, looks for a leader and rejoins. Both dropouts use these steps, with
  * the lines of every server involved.
  */
-import { DROPPED, EPOCH, LEADER, ROUND, WINNING_ZXID, zxid, zxidCounter } from './story.mjs';
+import { DROPPED_SERVER, EPOCH, LEADER, ROUND, WINNING_ZXID, zxid, zxidCounter } from './story.mjs';
 import { FOLLOWER_SHUT_DOWN } from './traces.mjs';
 
-const ID = DROPPED.id;
-const PEER = DROPPED.thread;
+const ID = DROPPED_SERVER.id;
+const PEER = DROPPED_SERVER.thread;
 const hexNumber = (value) => `0x${value.toString(16)}`;
 
 /** Formats a vote. `ownState` is the state of the server that logs it. */
@@ -70,18 +70,18 @@ export function loseRole(log, at, { exception, lastCounter, key }) {
   log.info(down + 1.6, PEER, 'FinalRequestProcessor@514', 'shutdown of request processor complete');
   log.info(down + 6.9, PEER, 'SyncRequestProcessor@191', 'Shutting down');
   log.info(down + 13.4, `SyncThread:${ID}`, 'SyncRequestProcessor@169', 'SyncRequestProcessor exited!');
-  const looking = Math.floor(down + 14.6) + 0.2;
-  log.warn(looking, PEER, 'QuorumPeer@1303', 'PeerState set to LOOKING');
-  log.info(looking + 0.1, PEER, 'QuorumPeer@1178', 'LOOKING', { key: `${key}.looking` });
+  const lookingAt = Math.floor(down + 14.6) + 0.2;
+  log.warn(lookingAt, PEER, 'QuorumPeer@1303', 'PeerState set to LOOKING');
+  log.info(lookingAt + 0.1, PEER, 'QuorumPeer@1178', 'LOOKING', { key: `${key}.looking` });
   const text = `New election. My id =  ${ID}, proposed zxid=${zxid(lastCounter)}`;
-  log.info(looking + 0.9, PEER, 'FastLeaderElection@903', text, { key: `${key}.newElection` });
-  return looking;
+  log.info(lookingAt + 0.9, PEER, 'FastLeaderElection@903', text, { key: `${key}.newElection` });
+  return lookingAt;
 }
 
 /** Server 8 sends its vote to itself and to the reachable servers, which reply at once. */
 export function exchangeVotes(serverLogs, at, lastZxid, reachable, random, key) {
   const followerLog = serverLogs.get(ID);
-  receiveVote(followerLog, DROPPED, at + 0.5, ownVote(lastZxid), 'LOOKING');
+  receiveVote(followerLog, DROPPED_SERVER, at + 0.5, ownVote(lastZxid), 'LOOKING');
   let latest = at;
   for (const node of reachable) {
     const arrives = at + random.between(0.7, 2.1);
@@ -95,7 +95,7 @@ export function exchangeVotes(serverLogs, at, lastZxid, reachable, random, key) 
       key && `${key}.voteSeen.${node.id}`,
     );
     const answered = arrives + random.between(0.6, 1.9);
-    receiveVote(followerLog, DROPPED, answered, quorumVote(node), 'LOOKING');
+    receiveVote(followerLog, DROPPED_SERVER, answered, quorumVote(node), 'LOOKING');
     latest = Math.max(latest, answered);
   }
   return latest;
@@ -105,9 +105,9 @@ export function exchangeVotes(serverLogs, at, lastZxid, reachable, random, key) 
  * Logs the steps from the deciding vote until server 8 is available again.
  *
  * @param {number} at when the quorum was recognised
- * @returns {{serving: number, servingSince: number, leaderCounter: number}} `serving` is when server 8 rejoined
+ * @returns {{rejoinedAt: number, servingSince: number, leaderCounter: number}} `rejoinedAt` is when server 8 rejoined
  */
-export function joinLeader(serverLogs, at, { looking, lastCounter, port, key, steps }) {
+export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, steps }) {
   const followerLog = serverLogs.get(ID);
   const leader = serverLogs.get(LEADER.id);
   followerLog.info(at, PEER, 'QuorumPeer@1254', 'FOLLOWING', { key: `${key}.following` });
@@ -116,17 +116,17 @@ export function joinLeader(serverLogs, at, { looking, lastCounter, port, key, st
     'datadir /var/lib/zookeeper/version-2 snapdir /var/lib/zookeeper/version-2';
   followerLog.info(at + 0.4, PEER, 'ZooKeeperServer@181', created);
   const elected = at + 1.2;
-  const took = Math.floor(elected) - Math.floor(looking);
+  const took = Math.floor(elected) - Math.floor(lookingAt);
   const text = `FOLLOWING - LEADER ELECTION TOOK - ${took} MS`;
   followerLog.info(elected, PEER, 'Follower@69', text, { key: `${key}.electionTook` });
 
-  const handler = `LearnerHandler-/${DROPPED.ip}:${port}`;
+  const handler = `LearnerHandler-/${DROPPED_SERVER.ip}:${port}`;
   const connectedAt = elected + steps.connect;
   leader.info(
     connectedAt,
     handler,
     'LearnerHandler@406',
-    `Follower sid: ${ID} : info : ${DROPPED.ip}:2888:3888:participant`,
+    `Follower sid: ${ID} : info : ${DROPPED_SERVER.ip}:2888:3888:participant`,
     {
       key: `${key}.learnerInfo`,
     },
@@ -162,17 +162,17 @@ export function joinLeader(serverLogs, at, { looking, lastCounter, port, key, st
     'QuorumPeer@1590',
     "Dynamic reconfig is disabled, we don't store the last seen config.",
   );
-  const serving = accepted + steps.write;
-  followerLog.info(serving, PEER, 'Learner@529', 'Learner received UPTODATE message', {
+  const rejoinedAt = accepted + steps.write;
+  followerLog.info(rejoinedAt, PEER, 'Learner@529', 'Learner received UPTODATE message', {
     key: `${key}.upToDate`,
   });
   followerLog.info(
-    serving + 1.8,
+    rejoinedAt + 1.8,
     PEER,
     'CommitProcessor@256',
     'Configuring CommitProcessor with 16 worker threads.',
   );
-  const next = zxidCounter(serving + 40);
-  followerLog.warn(serving + 41.5, PEER, 'Follower@125', `Got zxid ${zxid(next)} expected 0x1`);
-  return { serving, servingSince: received + 1, leaderCounter };
+  const next = zxidCounter(rejoinedAt + 40);
+  followerLog.warn(rejoinedAt + 41.5, PEER, 'Follower@125', `Got zxid ${zxid(next)} expected 0x1`);
+  return { rejoinedAt, servingSince: received + 1, leaderCounter };
 }

@@ -3,7 +3,17 @@
  * connected.
  */
 import { randomStream } from './random.mjs';
-import { DROPPED, FIRST, FROM, MINUTE, NODES, SECOND, SECOND_DROP, TICK_TIME, TO } from './story.mjs';
+import {
+  DROPPED_SERVER,
+  FIRST_DROPOUT,
+  HOUR_START,
+  MINUTE,
+  NODES,
+  SECOND,
+  SECOND_DROPOUT,
+  TICK_TIME,
+  HOUR_END,
+} from './story.mjs';
 import { LEADER, nearDropOut, nodeOf } from './story.mjs';
 
 /**
@@ -63,7 +73,7 @@ export function expiryOf(touched, timeout) {
 
 /** Returns the role periods of a server during the hour. Server 8 begins two new ones. */
 export function rolesOf(node, joins) {
-  const later = node === DROPPED ? joins : [];
+  const later = node === DROPPED_SERVER ? joins : [];
   return [node.servingSince, ...later].map((servingSince) => ({ servingSince, next: 0 }));
 }
 
@@ -78,8 +88,8 @@ function longSessions(roles) {
     const role = roles.get(createdOn)[0];
     role.next += random.integer(700, 3100);
     const id = createId(nodeOf(createdOn), role.servingSince, role.next);
-    const stays = [{ from: FROM - MINUTE, node: at }];
-    const createdAt = FROM - random.between(1, 600) * MINUTE;
+    const stays = [{ from: HOUR_START - MINUTE, node: at }];
+    const createdAt = HOUR_START - random.between(1, 600) * MINUTE;
     sessions.push({
       id,
       timeout,
@@ -93,8 +103,8 @@ function longSessions(roles) {
   };
   for (const { id } of NODES) {
     for (let count = 0; count < 7; count++) {
-      const moved = random.happens(0.3) && id !== DROPPED.id;
-      const others = NODES.filter((other) => other.id !== id && other !== DROPPED);
+      const moved = random.happens(0.3) && id !== DROPPED_SERVER.id;
+      const others = NODES.filter((other) => other.id !== id && other !== DROPPED_SERVER);
       add(id, moved ? random.pick(others).id : id, random.pick([4000, 4000, 10000, 30000, 40000]));
     }
   }
@@ -125,8 +135,8 @@ function sessionsOnDroppedServer(roles) {
       id: createId(nodeOf(createdOn), role.servingSince, role.next),
       timeout,
       createdOn,
-      createdAt: FROM - random.between(1, 500) * MINUTE,
-      stays: [{ from: FROM - MINUTE, node: DROPPED.id }],
+      createdAt: HOUR_START - random.between(1, 500) * MINUTE,
+      stays: [{ from: HOUR_START - MINUTE, node: DROPPED_SERVER.id }],
       client: client(random),
       cxid: random.integer(900, 90000),
       fate,
@@ -144,12 +154,12 @@ function shortSessions(roles) {
   const sessions = [];
   for (const node of NODES) {
     for (
-      let at = FROM + random.between(2, 30) * SECOND;
-      at < TO;
+      let at = HOUR_START + random.between(2, 30) * SECOND;
+      at < HOUR_END;
       at += random.wait(38 * SECOND, 3 * SECOND)
     ) {
       const duration = random.wait(9 * SECOND, 0.4 * SECOND);
-      if (nearDropOut(at) || nearDropOut(at + duration) || at + duration > TO) {
+      if (nearDropOut(at) || nearDropOut(at + duration) || at + duration > HOUR_END) {
         continue;
       }
       const role = roles.get(node.id).findLast(({ servingSince }) => servingSince < at);
@@ -180,7 +190,7 @@ function shortSessions(roles) {
  */
 export function allSessions(joins) {
   const roles = new Map(NODES.map((node) => [node.id, rolesOf(node, joins)]));
-  const long = longSessions(roles).filter(({ stays }) => stays[0].node !== DROPPED.id);
+  const long = longSessions(roles).filter(({ stays }) => stays[0].node !== DROPPED_SERVER.id);
   const dropped = sessionsOnDroppedServer(roles);
   for (const counters of roles.values()) {
     counters[0].next += 40;
@@ -197,5 +207,6 @@ export function serverOf(session, instant) {
 }
 
 /** Whether a session's timeout is long enough to survive the network cut. */
-export const survivesTheCut = ({ timeout }) => timeout > 2 * (SECOND_DROP.followerTimedOut - SECOND_DROP.cut);
-export const survivesThePause = ({ timeout }) => timeout > 2 * FIRST.pauseSeconds * SECOND;
+export const survivesTheCut = ({ timeout }) =>
+  timeout > 2 * (SECOND_DROPOUT.followerTimedOut - SECOND_DROPOUT.cut);
+export const survivesThePause = ({ timeout }) => timeout > 2 * FIRST_DROPOUT.pauseSeconds * SECOND;

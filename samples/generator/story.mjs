@@ -2,8 +2,8 @@
 import { HOUR, MINUTE, SECOND, shanghaiTime } from './clock.mjs';
 
 /** The hour that was collected. */
-export const FROM = shanghaiTime('14:00:00');
-export const TO = shanghaiTime('15:00:00');
+export const HOUR_START = shanghaiTime('14:00:00');
+export const HOUR_END = shanghaiTime('15:00:00');
 
 /** Timing of the cluster, as in zoo.cfg. */
 export const TICK_TIME = 2000;
@@ -63,7 +63,7 @@ function node(id, ip, host, zone, hostUptime, enteredAfter, jvmStart, workers) {
 
 export const nodeOf = (id) => NODES.find((candidate) => candidate.id === id);
 export const LEADER = nodeOf(9);
-export const DROPPED = nodeOf(8);
+export const DROPPED_SERVER = nodeOf(8);
 export const STEADY_FOLLOWERS = [nodeOf(2), nodeOf(3), nodeOf(7)];
 
 /** Epoch 273 began with the election. The vote that won it still has an older zxid. */
@@ -85,12 +85,12 @@ export function zxid(counter) {
 export const zxidAt = (instant) => zxid(zxidCounter(instant));
 
 /** The leader pings its learners twice per tick. Its loop loses a little time in each iteration. */
-const PING_ZERO = shanghaiTime('14:17:38.2105');
-const PING_EVERY = TICK_TIME / 2 + 0.35;
+const REFERENCE_PING = shanghaiTime('14:17:38.2105');
+const PING_INTERVAL = TICK_TIME / 2 + 0.35;
 
 /** Returns the first ping that is sent at or after an instant. */
-export function pingFrom(instant) {
-  return PING_ZERO + Math.ceil((instant - PING_ZERO) / PING_EVERY) * PING_EVERY;
+export function nextPingAt(instant) {
+  return REFERENCE_PING + Math.ceil((instant - REFERENCE_PING) / PING_INTERVAL) * PING_INTERVAL;
 }
 
 /** The follower's quorum socket has a new port after each time it joins. */
@@ -102,7 +102,7 @@ export const PORTS = { before: 37630, between: 42652, after: 45186 };
  */
 const pauseStart = shanghaiTime('14:17:38.214');
 const pauseSeconds = 12.8713889;
-export const FIRST = {
+export const FIRST_DROPOUT = {
   pauseStart,
   pauseSeconds,
   pauseEnd: pauseStart + pauseSeconds * SECOND,
@@ -115,7 +115,7 @@ export const FIRST = {
  * The second dropout. From `cut` to `restored`, no packets pass between servers 8 and 9, while both reach all
  * others. Both reads time out, and server 8 finds its leader again only once the link is back.
  */
-export const SECOND_DROP = {
+export const SECOND_DROPOUT = {
   congestedFrom: shanghaiTime('14:41:56'),
   cut: shanghaiTime('14:42:07.280'),
   restored: shanghaiTime('14:42:20.100'),
@@ -154,17 +154,17 @@ export const SLOW_PINGS = [
   { node: 7, at: shanghaiTime('14:26:05'), took: 128 },
   { node: 3, at: shanghaiTime('14:34:12'), pause: 1188.2767 },
   { node: 8, at: shanghaiTime('14:51:33'), took: 187 },
-].map((slow) => ({ ...slow, ping: pingFrom(slow.at) + 1 }));
+].map((slow) => ({ ...slow, ping: nextPingAt(slow.at) + 1 }));
 
 /** Whether an instant is in or near a dropout. Harmless traffic stays away from the key lines. */
 export const nearDropOut = (instant) =>
-  (instant > FIRST.pauseStart - 3 * SECOND && instant < FIRST.pauseEnd + 4 * SECOND) ||
-  (instant > SECOND_DROP.cut - 3 * SECOND && instant < SECOND_DROP.votesDelivered + 4 * SECOND);
+  (instant > FIRST_DROPOUT.pauseStart - 3 * SECOND && instant < FIRST_DROPOUT.pauseEnd + 4 * SECOND) ||
+  (instant > SECOND_DROPOUT.cut - 3 * SECOND && instant < SECOND_DROPOUT.votesDelivered + 4 * SECOND);
 
 /** The purge task runs every hour after the start of the process. */
 export const purgeAt = ({ jvmStart }) => {
   const first = jvmStart + 1.4 * SECOND;
-  return first + Math.ceil((FROM - first) / HOUR) * HOUR;
+  return first + Math.ceil((HOUR_START - first) / HOUR) * HOUR;
 };
 
 /** When the operator on call queried every server with `srvr`. */

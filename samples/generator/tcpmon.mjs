@@ -4,11 +4,11 @@
  */
 import { randomStream } from './random.mjs';
 import {
-  DROPPED,
+  DROPPED_SERVER,
   LEADER,
   PORTS,
   SECOND,
-  SECOND_DROP,
+  SECOND_DROPOUT,
   nodeOf,
   retransmissions,
   shanghaiTime,
@@ -16,8 +16,8 @@ import {
 import { HOST_FIELDS, INTERFACE_FIELDS, SOCKET_FIELDS, SOCKET_FRACTIONS } from './tcpmonFields.mjs';
 import * as sockets from './tcpmonSockets.mjs';
 
-const { cut, lastPacketAtFollower, lastPacketAtLeader, followerTimedOut, leaderTimedOut } = SECOND_DROP;
-const { leaderRto, followerRto, votesDelivered } = SECOND_DROP;
+const { cut, lastPacketAtFollower, lastPacketAtLeader, followerTimedOut, leaderTimedOut } = SECOND_DROPOUT;
+const { leaderRto, followerRto, votesDelivered } = SECOND_DROPOUT;
 
 /** The follower's next client request is the first segment that it cannot deliver. */
 const followerLost = cut + 31;
@@ -36,16 +36,16 @@ const mapped = (ip, port) => `::ffff:${ip}:${port}`;
 const process = (node, fd) => `,Process=cmd:java;pid:${{ 8: 58329, 9: 5426 }[node.id]};fd:${fd}`;
 
 /** Returns a server's ends of the quorum connections between servers 8 and 9, before and after the cut. */
-function quorumSockets(node, joinedAgain, serving) {
+function quorumSockets(node, joinedAgain, rejoinedAt) {
   const leads = node === LEADER;
-  const [local, peer] = leads ? [LEADER, DROPPED] : [DROPPED, LEADER];
+  const [local, peer] = leads ? [LEADER, DROPPED_SERVER] : [DROPPED_SERVER, LEADER];
   const worst = leads
     ? { rtt: 60.925, rttvar: 62.26, rto: leaderRto }
     : { rtt: 58.412, rttvar: 57.39, rto: followerRto };
   const rates = leads ? LEADER_RATES : FOLLOWER_RATES;
   const old = sockets.cutSocket({
     name: `cut ${node.id}`,
-    since: serving,
+    since: rejoinedAt,
     lost: leads ? cut : followerLost,
     lastReceived: leads ? lastPacketAtLeader : lastPacketAtFollower,
     closed: leads ? leaderTimedOut + 1 : followerTimedOut + 1,
@@ -168,7 +168,7 @@ function interfaceLines(node, at, timestamp, from) {
 }
 
 /** Returns everything that the leader recorded for 45 s around the second dropout. */
-function leaderExport(serving, joinedAgain, votes) {
+function leaderExport(rejoinedAt, joinedAgain, votes) {
   const node = LEADER;
   const from = shanghaiTime('14:41:53');
   const elected = shanghaiTime('14:52:04.9', '2023-10-24');
@@ -181,8 +181,12 @@ function leaderExport(serving, joinedAgain, votes) {
       fd: 163,
       read: busy('control', elected, 3, 0.22),
     },
-    ...quorumSockets(node, joinedAgain, serving),
-    { ends: [mapped(node.ip, 47512), mapped(DROPPED.ip, 3888)], fd: 95, read: sockets.electionSocket(votes) },
+    ...quorumSockets(node, joinedAgain, rejoinedAt),
+    {
+      ends: [mapped(node.ip, 47512), mapped(DROPPED_SERVER.ip, 3888)],
+      fd: 95,
+      read: sockets.electionSocket(votes),
+    },
     {
       ends: [mapped(node.ip, 2181), mapped('10.20.1.21', 41230)],
       fd: 154,
@@ -209,14 +213,14 @@ function leaderExport(serving, joinedAgain, votes) {
 }
 
 /** Returns two minutes of server 8's lines that mention the quorum port. */
-function followerExport(serving, joinedAgain) {
+function followerExport(rejoinedAt, joinedAgain) {
   const missing = [shanghaiTime('14:41:37'), shanghaiTime('14:42:52')];
-  const both = quorumSockets(DROPPED, joinedAgain, serving);
+  const both = quorumSockets(DROPPED_SERVER, joinedAgain, rejoinedAt);
   const lines = [];
   for (let second = shanghaiTime('14:41:08'); second <= shanghaiTime('14:43:06'); second += SECOND) {
     if (!missing.includes(second)) {
-      const at = sampledAt(DROPPED, second);
-      lines.push(...both.flatMap((socket) => socketLines(DROPPED, socket, at, second / SECOND)));
+      const at = sampledAt(DROPPED_SERVER, second);
+      lines.push(...both.flatMap((socket) => socketLines(DROPPED_SERVER, socket, at, second / SECOND)));
     }
   }
   return lines;
@@ -226,10 +230,10 @@ function followerExport(serving, joinedAgain) {
  * Returns the lines of both exports. `first` and `second` are the two times that server 8 joined the leader.
  */
 export function tcpmonExports(first, second) {
-  const [serving, joinedAgain] = [first.servingSince - 9, second.servingSince - 9];
-  const votes = sockets.votesExchanged(first.looking + 2, votesDelivered + 2);
+  const [rejoinedAt, joinedAgain] = [first.servingSince - 9, second.servingSince - 9];
+  const votes = sockets.votesExchanged(first.lookingAt + 2, votesDelivered + 2);
   return [
-    { node: LEADER, name: 'tcpmon-export.txt', lines: leaderExport(serving, joinedAgain, votes) },
-    { node: DROPPED, name: 'metrics.txt', lines: followerExport(serving, joinedAgain) },
+    { node: LEADER, name: 'tcpmon-export.txt', lines: leaderExport(rejoinedAt, joinedAgain, votes) },
+    { node: DROPPED_SERVER, name: 'metrics.txt', lines: followerExport(rejoinedAt, joinedAgain) },
   ];
 }

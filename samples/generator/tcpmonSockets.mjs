@@ -3,9 +3,9 @@
  * cut.
  */
 import { randomStream } from './random.mjs';
-import { SECOND, SECOND_DROP, retransmissions, shanghaiTime } from './story.mjs';
+import { SECOND, SECOND_DROPOUT, retransmissions, shanghaiTime } from './story.mjs';
 
-const { congestedFrom, cut } = SECOND_DROP;
+const { congestedFrom, cut } = SECOND_DROPOUT;
 const MSS = 1448;
 
 /** Rates are printed with one decimal and a unit, so a large one loses its last digits. */

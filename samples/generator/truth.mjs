@@ -2,8 +2,17 @@
  * The ground truth for tests. Instants are in epoch ms, files are relative to the incident folder, and lines
  * are 1-based.
  */
-import { FIRST, LEADER, NODES, READ_TIMEOUT, SECOND, SECOND_DROP, SYNC_LIMIT, TICK_TIME } from './story.mjs';
-import { EPOCH, FROM, PORTS, TO } from './story.mjs';
+import {
+  FIRST_DROPOUT,
+  LEADER,
+  NODES,
+  READ_TIMEOUT,
+  SECOND,
+  SECOND_DROPOUT,
+  SYNC_LIMIT,
+  TICK_TIME,
+} from './story.mjs';
+import { EPOCH, HOUR_START, PORTS, HOUR_END } from './story.mjs';
 
 /** Finds where RetransTotal of the cut connection rose, from the lines of an export. */
 export function retransmissionSteps(file, lines, port) {
@@ -61,7 +70,7 @@ export function describeTruth({ zookeeper, gcFiles, exports, marks }) {
   }));
   return {
     about: 'What really happened in samples/incident. Written by samples/generate.mjs.',
-    hour: { from: FROM, to: TO },
+    hour: { from: HOUR_START, to: HOUR_END },
     cluster: {
       epoch: EPOCH,
       tickTime: TICK_TIME,
@@ -73,19 +82,19 @@ export function describeTruth({ zookeeper, gcFiles, exports, marks }) {
     events: marks,
     first: {
       cause: 'gc',
-      pauseStart: FIRST.pauseStart,
-      pauseEnd: Math.ceil(FIRST.pauseEnd),
-      pauseMs: FIRST.pauseSeconds * SECOND,
-      lastPacketAtLeader: FIRST.lastPacket,
-      servedAgain: Math.floor(first.serving),
+      pauseStart: FIRST_DROPOUT.pauseStart,
+      pauseEnd: Math.ceil(FIRST_DROPOUT.pauseEnd),
+      pauseMs: FIRST_DROPOUT.pauseSeconds * SECOND,
+      lastPacketAtLeader: FIRST_DROPOUT.lastPacket,
+      servedAgain: Math.floor(first.rejoinedAt),
     },
     second: {
       cause: 'network',
-      cut: SECOND_DROP.cut,
-      restored: SECOND_DROP.restored,
-      lastPacketAtLeader: SECOND_DROP.lastPacketAtLeader,
-      lastPacketAtFollower: SECOND_DROP.lastPacketAtFollower,
-      servedAgain: Math.floor(second.serving),
+      cut: SECOND_DROPOUT.cut,
+      restored: SECOND_DROPOUT.restored,
+      lastPacketAtLeader: SECOND_DROPOUT.lastPacketAtLeader,
+      lastPacketAtFollower: SECOND_DROPOUT.lastPacketAtFollower,
+      servedAgain: Math.floor(second.rejoinedAt),
     },
     expiry: truth.expiry,
     retransmissions: steps,

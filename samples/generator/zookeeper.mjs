@@ -3,7 +3,7 @@ import * as background from './background.mjs';
 import { firstDropOut, secondDropOut } from './dropouts.mjs';
 import { LogBuilder } from './logBuilder.mjs';
 import { allSessions, hex, survivesTheCut, serverOf } from './sessions.mjs';
-import { DROPPED, LEADER, NODES, SECOND_DROP } from './story.mjs';
+import { DROPPED_SERVER, LEADER, NODES, SECOND_DROPOUT } from './story.mjs';
 
 /** Finds the two instants at which server 8 takes a new role, by a dry run of both dropouts. */
 function dryRun() {
@@ -29,7 +29,9 @@ export function zookeeperLogs(gcFiles) {
 
   background.ordinaryMoves(long, serverLogs, truth);
   const first = firstDropOut(serverLogs, dropped, truth);
-  const onDroppedServer = dropped.filter((session) => serverOf(session, SECOND_DROP.cut) === DROPPED.id);
+  const onDroppedServer = dropped.filter(
+    (session) => serverOf(session, SECOND_DROPOUT.cut) === DROPPED_SERVER.id,
+  );
   if (!onDroppedServer.every(survivesTheCut)) {
     throw new Error('a session would expire while node 8 is cut off');
   }

@@ -70,7 +70,7 @@ export function checkOutages(gaps) {
  * @param {string} id
  * @returns {string}
  */
-export function describeAfterwards({ incidents, problems }, id) {
+export function describeCauseAfterRepair({ incidents, problems }, id) {
   const matches = [...incidents, ...problems].filter(({ cause }) => cause.id === id);
   if (matches.length === 0) return 'not named';
   return matches.some(({ open }) => open) ? 'named, not over' : 'named';

@@ -72,7 +72,7 @@ const plan = {
   names: positionals.length > 0 ? positionals : faults.map(({ name }) => name),
   installation,
   folder,
-  keep: values.keep && resolve(values.keep),
+  keepFolder: values.keep && resolve(values.keep),
 };
 const script = fileURLToPath(new URL(values.chaos ? 'chaos/runSeeds.mjs' : 'runFaults.mjs', import.meta.url));
 const child = spawn('unshare', [...unshareFlags(), process.execPath, script, JSON.stringify(plan)], {

@@ -1,6 +1,6 @@
 // One run: a healthy ensemble, a fault, the advice, and the checks.
 import { join } from 'node:path';
-import { checkMarkers, checkOutages, checkServing, describeAfterwards, findGaps } from './checks.mjs';
+import { checkMarkers, checkOutages, checkServing, describeCauseAfterRepair, findGaps } from './checks.mjs';
 import { diagnose, mainCause } from './diagnose.mjs';
 import { Ensemble } from './ensemble.mjs';
 import { followAdvice } from './followAdvice.mjs';
@@ -11,7 +11,7 @@ import { Workload } from './workload.mjs';
  * @typedef {object} Lab The ensemble and its client, which faults and steps act on.
  * @property {Ensemble} ensemble
  * @property {Workload} workload
- * @typedef {{ fault: string, cause?: string, longestGapMs?: number, afterwards?: string, failures: string[] }} Result
+ * @typedef {{ fault: string, cause?: string, longestGapMs?: number, causeAfterRepair?: string, failures: string[] }} Result
  */
 
 const MARKERS = 50;
@@ -23,10 +23,10 @@ const DIAGNOSIS_SECONDS = 40;
  * @param {import('./runFaults.mjs').Plan} plan
  * @returns {Promise<Result>}
  */
-export async function runFault(fault, { installation, folder, keep }) {
+export async function runFault(fault, { installation, folder, keepFolder }) {
   const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'));
   const lab = { ensemble, workload: new Workload() };
-  const logs = join(keep ?? folder, fault.name);
+  const logs = join(keepFolder ?? folder, fault.name);
   /** @type {Result} */
   const result = { fault: fault.name, failures: [] };
   try {
@@ -40,10 +40,13 @@ export async function runFault(fault, { installation, folder, keep }) {
     result.cause = cause?.id;
     if (cause?.id !== fault.cause) result.failures.push(`The cause is ${fault.cause}`);
     if (cause) await followAndCheck(cause, fault, lab, result);
-    result.afterwards = describeAfterwards(await diagnose(ensemble, join(logs, 'after')), fault.cause);
+    result.causeAfterRepair = describeCauseAfterRepair(
+      await diagnose(ensemble, join(logs, 'after')),
+      fault.cause,
+    );
   } catch (error) {
     result.failures.push(`The lab failed: ${error.message}`);
-    if (keep) ensemble.collect(join(logs, 'after'));
+    if (keepFolder) ensemble.collect(join(logs, 'after'));
   } finally {
     await lab.workload.stop();
     await ensemble.destroy();

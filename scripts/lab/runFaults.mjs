@@ -8,18 +8,18 @@ import { runFault } from './runFault.mjs';
  * @property {string[]} names the faults, or the seeds
  * @property {import('./requirements.mjs').Installation} installation
  * @property {string} folder an empty folder
- * @property {string} [keep] where to keep the logs
+ * @property {string} [keepFolder] where to keep the logs
  */
 
 /** @param {import('./runFault.mjs').Result[]} results @returns {string} */
 function asTable(results) {
   const rows = [
     ['Fault', 'Cause found', 'Longest write gap', 'Cause afterwards', 'Result'],
-    ...results.map(({ fault, cause, longestGapMs, afterwards, failures }) => [
+    ...results.map(({ fault, cause, longestGapMs, causeAfterRepair, failures }) => [
       fault,
       cause ?? 'none',
       longestGapMs === undefined ? '' : `${(longestGapMs / 1000).toFixed(1)} s`,
-      afterwards ?? '',
+      causeAfterRepair ?? '',
       failures.length === 0 ? 'passed' : 'FAILED',
     ]),
   ];

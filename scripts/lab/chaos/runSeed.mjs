@@ -17,8 +17,8 @@ const REJOIN_SECONDS = 15;
  * @param {import('../runFaults.mjs').Plan} plan
  * @returns {Promise<string>} what to print
  */
-export async function runSeed(seed, { installation, folder, keep }) {
-  const target = join(keep, `seed-${seed}`);
+export async function runSeed(seed, { installation, folder, keepFolder }) {
+  const target = join(keepFolder, `seed-${seed}`);
   const logs = join(target, 'logs');
   const ensemble = new Ensemble(3, join(folder, 'hosts'));
   const workload = new Workload();

@@ -13,5 +13,5 @@ for (const seed of plan.names) {
     hasFailed = true;
   }
 }
-console.log(`The logs, the truth and the answers are in ${plan.keep}`);
+console.log(`The logs, the truth and the answers are in ${plan.keepFolder}`);
 process.exit(hasFailed ? 1 : 0);
