@@ -107,6 +107,7 @@ export const notLaunched: Rule = {
       evidence: [quotedLine(line, title, { server })],
     };
   },
+  // Any console output is searched, whether or not its server has a log.
   problems: (cluster) => consoleProblems(cluster, findFailureLine, describe, () => true),
 };
 

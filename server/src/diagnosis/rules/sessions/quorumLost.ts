@@ -67,7 +67,7 @@ function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionF
   );
   const refused = failed.find(({ failure }) => failure === 'refused');
   const isAllRefused = failed.every(({ kind }) => kind === 'connection-refused');
-  // A client that was never connected may as well have a wrong connect string.
+  // Refusals alone are not enough for a client that was never connected: its connect string may be wrong.
   if (isAllRefused && disruption.id === undefined && !events[0]?.wasConnected) return undefined;
   if (servers.length > 0 || !refused || new Set(failed.map(({ server }) => server)).size < 2)
     return undefined;

@@ -36,6 +36,7 @@ export const portsMixedUp: Rule = {
     const entry = settings?.servers.find(({ quorumPort, electionPort }) =>
       [quorumPort, electionPort].includes(clientPort),
     );
+    // Without an error, zoo.cfg counts only for the last run of a server that is still unavailable.
     if (!isShownByError && !(entry && outage.isOpen && !outage.isEarlierRun)) return undefined;
     return {
       ...failedStartFields(

@@ -21,7 +21,7 @@ import { nextPeriod } from '../../../../facts/roles/periods.ts';
 import type { Rule } from '../../../rule.ts';
 import { lastLineEvidence } from '../findingParts.ts';
 
-/** Either list may be the intended one, so the operator chooses. */
+/** The advice does not say which list is right, because either may be the intended one. */
 const fix: Advice = (deployment, servers) => [
   editServerLines(deployment, servers, t('Give all servers the same server.N lines.')),
   restartChangedServers(deployment, servers),
@@ -50,12 +50,13 @@ async function ignoredLeaderVotes(outage: ServerOutage, cluster: Cluster): Promi
   const hasFollowed =
     (nextPeriod(server, 'following', since + 1)?.from ?? Infinity) < (leaderVotes.at(-1)?.at ?? 0);
   const votingIds = new Set(votes.map(peerIdOf));
-  const missing = peersOf((await dialsOf(outage, cluster)).election).filter(
+  const silentPeers = peersOf((await dialsOf(outage, cluster)).election).filter(
     ({ myid }) => !votingIds.has(myid),
   );
-  const lacksQuorum = votingIds.size <= (votingIds.size + missing.length + 1) / 2;
+  const lacksQuorum = votingIds.size <= (votingIds.size + silentPeers.length + 1) / 2;
   // Votes from the leader alone show nothing about the list, so at least one follower must have voted too.
-  const showsLongerList = votingIds.size > 1 && lacksQuorum && missing.every(({ logs }) => logs.length === 0);
+  const showsLongerList =
+    votingIds.size > 1 && lacksQuorum && silentPeers.every(({ logs }) => logs.length === 0);
   return showsLongerList &&
     !hasFollowed &&
     elapsedMs(leaderVotes) >= server.timeoutMs &&
@@ -81,13 +82,13 @@ export const serverLists: Rule = {
       ...filterByKind(others, 'peer-id-invalid', 'vote-ignored').filter(
         (line) => peerIdOf(line) === server.myid,
       ),
-      // Port scanners produce huge ids.
+      // Huge ids are left out, because port scanners produce them.
       ...filterByKind(own, 'leader-unknown', 'vote-ignored', 'peer-id-invalid').filter(
         (line) => Math.abs(peerIdOf(line) ?? 0) < 256,
       ),
     ].sort((a, b) => a.at - b.at);
-    const rejected = rejections.length > 1 && persists(rejections, outage) ? rejections : [];
-    const ignored = await ignoredLeaderVotes(outage, cluster);
+    const persistentRejections = rejections.length > 1 && persists(rejections, outage) ? rejections : [];
+    const ignoredVotes = await ignoredLeaderVotes(outage, cluster);
     const lists = voterLists(cluster);
     const ownList = lists.find((list) => list.server.node === server.node);
     const otherList = findOutliers(
@@ -95,30 +96,37 @@ export const serverLists: Rule = {
       ({ ids }) => ids,
     ).usual;
     const listsDiffer = ownList && otherList;
-    const isLogged = rejected.length + ignored.length > 0;
-    const isCurrent = outage.isOpen && !outage.isEarlierRun;
+    const isShownInLogs = persistentRejections.length + ignoredVotes.length > 0;
+    // The collected zoo.cfg is known to be in use only by the last run of a server that is still unavailable.
+    const isConfigCurrent = outage.isOpen && !outage.isEarlierRun;
     const isOutlier =
-      listsDiffer && isCurrent && findOutliers(lists, ({ ids }) => ids).outliers.includes(ownList);
-    const areEqual = ownList && lists.length > 1 && !otherList;
-    if (!isOutlier && (!isLogged || (areEqual && isCurrent && rejected.length === 0))) return undefined;
-    const rejectingServers = rejected
+      listsDiffer && isConfigCurrent && findOutliers(lists, ({ ids }) => ids).outliers.includes(ownList);
+    const areListsEqual = ownList && lists.length > 1 && !otherList;
+    if (
+      !isOutlier &&
+      (!isShownInLogs || (areListsEqual && isConfigCurrent && persistentRejections.length === 0))
+    )
+      return undefined;
+    const rejectingServers = persistentRejections
       .filter(({ kind }) => kind !== 'vote-ignored')
       .map((line) => line.server);
     return {
-      certainty: listsDiffer && isLogged ? 'proven' : isLogged ? 'likely' : 'possible',
+      certainty: listsDiffer && isShownInLogs ? 'proven' : isShownInLogs ? 'likely' : 'possible',
       servers: [...new Set([server, ...rejectingServers])],
       label: t('Server lists differ'),
       verbPhrase: t('could not join because the servers have different server lists'),
       ...(listsDiffer
         ? { detail: listsSentence(ownList, otherList) }
-        : ignored.length > 0 && {
+        : ignoredVotes.length > 0 && {
             detail: t('It heard from the leader, but waited for more voters than answered.'),
           }),
       fix,
       evidence: [
         ...(listsDiffer ? listsEvidence(ownList, otherList) : []),
-        lastLineEvidence(rejected, (name) => t('{0} does not know this server id', name)),
-        lastLineEvidence(ignored, (name) => t('{0} received votes, but kept looking for a leader', name)),
+        lastLineEvidence(persistentRejections, (name) => t('{0} does not know this server id', name)),
+        lastLineEvidence(ignoredVotes, (name) =>
+          t('{0} received votes, but kept looking for a leader', name),
+        ),
       ],
     };
   },

@@ -31,7 +31,8 @@ export const quorumBlocked: Rule = {
     const { own, votes } = await joinLogOf(outage, cluster);
     const { election, quorum } = await dialsOf(outage, cluster);
     const leaderVotes = votes.filter(isFromLeader);
-    // A server that has only just been elected refuses connections.
+    // A refusal counts only once the peer was leading, because a server that has just been elected still
+    // refuses.
     const isLeading = ({ peer, at }: Dial): boolean =>
       leaderVotes.some((vote) => vote.at < at && peerIdOf(vote) === peer?.myid);
     const dials = quorum.filter(
