@@ -26,7 +26,7 @@ function messages(seed: number, clocks: readonly Ahead[], count: number, spanMs:
       kind: 'vote',
       key: `vote ${index}`,
       at: at + (clocks[node]?.(at) ?? 0),
-      place: { uri: `file:///${node}`, line: index, byteOffset: index },
+      location: { uri: `file:///${node}`, line: index, byteOffset: index },
     });
     return [end('cause', from, sent), end('effect', to, received)];
   }).flat();

@@ -32,7 +32,12 @@ function roleHistoryOf(random: () => number, from: number): LogRoleHistory {
   const subset = Array.from({ length: randomInt(random, 1, 6) }, () => oneOf(random, CHANGES));
   const changes = Array.from({ length: randomInt(random, 0, 12) }, (_, at): DatedRoleChange => {
     const place = { uri: '', line: from + at, byteOffset: from + at };
-    return { change: oneOf(random, subset), at: instant(from + at), after: instant(from + at - 0.5), place };
+    return {
+      change: oneOf(random, subset),
+      at: instant(from + at),
+      after: instant(from + at - 0.5),
+      location: place,
+    };
   });
   return { from: instant(from), to: instant(from + 20), roleChanges: changes };
 }

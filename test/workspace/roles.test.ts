@@ -38,9 +38,9 @@ async function roleHistory(text: string): Promise<LogRoleHistory> {
     roleChanges: records.flatMap((record, index) => {
       const change = dialect.servers?.roleChange(record);
       const before = records[index - 1];
-      const place = { uri: '', line: record.line, byteOffset: record.byteOffset };
+      const location = { uri: '', line: record.line, byteOffset: record.byteOffset };
       return change
-        ? [{ change, at: instant(record.stamp), after: before && instant(before.stamp), place }]
+        ? [{ change, at: instant(record.stamp), after: before && instant(before.stamp), location }]
         : [];
     }),
   };

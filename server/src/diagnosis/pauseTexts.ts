@@ -21,7 +21,7 @@ export function upperBoundOfPauses(findings: readonly Pick<Finding, 'pause'>[]):
   if (!longest) return '';
   const duration = formatDuration(longest.to - longest.from);
   if (longest.isLowerBound) return t('{0} or more', duration);
-  return longest.at ? duration : t('about {0}', duration);
+  return longest.location ? duration : t('about {0}', duration);
 }
 
 const longestOf = (findings: readonly Pick<Finding, 'pause'>[]): Finding['pause'] =>

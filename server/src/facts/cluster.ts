@@ -63,7 +63,7 @@ export interface PeerReport {
    */
   readonly how: 'silence' | 'hung-up' | 'ended' | 'looking';
   readonly reporter: Server;
-  readonly at: LineLocation;
+  readonly location: LineLocation;
 }
 
 /** A period in which a server did nothing at all: a GC pause or a freeze. */
@@ -77,7 +77,7 @@ export interface ServerPause extends Interval {
   /** The name of a GC pause: `Full GC (Ergonomics)`. */
   readonly title?: string;
   /** The line that reports it; absent if it is inferred from silence. */
-  readonly at?: LineLocation;
+  readonly location?: LineLocation;
 }
 
 /** The leader that a server followed during one period. */

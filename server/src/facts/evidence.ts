@@ -36,9 +36,12 @@ export const distinctLines = (evidence: readonly (Evidence | undefined)[]): Evid
   );
 
 /** Finds the line that begins a role. */
-export async function lineOfRole({ at }: RolePeriod, { logs }: Cluster): Promise<LineLocation | undefined> {
-  if (!at) return undefined;
-  const { uri, line, byteOffset } = at;
+export async function lineOfRole(
+  { location }: RolePeriod,
+  { logs }: Cluster,
+): Promise<LineLocation | undefined> {
+  if (!location) return undefined;
+  const { uri, line, byteOffset } = location;
   if (line !== undefined) return { uri, line };
   const log = logs.find((datedLog) => datedLog.log.uri === uri)?.log;
   return log && { uri, line: await lineAt(log, await log.timeIndex(), byteOffset) };

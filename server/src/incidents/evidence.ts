@@ -65,7 +65,7 @@ function sortByEventStart(
   { primary, outages }: DiagnosedIncident,
 ): IncidentLine[] {
   const starts = [primary, ...outages].flatMap(({ cause: { pause }, server, from, to }) => [
-    ...(pause?.at ? [{ position: pause.at, began: pause.from }] : []),
+    ...(pause?.location ? [{ position: pause.location, began: pause.from }] : []),
     ...troublesBetween(server, { from: shift(from, -server.timeoutMs), to: shift(to, server.timeoutMs) })
       .filter(({ category }) => category === 'disk-slow' || category === 'paused')
       .map((trouble) => ({ position: trouble, began: shift(trouble.at, -(trouble.ms ?? 0)) })),

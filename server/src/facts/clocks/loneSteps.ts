@@ -16,7 +16,7 @@ export interface SingleLogStep {
   /** The last record before the step, and the first one after it. */
   readonly after: Instant;
   readonly before: Instant;
-  readonly at: LineLocation & { readonly byteOffset: number };
+  readonly location: LineLocation & { readonly byteOffset: number };
 }
 
 const MIN_STEP_MS = 2_000;
@@ -51,7 +51,9 @@ export async function uptimeSteps(log: LogFile, clock: Clock): Promise<SingleLog
       jvmStartOf(index + 1) - jvmStartOf(index - 1),
       jvmStartOf(index) - jvmStartOf(index - 2),
     ].some((ms) => Math.abs(ms) < MIN_STEP_MS / 2);
-    return isOutlier ? [] : { byMs, after: previous.at, before: at, at: { uri: log.uri, line, byteOffset } };
+    return isOutlier
+      ? []
+      : { byMs, after: previous.at, before: at, location: { uri: log.uri, line, byteOffset } };
   });
 }
 
@@ -118,7 +120,7 @@ export async function stepsBack(log: LogFile, clock: Clock, omissions?: Omission
     const byMs = before - after;
     const isStep =
       from !== firstStamp && byMs <= -MIN_STEP_MS && byMs >= -MAX_STEP_BACK_MS && !mayEndSummerTime(to);
-    return isStep ? { byMs, after, before, at: { uri: log.uri, line, byteOffset } } : [];
+    return isStep ? { byMs, after, before, location: { uri: log.uri, line, byteOffset } } : [];
   });
 }
 

@@ -86,7 +86,7 @@ async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise
 /** Whether the log reports the end of its process. Otherwise only the next start shows it. */
 export const logsItsEnd = ({ server, nextRole }: ServerOutage): boolean =>
   nextRole.role === 'down' &&
-  !periodsBegunIn(server, 'starting', nextRole).some(({ at }) => at === nextRole.at);
+  !periodsBegunIn(server, 'starting', nextRole).some(({ location }) => location === nextRole.location);
 
 /**
  * Finds the heap summary that a JVM prints on exit. Returns `abrupt` if there is none, and undefined if no GC

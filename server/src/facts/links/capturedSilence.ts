@@ -42,9 +42,16 @@ export function capturedFreeze(verdict: PacketVerdict, cluster: Cluster): Server
   const server = serverAtSocket(verdict.silent, cluster);
   const [, ackLine] = verdict.lines;
   if (verdict.kind !== 'process-stopped' || !server || !ackLine) return undefined;
-  const at = { uri: ackLine.uri, line: ackLine.line };
+  const location = { uri: ackLine.uri, line: ackLine.line };
   const how = t('its process sent no data, but its host kept acknowledging TCP packets');
-  return { server, from: instant(verdict.from), to: instant(verdict.to), cause: 'process', how, at };
+  return {
+    server,
+    from: instant(verdict.from),
+    to: instant(verdict.to),
+    cause: 'process',
+    how,
+    location,
+  };
 }
 
 /**
@@ -60,7 +67,7 @@ export function withCapturedFreezes(
   for (const freeze of verdicts.flatMap((verdict) => capturedFreeze(verdict, cluster) ?? [])) {
     const isSame = ({ server, from, to }: ServerPause): boolean =>
       server === freeze.server && from < freeze.to && freeze.from < to;
-    if (!all.some((pause) => isSame(pause) && pause.at))
+    if (!all.some((pause) => isSame(pause) && pause.location))
       all = [...all.filter((pause) => !isSame(pause)), freeze];
   }
   return all.sort((a, b) => b.to - b.from - (a.to - a.from));

@@ -30,7 +30,7 @@ export interface ConnectionTrouble {
   /** The kind of the record, such as `retransmission`. */
   readonly kind: string;
   /** The line that shows it. */
-  readonly at: LineLocation;
+  readonly location: LineLocation;
 }
 
 /**
@@ -228,8 +228,10 @@ async function readTrouble(
   return records.flatMap(
     ({ troubledEndpoints, eventPeriod, stamp, line, kind = 'trouble' }): ConnectionTrouble[] => {
       if (stamp < from || !troubledEndpoints || !connection.isBetween(troubledEndpoints)) return [];
-      const at = { uri: log.uri, line };
-      return [{ from: clock.toInstant(eventPeriod?.start ?? stamp), ends: troubledEndpoints, kind, at }];
+      const location = { uri: log.uri, line };
+      return [
+        { from: clock.toInstant(eventPeriod?.start ?? stamp), ends: troubledEndpoints, kind, location },
+      ];
     },
   );
 }

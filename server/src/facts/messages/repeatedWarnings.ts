@@ -19,7 +19,7 @@ export interface WarningGroup {
   from: Instant;
   to: Instant;
   readonly servers: Set<Server>;
-  /** The first of them. */
+  /** The location of the first of them. */
   at: LineLocation;
 }
 

@@ -21,7 +21,7 @@ export const findCausingPause = cached(
       : end
         ? end.pause
         : await pauseUntil(outage.from, outage.server, cluster);
-    if (loggedPause?.at) return withMonitorCause(loggedPause);
+    if (loggedPause?.location) return withMonitorCause(loggedPause);
     if (end || findCausingSlowFsync(outage, cluster)) return loggedPause;
     // Packets prove what the silence of a log only suggests.
     const capturedPause = (await capturedSilences(outage, cluster))

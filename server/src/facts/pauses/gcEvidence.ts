@@ -4,8 +4,8 @@ import { messagesOf } from '../messages/messages.ts';
 
 /** Marks a pause as a GC pause if the pause monitor lists GCs that took most of it. */
 export async function withMonitorCause(pause: ServerPause): Promise<ServerPause> {
-  const { server, from, to, cause, at } = pause;
-  if (cause === 'gc' || !at) return pause;
+  const { server, from, to, cause, location } = pause;
+  if (cause === 'gc' || !location) return pause;
   const [report] = await messagesOf(server, ['jvm-paused'], { from: shift(to, -1), to: shift(to, 1) });
   return Number(report?.fields['gcMs'] ?? 0) >= (to - from) / 2 ? { ...pause, cause: 'gc' } : pause;
 }

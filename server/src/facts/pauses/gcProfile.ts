@@ -17,9 +17,14 @@ export interface GcProfile {
 const MARGIN_MS = 1_000;
 
 /** Reads the heap sizes and CPU times of a pause. Unified logging has them on separate lines with the same GC number. */
-export async function gcProfileOf({ server, at, from, to }: ServerPause): Promise<GcProfile | undefined> {
-  const gcLog = server.gcLogs.find(({ log }) => log.uri === at?.uri);
-  if (!gcLog || !at) return undefined;
+export async function gcProfileOf({
+  server,
+  location,
+  from,
+  to,
+}: ServerPause): Promise<GcProfile | undefined> {
+  const gcLog = server.gcLogs.find(({ log }) => log.uri === location?.uri);
+  if (!gcLog || !location) return undefined;
   const { log, clock } = gcLog;
   const span = { from: clock.toStamp(shift(from, -MARGIN_MS)), to: clock.toStamp(shift(to, MARGIN_MS)) };
   const records = [];
@@ -35,7 +40,7 @@ export async function gcProfileOf({ server, at, from, to }: ServerPause): Promis
     // An unreadable log is reported elsewhere.
     return undefined;
   }
-  const pauseRecord = records.find(({ line, endLine }) => line <= at.line && at.line <= endLine);
+  const pauseRecord = records.find(({ line, endLine }) => line <= location.line && location.line <= endLine);
   if (!pauseRecord) return undefined;
   const timesRecord = records.find(
     ({ line, fields }) =>

@@ -44,7 +44,7 @@ export function decidePause(
   };
 }
 
-const freezeText = ({ from, to, at }: ServerPause): string =>
-  at
+const freezeText = ({ from, to, location }: ServerPause): string =>
+  location
     ? t('paused or froze for {0}, with no matching GC in the logs', formatSpan(to - from))
     : t('probably paused or froze for {0}, with no matching GC in the logs', formatSpan(to - from));

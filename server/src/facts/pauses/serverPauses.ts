@@ -52,7 +52,7 @@ export async function serverPausesIn(
   await yielder.yieldIfDue();
   const pauses: ServerPause[] = [];
   for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinctPauses))
-    if (pause.at || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
+    if (pause.location || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
   return pauses.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
 
@@ -106,7 +106,7 @@ export async function gcPausesOf(
           cause: 'gc',
           how: t('reported in its GC log'),
           title,
-          at: { uri: log.uri, line },
+          location: { uri: log.uri, line },
         });
     } catch {
       // `gcVerdicts` reports an unreadable GC log.
@@ -120,7 +120,9 @@ export function reportedPauses(server: Server, span: Interval): ServerPause[] {
   return server.pauses.flatMap(({ ms = 0, at, uri, line }): ServerPause[] => {
     const from = shift(at, -ms);
     if (ms < MIN_LONG_PAUSE_MS || from > span.to || at < span.from) return [];
-    return [{ server, from, to: at, cause: 'process', how: t('reported in its own log'), at: { uri, line } }];
+    return [
+      { server, from, to: at, cause: 'process', how: t('reported in its own log'), location: { uri, line } },
+    ];
   });
 }
 
@@ -193,7 +195,7 @@ export const overlap = (a: Interval, b: Interval): number => Math.min(a.to, b.to
 /** Keeps one pause of a server for each time: from the GC log, else reported, else inferred. Longest first within each. */
 export function distinctPauses(candidates: readonly ServerPause[]): ServerPause[] {
   const kept: ServerPause[] = [];
-  const rank = ({ cause, at }: ServerPause): number => (cause === 'gc' ? 0 : at ? 1 : 2);
+  const rank = ({ cause, location }: ServerPause): number => (cause === 'gc' ? 0 : location ? 1 : 2);
   for (const pause of candidates.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from)))
     if (!kept.some((other) => overlap(other, pause) > 0.4 * (pause.to - pause.from))) kept.push(pause);
   return kept;

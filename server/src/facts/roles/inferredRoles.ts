@@ -18,7 +18,7 @@ export interface PeerObservation {
   readonly at: Instant;
   readonly role: 'leading' | 'following' | 'looking' | 'down';
   readonly reporter: Server;
-  readonly place: LineLocation;
+  readonly location: LineLocation;
   readonly how?: PeerReport['how'];
 }
 
@@ -66,7 +66,7 @@ function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[]
     joins.some(({ at, reporter }) => at >= after && periodAt(reporter, at) === periodAt(reporter, after));
   return ownSigns.flatMap((sign): PeerObservation[] => {
     const { kind, at, reporter, uri, line } = sign;
-    const base = { at, reporter, place: { uri, line } };
+    const base = { at, reporter, location: { uri, line } };
     switch (kind) {
       case 'joined':
       case 'following':
@@ -191,7 +191,7 @@ function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[])
   return server.troubles.flatMap(({ category, learnerId, at, uri, line }): PeerObservation[] => {
     if (learnerId !== myid || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
     if (isDeposed(server, at, peers)) return [];
-    const base = { reporter: server, place: { uri, line }, role: 'looking' as const };
+    const base = { reporter: server, location: { uri, line }, role: 'looking' as const };
     if (category === 'learner-silence')
       return [{ ...base, at: shift(at, -server.timeoutMs), how: 'silence' }];
     const current = periodAt(server, at);
@@ -204,21 +204,23 @@ function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[])
 function inferFromFollower(myid: number, { server, followed }: Peer): PeerObservation[] {
   return followed.flatMap(({ period, leader, keptLeading }): PeerObservation[] => {
     if (leader !== myid) return [];
-    const { from, servingFrom, to, at: began } = period;
+    const { from, servingFrom, to, location: began } = period;
     const around = { from: shift(to, -SAME_EVENT_MS), to: shift(to, SAME_EVENT_MS) };
     const loss = troublesBetween(server, around).find(({ category }) => category.startsWith('leader-'));
-    const place = { uri: began?.uri ?? '', line: began?.line ?? 0 };
+    const location = { uri: began?.uri ?? '', line: began?.line ?? 0 };
     // A quiet log may begin only with the loss.
     const since =
       period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * SAME_EVENT_MS)) : from;
-    const all: PeerObservation[] = [{ at: servingFrom ?? since, role: 'leading', reporter: server, place }];
+    const all: PeerObservation[] = [
+      { at: servingFrom ?? since, role: 'leading', reporter: server, location },
+    ];
     if (loss && keptLeading === false) {
       const isSilent = loss.category === 'leader-silence';
       all.push({
         at: isSilent ? shift(loss.at, -server.timeoutMs) : loss.at,
         role: 'looking',
         reporter: server,
-        place: { uri: loss.uri, line: loss.line },
+        location: { uri: loss.uri, line: loss.line },
         how: isSilent ? 'silence' : 'hung-up',
       });
     }
@@ -243,7 +245,7 @@ export function periodsFrom(
     const from = instant(Math.min(first.reporter.periods[0]?.from ?? Infinity, first.at));
     periods.push({ role: 'following', from, to: first.at, beganBefore: true });
   }
-  for (const { at, role, reporter, place, how } of observations) {
+  for (const { at, role, reporter, location, how } of observations) {
     const current = periods.at(-1);
     const moment = current && at < current.from ? current.from : at;
     if (current) current.to = moment;
@@ -259,11 +261,11 @@ export function periodsFrom(
       role,
       from: moment,
       to: moment,
-      at: { ...place, byteOffset: 0 },
+      location: { ...location, byteOffset: 0 },
       ...service,
     };
     periods.push(period);
-    if (how) peerReports.set(period, { how, reporter, at: place });
+    if (how) peerReports.set(period, { how, reporter, location });
   }
   const last = periods.at(-1);
   if (last && last !== initialPeriod)

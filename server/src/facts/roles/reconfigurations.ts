@@ -14,9 +14,9 @@ const reconfigurationsOf = ({ ensemble }: Cluster): readonly Reconfiguration[] =
   membershipOf(ensemble).reconfigurations;
 
 export const lineOfReconfiguration = (
-  { at, place }: Reconfiguration,
+  { at, location }: Reconfiguration,
   cluster: Cluster,
-): Promise<LineLocation | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, at: place }, cluster);
+): Promise<LineLocation | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, location }, cluster);
 
 /** `Reconfiguration: servers 4 and 5 removed`. */
 export function reconfigurationText({ before, after }: Reconfiguration): string {

@@ -110,7 +110,7 @@ export function phaseOf(
 
 /** Finds the phase within a period. Without a record at its beginning, only "synchronised" is certain. */
 function phaseIn(
-  { servingFrom, at: begun, beganBefore }: RolePeriod,
+  { servingFrom, location: begun, beganBefore }: RolePeriod,
   moment: number,
 ): QuorumTimeout['phase'] {
   if (servingFrom !== undefined) return servingFrom <= moment ? 'synchronised' : 'joining';

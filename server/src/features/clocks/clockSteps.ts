@@ -44,7 +44,7 @@ function toProtocolStep(step: ServerStep): ClockStep {
       by,
       after,
       before,
-      at: step.at,
+      at: step.location,
       words: t("{0} against the JVM's uptime (not corrected)", movement),
     };
   const words = step.isCorrected

@@ -244,8 +244,8 @@ function evidenceOf(
   });
   return skews.evidence(era, referenceEra).map(({ cause, effect, atMost }: Bound) => ({
     what: messageTitle(cause.key),
-    sent: toLocation(cause.place, cause.node),
-    received: toLocation(effect.place, effect.node),
+    sent: toLocation(cause.location, cause.node),
+    received: toLocation(effect.location, effect.node),
     atMost,
   }));
 }

@@ -74,11 +74,11 @@ export function rankHighlights(
     weight: weightOf(group),
     highlight: highlightOf(group, cluster, pivot.instant),
   }));
-  const pauses = serverPauses.flatMap(({ server, at, from, to, cause, title, how }) => {
-    if (!at) return [];
+  const pauses = serverPauses.flatMap(({ server, location, from, to, cause, title, how }) => {
+    if (!location) return [];
     const isRoutine = to - from < LONG_PAUSE_MS && !(from <= pivot.instant && pivot.instant <= to);
     const highlight = {
-      ...at,
+      ...location,
       ...serverFields(server),
       instant: from,
       deltaMs: from - pivot.instant,

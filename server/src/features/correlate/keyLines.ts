@@ -103,7 +103,7 @@ function deduplicate(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[
  * second or more.
  */
 function notablePauses({ pauses, at }: KeyLineContext): ServerPause[] {
-  const logged = pauses.filter((pause) => pause.at);
+  const logged = pauses.filter((pause) => pause.location);
   return [...listsBy(logged, ({ server }) => server.node).values()].flatMap(
     (pauses) =>
       pauses.find(({ from, to }) => from <= at && at <= to) ??
@@ -151,7 +151,7 @@ function overlapCandidates(
  * show no role.
  */
 function longPauseCandidates({ gc = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
-  const knownPauseUris = new Set(context.pauses.map(({ at }) => at?.uri));
+  const knownPauseUris = new Set(context.pauses.map(({ location }) => location?.uri));
   return gc.flatMap(({ pauses }) => {
     const [pause] = pauses.toSorted((a, b) => b.to - b.from - (a.to - a.from));
     if (!pause || pause.to - pause.from < LONG_PAUSE_MS || pauses.some(({ uri }) => knownPauseUris.has(uri)))

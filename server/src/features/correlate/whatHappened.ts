@@ -115,12 +115,20 @@ function quietNodes(logs: readonly LogHits[], { servers }: Cluster): Set<string>
   );
 }
 
-export const toProtocolPause = ({ server, from, to, cause, how, title, at }: ServerPause): PauseOrFreeze => ({
+export const toProtocolPause = ({
+  server,
+  from,
+  to,
+  cause,
+  how,
+  title,
+  location,
+}: ServerPause): PauseOrFreeze => ({
   node: server.node,
   ...(server.myid === undefined ? {} : { myid: server.myid }),
   from,
   to,
   cause,
-  words: t('{0}: {1}', pauseTitle({ server, from, to, cause }, !at), title ?? how),
-  ...(at ? { at } : {}),
+  words: t('{0}: {1}', pauseTitle({ server, from, to, cause }, !location), title ?? how),
+  ...(location ? { at: location } : {}),
 });

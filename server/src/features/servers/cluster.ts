@@ -18,17 +18,24 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
     voters: voters.length,
     zone,
     stretches: stretches.map((stretch, index) => {
-      const { leader, out, at, voters: _voters, isReconfigured: _isReconfigured, ...rest } = stretch;
+      const {
+        leader,
+        absentVoters,
+        location,
+        voters: _voters,
+        isReconfigured: _isReconfigured,
+        ...rest
+      } = stretch;
       return {
         ...rest,
         ...(leader && { leader: toServerName(leader) }),
-        out: out.map(toServerName),
+        out: absentVoters.map(toServerName),
         title: index < firstWithLeader && stretch.state !== 'unknown' ? t('No leader yet') : titleOf(stretch),
         details:
           index < firstWithLeader && stretch.state !== 'unknown'
             ? t('the servers were starting')
             : detailsOf(stretch, index === stretches.length - 1),
-        ...(at && { at: toRecordLocation(at) }),
+        ...(location && { at: toRecordLocation(location) }),
         zoneOffsetMinutes: offsetMinutes(zone, stretch.from),
       };
     }),
@@ -73,11 +80,12 @@ function describeEnd(ended: LeadershipEnd): string {
 }
 
 function detailsOf(
-  { state, epoch, served, ended, out, voters, isReconfigured }: Stretch,
+  { state, epoch, served, ended, absentVoters, voters, isReconfigured }: Stretch,
   isLast: boolean,
 ): string {
   if (state === 'unknown') return t('too few servers have logs for this period');
-  if (state !== 'led') return out.length === 0 ? t('leader election') : outOfQuorumText(out);
+  if (state !== 'led')
+    return absentVoters.length === 0 ? t('leader election') : outOfQuorumText(absentVoters);
   const next = isReconfigured ? t('until a reconfiguration') : ended && describeEnd(ended);
   const end = isLast ? (ended ? t('until shutdown') : t('until the logs end')) : next;
   return [

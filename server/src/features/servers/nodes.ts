@@ -104,12 +104,12 @@ function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, C
 }
 
 /** Converts a period to the protocol, where some of its fields were released under other names. */
-function toNodeRole({ at, servingFrom, startsAtLastRecord, ...period }: RolePeriod): NodeRole {
+function toNodeRole({ location, servingFrom, startsAtLastRecord, ...period }: RolePeriod): NodeRole {
   return {
     ...period,
     ...(servingFrom !== undefined && { serves: servingFrom }),
     ...(startsAtLastRecord && { isSilence: true }),
-    ...(at && { at: toRecordLocation(at) }),
+    ...(location && { at: toRecordLocation(location) }),
   };
 }
 

@@ -23,8 +23,8 @@ export interface Piece {
   /** Set if a reconfiguration ends it. */
   isReconfigured?: true;
   /** The voters that cannot take part in an election. */
-  readonly out: readonly Member[];
-  readonly at: FileLocation | undefined;
+  readonly absentVoters: readonly Member[];
+  readonly location: FileLocation | undefined;
 }
 
 /** Shorter pieces are noise, because servers notice a loss one after another. */
@@ -68,9 +68,9 @@ const isSameLeaderlessPeriod = (group: PieceGroup, next: PieceGroup): boolean =>
 /** Accumulates pieces into one period. */
 class PieceGroup {
   readonly #first: Piece;
-  readonly #out = new Set<Member>();
+  readonly #absentVoters = new Set<Member>();
   #last: Piece;
-  #at: FileLocation | undefined;
+  #location: FileLocation | undefined;
   #state: ClusterState;
   /** How many voters were or may have been serving, and how long that count has lasted. */
   #possible = { count: 0, ms: 0 };
@@ -99,10 +99,10 @@ class PieceGroup {
   }
 
   add(piece: Piece): void {
-    const { servingCount = 0, unknownCount = 0, from, to, at, out } = piece;
+    const { servingCount = 0, unknownCount = 0, from, to, location, absentVoters } = piece;
     this.#last = piece;
-    this.#at ??= at;
-    for (const member of out) this.#out.add(member);
+    this.#location ??= location;
+    for (const member of absentVoters) this.#absentVoters.add(member);
     const count = servingCount + unknownCount;
     this.#possible = { count, ms: to - from + (count === this.#possible.count ? this.#possible.ms : 0) };
     if (this.#possible.ms >= MIN_PERIOD_MS) this.#fewestPossible = Math.min(this.#fewestPossible, count);
@@ -114,8 +114,8 @@ class PieceGroup {
   merge(next: PieceGroup): void {
     if (next.ms > this.ms) this.#state = next.state;
     this.#last = next.#last;
-    this.#at ??= next.#at;
-    for (const member of next.#out) this.#out.add(member);
+    this.#location ??= next.#location;
+    for (const member of next.#absentVoters) this.#absentVoters.add(member);
   }
 
   /**
@@ -141,8 +141,8 @@ class PieceGroup {
       ...(epoch !== undefined && { epoch }),
       ...(isLed && { served: this.#served }),
       ...(ended && { ended }),
-      out: isLed ? [] : [...this.#out],
-      ...(this.#at && { at: this.#at }),
+      absentVoters: isLed ? [] : [...this.#absentVoters],
+      ...(this.#location && { location: this.#location }),
     };
   }
 }

@@ -41,7 +41,7 @@ export interface ClusterPeriod {
   /** For `led`: absent if it continues when the logs end. */
   readonly ended?: LeadershipEnd;
   /** For `no-leader` and `no-quorum`: the voters that at some point could not take part in an election. */
-  readonly out: readonly Member[];
+  readonly absentVoters: readonly Member[];
   /** The record that shows best how it began. */
-  readonly at?: FileLocation;
+  readonly location?: FileLocation;
 }

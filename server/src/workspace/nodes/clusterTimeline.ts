@@ -182,7 +182,7 @@ function stateOf(
   return isSizeKnown || leaderless.state !== 'no-quorum' ? leaderless : UNKNOWN;
 }
 
-const UNKNOWN: PieceState = { state: 'unknown', key: 'unknown', out: [], at: undefined };
+const UNKNOWN: PieceState = { state: 'unknown', key: 'unknown', absentVoters: [], location: undefined };
 
 /**
  * Returns the `led` state if enough servers follow the leader. Servers in an unknown state count as possible
@@ -202,7 +202,7 @@ function ledState(
   // Logs that have ended do not outweigh those that continue.
   const isElecting = histories.some(({ isUnknown, current }) => !isUnknown && current?.role === 'looking');
   if (isElecting && followers.every(({ isUnknown }) => isUnknown)) return undefined;
-  const { epoch, at } = leadership;
+  const { epoch, location } = leadership;
   return {
     state: 'led',
     key: `${leader?.voter.node.myid ?? '?'} ${epoch ?? '?'} ${leader?.current?.from ?? ''}`,
@@ -210,8 +210,8 @@ function ledState(
     epoch,
     servingCount: followers.filter(({ isServing }) => isServing).length,
     unknownCount: unknownVoters.length,
-    out: [],
-    at,
+    absentVoters: [],
+    location,
   };
 }
 
@@ -241,12 +241,12 @@ function leaderlessState(histories: readonly VoterHistory[], isQuorum: IsQuorum)
     : isQuorum([...electors, ...unknownVoters])
       ? 'no-leader'
       : 'no-quorum';
-  const out = histories.filter((history) => !history.isUnknown && !isAble(history));
+  const absent = histories.filter((history) => !history.isUnknown && !isAble(history));
   // The evidence is the latest election that began, because a process that died logs nothing until its next
   // start.
   const looking = histories.flatMap(({ current }) => (current?.role === 'looking' ? current : []));
-  const at = looking.sort((a, b) => b.from - a.from)[0]?.at;
-  return { state, key: state, out: out.map(({ voter }) => voter), at };
+  const location = looking.sort((a, b) => b.from - a.from)[0]?.location;
+  return { state, key: state, absentVoters: absent.map(({ voter }) => voter), location };
 }
 
 function endOf({ leader }: Piece, histories: readonly VoterHistory[]): LeadershipEnd | undefined {

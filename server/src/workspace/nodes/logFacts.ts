@@ -7,7 +7,7 @@ import { factKey, type FoundFact, MAX_FACTS, type ServerFacts } from '../../pass
 import type { TaskControl } from '../../reading/yielder.ts';
 
 export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
-  readonly at: FileLocation;
+  readonly location: FileLocation;
 }
 
 /** The facts about servers in one log. */
@@ -59,7 +59,9 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
   const roleHints = ends.roleChanges.filter(({ change }) => change.kind === 'shows');
   const all = [
     ...changes.flatMap((change) =>
-      roleHints.some(({ at }) => at.byteOffset === change.offset) ? [] : placedChange(log, change),
+      roleHints.some(({ location }) => location.byteOffset === change.offset)
+        ? []
+        : placedChange(log, change),
     ),
     ...roleHints,
   ];
@@ -69,7 +71,7 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
       scan.bannerFacts.map((fact) => placedFact(log, fact)),
       [...ends.facts, ...scan.facts.map((fact) => placedFact(log, fact))],
     ),
-    roleChanges: all.sort((a, b) => a.at.byteOffset - b.at.byteOffset),
+    roleChanges: all.sort((a, b) => a.location.byteOffset - b.location.byteOffset),
     lost,
     peerAddresses,
     hasMissingLines: ends.hasMissingLines || hasMissingLines,
@@ -119,7 +121,7 @@ const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): Located
 });
 
 const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): PlacedRoleChange => ({
-  at: placeIn(log, line, offset),
+  location: placeIn(log, line, offset),
   ...change,
 });
 

@@ -8,7 +8,7 @@ import { type Ensemble, type Member, roleAt } from './ensemble.ts';
 /** A committed `reconfig`. */
 export interface Reconfiguration {
   readonly at: Instant;
-  readonly place: FileLocation;
+  readonly location: FileLocation;
   /** Undefined if its zoo.cfg.dynamic.* is missing. */
   readonly before: QuorumConfig | undefined;
   readonly after: QuorumConfig | undefined;
@@ -35,11 +35,11 @@ function readMembership(ensemble: Ensemble): Membership {
   const versions = dynamicVersions(files, staticLists);
   const reconfigurations: Reconfiguration[] = [];
   // Old files may have been deleted, so files and log lines are paired from the newest backwards.
-  for (const { at, place, epoch } of loggedReconfigurations(ensemble).reverse()) {
+  for (const { at, location, epoch } of loggedReconfigurations(ensemble).reverse()) {
     while ((versions.at(-1)?.epoch ?? -Infinity) > (epoch ?? Infinity)) versions.pop();
     const newest = versions.at(-1);
     const after = newest?.isChange && newest.epoch === (epoch ?? newest.epoch) ? versions.pop() : undefined;
-    reconfigurations.push({ at, place, before: versions.at(-1)?.config, after: after?.config });
+    reconfigurations.push({ at, location, before: versions.at(-1)?.config, after: after?.config });
   }
   const leader = lastLeader(ensemble);
   const staticList = staticLists.find(({ owner }) => owner === leader?.node) ?? staticLists[0];
@@ -77,26 +77,26 @@ const APPLYING_MS = 3_000;
  */
 function loggedReconfigurations({ members, roster, clocks }: Ensemble): {
   at: Instant;
-  place: FileLocation;
+  location: FileLocation;
   epoch: number | undefined;
 }[] {
   const lines = members.flatMap((member) =>
     member.node.logs.flatMap(({ uri }) =>
-      (roster.factsByLog.get(uri)?.roleChanges ?? []).flatMap(({ change, stamp, at: place }) => {
+      (roster.factsByLog.get(uri)?.roleChanges ?? []).flatMap(({ change, stamp, location }) => {
         const at = change.kind === 'reconfigured' ? clocks.get(uri)?.toInstant(stamp) : undefined;
         if (at === undefined || !Number.isFinite(at)) return [];
         const { role, epoch, servingFrom = -Infinity } = roleAt(member, at) ?? {};
         const isFirstHand =
           role === 'leading' ||
           (servingFrom <= at && !members.some((other) => roleAt(other, at)?.role === 'leading'));
-        return isFirstHand ? { at, place, epoch } : [];
+        return isFirstHand ? { at, location, epoch } : [];
       }),
     ),
   );
   lines.sort((a, b) => a.at - b.at);
   let first: (typeof lines)[number] | undefined;
   return lines.filter((line) => {
-    if (first && first.place.uri !== line.place.uri && line.at - first.at < APPLYING_MS) return false;
+    if (first && first.location.uri !== line.location.uri && line.at - first.at < APPLYING_MS) return false;
     first = line;
     return true;
   });

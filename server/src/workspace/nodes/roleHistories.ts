@@ -71,14 +71,14 @@ function roleHistoryOf(
   const isWarnLog = isAtLevelWarn(facts) && !log.quoted && writersOf(facts.facts).length < 2;
   const roleChanges = isFiltered(facts) && !isWarnLog ? [] : facts.roleChanges;
   if (first === undefined || last === undefined) return undefined;
-  const datedChanges = roleChanges.flatMap(({ change, stamp, at, after }) =>
+  const datedChanges = roleChanges.flatMap(({ change, stamp, location, after }) =>
     Number.isFinite(stamp)
       ? [
           {
             change,
             at: clock.toInstant(stamp),
             after: after === undefined ? undefined : clock.toInstant(after),
-            place: at,
+            location,
           },
         ]
       : [],

@@ -16,7 +16,7 @@ export interface RolePeriod {
    * The record that began the role. For `down`, the start that ended it. For a role that began before the
    * log, a record that shows it.
    */
-  readonly at?: FileLocation;
+  readonly location?: FileLocation;
   /** Set if the role began before the log. `from` is then the start of the log. */
   readonly beganBefore?: true;
   /** An explanation for the user. */
@@ -43,7 +43,7 @@ export interface DatedRoleChange {
   readonly at: Instant;
   /** The time of the previous record, if there is one. */
   readonly after: Instant | undefined;
-  readonly place: FileLocation;
+  readonly location: FileLocation;
 }
 
 /** The role changes in one log, and the time it covers. */
@@ -112,7 +112,7 @@ class RoleTracker {
   /** The last role in which the server logged that it is serving. */
   #loggedServing: MutablePeriod | undefined;
   /** The death of a critical thread, until the server gives up its role. */
-  #failure: Pick<DatedRoleChange, 'at' | 'place'> | undefined;
+  #failure: Pick<DatedRoleChange, 'at' | 'location'> | undefined;
 
   #hadAdminPort = false;
 
@@ -146,22 +146,22 @@ class RoleTracker {
   /** Ends the role at the death of a critical thread, if the server has not given it up by `until`. */
   settleFailure(until: number): void {
     if (this.#failure && until - this.#failure.at > FAILING_MS)
-      this.#fail(this.#failure.at, this.#failure.place);
+      this.#fail(this.#failure.at, this.#failure.location);
   }
 
-  #fail(at: Instant, place: FileLocation): void {
+  #fail(at: Instant, location: FileLocation): void {
     const role = this.#current?.role === 'standalone' ? 'down' : 'looking';
-    this.#begin(role, at, place, t('a critical thread died, so the server stopped serving'));
+    this.#begin(role, at, location, t('a critical thread died, so the server stopped serving'));
     if (this.#current) this.#current.isFailure = true;
   }
 
-  applyChange({ change, at, after, place }: DatedRoleChange): void {
+  applyChange({ change, at, after, location }: DatedRoleChange): void {
     this.settleFailure(at);
     const current = this.#current;
     switch (change.kind) {
       case 'start':
         if (this.#rereadAt === undefined || at - this.#rereadAt > MAX_REREAD_MS)
-          this.#start(at, after, place);
+          this.#start(at, after, location);
         this.#rereadAt = undefined;
         break;
       case 'reconfigured':
@@ -172,8 +172,8 @@ class RoleTracker {
       case 'mode':
         // A log that was cut may begin in the middle of a start.
         if (current?.role === 'unknown' && at - current.from <= MAX_REREAD_MS)
-          this.#begin('starting', at, place);
-        else if (current?.role !== 'starting') this.#start(at, after, place);
+          this.#begin('starting', at, location);
+        else if (current?.role !== 'starting') this.#start(at, after, location);
         break;
       case 'end':
         // A standalone server logs its role before it opens its data and its port.
@@ -183,7 +183,7 @@ class RoleTracker {
           this.periods.at(-2)?.role === 'starting'
         )
           this.periods.pop();
-        if (current?.role !== 'down') this.#begin('down', at, place, t('the server logged its exit'));
+        if (current?.role !== 'down') this.#begin('down', at, location, t('the server logged its exit'));
         if (this.#current && (change.isPortTaken ?? (change.isAdminPortTaken && this.#hadAdminPort)))
           this.#current.isPortTaken = true;
         break;
@@ -191,10 +191,11 @@ class RoleTracker {
         this.#hadAdminPort = true;
         break;
       case 'role':
-        if (current?.role !== change.role || change.role !== 'looking') this.#begin(change.role, at, place);
+        if (current?.role !== change.role || change.role !== 'looking')
+          this.#begin(change.role, at, location);
         break;
       case 'has-role':
-        if (current?.role !== change.role) this.#begin(change.role, at, place);
+        if (current?.role !== change.role) this.#begin(change.role, at, location);
         if (change.isTerse) this.#roleWithoutServingLine = this.#current;
         break;
       case 'syncs':
@@ -221,8 +222,8 @@ class RoleTracker {
           current.beganBefore = true;
           current.note = t('inferred from the line that ends this role; its start is not in this log');
         }
-        if (this.#failure && current?.role !== 'unknown') this.#fail(at, place);
-        else if (current?.role !== 'looking') this.#begin('looking', at, place);
+        if (this.#failure && current?.role !== 'unknown') this.#fail(at, location);
+        else if (current?.role !== 'looking') this.#begin('looking', at, location);
         break;
       case 'fails': {
         // Threads of the previous role may still die while the next one begins.
@@ -232,14 +233,14 @@ class RoleTracker {
           current?.role === 'standalone' ||
           (current?.role === 'unknown' && current === this.periods[0])
         )
-          this.#failure ??= { at, place };
+          this.#failure ??= { at, location };
         break;
       }
       case 'shows':
         if (current?.role === 'unknown' && current.note === undefined) {
           current.role = change.role;
           current.beganBefore = true;
-          current.at = place;
+          current.location = location;
           current.note = t(
             'inferred from a line that only a server in this role logs; the start of the role is not in this log',
           );
@@ -257,7 +258,7 @@ class RoleTracker {
     }
   }
 
-  #start(at: Instant, after: Instant | undefined, place: FileLocation): void {
+  #start(at: Instant, after: Instant | undefined, location: FileLocation): void {
     const current = this.#current;
     const lastRecordAt = after ?? this.#previousEnd;
     if (
@@ -270,17 +271,17 @@ class RoleTracker {
       this.#begin(
         'down',
         lastRecordAt,
-        place,
+        location,
         t('killed, stopped or crashed (nothing logged until the next start)'),
         true,
       );
-    this.#begin('starting', at, place);
+    this.#begin('starting', at, location);
   }
 
   #begin(
     role: RolePeriod['role'],
     at: Instant,
-    place?: FileLocation,
+    location?: FileLocation,
     note?: string,
     startsAtLastRecord?: true,
   ): void {
@@ -292,7 +293,7 @@ class RoleTracker {
       from,
       to: from,
       role,
-      ...(place === undefined ? {} : { at: place }),
+      ...(location === undefined ? {} : { location }),
       ...(note === undefined ? {} : { note }),
       ...(startsAtLastRecord ? { startsAtLastRecord } : {}),
     });

@@ -35,7 +35,8 @@ export function withoutSecondStarts(
       hasSecondStart: true,
       to: end,
     });
-    if (isRestarted) kept.push({ ...silence, from: end, to: period.to, ...(next.at && { at: next.at }) });
+    if (isRestarted)
+      kept.push({ ...silence, from: end, to: period.to, ...(next.location && { location: next.location }) });
   }
   return kept;
 }

@@ -77,7 +77,7 @@ async function evidenceOf(step: ServerStep, cluster: Cluster): Promise<(Evidence
   if (step.source !== 'commits')
     return [
       asEvidence(
-        step.at,
+        step.location,
         step.source === 'uptime' ? t("the date leaps against the JVM's uptime") : t('the timestamps go back'),
       ),
     ];

@@ -55,11 +55,11 @@ export async function endEvidence(
   const peerReport = peerReportOf(outage);
   if (peerReport) {
     const trouble = peerReport.reporter.troubles.find(
-      ({ uri, line }) => uri === peerReport.at.uri && line === peerReport.at.line,
+      ({ uri, line }) => uri === peerReport.location.uri && line === peerReport.location.line,
     );
     const title = t('{server} {did}', { server: name, did: t('stopped or crashed') });
     return {
-      evidence: [troubleEvidence(trouble, cluster) ?? asEvidence(peerReport.at, title)],
+      evidence: [troubleEvidence(trouble, cluster) ?? asEvidence(peerReport.location, title)],
       moreEvidence,
     };
   }

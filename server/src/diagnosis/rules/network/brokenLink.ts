@@ -55,7 +55,7 @@ export async function findCapturedFailure(
     const timeout =
       lost ??
       peerReport?.reporter.troubles.find(
-        ({ uri, line }) => uri === peerReport.at.uri && line === peerReport.at.line,
+        ({ uri, line }) => uri === peerReport.location.uri && line === peerReport.location.line,
       );
     return {
       peer,

@@ -31,8 +31,8 @@ export const packetLoss: Rule = {
     const text = [t('packet loss between {0} and {1}', name, leader), beganText(first, link.lost.at)];
     return describeLoss(server, link.leader, text.join(t('; ')), [
       troubleEvidence(link.lost, cluster),
-      asEvidence(first.at, t('first TCP retransmission between {0} and {1}', name, leader)),
-      asEvidence(last.at, t('last TCP retransmission between {0} and {1}', name, leader)),
+      asEvidence(first.location, t('first TCP retransmission between {0} and {1}', name, leader)),
+      asEvidence(last.location, t('last TCP retransmission between {0} and {1}', name, leader)),
     ]);
   },
 };

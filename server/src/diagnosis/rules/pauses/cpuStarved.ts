@@ -55,7 +55,11 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
         verifyLogsAreClean(),
       ],
       evidence: [
-        asEvidence(longest.at, t('{0} detected a JVM or host pause of {1}', name, duration), pauses.length),
+        asEvidence(
+          longest.location,
+          t('{0} detected a JVM or host pause of {1}', name, duration),
+          pauses.length,
+        ),
       ],
     },
   ];

@@ -36,7 +36,7 @@ export const frozen: ExcerptRule = {
     // A learner logs nothing while it receives a snapshot, so that silence is not a freeze.
     const resumed = { from: pause.to, to: shift(pause.to, SYNC_LOGGED_WITHIN_MS) };
     if (
-      !pause.at &&
+      !pause.location &&
       (await messagesOf(server, ['epoch-accepted'], resumed)).some(({ at }) => at < nextRole.from)
     )
       return undefined;
@@ -54,7 +54,7 @@ export const frozen: ExcerptRule = {
     ];
     return {
       ...finding,
-      ...(!pause.at && { evidence: [troubleEvidence(end?.timeout, cluster)], moreEvidence }),
+      ...(!pause.location && { evidence: [troubleEvidence(end?.timeout, cluster)], moreEvidence }),
       ...(end && {
         plannedRestart: 'no',
         verbPhrase:
@@ -99,7 +99,7 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
   // Only a GC log can rule out a GC pause.
   const hasGcLog = await hasGcLogAt(pause.from, server);
   return {
-    certainty: pause.at ? 'proven' : 'likely',
+    certainty: pause.location ? 'proven' : 'likely',
     servers: [server],
     label: t('Freeze'),
     verbPhrase: hasGcLog ? t('froze for {0}', duration) : t('paused or froze for {0}', duration),
@@ -125,7 +125,7 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
           ],
     evidence: [
       asEvidence(
-        pause.at,
+        pause.location,
         t('{0} paused or froze for {1}: {2}', name, formatDuration(pause.to - pause.from), pause.how),
       ),
     ],

@@ -53,7 +53,9 @@ async function describeGcPause(pause: ServerPause, server: Server): Promise<Find
     }),
     ...(detail !== undefined && { detail }),
     fix: await gcFix(pause),
-    evidence: [asEvidence(pause.at, t('{server} {did}', { server: serverName(server), did: verbPhrase }))],
+    evidence: [
+      asEvidence(pause.location, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
+    ],
     since: pause.from,
     pause,
   };

@@ -78,7 +78,7 @@ async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
             ),
       fix: await gcFix(longest),
       evidence: [
-        asEvidence(longest.at, t('{server} {did}', { server: name, did: verbPhrase }), pauses.length),
+        asEvidence(longest.location, t('{server} {did}', { server: name, did: verbPhrase }), pauses.length),
       ],
     },
   ];

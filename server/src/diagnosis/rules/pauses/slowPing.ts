@@ -43,7 +43,11 @@ export const slowPing: Rule = {
     };
     const { pings, collidingSessions } = await slowPingsIn(server, span);
     const [slowest] = pings;
-    if (!slowest || (await processEndOf(outage, cluster)) || (await findCausingPause(outage, cluster))?.at)
+    if (
+      !slowest ||
+      (await processEndOf(outage, cluster)) ||
+      (await findCausingPause(outage, cluster))?.location
+    )
       return undefined;
     const [name, duration] = [serverName(server), formatSpan(slowest.to - slowest.from)];
     const explainsTimeout = totalMs(pings.filter(({ to }) => to >= from - timeoutMs)) >= timeoutMs / 2;

@@ -32,7 +32,7 @@ export const stillSilent: Rule = {
     // A log that ends at another time may only have been collected earlier.
     if (Math.abs(nextRole.from - last) > 2 * server.pingMs) return undefined;
     const name = serverName(server);
-    const timeout = peerReport.reporter.troubles.find((trouble) => isSameLine(trouble, peerReport.at));
+    const timeout = peerReport.reporter.troubles.find((trouble) => isSameLine(trouble, peerReport.location));
     return {
       certainty: 'possible',
       servers: [server],

@@ -28,16 +28,16 @@ export const serverPaused: Rule = {
     const pause = await findCausingServerPause(disruption, cluster);
     if (!pause)
       return findCausingOutages(disruption, cluster).length > 0 ? undefined : findSilentServer(disruption);
-    const { server, cause, from, to, at } = pause;
+    const { server, cause, from, to, location } = pause;
     const [name, length] = [serverName(server), formatDuration(to - from)];
     const text =
       cause === 'gc'
         ? t('{0} paused for {1} ({2})', name, length, pauseName(pause))
-        : at
+        : location
           ? t('{0} paused or froze for {1}', name, length)
           : t('{0} probably froze', name);
     return {
-      certainty: at ? 'proven' : 'likely',
+      certainty: location ? 'proven' : 'likely',
       ...(cause === 'gc' && { kind: 'jvm-pause' }),
       isEffect: true,
       servers: [server],
@@ -48,7 +48,7 @@ export const serverPaused: Rule = {
           'Fix the pause of {0}: check its GC log and its host. List all servers in the connect string, so that the client can move.',
           name,
         ),
-      evidence: [asEvidence(at, text), lossEvidence(disruption), expiryEvidence(disruption)],
+      evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
 };

@@ -29,7 +29,7 @@ export const missingLog: Rule = {
     const isEffect =
       peerReport.how === 'looking' && lostRole.role !== 'leading' && !keepsServing(peerReport.reporter, from);
     const verbPhrase = isEffect ? t('lost the connection to the leader') : describePeerReport(peerReport);
-    const trouble = peerReport.reporter.troubles.find((other) => isSameLine(other, peerReport.at));
+    const trouble = peerReport.reporter.troubles.find((other) => isSameLine(other, peerReport.location));
     return {
       certainty: 'possible',
       isSymptom: true,
@@ -46,7 +46,7 @@ export const missingLog: Rule = {
       ],
       evidence: [
         troubleEvidence(trouble, cluster) ??
-          asEvidence(peerReport.at, t('{server} {did}', { server: name, did: verbPhrase })),
+          asEvidence(peerReport.location, t('{server} {did}', { server: name, did: verbPhrase })),
       ],
     };
   },

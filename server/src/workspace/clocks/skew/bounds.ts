@@ -14,7 +14,7 @@ export interface ServerTrace {
   readonly openedBy?: readonly string[] | undefined;
   /** The time by the server's own clock, in ms since the epoch. */
   readonly at: number;
-  readonly place: FileLocation;
+  readonly location: FileLocation;
 }
 
 /**

@@ -81,8 +81,16 @@ export async function measureSkews(
         : await readOnce(log, 'serverMessages', control);
       if (isCut) notes.push(t('{0}: too many sessions, so only some were used.', nameOf(log.uri)));
       for (const { side, kind, key, openedBy, stamp, line, byteOffset } of logTraces) {
-        const place = { uri: log.uri, line, byteOffset };
-        traces[index]?.push({ node: index, side, kind, key, openedBy, at: clock.toInstant(stamp), place });
+        const location = { uri: log.uri, line, byteOffset };
+        traces[index]?.push({
+          node: index,
+          side,
+          kind,
+          key,
+          openedBy,
+          at: clock.toInstant(stamp),
+          location,
+        });
       }
       for (const step of isSample ? [] : (await stepsBackIn(log, control)).steps)
         steps.push(locateStep(step, index, log.uri, clock));
@@ -128,8 +136,8 @@ const isStep = ({ from, to }: PlacedStep): boolean => to < from;
 
 const borderAt = ({ node, uri, step, from, to }: PlacedStep): EraBorder => ({
   node,
-  side: ({ place, at }) => {
-    if (place.uri === uri) return place.byteOffset < step.byteOffset ? 'before' : 'after';
+  side: ({ location, at }) => {
+    if (location.uri === uri) return location.byteOffset < step.byteOffset ? 'before' : 'after';
     if (at > from) return 'after';
     return at < to ? 'before' : undefined;
   },

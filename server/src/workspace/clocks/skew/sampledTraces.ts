@@ -44,8 +44,8 @@ export async function sampledTraces(
     isReadInFull(log.size) ? await readOnce(log, 'scanLog', control) : alreadyRead(log, 'scanLog')
   )?.table;
   if (table && !truncationOf(table, messages.kinds)) return tracesOf(rowsOf(table, messages.kinds));
-  const offsets = (facts?.roleChanges ?? []).flatMap(({ change, at }) =>
-    change.kind === 'syncs' || change.kind === 'shows' ? [] : at.byteOffset,
+  const offsets = (facts?.roleChanges ?? []).flatMap(({ change, location }) =>
+    change.kind === 'syncs' || change.kind === 'shows' ? [] : location.byteOffset,
   );
   return log.read(async (source) => {
     const traces: MessageTrace[][] = [];

@@ -38,7 +38,7 @@ export async function transactionTraces(
         kind: 'transaction',
         key: `transaction: ${event}`,
         at,
-        place: { uri: log.uri, line, byteOffset },
+        location: { uri: log.uri, line, byteOffset },
       });
     }
   }
