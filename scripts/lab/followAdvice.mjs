@@ -10,7 +10,7 @@ import { poll } from './wait.mjs';
  * @typedef {object} Task One step, while it is carried out.
  * @property {import('./runFault.mjs').Lab} lab
  * @property {string} words the text of the step
- * @property {number} since when the first step began
+ * @property {number} since when the first step of the advice began
  * @property {Server[]} servers where to do it, in order
  * @property {(ownCommand?: string) => string | undefined} takeCommand the printed command, which the caller then has
  *   to run, or else `ownCommand`
@@ -32,7 +32,7 @@ const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=
  * @param {import('./diagnose.mjs').Cause} cause
  * @param {import('./runFault.mjs').Lab} lab
  * @param {SentenceHandler[]} faultHandlers for sentences that need knowledge of this fault
- * @returns {Promise<{ begun: { from: number, risk?: string }[], failure?: string }>}
+ * @returns {Promise<{ startedSteps: { from: number, risk?: string }[], failure?: string }>}
  */
 export async function followAdvice(cause, lab, faultHandlers) {
   const startedSteps = [];

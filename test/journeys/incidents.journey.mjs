@@ -74,12 +74,12 @@ export default async (open) => {
   await workbench.clickTreeRow('Incidents', 'Server 8 rejoined');
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('zookeeper.log'), 'the server log');
 
-  const second = page.locator('.monaco-list-row', { hasText: loss.label });
+  const secondIncidentRow = page.locator('.monaco-list-row', { hasText: loss.label });
   // A click is lost if the list refreshes under the pointer.
   await eventually(
     async () => {
-      await second.hover();
-      await second.getByRole('button', { name: 'Correlate' }).click();
+      await secondIncidentRow.hover();
+      await secondIncidentRow.getByRole('button', { name: 'Correlate' }).click();
       return page
         .locator('.quick-input-widget')
         .waitFor({ timeout: 3_000 })
@@ -89,7 +89,7 @@ export default async (open) => {
         );
     },
     Boolean,
-    'the list of landings',
+    'the quick pick of the correlation',
   );
   await assertEventually(async () => {
     assert.ok((await workbench.pickItems()).length > 5);

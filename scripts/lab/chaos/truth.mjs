@@ -12,7 +12,7 @@
  * @property {number} end when the logs were collected
  */
 
-/** A client writes five times a second, and retries after 0.4 s. */
+/** Shorter gaps are normal: a client writes five times a second, and retries after 0.4 s. */
 const MIN_GAP_MS = 1000;
 
 /** @param {number[]} times in order @param {number} start @param {number} end @returns {Gap[]} */
