@@ -139,13 +139,13 @@ export function firstDropOut(serverLogs, sessions, truth) {
   );
   const peers = [...STEADY_FOLLOWERS, LEADER];
   const settled = exchangeVotes(serverLogs, lookingAt + 1.2, zxid(lastCounter), peers, random, 'first');
-  const steps = { connect: 4.3, catchUp: 31.7, write: 118.4 };
+  const delays = { connect: 4.3, catchUp: 31.7, write: 118.4 };
   const joined = joinLeader(serverLogs, settled + 0.9, {
     lookingAt,
     lastCounter,
     port: PORTS.between,
     key: 'first',
-    steps,
+    delays,
   });
 
   for (const session of sessions.filter(survivesThePause)) {
@@ -219,8 +219,8 @@ export function secondDropOut(serverLogs, sessions, truth) {
     followerLog.warn(lookingAt + random.between(60, 2700), followerLog.worker(), 'NIOServerCnxn@370', text);
   }
   logQueuedVotes(serverLogs, zxid(lastCounter), votesDelivered, sent);
-  const steps = { connect: 5.1, catchUp: 38.2, write: 141.6 };
-  const options = { lookingAt, lastCounter, port: PORTS.after, key: 'second', steps };
+  const delays = { connect: 5.1, catchUp: 38.2, write: 141.6 };
+  const options = { lookingAt, lastCounter, port: PORTS.after, key: 'second', delays };
   const joined = joinLeader(serverLogs, votesDelivered + 4.1, options);
   sessions.forEach((session, index) => {
     const to = [2, 7, 3][index % 3];

@@ -223,13 +223,13 @@ function unifiedLog() {
       ms,
       full: false,
       file: `${node.host}/gc.log`,
-      line: lines.length + pause.summary + 1,
+      line: lines.length + pause.summaryIndex + 1,
     });
     lines.push(...pause.lines);
   };
   for (const { pauses: eventPauses, steps = [] } of events) {
     eventPauses.forEach(write);
-    steps.forEach((step) => (step.note ? lines.push(step.note) : write(step)));
+    steps.forEach((step) => (step.concurrentLine ? lines.push(step.concurrentLine) : write(step)));
   }
   return { node, name: 'gc.log', text: `${lines.join('\n')}\n`, marks: [], pauses };
 }

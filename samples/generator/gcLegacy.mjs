@@ -26,7 +26,7 @@ function times({ user, sys, ms }) {
   return ` [Times: user=${two(user)} sys=${two(sys)}, real=${two(ms / SECOND)} secs] `;
 }
 
-const change = (before, after, capacity) => `${before}K->${after}K(${capacity}K)`;
+const sizeChange = (before, after, capacity) => `${before}K->${after}K(${capacity}K)`;
 
 /** Formats the timestamp and uptime that precede each bracket. */
 const prefix = (node, at) =>
@@ -53,9 +53,9 @@ export function serialHeap({ node, old, metaspace }) {
       const [before, total] = [eden + survivors, eden + survivors + oldUsed];
       survivors = random.integer(4200, 7900);
       oldUsed += promoted;
-      const inner = `[DefNew: ${change(before, survivors, young)}, ${secs(ms * 0.981)} secs]`;
+      const inner = `[DefNew: ${sizeChange(before, survivors, young)}, ${secs(ms * 0.981)} secs]`;
       const cpu = { user: (ms / SECOND) * random.between(0.8, 1.1), sys: random.happens(0.1) ? 0.01 : 0, ms };
-      const body = `${inner} ${change(total, survivors + oldUsed, heap)}, ${secs(ms)} secs]${times(cpu)}`;
+      const body = `${inner} ${sizeChange(total, survivors + oldUsed, heap)}, ${secs(ms)} secs]${times(cpu)}`;
       return {
         start: at,
         ms,
@@ -71,15 +71,15 @@ export function serialHeap({ node, old, metaspace }) {
       survivors = 0;
       oldUsed = remainingKb;
       const inner =
-        `[DefNew: ${change(before, random.integer(7000, 9000), young)}, ${secs(youngMs)} secs]` +
-        `${prefix(node, oldAt)}[Tenured: ${change(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - youngMs - 0.9)} secs]`;
-      const meta = `[Metaspace: ${change(metaspace, metaspace, 1064960)}]`;
+        `[DefNew: ${sizeChange(before, random.integer(7000, 9000), young)}, ${secs(youngMs)} secs]` +
+        `${prefix(node, oldAt)}[Tenured: ${sizeChange(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - youngMs - 0.9)} secs]`;
+      const meta = `[Metaspace: ${sizeChange(metaspace, metaspace, 1064960)}]`;
       const cpu = {
         user: (ms / SECOND) * random.between(0.5, 0.7),
         sys: (ms / SECOND) * random.between(0.1, 0.3),
         ms,
       };
-      const body = `${inner} ${change(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times(cpu)}`;
+      const body = `${inner} ${sizeChange(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times(cpu)}`;
       return {
         start: at,
         ms,
@@ -92,9 +92,9 @@ export function serialHeap({ node, old, metaspace }) {
       const [total, oldBefore] = [eden + survivors + oldUsed, oldUsed];
       survivors = 0;
       oldUsed = remainingKb;
-      const inner = `[Tenured: ${change(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - 0.1145)} secs]`;
-      const meta = `[Metaspace: ${change(metaspace, metaspace, 1064960)}]`;
-      const body = `${inner} ${change(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times({ user, sys, ms })}`;
+      const inner = `[Tenured: ${sizeChange(oldBefore, oldUsed, oldCapacity)}, ${secs(ms - 0.1145)} secs]`;
+      const meta = `[Metaspace: ${sizeChange(metaspace, metaspace, 1064960)}]`;
+      const body = `${inner} ${sizeChange(total, oldUsed, heap)}, ${meta}, ${secs(ms)} secs]${times({ user, sys, ms })}`;
       return {
         start: at,
         ms,
@@ -129,7 +129,7 @@ export function parallelHeap({ node, old, metaspace }) {
         ms,
       };
       const body =
-        `[PSYoungGen: ${change(before, survivors, young)}] ${change(total, survivors + oldUsed, heap)}, ` +
+        `[PSYoungGen: ${sizeChange(before, survivors, young)}] ${sizeChange(total, survivors + oldUsed, heap)}, ` +
         `${secs(ms)} secs]${times(cpu)}`;
       return { start: at, ms, full: false, line: `${prefix(node, at)}[GC (Allocation Failure) ${body}` };
     },
@@ -139,8 +139,8 @@ export function parallelHeap({ node, old, metaspace }) {
       oldUsed = remainingKb;
       const cpu = { user: (ms / SECOND) * 3.23, sys: (ms / SECOND) * 0.25, ms };
       const body =
-        `[PSYoungGen: ${change(before, survivors, young)}] [ParOldGen: ${change(oldBefore, oldUsed, oldCapacity)}] ` +
-        `${change(total, survivors + oldUsed, heap)}, [Metaspace: ${change(metaspace, metaspace, 1064960)}], ` +
+        `[PSYoungGen: ${sizeChange(before, survivors, young)}] [ParOldGen: ${sizeChange(oldBefore, oldUsed, oldCapacity)}] ` +
+        `${sizeChange(total, survivors + oldUsed, heap)}, [Metaspace: ${sizeChange(metaspace, metaspace, 1064960)}], ` +
         `${secs(ms)} secs]${times(cpu)}`;
       return { start: at, ms, full: true, line: `${prefix(node, at)}[Full GC (Ergonomics) ${body}` };
     },

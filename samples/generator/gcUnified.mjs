@@ -23,11 +23,11 @@ export function g1Heap({ node, firstId }) {
     `[${gcTimestamp(at, node.zone)}][${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}s][info][` +
     `${tags.padEnd(TAG_WIDTH)}] GC(${id}) ${message}`;
 
-  const cpu = (end, ms, share) =>
+  const cpu = (end, ms, busyThreads) =>
     line(
       end,
       'gc,cpu',
-      `User=${((ms / SECOND) * share).toFixed(2)}s Sys=0.00s Real=${(ms / SECOND).toFixed(2)}s`,
+      `User=${((ms / SECOND) * busyThreads).toFixed(2)}s Sys=0.00s Real=${(ms / SECOND).toFixed(2)}s`,
     );
 
   function evacuation(at, ms, kind) {
@@ -55,7 +55,7 @@ export function g1Heap({ node, firstId }) {
       cpu(end, ms, 6.4),
     ];
     id++;
-    return { start: at, ms, full: false, lines, summary: 11 };
+    return { start: at, ms, full: false, lines, summaryIndex: 11 };
   }
 
   function cyclePause(at, ms, name) {
@@ -66,7 +66,7 @@ export function g1Heap({ node, firstId }) {
       line(end, 'gc', `${name} ${size} ${ms.toFixed(3)}ms`),
       cpu(end, ms, 2.1),
     ];
-    return { start: at, ms, full: false, lines, summary: 1 };
+    return { start: at, ms, full: false, lines, summaryIndex: 1 };
   }
 
   return {
@@ -76,7 +76,7 @@ export function g1Heap({ node, firstId }) {
     cycle(at, ms) {
       const pauses = [evacuation(at, ms, 'Concurrent Start')];
       const cycleStart = at + ms + 0.2;
-      const step = (offset, tags, message) => ({ note: line(cycleStart + offset, tags, message) });
+      const step = (offset, tags, message) => ({ concurrentLine: line(cycleStart + offset, tags, message) });
       const steps = [
         step(0, 'gc', 'Concurrent Cycle'),
         step(0.1, 'gc,marking', 'Concurrent Clear Claimed Marks'),

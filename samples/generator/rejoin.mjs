@@ -107,7 +107,7 @@ export function exchangeVotes(serverLogs, at, lastZxid, reachable, random, key) 
  * @param {number} at when the quorum was recognised
  * @returns {{rejoinedAt: number, servingSince: number, leaderCounter: number}} `rejoinedAt` is when server 8 rejoined
  */
-export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, steps }) {
+export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, delays }) {
   const followerLog = serverLogs.get(ID);
   const leader = serverLogs.get(LEADER.id);
   followerLog.info(at, PEER, 'QuorumPeer@1254', 'FOLLOWING', { key: `${key}.following` });
@@ -121,7 +121,7 @@ export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, 
   followerLog.info(elected, PEER, 'Follower@69', text, { key: `${key}.electionTook` });
 
   const handler = `LearnerHandler-/${DROPPED_SERVER.ip}:${port}`;
-  const connectedAt = elected + steps.connect;
+  const connectedAt = elected + delays.connect;
   leader.info(
     connectedAt,
     handler,
@@ -152,7 +152,7 @@ export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, 
   });
   const gap = `Got zxid ${zxid(lastCounter + 1)} expected 0x1`;
   followerLog.warn(received + 2.2, PEER, 'Learner@454', gap);
-  const accepted = received + steps.catchUp;
+  const accepted = received + delays.catchUp;
   followerLog.info(accepted, PEER, 'Learner@546', 'Learner received NEWLEADER message', {
     key: `${key}.newLeader`,
   });
@@ -162,7 +162,7 @@ export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, 
     'QuorumPeer@1590',
     "Dynamic reconfig is disabled, we don't store the last seen config.",
   );
-  const rejoinedAt = accepted + steps.write;
+  const rejoinedAt = accepted + delays.write;
   followerLog.info(rejoinedAt, PEER, 'Learner@529', 'Learner received UPTODATE message', {
     key: `${key}.upToDate`,
   });

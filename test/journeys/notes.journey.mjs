@@ -21,7 +21,7 @@ java.net.ConnectException: Connection refused
 \tat org.apache.zookeeper.ClientCnxn$SendThread.run(ClientCnxn.java:1214)
 `;
 
-function notes() {
+function notesText() {
   const leader = fs.readFileSync(path.join(sample, 'zk-5/zookeeper.log'), 'utf8').split('\n');
   const at = leader.findIndex((line) => line.includes('Read timed out'));
   const excerpt = ['[root@zk-5 ~]# grep -B1 -m1 "Read timed out" zookeeper.log', leader[at - 1], leader[at]];
@@ -37,7 +37,7 @@ export default async (open) => {
       fs.cpSync(path.join(sample, server, 'zookeeper.log'), path.join(folder, server, 'server.log'));
       fs.cpSync(path.join(sample, server, 'gc.log'), path.join(folder, server, 'gc.log'));
     }
-    fs.writeFileSync(path.join(folder, 'notes.md'), notes());
+    fs.writeFileSync(path.join(folder, 'notes.md'), notesText());
     fs.writeFileSync(path.join(folder, 'todo.txt'), 'Stand-up at 10:30:00\n');
     fs.writeFileSync(path.join(folder, 'README.md'), `# Logs\n\n${FENCE}\nls -l # at 10:30:00\n${FENCE}\n`);
     fs.writeFileSync(path.join(folder, 'gc.log'), 'Garbage is collected on Tuesdays.\n');
@@ -45,7 +45,7 @@ export default async (open) => {
     await leavesOtherTextsAlone(workbench);
     await answersInNotes(workbench);
     await explainsPastedTrace(workbench);
-    await forgetsMarksOfPastes(workbench);
+    await clearsMarksOfPastedText(workbench);
     await correlatesInNotes(workbench);
   } finally {
     removeRunFolder(folder);
@@ -56,7 +56,7 @@ async function leavesOtherTextsAlone(workbench) {
   await workbench.openFile('README.md');
   await workbench.openFile('gc.log');
   await workbench.waitForLanguageMode('Plain Text');
-  // The extension has changed the language by now, so it has seen all three.
+  // The extension has reset the language of gc.log by now, so it has examined all three files.
   await workbench.page.waitForTimeout(1_500);
   assert.deepEqual(languageServersIn(workbench.folder), []);
   assert.doesNotMatch(await workbench.statusBarText(), /server|Log Lens/);
@@ -128,7 +128,7 @@ async function pasteIntoNewTab(workbench, text) {
 
 const countMarks = ({ page }) => page.locator('.view-overlays [class*=TextEditorDecorationType]').count();
 
-async function forgetsMarksOfPastes(workbench) {
+async function clearsMarksOfPastedText(workbench) {
   const leader = fs.readFileSync(path.join(sample, 'zk-5/zookeeper.log'), 'utf8').split('\n');
   await pasteIntoNewTab(workbench, leader.slice(283, 298).join('\n'));
   await workbench.waitForLanguageMode('ZooKeeper Log');
