@@ -28,6 +28,7 @@ export const ZOOKEEPER_NAMES = {
   maxSessionTimeout: ['zoo.cfg'],
   globalOutstandingLimit: ['zoo.cfg'],
   peerType: ['zoo.cfg'],
+  leaderServes: ['zoo.cfg'],
   snapCount: ['zoo.cfg'],
   cnxTimeout: ['zoo.cfg'],
   serverCnxnFactory: ['zoo.cfg'],
