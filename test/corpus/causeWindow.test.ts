@@ -11,7 +11,7 @@ const CORPUS = dataPath('corpus/ensemble-a');
 describe('the read timeouts of five real servers', () => {
   it('get correlation windows that contain the injected freeze', async () => {
     const truth = readFileSync(join(CORPUS, 'ground-truth.jsonl'), 'utf8').trim().split('\n');
-    const stalls = truth
+    const freezes = truth
       .map((line) => JSON.parse(line) as { kind: string; t: number; t_end: number })
       .filter(({ kind }) => /^sigstop_(?:leader|follower)$/.test(kind));
     const folder = { uri: (name = '') => pathToFileURL(join(CORPUS, name)).href };
@@ -24,7 +24,7 @@ describe('the read timeouts of five real servers', () => {
         const { window } = await correlateAt(folder, name, line, {}, workspace);
         assert.equal(window.reason, '2 s before: tickTime 400 × syncLimit 5', `${name}:${line + 1}`);
         assert.ok(
-          stalls.some(({ t, t_end }) => t <= window.to && t_end >= window.from),
+          freezes.some(({ t, t_end }) => t <= window.to && t_end >= window.from),
           `${name}:${line + 1}`,
         );
         timeoutCount++;

@@ -29,19 +29,19 @@ export const serverPaused: Rule = {
     if (!pause)
       return findCausingOutages(disruption, cluster).length > 0 ? undefined : findSilentServer(disruption);
     const { server, cause, from, to, location } = pause;
-    const [name, length] = [serverName(server), formatDuration(to - from)];
+    const [name, duration] = [serverName(server), formatDuration(to - from)];
     const text =
       cause === 'gc'
-        ? t('{0} paused for {1} ({2})', name, length, pauseName(pause))
+        ? t('{0} paused for {1} ({2})', name, duration, pauseName(pause))
         : location
-          ? t('{0} paused or froze for {1}', name, length)
+          ? t('{0} paused or froze for {1}', name, duration)
           : t('{0} probably froze', name);
     return {
       certainty: location ? 'proven' : 'likely',
       ...(cause === 'gc' && { kind: 'jvm-pause' }),
       isEffect: true,
       servers: [server],
-      label: cause === 'gc' ? t('Server GC {0}', length) : t('Server paused or frozen'),
+      label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
       text,
       fix: () =>
         t(
