@@ -14,7 +14,7 @@ import {
 } from '../../server/src/formats/zookeeper/catalogue/placeholders.ts';
 import { FieldList } from '../../server/src/formats/zookeeper/fieldList.ts';
 import { parseHeaderLeniently } from '../../server/src/formats/zookeeper/header.ts';
-import { knownHead } from '../../server/src/formats/zookeeper/knownHeads.ts';
+import { cachedHeader } from '../../server/src/formats/zookeeper/headerCache.ts';
 import { mayContainId, valuesIn } from '../../server/src/formats/zookeeper/values.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 
@@ -196,7 +196,7 @@ describe('a cached header', () => {
     for (const line of [...odd, ...lines, ...odd, ...lines]) {
       const header = parseHeaderLeniently(line);
       if (header) headers++;
-      if (header) assert.deepEqual(knownHead(line)?.header, header, line);
+      if (header) assert.deepEqual(cachedHeader(line)?.header, header, line);
     }
     assert.ok(headers > 500, `${headers}`);
   });

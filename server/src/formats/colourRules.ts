@@ -29,11 +29,11 @@ export const rule = (pattern: RegExp, ...groupColours: readonly GroupColour[]): 
 /** The longest line that is coloured in full. VS Code’s grammars also give up on longer lines. */
 const MAX_LINE_LENGTH = 20_000;
 /** How many columns of a longer line are coloured. */
-const HEAD_COLUMNS = 2_000;
+const LONG_LINE_COLUMNS = 2_000;
 
 /** Truncates a very long line to the part that is coloured. */
 export const colouredPart = (line: string): string =>
-  line.length > MAX_LINE_LENGTH ? line.slice(0, HEAD_COLUMNS) : line;
+  line.length > MAX_LINE_LENGTH ? line.slice(0, LONG_LINE_COLUMNS) : line;
 
 /**
  * Colours a line from column `from`, as a TextMate grammar does. The leftmost match wins, the earlier rule

@@ -27,10 +27,10 @@ export {
 export { hasKafkaLayout, SERVER_MARK } from './sharedWithBroker.ts';
 export { causeOf, hasUnreadDates, refusalOf } from './refusal.ts';
 
-/** Asks every format about a file's head, and returns the answers, the most confident first. */
-export function recogniseAll(head: FileHead, among: readonly LogFormat[] = formats): Recognition[] {
+/** Asks every format about a file's first lines, and returns the answers, the most confident first. */
+export function recogniseAll(head: FileHead, candidates: readonly LogFormat[] = formats): Recognition[] {
   const unquoted = withoutQuotes(head);
-  return among
+  return candidates
     .map((format) => recogniseBy(format, head, unquoted))
     .sort((a, b) => b.confidence - a.confidence);
 }
@@ -52,17 +52,17 @@ function recogniseBy(format: LogFormat, head: FileHead, unquoted: FileHead | und
 const FENCE = /^\s*(?:```|~~~|\{(?:noformat|code)\b[^}]{0,40}\})/;
 
 /**
- * Returns the lines outside quoted blocks. Undefined if the head has no such block, or consists only of them.
+ * Returns the lines outside quoted blocks. Undefined if the file has no such block, or consists only of them.
  */
 function withoutQuotes({ lines, ...rest }: FileHead): FileHead | undefined {
   let quoted = false;
-  let fences = 0;
+  let fenceCount = 0;
   const unquotedLines = lines.filter((line) => {
     const isFence = FENCE.test(line);
-    if (isFence) quoted = ++fences % 2 === 1;
+    if (isFence) quoted = ++fenceCount % 2 === 1;
     return !isFence && !quoted;
   });
-  return fences > 0 && unquotedLines.some((line) => line.trim() !== '')
+  return fenceCount > 0 && unquotedLines.some((line) => line.trim() !== '')
     ? { ...rest, lines: unquotedLines }
     : undefined;
 }
@@ -76,13 +76,13 @@ export function detectAny(head: FileHead): Recognised | undefined {
 export function datedLog(head: FileHead): Recognised | undefined {
   const unquoted = withoutQuotes(head);
   const recognition = timed.recognise(unquoted ?? head);
-  const found = isRecognised(recognition) ? recognition : undefined;
-  return unquoted ? found : asOtherPaste(head, found);
+  const detected = isRecognised(recognition) ? recognition : undefined;
+  return unquoted ? detected : asOtherPaste(head, detected);
 }
 
-/** Detects the format of a file from its head. Undefined if no supported format fits. */
-export function detect(head: FileHead, among: readonly LogFormat[] = formats): Recognised | undefined {
-  const verdict = verdictOn(head, among);
+/** Detects the format of a file from its first lines. Undefined if no supported format fits. */
+export function detect(head: FileHead, candidates: readonly LogFormat[] = formats): Recognised | undefined {
+  const verdict = verdictOn(head, candidates);
   return 'found' in verdict ? verdict.found : undefined;
 }
 
@@ -96,29 +96,29 @@ export const detectPrinted = (line: string): Recognised | undefined =>
 /** The format of a file, or each format's reason for rejecting it, the most confident first. */
 export type FormatVerdict = { readonly found: Recognised } | { readonly refusals: readonly Recognition[] };
 
-/** Works like {@link detect}, but returns the refusals if no format fits. Examines the head only once. */
-export function verdictOn(head: FileHead, among: readonly LogFormat[] = formats): FormatVerdict {
+/** Works like {@link detect}, but returns the refusals if no format fits. Examines the lines only once. */
+export function verdictOn(head: FileHead, candidates: readonly LogFormat[] = formats): FormatVerdict {
   const unquoted = withoutQuotes(head);
-  const verdict = verdictByLayout(head, unquoted, among);
-  if (unquoted || among !== formats) return verdict;
-  const found = asServerPaste(head, 'found' in verdict ? verdict.found : recogniseShared(head));
-  return found ? { found } : verdict;
+  const verdict = verdictByLayout(head, unquoted, candidates);
+  if (unquoted || candidates !== formats) return verdict;
+  const detected = asServerPaste(head, 'found' in verdict ? verdict.found : recogniseShared(head));
+  return detected ? { found: detected } : verdict;
 }
 
 function verdictByLayout(
   head: FileHead,
   unquoted: FileHead | undefined,
-  among: readonly LogFormat[],
+  candidates: readonly LogFormat[],
 ): FormatVerdict {
-  const all: Recognition[] = [];
-  for (const format of among) {
+  const recognitions: Recognition[] = [];
+  for (const format of candidates) {
     const recognition = recogniseBy(format, head, unquoted);
     // No other format can be more confident.
     if (recognition.confidence >= 1 && isRecognised(recognition)) return { found: recognition };
-    all.push(recognition);
+    recognitions.push(recognition);
   }
-  const [best] = all.sort((a, b) => b.confidence - a.confidence);
-  return best && isRecognised(best) ? { found: best } : { refusals: all };
+  const [best] = recognitions.sort((a, b) => b.confidence - a.confidence);
+  return best && isRecognised(best) ? { found: best } : { refusals: recognitions };
 }
 
 /** How many bytes of a file are examined to detect its format. */

@@ -13,7 +13,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   delete base.hasUniformHeaders;
   return {
     ...base,
-    headerFinder: (firstLine) => ownHeads(dialect.headerFinder(firstLine), isOwn),
+    headerFinder: (firstLine) => ownHeaderFinder(dialect.headerFinder(firstLine), isOwn),
     read: (section, memory, purpose) => readOwn(dialect, isOwn, section, memory, purpose),
     tokens: (lines, index, firstLine) =>
       isOwn(lines[index] ?? '') ? dialect.tokens(lines, index, firstLine) : [],
@@ -27,7 +27,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   };
 }
 
-const ownHeads = (finder: HeaderFinder, isOwn: IsOwn): HeaderFinder => ({
+const ownHeaderFinder = (finder: HeaderFinder, isOwn: IsOwn): HeaderFinder => ({
   stampAt: (bytes, start, end) =>
     isOwn(textOf(bytes, start, end)) ? finder.stampAt(bytes, start, end) : NO_STAMP,
   isFromOtherLog: (bytes, start, end) => !isOwn(textOf(bytes, start, end)),

@@ -34,7 +34,7 @@ export function recognisePasted(format: LogFormat, head: FileHead): Recognition 
   return sample.some(parsesDifferently) ? withRestoredLines(restored) : recognition;
 }
 
-/** Returns the lines that may have been altered. Cached, because every format examines the same head. */
+/** Returns the lines that may have been altered. Cached, because every format examines the same lines. */
 const possiblyAlteredLines = cached((lines: readonly string[]): readonly string[] =>
   lines.filter(mayBeAltered),
 );

@@ -10,17 +10,17 @@ import { zookeeper } from './zookeeper/index.ts';
 /** How Kafka's layout ends the lines of a ZooKeeper server. */
 export const SERVER_MARK = '(org.apache.zookeeper.server.';
 
-const KAFKA_HEAD = /^\[\d{4}-\d\d-\d\d [\d:,]{12}\] [A-Z]{4,5} /;
+const KAFKA_HEADER = /^\[\d{4}-\d\d-\d\d [\d:,]{12}\] [A-Z]{4,5} /;
 /** The logger is the last name in parentheses. A collector may have added text after it. */
 const SERVER_LOGGER =
   /\(org\.apache\.zookeeper\.(?:server\.|audit\.|util\.ServiceUtils)[\w.$]{0,120}\)[^()]*$/;
 const MIN_LINES = 2;
 
-export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEAD.test(lines[0] ?? '');
+export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEADER.test(lines[0] ?? '');
 
 /** Splits a broker's log that also has the lines of a ZooKeeper server. Undefined for any other file. */
 export function recogniseShared(head: FileHead): Recognised | undefined {
-  const serverLines = head.lines.filter((line) => KAFKA_HEAD.test(line) && SERVER_LOGGER.test(line));
+  const serverLines = head.lines.filter((line) => KAFKA_HEADER.test(line) && SERVER_LOGGER.test(line));
   if (serverLines.length < MIN_LINES) return undefined;
   const server = zookeeper.recognise({ name: head.name, lines: serverLines });
   const broker = timed.recognise(head);
@@ -32,11 +32,13 @@ export function recogniseShared(head: FileHead): Recognised | undefined {
 
 const decoder = new TextDecoder();
 
-/** Creates a log of the records whose head passes `isOwnHead`. A stack trace stays with the line above it. */
-function createPart(name: string, recognition: Recognised, isOwnHead: (line: string) => boolean): LogPart {
+/**
+ * Creates a log of the records whose header passes `isOwnHeader`. A stack trace stays with the line above it.
+ */
+function createPart(name: string, recognition: Recognised, isOwnHeader: (line: string) => boolean): LogPart {
   const { dialect: fileDialect } = recognition;
-  const { hasUniformHeaders: _headsAlike, sessions, ...base } = fileDialect;
-  const isOwn = (line: string): boolean => !KAFKA_HEAD.test(line) || isOwnHead(line);
+  const { hasUniformHeaders: _hasUniformHeaders, sessions, ...base } = fileDialect;
+  const isOwn = (line: string): boolean => !KAFKA_HEADER.test(line) || isOwnHeader(line);
   const isFromOtherLog = (bytes: Uint8Array, start: number, end: number): boolean =>
     !isOwn(decoder.decode(bytes.subarray(start, end)));
   const dialect: Dialect = {
@@ -52,7 +54,7 @@ function createPart(name: string, recognition: Recognised, isOwnHead: (line: str
     read: ({ firstLine, lines, offsets }, memory, purpose) =>
       fileDialect
         .read({ firstLine, lines, offsets }, memory, purpose)
-        .filter(({ line }) => isOwnHead(lines[line - firstLine] ?? '')),
+        .filter(({ line }) => isOwnHeader(lines[line - firstLine] ?? '')),
     ...(sessions && {
       sessions: { ...sessions, on: (line) => (isOwn(line) ? sessions.on(line) : undefined) },
     }),

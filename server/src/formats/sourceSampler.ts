@@ -9,14 +9,20 @@ import { jsonStart, LEVEL, loggerTextStart } from './layouts/loggerTextStart.ts'
 export const marksOf = (except?: LogFormat): readonly string[] =>
   formats.flatMap((format) => (format === except ? [] : (format.marks ?? [])));
 
-/** Whether a head is not logger output. A script may print any amount of text before it starts the server. */
+/**
+ * Whether a file's first lines are mostly not logger output. A script may print any amount of text before it
+ * starts the server.
+ */
 export const isChatter = ({ lines }: FileHead): boolean =>
   lines.filter((line) => LEVEL.test(line)).length * 10 < lines.length;
 
 /** How many lines with a level are checked for a collector's prefix. */
 const CHECKED_LINES = 10;
 
-/** Whether one logger wrote a head, without any prefix. No other log starts later in such a file. */
+/**
+ * Whether one logger wrote a file's first lines, without any prefix. No other log starts later in such a
+ * file.
+ */
 export function hasSingleLogger(head: FileHead): boolean {
   const withLevel = firstMatching(head.lines, CHECKED_LINES, (line) => LEVEL.test(line));
   return (

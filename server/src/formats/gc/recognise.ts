@@ -10,7 +10,7 @@ import { StampReader } from './stamps.ts';
 import { decoratorsOf, type DecoratorLayout, layoutOf } from './unified/decorators.ts';
 import { unifiedDialect } from './unified/dialect.ts';
 
-/** The result of examining a file's head: a reason, and a dialect if it is a GC log. */
+/** The result of examining a file's first lines: a reason, and a dialect if it is a GC log. */
 export interface GcDetection {
   /** From 0 (not a GC log) to 1 (certain). */
   readonly confidence: number;

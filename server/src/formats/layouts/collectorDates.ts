@@ -2,12 +2,12 @@ import type { Collector } from './collector.ts';
 import { LEVEL } from './loggerTextStart.ts';
 
 const LEADING_TIME = /^\[?(\d\d:\d\d:\d\d)(?:[.,](\d{3})\d{0,6})?\]?/;
-/** A head line has its level within this many columns. */
+/** A header line has its level within this many columns. */
 const LEVEL_COLUMNS = 120;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Dates head lines by their collection time, for loggers that write no time or only the time of day. */
+/** Dates header lines by their collection time, for loggers that write no time or only the time of day. */
 export const withCollectorDates =
   (collector: Collector): Collector =>
   (line) => {

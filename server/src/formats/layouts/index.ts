@@ -16,9 +16,9 @@ import { learnLayout } from './learnLayout.ts';
 import { dateStart, jsonStart, LEVEL, loggerTextStart } from './loggerTextStart.ts';
 import { offsetBetween, type LineNormaliser, createNormaliser, type UsualLevel } from './normalise.ts';
 
-/** How many head lines are used to learn a layout. */
-const MAX_HEADS = 40;
-/** How many head lines a source needs if most lines in its file are from other programs. */
+/** How many header lines are used to learn a layout. */
+const MAX_HEADERS = 40;
+/** How many header lines a source needs if most lines in its file are from other programs. */
 const MIN_AMONG_OTHERS = 20;
 /** How many lines of a source are used to detect its format. */
 const MAX_TEXTS = 100;
@@ -42,8 +42,8 @@ export interface Interpretation {
 /** One assumption about how a file's lines are wrapped and laid out. */
 interface Guess {
   readonly collector: Collector;
-  readonly isHead: (text: string) => boolean;
-  readonly layoutOf: (heads: readonly string[]) => Layout | undefined;
+  readonly isHeader: (text: string) => boolean;
+  readonly layoutOf: (headers: readonly string[]) => Layout | undefined;
   readonly needsWholeLines?: true;
 }
 
@@ -61,21 +61,22 @@ function* guessesFor({ lines, configurations = [] }: FileHead): Generator<Guess>
   const datedLines =
     configurations.length > 0 ? lines.filter((line) => loggerTextStart(line) !== undefined).length : 0;
   for (const layout of configurations.flatMap(layoutsIn)) {
-    const isHead = (text: string): boolean => layout.dateOn(text) !== undefined;
+    const isHeader = (text: string): boolean => layout.dateOn(text) !== undefined;
     // A configuration also has patterns for other logs, and may be newer than this log.
     const matchingCollector = collectors.find(
-      (candidate) => lines.filter((line) => isHead(candidate(line).text)).length >= Math.max(1, datedLines),
+      (candidate) => lines.filter((line) => isHeader(candidate(line).text)).length >= Math.max(1, datedLines),
     );
-    if (matchingCollector) yield { collector: matchingCollector, isHead, layoutOf: () => layout };
+    if (matchingCollector) yield { collector: matchingCollector, isHeader, layoutOf: () => layout };
   }
   if (!collector) return;
-  const inferred = { isHead: (text: string) => loggerTextStart(text) === 0, layoutOf: learnLayout };
+  const inferred = { isHeader: (text: string) => loggerTextStart(text) === 0, layoutOf: learnLayout };
   yield { ...inferred, collector };
-  if (lines.slice(0, MAX_HEADS).some((line) => collector(line).collectedAt !== undefined))
+  if (lines.slice(0, MAX_HEADERS).some((line) => collector(line).collectedAt !== undefined))
     yield { ...inferred, collector: withCollectorDates(collector), needsWholeLines: true };
   const hasLevels = lines.filter((line) => LEVEL.test(line)).length * 10 > lines.length;
   const withoutLevels = hasLevels ? undefined : learnCollector(lines, dateStart);
-  if (withoutLevels) yield { ...inferred, collector: withoutLevels, isHead: (text) => dateStart(text) === 0 };
+  if (withoutLevels)
+    yield { ...inferred, collector: withoutLevels, isHeader: (text) => dateStart(text) === 0 };
 }
 
 function interpret(
@@ -84,39 +85,39 @@ function interpret(
   usualLevel: UsualLevel,
 ): Interpretation | undefined {
   const { collector, layoutOf } = guess;
-  const isHead = ({ text }: UnwrappedLine): boolean => guess.isHead(text);
+  const isHeader = ({ text }: UnwrappedLine): boolean => guess.isHeader(text);
   const unwrapped = lines.map(collector);
-  const first = unwrapped.findIndex(isHead);
+  const first = unwrapped.findIndex(isHeader);
   if (first < 0) return undefined;
   const nonBlank = unwrapped.slice(first).filter(({ text }) => hasContent(text));
-  const headsBySource = [...new Set(nonBlank.map(({ source }) => source))]
+  const headersBySource = [...new Set(nonBlank.map(({ source }) => source))]
     .map((sourceId) => ({
       sourceId,
-      heads: firstMatching(nonBlank, MAX_HEADS, (line) => line.source === sourceId && isHead(line)),
+      headers: firstMatching(nonBlank, MAX_HEADERS, (line) => line.source === sourceId && isHeader(line)),
     }))
-    .filter(({ heads }) => heads.length > 0);
-  const sourceIds = headsBySource.map(({ sourceId }) => sourceId);
+    .filter(({ headers }) => headers.length > 0);
+  const sourceIds = headersBySource.map(({ sourceId }) => sourceId);
   const unattributed = nonBlank.filter(({ source }) => !sourceIds.includes(source));
   // True if the subset has more than half as many lines as there are header lines.
   const areMany = (subset: readonly UnwrappedLine[]): boolean =>
-    firstMatching(nonBlank, 2 * subset.length, isHead).length < 2 * subset.length;
+    firstMatching(nonBlank, 2 * subset.length, isHeader).length < 2 * subset.length;
   const isShared = areMany(unattributed);
   // A few lines in a system log do not count as a separate log.
-  if (isShared && headsBySource.every(({ heads }) => heads.length < MIN_AMONG_OTHERS)) return undefined;
+  if (isShared && headersBySource.every(({ headers }) => headers.length < MIN_AMONG_OTHERS)) return undefined;
   // Many lines without a source mean that the text only quotes the log, or that another kind of record
   // encloses it.
   if (areMany(unattributed.filter(({ source }) => source === ''))) return undefined;
   const names = sourceIds.length > 1 || isShared ? distinctNames(sourceIds) : [];
   const needsWholeLines = guess.needsWholeLines ?? lines.some((line) => jsonStart(line) !== undefined);
   const sourceOf = sourceReader(collector);
-  const sources = headsBySource.flatMap(({ sourceId, heads }, index): Source[] => {
-    const layout = layoutOf(heads.map(({ text }) => text));
+  const sources = headersBySource.flatMap(({ sourceId, headers }, index): Source[] => {
+    const layout = layoutOf(headers.map(({ text }) => text));
     if (!layout) return [];
-    const normaliser = createNormaliser(collector, layout, usualOffset(heads, layout), {
+    const normaliser = createNormaliser(collector, layout, usualOffset(headers, layout), {
       needsWholeLines,
       usualLevel,
     });
-    const from = unwrapped.findIndex((line) => line === heads[0]);
+    const from = unwrapped.findIndex((line) => line === headers[0]);
     const sourceLines = lines
       .filter((_, line) => line >= from && unwrapped[line]?.source === sourceId)
       .slice(0, MAX_TEXTS);
@@ -127,11 +128,11 @@ function interpret(
 }
 
 /**
- * Returns the UTC offset in minutes that head lines write, or that their collector's dates imply. Undefined
+ * Returns the UTC offset in minutes that header lines write, or that their collector's dates imply. Undefined
  * if unknown.
  */
-function usualOffset(heads: readonly UnwrappedLine[], layout: Layout): number | undefined {
-  const offsets = heads.flatMap(({ text, collectedAt }) => {
+function usualOffset(headers: readonly UnwrappedLine[], layout: Layout): number | undefined {
+  const offsets = headers.flatMap(({ text, collectedAt }) => {
     const date = layout.dateOn(text);
     return date?.offset ?? (date && collectedAt !== undefined ? offsetBetween(date.wall, collectedAt) : []);
   });

@@ -6,7 +6,7 @@ export interface PartColumns {
   readonly end: number;
 }
 
-/** The parts of a head line, as a logger wrote them. */
+/** The parts of a header line, as a logger wrote them. */
 export interface LineParts {
   /** The wall-clock time and UTC offset of the line, as in {@link ParsedDate}. */
   readonly wall: number;

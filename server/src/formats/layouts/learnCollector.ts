@@ -6,22 +6,23 @@ import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
 
-/** How many head lines are used to learn a prefix. */
-const MAX_HEADS = 40;
+/** How many header lines are used to learn a prefix. */
+const MAX_HEADERS = 40;
 /** The maximum number of nested collectors. */
 const MAX_COLLECTORS = 4;
 
 /**
  * Learns the wrapping that collectors added to the lines, layer by layer. Undefined for a text that only
- * quotes lines. `startOf` finds the column at which the logger's own part of a head line starts.
+ * quotes lines. `startOf` finds the column at which the logger's own part of a header line starts.
  */
 export function learnCollector(lines: readonly string[], startOf = loggerTextStart): Collector | undefined {
   let collector = plainLine;
   let texts = lines.map((line) => plainLine(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
-    const heads = firstMatching(spreadOut(texts), MAX_HEADS, (line) => startOf(line) !== undefined);
-    const isJson = heads.length > 0 && heads.filter((line) => jsonValuesIn(line)).length * 2 > heads.length;
-    const prefix = isJson ? undefined : learnPrefix(heads, startOf, texts);
+    const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);
+    const isJson =
+      headers.length > 0 && headers.filter((line) => jsonValuesIn(line)).length * 2 > headers.length;
+    const prefix = isJson ? undefined : learnPrefix(headers, startOf, texts);
     if (prefix && isQuoted(texts, prefix)) return undefined;
     const next = isJson
       ? unwrapJsonLine
@@ -59,7 +60,7 @@ function isQuoted(lines: readonly string[], prefix: Prefix): boolean {
   return others.length * 3 > nonBlank.length;
 }
 
-/** Puts every seventh line first, so that a sample covers the whole head. */
+/** Puts every seventh line first, so that a sample covers all parts of the text. */
 const spreadOut = (lines: readonly string[]): string[] => [
   ...lines.filter((_, at) => at % 7 === 0),
   ...lines.filter((_, at) => at % 7 !== 0),

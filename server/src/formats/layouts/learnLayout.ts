@@ -129,7 +129,7 @@ function matchAt(pattern: RegExp, line: string, at: number): string | undefined 
   return pattern.exec(line)?.[0];
 }
 
-/** The share of head lines that must have a part for it to belong to the layout. */
+/** The share of header lines that must have a part for it to belong to the layout. */
 const MIN_SHARE = 0.8;
 
 /** Learns the layout of lines that start with a date or a level. Undefined if they have no common layout. */
@@ -141,7 +141,7 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
     // A line without a message may have lost its trailing space.
     .map((line) => elementsOf(`${tail ? line.replace(tail, '') : line} `))
     .filter((elements) => elements.some(({ kind }) => kind === 'date'));
-  const heads = candidates.length;
+  const headerCount = candidates.length;
   const parts: Element[] = [];
   for (let index = 0; index < MAX_PARTS; index++) {
     const byKind = new Map<string, Element[][]>();
@@ -152,7 +152,7 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
     }
     const [key = '', commonest = []] = [...byKind].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
     const typical = commonest[0]?.[index];
-    if (key === '' || !typical || commonest.length < MIN_SHARE * heads) break;
+    if (key === '' || !typical || commonest.length < MIN_SHARE * headerCount) break;
     parts.push(commonFormOf(commonest.map((elements) => elements[index] ?? typical)));
     candidates = commonest;
   }

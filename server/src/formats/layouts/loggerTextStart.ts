@@ -30,7 +30,7 @@ export function jsonStart(line: string): number | undefined {
 }
 
 /**
- * Returns the column at which the logger's own part of a head line starts: its date, or what directly
+ * Returns the column at which the logger's own part of a header line starts: its date, or what directly
  * precedes that.
  */
 export function loggerTextStart(line: string): number | undefined {

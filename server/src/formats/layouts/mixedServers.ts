@@ -59,9 +59,9 @@ export class ServerOfLines {
     const at = this.names.length;
     const myid = myidOn(line);
     if (myid === undefined) {
-      const isHead = LEVEL.test(line);
-      this.names.push(isHead ? undefined : this.names.at(-1));
-      const call = isHead ? /\[main:[\w$.]{1,200}@\d{1,6}\]/.exec(line)?.[0] : undefined;
+      const isHeader = LEVEL.test(line);
+      this.names.push(isHeader ? undefined : this.names.at(-1));
+      const call = isHeader ? /\[main:[\w$.]{1,200}@\d{1,6}\]/.exec(line)?.[0] : undefined;
       if (call !== undefined)
         this.#unclaimed.set(call, [...(this.#unclaimed.get(call) ?? []).slice(-MAX_STARTING), at]);
       return;

@@ -16,7 +16,10 @@ const MIN_BACKWARD_RATIO = 4;
 const parseLineTime = (line: string): number =>
   (line.startsWith('{') ? messageOfFields(jsonValuesIn(line) ?? [])?.time : undefined) ?? firstTimeIn(line);
 
-/** Whether the last record of a head is older than its first: a quick test that nearly all logs fail. */
+/**
+ * Whether the last record in a file's first lines is older than the first. This quick test rules out nearly
+ * all logs.
+ */
 export function lastIsOlderThanFirst({ lines }: FileHead, dialect: Dialect): boolean {
   const finder = dialect.headerFinder();
   const stampOn = (line = ''): number => finder.stampAt(Buffer.from(line), 0, Buffer.byteLength(line));
@@ -36,7 +39,7 @@ export function isNewestFirst({ lines }: FileHead): boolean {
 }
 
 /**
- * A line's role in reordering: the head of a warning or error, any other head, a stack frame, or another
+ * A line's role in reordering: the header of a warning or error, any other header, a stack frame, or another
  * continuation line.
  */
 export type LineKind = 'warning' | 'record' | 'frame' | 'continuation';
@@ -48,7 +51,7 @@ export function kindOfLine(line: string): LineKind {
   return /WARN|ERROR|FATAL/.test(line) ? 'warning' : 'record';
 }
 
-const isHead = (kind: LineKind | undefined): boolean => kind === 'record' || kind === 'warning';
+const isHeader = (kind: LineKind | undefined): boolean => kind === 'record' || kind === 'warning';
 
 /**
  * Returns the line numbers of a newest-first log in oldest-first order. Records stay intact, and lines before
@@ -57,10 +60,10 @@ const isHead = (kind: LineKind | undefined): boolean => kind === 'record' || kin
  */
 export function oldestFirstOrder(kinds: readonly LineKind[]): number[] {
   if (areExceptionsReversed(kinds)) return kinds.map((_, line) => kinds.length - 1 - line);
-  const first = kinds.findIndex(isHead);
+  const first = kinds.findIndex(isHeader);
   const order = Array.from({ length: first < 0 ? kinds.length : first }, (_, line) => line);
   for (let start = kinds.length - 1, end = kinds.length; start >= 0; start--) {
-    if (!isHead(kinds[start])) continue;
+    if (!isHeader(kinds[start])) continue;
     for (let line = start; line < end; line++) order.push(line);
     end = start;
   }
@@ -68,7 +71,7 @@ export function oldestFirstOrder(kinds: readonly LineKind[]): number[] {
 }
 
 /**
- * Whether exceptions appear above their records. In normal order, a frame precedes the next head, and an
+ * Whether exceptions appear above their records. In normal order, a frame precedes the next header, and an
  * exception's name follows a warning.
  */
 function areExceptionsReversed(kinds: readonly LineKind[]): boolean {

@@ -30,7 +30,7 @@ export interface LineNormaliser {
   readonly normalise: (line: string) => NormalisedLine;
   /** Reads only the timestamp of a line. */
   readonly stampOn: (line: string) => number;
-  /** Reads only the level of a head line. */
+  /** Reads only the level of a header line. */
   readonly levelOn: (line: string) => Level;
   /**
    * The UTC offset that timestamps are written with, or that a collector's dates imply. If set, timestamps
@@ -65,7 +65,7 @@ export const createNormaliser = (
       if (!parts)
         return { text, stamp: NaN, pieces: [pieceOf(unwrapped, { start: 0, end: text.length }, 0)], source };
       const stamp = stampOf(parts, collectedAt);
-      return normaliseHead(unwrapped, parts, stamp, usualLevel);
+      return normaliseHeader(unwrapped, parts, stamp, usualLevel);
     },
     levelOn(line) {
       const { text } = collector(line);
@@ -115,10 +115,10 @@ function offsetOfLine(
 }
 
 /**
- * Rewrites a head line in the default layout: `2023-05-17 03:14:02,118 [myid:2] - INFO [main:QuorumPeer@1281]
+ * Rewrites a header line in the default layout: `2023-05-17 03:14:02,118 [myid:2] - INFO [main:QuorumPeer@1281]
  * - LOOKING`.
  */
-function normaliseHead(
+function normaliseHeader(
   unwrapped: UnwrappedLine,
   parts: LineParts,
   stamp: number,
@@ -179,7 +179,8 @@ const LEVELS: Readonly<Record<string, Level>> = {
 const parseLevel = (word: string): Level => lookUp(LEVELS, word.toUpperCase()) ?? 'INFO';
 
 /**
- * Maps a range of a normalised line to the original line. Undefined for text that only the normalised line has.
+ * Maps a range of a normalised line to the original line. Undefined for text that only the normalised line
+ * has.
  */
 export function toOriginalColumns(
   { pieces }: NormalisedLine,

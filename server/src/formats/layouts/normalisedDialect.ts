@@ -4,8 +4,8 @@ import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './normalise.ts';
 
-/** The head of a line is within this many bytes. */
-const HEAD_BYTES = 600;
+/** Everything before the message of a line is within this many bytes. */
+const MAX_HEADER_BYTES = 600;
 const LF = 0x0a;
 
 /** Adapts `dialect` to read lines in another layout. Columns refer to the original lines. */
@@ -19,14 +19,14 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...base,
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
-    headerFinder: () => headsOf(normaliser),
+    headerFinder: () => headerFinderOf(normaliser),
     ...(normaliser.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {
       const lineFeed = bytes.indexOf(LF, start);
       const line = textOf(
         bytes,
         start,
-        Math.min(lineFeed < 0 ? end : lineFeed, start + headBytes(normaliser)),
+        Math.min(lineFeed < 0 ? end : lineFeed, start + maxBytesFor(normaliser)),
       );
       return normaliser.levelOn(line.endsWith('\r') ? line.slice(0, -1) : line);
     },
@@ -56,14 +56,16 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...(catalogue && { catalogue: { ...catalogue, beforeMessage: '' } }),
     stepAt: (bytes, start, end) => {
       const line = encoder.encode(
-        normalise(textOf(bytes, start, Math.min(end, start + headBytes(normaliser)))).text,
+        normalise(textOf(bytes, start, Math.min(end, start + maxBytesFor(normaliser)))).text,
       );
       return dialect.stepAt?.(line, 0, line.length) ?? 0;
     },
   };
 }
 
-/** Removes the end of ZooKeeper's default head from the start of a search text. */
+/**
+ * Removes the separator that ZooKeeper's default layout has before a message from the start of a search text.
+ */
 const withoutSeparator = (text: string): string => text.replace(/^(?:\] )?- /, '');
 
 const textsOf = (lines: readonly NormalisedLine[]): string[] => lines.map(({ text }) => text);
@@ -111,10 +113,11 @@ function readNormalised(
     .map((record) => ({ ...record, line: lineOf(record.line), endLine: lineOf(record.endLine) }));
 }
 
-const headBytes = ({ needsWholeLines }: LineNormaliser): number => (needsWholeLines ? Infinity : HEAD_BYTES);
+const maxBytesFor = ({ needsWholeLines }: LineNormaliser): number =>
+  needsWholeLines ? Infinity : MAX_HEADER_BYTES;
 
-function headsOf(lines: LineNormaliser): HeaderFinder {
-  const maxBytes = headBytes(lines);
+function headerFinderOf(lines: LineNormaliser): HeaderFinder {
+  const maxBytes = maxBytesFor(lines);
   return {
     stampAt(bytes, start, end): Stamp {
       const at = lines.stampOn(textOf(bytes, start, Math.min(end, start + maxBytes)));

@@ -73,11 +73,11 @@ export function learnPrefix(
 ): Prefix | undefined {
   const matchedFiles = new Set(allLines.flatMap((line) => GREP_MATCH.exec(line)?.[1] ?? []));
   const shapes = new Map<string, PrefixPiece[][]>();
-  let heads = 0;
+  let headerCount = 0;
   for (const line of lines) {
     const start = startOf(line);
     if (start === undefined) continue;
-    heads++;
+    headerCount++;
     const pieces = splitPrefix(asGrepMatch(line.slice(0, start), matchedFiles));
     const shape = pieces
       .filter(({ kind }) => kind !== 'colour')
@@ -86,7 +86,7 @@ export function learnPrefix(
     if (!shapes.get(shape)?.push(pieces)) shapes.set(shape, [pieces]);
   }
   const [shape = '', examples = []] = [...shapes].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
-  if (shape === '' || examples.length * 2 < heads) return undefined;
+  if (shape === '' || examples.length * 2 < headerCount) return undefined;
   return new Prefix(examples.map((pieces) => pieces.filter(({ kind }) => kind !== 'colour')));
 }
 

@@ -78,7 +78,7 @@ const indentRemover = (indent: string): LineMapping => ({
     return { text: line.slice(length), columnOf: (index) => index + length };
   },
   mapBytes(bytes, start, end) {
-    const head = String.fromCharCode(...bytes.subarray(start, Math.min(end, start + indent.length)));
-    return bytes.subarray(start + indentOf(head, indent), end);
+    const lineStart = String.fromCharCode(...bytes.subarray(start, Math.min(end, start + indent.length)));
+    return bytes.subarray(start + indentOf(lineStart, indent), end);
   },
 });

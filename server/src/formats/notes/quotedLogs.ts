@@ -87,14 +87,14 @@ const MYID = /\bmyid[:=](\d+)/;
 function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProgress[]): void {
   const readers = recognitionsOf(lines).map((recognition) => ({
     recognition,
-    isHead: headTest(recognition.dialect),
+    isHeader: createHeaderTest(recognition.dialect),
   }));
   const pasted = readers.length === 0 ? recogniseByMessages(lines, firstLine) : undefined;
   if (pasted)
     logs.push({ host, recognition: pasted, indent, lineNumbers: lines.map((_, at) => firstLine + at) });
   let current: LogInProgress | undefined;
   lines.forEach((line, at) => {
-    const recognition = readers.filter(({ isHead }) => isHead(line))[0]?.recognition;
+    const recognition = readers.filter(({ isHeader }) => isHeader(line))[0]?.recognition;
     if (recognition) {
       const myid = MYID.exec(line)?.[1];
       const owner = host ?? (myid === undefined ? undefined : `myid-${myid}`);
@@ -126,12 +126,12 @@ const continuesLog = (
   format === zookeeper &&
   earlier.format === format &&
   earlier.dialect.name === dialect.name &&
-  headTest(earlier.dialect)(line);
+  createHeaderTest(earlier.dialect)(line);
 
 const encoder = new TextEncoder();
 
 /** Creates a predicate for lines that start a record. It must be called on lines in order. */
-function headTest(dialect: Dialect): (line: string) => boolean {
+function createHeaderTest(dialect: Dialect): (line: string) => boolean {
   const finder = dialect.headerFinder();
   return (line) => {
     const bytes = encoder.encode(line);
@@ -142,7 +142,7 @@ function headTest(dialect: Dialect): (line: string) => boolean {
 /** A time of day, the uptime of a JVM, or a measurement of tcpmon. */
 const MAY_BEGIN_RECORD = /\d:\d\d:\d\d|^\[?\d+[.,]\d{3}(?::|s\])|^(?:tcp|nic|net),/;
 const MAX_FORMATS = 3;
-const MAX_HEAD_LINES = 200;
+const MAX_EXAMINED_LINES = 200;
 
 /** Detects the formats of an excerpt's lines. People paste lines from several logs one after another. */
 function recognitionsOf(lines: readonly string[]): Recognised[] {
@@ -154,12 +154,12 @@ function recognitionsOf(lines: readonly string[]): Recognised[] {
     ),
   );
   for (let round = 0; round < MAX_FORMATS && rest.some((line) => MAY_BEGIN_RECORD.test(line)); round++) {
-    const added = recognise(rest.slice(0, MAX_HEAD_LINES));
+    const added = recognise(rest.slice(0, MAX_EXAMINED_LINES));
     if (added.length === 0) break;
     recognitions.push(...added);
-    const tests = added.map(({ dialect }) => headTest(dialect));
+    const tests = added.map(({ dialect }) => createHeaderTest(dialect));
     rest = rest.filter(
-      (line) => !tests.map((isHead) => isHead(line)).includes(true) && MAY_BEGIN_RECORD.test(line),
+      (line) => !tests.map((isHeader) => isHeader(line)).includes(true) && MAY_BEGIN_RECORD.test(line),
     );
   }
   return recognitions;

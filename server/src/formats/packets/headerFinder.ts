@@ -18,7 +18,7 @@ const MIN_ARROW_COLUMN = TIME_BYTES + 10;
 const MAX_ARROW_COLUMN = TIME_BYTES + 52;
 
 /** Finds the lines of TCP segments. Lines of other packets are indented, and continue the previous record. */
-export const heads: HeaderFinder = {
+export const headerFinder: HeaderFinder = {
   stampAt(bytes, start, end) {
     const zone = start + TIME_BYTES - 1;
     if (bytes[zone] !== UPPER_Z || bytes[zone + 1] !== SPACE || !startsAddress(bytes[zone + 2]))
@@ -44,8 +44,8 @@ const startsAddress = (byte = 0): boolean => byte === OPEN_BRACKET || (byte >= 0
 
 const encoder = new TextEncoder();
 
-/** Returns the timestamp of a head line given as text. NaN for other lines. */
+/** Returns the timestamp of a header line given as text. NaN for other lines. */
 export function stampOf(line: string): Stamp {
   const bytes = encoder.encode(line);
-  return heads.stampAt(bytes, 0, bytes.length);
+  return headerFinder.stampAt(bytes, 0, bytes.length);
 }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { type Measure, RETRANSMISSIONS } from '../../log/measure.ts';
 import { coloursOf } from './colours.ts';
-import { heads, stampOf } from './headerFinder.ts';
+import { headerFinder, stampOf } from './headerFinder.ts';
 import { recordsOf, segmentOn } from './records.ts';
 import { idsOf, tokensOf } from './tokens.ts';
 
@@ -10,7 +10,7 @@ const dialect: Dialect = {
   name: 'one line a packet',
   timeBase: 'utc',
   resolution: 1,
-  headerFinder: () => heads,
+  headerFinder: () => headerFinder,
   read: recordsOf,
   tokens: tokensOf,
   ids: idsOf,

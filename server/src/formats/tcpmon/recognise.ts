@@ -9,7 +9,7 @@ import { syntaxes } from './syntaxes.ts';
 /** The share of non-blank lines that must be from tcpmon. */
 const MIN_SHARE = 0.8;
 
-/** The result of examining a file's head. */
+/** The result of examining a file's first lines. */
 export interface TcpmonDetection {
   /** The share of matching lines (0.8 to 1) if the file is an export, and otherwise 0. */
   readonly confidence: number;

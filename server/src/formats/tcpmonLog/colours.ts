@@ -6,7 +6,7 @@ import { paint, colouredPart, rule } from '../colourRules.ts';
 const ESCAPE_CODES = String.raw`(?:\x1b\[[\d;]{0,9}m){0,4}`;
 const DATE = String.raw`\d{4}-\d\d-\d\dT[\d:.]{8,24}(?:Z|[+-]\d\d:\d\d)`;
 
-const HEADS = [
+const HEADER_RULES = [
   rule(
     new RegExp(
       String.raw`^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S{1,255} [\w.@-]{1,255}\[\d{1,10}\]: )?(${ESCAPE_CODES})(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d))(${ESCAPE_CODES}) (${ESCAPE_CODES})(?:(FTL|PNC|ERR)|(WRN)|(INF)|(DBG|TRC)|\?\?\?)(${ESCAPE_CODES})(?: (${ESCAPE_CODES})([\w./@-]{1,500}):(\d{1,9})(${ESCAPE_CODES}) >(${ESCAPE_CODES}))?(?= |$)`,
@@ -27,7 +27,7 @@ const HEADS = [
   rule(/^\s{1,16}([\w./@-]{1,500}\.go):(\d{1,9})(?=\s|$)/dg, 'quiet', 'quiet'),
 ];
 
-const MESSAGES = [
+const MESSAGE_RULES = [
   rule(
     /(?<=[> "m])(?:collect (?:socket|nic|net) metrics failed|[Pp]arse failed|invalid field|unrecognizable snmp field|Command 'ss' outputs empty)(?![\w-])/dg,
     'keyword',
@@ -38,7 +38,7 @@ const MESSAGES = [
   ),
 ];
 
-const MEMBERS = [
+const FIELD_RULES = [
   rule(
     new RegExp(String.raw`,"(?:(time)":"(${DATE})"|(caller)":"([\w./@-]{1,500}):(\d{1,9})")`, 'dg'),
     'key',
@@ -65,9 +65,9 @@ const MEMBERS = [
 ];
 
 const RULES = [
-  ...HEADS,
-  ...MESSAGES,
-  ...MEMBERS,
+  ...HEADER_RULES,
+  ...MESSAGE_RULES,
+  ...FIELD_RULES,
   rule(/(?<![\w-])tcpmon-dataf-\d{1,10}(?:\.zst)?(?![\w-])/dg, 'string'),
   rule(/\x1b\[[\d;]{0,9}m/dg, 'quiet'),
 ];

@@ -20,11 +20,11 @@ const JSON_START = ascii('{"level":"');
 const JSON_TIME = ascii(',"time":"');
 
 /**
- * Finds the head lines of tcpmon's own log, which zerolog writes in two forms.
+ * Finds the header lines of tcpmon's own log, which zerolog writes in two forms.
  * - On the console: `2023-10-17T14:50:48+08:00 INF …`, possibly with colour codes and a journald prefix.
  * - In a file: `{"level":"info",…,"time":"…",…}`.
  */
-export const heads: HeaderFinder = {
+export const headerFinder: HeaderFinder = {
   stampAt(bytes, start, lineEnd) {
     const end = lineEnd > start && bytes[lineEnd - 1] === CR ? lineEnd - 1 : lineEnd;
     return bytes[start] === BRACE ? jsonStampAt(bytes, start, end) : consoleStampAt(bytes, start, end);
@@ -121,8 +121,8 @@ function matchesAt(bytes: Uint8Array, at: number, end: number, wanted: Uint8Arra
   return true;
 }
 
-/** Returns the timestamp of a head line given as text. NaN for other lines. */
+/** Returns the timestamp of a header line given as text. NaN for other lines. */
 export function stampOf(line: string): Stamp {
   const bytes = Buffer.from(line);
-  return heads.stampAt(bytes, 0, bytes.length);
+  return headerFinder.stampAt(bytes, 0, bytes.length);
 }

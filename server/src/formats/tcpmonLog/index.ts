@@ -1,7 +1,7 @@
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { canonicalZone } from '../../log/zone.ts';
 import { coloursOf } from './colours.ts';
-import { heads } from './headerFinder.ts';
+import { headerFinder } from './headerFinder.ts';
 import { recogniseTcpmonLog } from './recognise.ts';
 import { recordsOf } from './records.ts';
 import { tokensOf } from './tokens.ts';
@@ -20,7 +20,7 @@ export const tcpmonLog: LogFormat = {
       timeBase: 'utc',
       resolution,
       ...(offset === undefined || canonicalZone(offset) === undefined ? {} : { writtenOffset: offset }),
-      headerFinder: () => heads,
+      headerFinder: () => headerFinder,
       read: recordsOf,
       tokens: tokensOf,
       colours: coloursOf,

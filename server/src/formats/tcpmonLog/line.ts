@@ -16,7 +16,7 @@ export interface LogField extends ColumnRange {
   readonly valueRange: ColumnRange;
 }
 
-/** One parsed head line of tcpmon's log, from either the console or the file format. */
+/** One parsed header line of tcpmon's log, from either the console or the file format. */
 export interface TcpmonLogLine {
   readonly level: Level | undefined;
   /** The source location that logged the line: `cmd/export2.go:69`, possibly with the module before it. */
@@ -45,18 +45,18 @@ const LEVELS: Readonly<Record<string, Level>> = {
   panic: 'FATAL',
 };
 
-/** Parses a line that the head finder has accepted. */
+/** Parses a line that the header finder has accepted. */
 export const parseLine = (line: string): TcpmonLogLine =>
   line.startsWith('{') ? parseJsonLine(line) : parseConsoleLine(line);
 
-const HEAD = /(?:^|\]: )(\d{4}-\d\d-\d\dT\S+) (\S{3})(?: (\S+:\d+) >)?(?= |$)/;
+const HEADER = /(?:^|\]: )(\d{4}-\d\d-\d\dT\S+) (\S{3})(?: (\S+:\d+) >)?(?= |$)/;
 
 function parseConsoleLine(line: string): TcpmonLogLine {
   const { text: stripped, columnOf } = stripColours(line);
   const text = stripped.trimEnd();
-  const head = HEAD.exec(text);
-  const [headerText = '', stamp = '', level = '', caller] = head ?? [];
-  const from = (head?.index ?? 0) + headerText.length;
+  const header = HEADER.exec(text);
+  const [headerText = '', stamp = '', level = '', caller] = header ?? [];
+  const from = (header?.index ?? 0) + headerText.length;
   const rangeOf = (start: number, end: number): ColumnRange => ({
     start: columnOf(start),
     end: lastColumn(start, end),

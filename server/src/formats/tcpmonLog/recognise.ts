@@ -8,7 +8,7 @@ import { isFromTcpmon } from './meanings.ts';
 /** The share of non-blank lines that must start a record. The rest may be stack traces. */
 const MIN_SHARE = 0.3;
 
-/** The result of examining a file's head. */
+/** The result of examining a file's first lines. */
 export interface TcpmonLogDetection {
   readonly confidence: number;
   readonly reason: string;
@@ -32,25 +32,25 @@ export interface TcpmonLogDetection {
 export function recogniseTcpmonLog(head: FileHead): TcpmonLogDetection {
   const lines = head.lines.map((line) => line.replace(/^\uFEFF/, '')).filter((line) => line.trim() !== '');
   if (lines.length === 0) return refusal(t('the file is empty'));
-  const heads = lines.filter((line) => !Number.isNaN(stampOf(line)));
-  if (heads.length === 0) return refusal(t('no lines in tcpmon’s log format (zerolog console or JSON)'));
-  if (heads.length < MIN_SHARE * lines.length) {
+  const headers = lines.filter((line) => !Number.isNaN(stampOf(line)));
+  if (headers.length === 0) return refusal(t('no lines in tcpmon’s log format (zerolog console or JSON)'));
+  if (headers.length < MIN_SHARE * lines.length) {
     return refusal(
-      t('only {0} of {1} lines are in tcpmon’s log format (zerolog)', heads.length, lines.length),
+      t('only {0} of {1} lines are in tcpmon’s log format (zerolog)', headers.length, lines.length),
     );
   }
-  const parsed = heads.map(parseLine);
+  const parsed = headers.map(parseLine);
   const tcpmonLines = parsed.filter(isFromTcpmon);
   if (tcpmonLines.length === 0) return refusal(t('the format is zerolog, but no message is from tcpmon'));
-  const dates = heads.map((line, at) => dateOf(line, parsed[at]));
+  const dates = headers.map((line, at) => dateOf(line, parsed[at]));
   const offsets = new Set(dates.map((date) => /(?:Z|[+-]\d\d:\d\d)$/.exec(date)?.[0] ?? ''));
   const [offset = ''] = offsets;
   const isDaemon = !parsed.some(({ caller }) => /\bcmd\/export/.test(caller ?? ''));
   return {
     confidence: 1,
-    reason: t('{0} of {1} zerolog lines are from tcpmon', tcpmonLines.length, heads.length),
+    reason: t('{0} of {1} zerolog lines are from tcpmon', tcpmonLines.length, headers.length),
     layout: {
-      name: nameOf(heads),
+      name: nameOf(headers),
       resolution: dates.some((date) => date.includes('.')) ? 1 : 1000,
       ...(isDaemon && offsets.size === 1 && offset !== '' ? { offset: offset === 'Z' ? 'UTC' : offset } : {}),
     },
@@ -62,9 +62,9 @@ const refusal = (reason: string): TcpmonLogDetection => ({ confidence: 0, reason
 const dateOf = (line: string, parsed: TcpmonLogLine | undefined): string =>
   line.slice(parsed?.stampRange.start, parsed?.stampRange.end);
 
-function nameOf(heads: readonly string[]): string {
-  const json = heads.filter((line) => line.startsWith('{')).length;
-  if (json > heads.length / 2) return 'tcpmon log file, JSON lines';
-  const coloured = heads.some((line) => stripColours(line).text !== line);
+function nameOf(headers: readonly string[]): string {
+  const json = headers.filter((line) => line.startsWith('{')).length;
+  if (json > headers.length / 2) return 'tcpmon log file, JSON lines';
+  const coloured = headers.some((line) => stripColours(line).text !== line);
   return coloured ? 'tcpmon console log with colour codes' : 'tcpmon console log';
 }

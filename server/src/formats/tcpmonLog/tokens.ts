@@ -8,7 +8,7 @@ import { meaningOf } from './meanings.ts';
 
 const encoder = new TextEncoder();
 
-/** Finds the tokens on a head line, sorted by column. Stack trace lines have none. */
+/** Finds the tokens on a header line, sorted by column. Stack trace lines have none. */
 export function tokensOf(lines: readonly string[], index: number): Token[] {
   const text = lines[index] ?? '';
   const stamp = stampOf(text);
@@ -75,7 +75,7 @@ function fieldTokens(field: LogField): Token[] {
   return [fact(field, explainField(field.name, text))];
 }
 
-/** Parses a date with its UTC offset, by presenting it as the start of a head line. */
+/** Parses a date with its UTC offset, by presenting it as the start of a header line. */
 const dateOf = (text: string): number => (encoder.encode(text).length > 40 ? NaN : stampOf(`${text} INF`));
 
 const UNITS: Readonly<Record<string, (value: string) => string>> = {

@@ -63,7 +63,10 @@ const STACK_TRACE_LINE = /^(?:Caused by: |[\w$.]{1,200}(?:Exception|Error)\b)|\t
 /** The minimum number of dates in a log whose dates are headings above many lines. */
 const MIN_HEADINGS = 10;
 
-/** Finds dates that head blocks of lines, as in `iostat -t`. They must start their lines and be in order. */
+/**
+ * Finds dates that are headings above blocks of lines, as in `iostat -t`. They must start their lines and be
+ * in order.
+ */
 function positionOfHeadings(dates: readonly DateMatch[]): DatePosition | undefined {
   const headings = largestGroup(dates.filter(({ start }) => start === 0));
   const position = positionOf(headings, MIN_HEADINGS);

@@ -43,7 +43,7 @@ function dialectOf(position: DatePosition): Dialect {
     resolution: hasFractions ? 1 : 1000,
     isInOrder: true,
     ...(isEpoch ? {} : { hasUniformHeaders: true }),
-    headerFinder: () => headsOf(position),
+    headerFinder: () => headerFinderOf(position),
     read: (section) => recordsOf(section, position),
     tokens(lines, index): Token[] {
       const line = lines[index] ?? '';
@@ -60,13 +60,13 @@ function dialectOf(position: DatePosition): Dialect {
 }
 
 /** The date of a line is within this many bytes. A character may take four. */
-const HEAD_BYTES = 1_400;
+const MAX_HEADER_BYTES = 1_400;
 const decoder = new TextDecoder();
 
-const headsOf = (position: DatePosition): HeaderFinder => ({
+const headerFinderOf = (position: DatePosition): HeaderFinder => ({
   stampAt(bytes, start, end) {
     const line = decoder.decode(
-      bytes.subarray(start, position.isEpoch ? end : Math.min(end, start + HEAD_BYTES)),
+      bytes.subarray(start, position.isEpoch ? end : Math.min(end, start + MAX_HEADER_BYTES)),
     );
     return position.find(line)?.stamp ?? NO_STAMP;
   },

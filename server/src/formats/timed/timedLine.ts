@@ -35,7 +35,7 @@ const LEVELS: Readonly<Record<string, Level>> = {
 
 const LEVEL_NAMES = Object.keys(LEVELS).join('|');
 /**
- * A level matches in capitals anywhere in the head. In any other case it must be in brackets or a field's
+ * An upper-case level may appear anywhere near the date. Any other level must be in brackets, or be a field's
  * value.
  */
 const UPPERCASE_LEVEL = new RegExp(String.raw`(?<![\w.-])(${LEVEL_NAMES.toUpperCase()})(?![\w.=-])`);
@@ -53,7 +53,7 @@ const KLOG_LEVELS: Readonly<Record<string, Level>> = {
 };
 
 /** The level must appear within this many characters after the date. */
-const HEAD = 120;
+const MAX_LEVEL_DISTANCE = 120;
 
 /** Reads a line whose date is in the columns from `start` to `end`. */
 export function readTimedLine(line: string, start: number, end: number): TimedLine {
@@ -83,18 +83,18 @@ const JAVA_LOGGING_LINE = /^(SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): (.*)
  * Reads a `java.util.logging` record, whose level and message are on the line below its date and class.
  * Undefined for other records.
  */
-export function readJavaLoggingRecord(head: string, below = ''): TimedLine | undefined {
+export function readJavaLoggingRecord(header: string, below = ''): TimedLine | undefined {
   const [, word, message] = JAVA_LOGGING_LINE.exec(below) ?? [];
-  if (word === undefined || message === undefined || UPPERCASE_LEVEL.test(head)) return undefined;
+  if (word === undefined || message === undefined || UPPERCASE_LEVEL.test(header)) return undefined;
   return { level: lookUp(LEVELS, word.toLowerCase()) ?? 'DEBUG', message };
 }
 
 function levelIn(beforeDate: string, afterDate: string): Level | undefined {
   const letter = /(?:^|\s)([IWEFD])$/.exec(beforeDate)?.[1];
   if (letter !== undefined) return KLOG_LEVELS[letter];
-  const head = `${beforeDate} ${afterDate.slice(0, HEAD)}`;
-  const [, inBrackets, inField] = DELIMITED_LEVEL.exec(head) ?? [];
-  const word = inBrackets ?? inField ?? UPPERCASE_LEVEL.exec(head)?.[1];
+  const header = `${beforeDate} ${afterDate.slice(0, MAX_LEVEL_DISTANCE)}`;
+  const [, inBrackets, inField] = DELIMITED_LEVEL.exec(header) ?? [];
+  const word = inBrackets ?? inField ?? UPPERCASE_LEVEL.exec(header)?.[1];
   return word === undefined ? undefined : lookUp(LEVELS, word.toLowerCase());
 }
 

@@ -40,11 +40,11 @@ function pasteIn({ name, lines, isWhole }: FileHead): Paste | undefined {
  * readers.
  */
 function isPartOfAttachment(name: string, lines: readonly string[], { records, writer }: Paste): boolean {
-  const isMostlyLog = records.filter(({ head }) => head.writer === writer).length * 2 > records.length;
+  const isMostlyLog = records.filter(({ header }) => header.writer === writer).length * 2 > records.length;
   return !isMostlyLog && (recogniseAttachment(name, lines)?.kind ?? 'output') !== 'output';
 }
 
-const hasDates = ({ records }: Paste): boolean => records.some(({ head }) => head.date && head.writer);
+const hasDates = ({ records }: Paste): boolean => records.some(({ header }) => header.date && header.writer);
 
 /**
  * Reads a short text as a server log with dates. Returns `detected` instead, unless this finds more in the
@@ -59,7 +59,7 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
   if (detected && partsIn(head, detected).length > 0) return detected;
   const dated = datedPaste(paste, head);
   const serverLines = new Set(
-    paste.records.flatMap(({ head: { writer }, first }) => (writer === 'server' ? first.line : [])),
+    paste.records.flatMap(({ header: { writer }, first }) => (writer === 'server' ? first.line : [])),
   );
   // A point for each server record that is read, for its kind, and for its exception.
   const score = ({ dialect, repaired }: Recognised): number =>
@@ -81,7 +81,7 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
 export function asOtherPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
   const paste = pasteIn(head);
   if (!paste || (detected && paste.writer === 'server' && hasDates(paste))) return detected;
-  const isDated = paste.records.some(({ head: recordHead }) => recordHead.date);
+  const isDated = paste.records.some(({ header }) => header.date);
   if (paste.writer === 'server' || !(detected ?? isDated))
     return { ...undatedPaste(paste, head), ...standInOf(paste) };
   // Another program's log may have dates of a kind that only `detected` reads.
@@ -89,21 +89,21 @@ export function asOtherPaste(head: FileHead, detected: Recognised | undefined): 
   const isBetter =
     !detected ||
     needsRepair(paste) ||
-    paste.records.some((record) => isMissedHead(record.first.line, record.head.date, head, detected));
+    paste.records.some((record) => isMissedHeader(record.first.line, record.header.date, head, detected));
   return { ...(isBetter ? datedPaste(paste, head) : detected), ...standInOf(paste) };
 }
 
-const isMissedHead = (
+const isMissedHeader = (
   line: number,
   date: object | undefined,
   { lines }: FileHead,
   { dialect }: Recognised,
-): boolean => date !== undefined && !isHead(lines[line] ?? '', dialect);
+): boolean => date !== undefined && !isHeader(lines[line] ?? '', dialect);
 
 const recordsIn = (lines: readonly string[], dialect: Dialect): ReturnType<Dialect['read']> =>
   dialect.read({ firstLine: 0, lines, offsets: lines.map(() => 0) });
 
-function isHead(line: string, dialect: Dialect): boolean {
+function isHeader(line: string, dialect: Dialect): boolean {
   const bytes = Buffer.from(line);
   return !Number.isNaN(dialect.headerFinder().stampAt(bytes, 0, bytes.length));
 }
@@ -117,7 +117,7 @@ function isIntact({ lines, isWhole }: FileHead, dialect: Dialect): boolean {
   const isTrace = (line: string): boolean =>
     FRAME.test(line) || /^(?:Caused by: )?[\w.$]{1,200}(?:Exception|Error)\b/.test(line);
   return lines.every((line, index) =>
-    isHead(line, dialect)
+    isHeader(line, dialect)
       ? !FRAME.test(lines[index + 1] ?? '')
       : index > 0 && (isTrace(line) || (line === '' && index === lines.length - 1)),
   );
@@ -224,8 +224,8 @@ function undatedPaste(paste: Paste, { lines }: FileHead): Recognised {
 
 /** The stand-in for a paste in which a record has no date. */
 function standInOf(paste: Paste): { readonly standIn?: StandIn } {
-  const lacksDate = ({ head, rest }: Paste['records'][number]): boolean =>
-    !head.date && (head.writer !== undefined || rest.length > 0 || paste.writer === 'client');
+  const lacksDate = ({ header, rest }: Paste['records'][number]): boolean =>
+    !header.date && (header.writer !== undefined || rest.length > 0 || paste.writer === 'client');
   if (!paste.records.some(lacksDate)) return {};
   const dialect = serverDialect(DIALECT_NAME);
   const recognition =

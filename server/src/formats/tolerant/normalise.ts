@@ -14,10 +14,10 @@ const STAND_IN_DAY = Date.UTC(2000, 0, 2);
 
 /** Returns the timestamp of each record that has a date, and the UTC offset if all dates have one. */
 export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; offset: number | undefined } {
-  const dates = records.flatMap(({ head }) => head.date ?? []);
+  const dates = records.flatMap(({ header }) => header.date ?? []);
   const offset = dates.some((date) => date.offset === undefined) ? undefined : dates[0]?.offset;
   const stamps = records.map(
-    ({ head: { date } }) => date && date.wall - (offset === undefined ? 0 : (date.offset ?? 0)) * 60_000,
+    ({ header: { date } }) => date && date.wall - (offset === undefined ? 0 : (date.offset ?? 0)) * 60_000,
   );
   return { stamps, offset };
 }
@@ -27,9 +27,9 @@ export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; 
  * day.
  */
 export function standInStamps({ records }: Paste): number[] {
-  const first = records.findIndex(({ head }) => head.timeOfDay !== undefined);
-  let last = STAND_IN_DAY + (records[first]?.head.timeOfDay ?? 0) - Math.max(0, first) - 1;
-  return records.map(({ head: { timeOfDay } }) => {
+  const first = records.findIndex(({ header }) => header.timeOfDay !== undefined);
+  let last = STAND_IN_DAY + (records[first]?.header.timeOfDay ?? 0) - Math.max(0, first) - 1;
+  return records.map(({ header: { timeOfDay } }) => {
     if (timeOfDay === undefined) return ++last;
     last = timeOfDay + Math.round((last - timeOfDay) / DAY_MS) * DAY_MS;
     return last;
@@ -39,7 +39,7 @@ export function standInStamps({ records }: Paste): number[] {
 const dateText = (stamp: number): string =>
   new Date(stamp).toISOString().slice(0, 23).replace('T', ' ').replace('.', ',');
 
-function prefixOf({ head: { myid, level, thread, className } }: PastedRecord, stamp: number): string {
+function prefixOf({ header: { myid, level, thread, className } }: PastedRecord, stamp: number): string {
   return `${dateText(stamp)}${myid === undefined ? '' : ` [myid:${myid}]`} - ${level} [${thread}:${className}@?] - `;
 }
 
@@ -50,11 +50,11 @@ function prefixOf({ head: { myid, level, thread, className } }: PastedRecord, st
 export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
   const stamps = standInStamps(paste);
   const lines = paste.records.flatMap((record, index) => {
-    const { first, head, rest } = record;
+    const { first, header, rest } = record;
     const [message = '', ...trace] = messageLines(record);
-    const isHeadless = rest[0] === first;
-    const body = paste.writer === 'server' ? message : isHeadless ? first.text : first.fullText;
-    const isUndated = head.date === undefined;
+    const isHeaderless = rest[0] === first;
+    const body = paste.writer === 'server' ? message : isHeaderless ? first.text : first.fullText;
+    const isUndated = header.date === undefined;
     const origin = {
       line: first.line,
       isUndated,
@@ -107,12 +107,12 @@ function pieceOf(
   };
 }
 
-function normaliseHead(record: PastedRecord, stamp: number, original: string): NormalisedLine {
-  const { first, head, missingStart } = record;
+function normaliseHeader(record: PastedRecord, stamp: number, original: string): NormalisedLine {
+  const { first, header, missingStart } = record;
   const prefix = prefixOf(record, stamp);
   const pieces = [pieceOf(original, first.start, prefix.length + missingStart.length, first.text.length)];
-  if (head.date) {
-    const date = pieceOf(original, head.date.start, 0, head.date.end - head.date.start);
+  if (header.date) {
+    const date = pieceOf(original, header.date.start, 0, header.date.end - header.date.start);
     pieces.unshift({
       start: 0,
       end: dateText(stamp).length,
@@ -123,7 +123,7 @@ function normaliseHead(record: PastedRecord, stamp: number, original: string): N
 }
 
 function normaliseContinuation(
-  line: Pick<NumberedLine, 'is' | 'start' | 'text'>,
+  line: Pick<NumberedLine, 'kind' | 'start' | 'text'>,
   original: string,
 ): NormalisedLine {
   const text = traceLines(line).join('\n');
@@ -132,8 +132,8 @@ function normaliseContinuation(
 }
 
 /**
- * Normalises the lines of a paste, as they are written or as {@link repairedText} has them. Records without one
- * of the `stamps` are left out. Lines are looked up by their text.
+ * Normalises the lines of a paste, as they are written or as {@link repairedText} has them. Records without
+ * one of the `stamps` are left out. Lines are looked up by their text.
  */
 export function pasteNormaliser(
   paste: Paste,
@@ -150,7 +150,7 @@ export function pasteNormaliser(
   for (const [index, record] of paste.records.entries()) {
     const stamp = stamps[index];
     if (stamp !== undefined && record.rest[0] !== record.first)
-      add(record.first, (text) => normaliseHead(record, stamp, text));
+      add(record.first, (text) => normaliseHeader(record, stamp, text));
   }
   for (const [index, { first, rest }] of paste.records.entries())
     if (stamps[index] !== undefined)

@@ -1,14 +1,14 @@
 import { clientReader } from '../clients/reader.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
-import { type Head, type PastedLine, readLine, startsLine, traceStart } from './readLine.ts';
+import { type PastedHeader, type PastedLine, readLine, startsLine, traceStart } from './readLine.ts';
 import { nonBlankLines, type JoinedLine, unwrap } from './unwrap.ts';
 
 /** A classified line of a paste, with its line number and full text. */
 export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
 
 export interface PastedRecord {
-  readonly head: Head;
+  readonly header: PastedHeader;
   /** The record's first line. If only a stack trace was copied, this line is also the first of `rest`. */
   readonly first: NumberedLine;
   /** The restored start of the message, if the selection cut it off. */
@@ -49,7 +49,7 @@ export function readPaste(rawLines: readonly string[]): Paste | undefined {
 }
 
 const countUnderstood = ({ records }: Paste): number =>
-  records.filter(({ head }) => head.isKnown || head.writer === 'client').length;
+  records.filter(({ header }) => header.isKnown || header.writer === 'client').length;
 
 /** The minimum share of records from a server, and the minimum share of lines that belong to any record. */
 const MIN_SERVER_SHARE = 0.3;
@@ -74,7 +74,7 @@ const foreignTraceLines = (
   lines: readonly NumberedLine[],
 ): ReadonlySet<NumberedLine> =>
   new Set([
-    ...records.flatMap(({ head, rest }) => (head.writer === 'client' && head.date ? rest : [])),
+    ...records.flatMap(({ header, rest }) => (header.writer === 'client' && header.date ? rest : [])),
     ...lines.flatMap(({ fullText }, index) =>
       /File "[^"]{1,300}", line \d|^ {1,9}at [A-Z]/.test(fullText) ? lines.slice(index, index + 2) : [],
     ),
@@ -83,23 +83,23 @@ const foreignTraceLines = (
 function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | undefined {
   const lines = joined.map(({ line, text }): NumberedLine => ({ ...readLine(text), line, fullText: text }));
   const records = recordsOf(lines);
-  const serverRecords = records.filter(({ head }) => head.writer === 'server').length;
+  const serverRecords = records.filter(({ header }) => header.writer === 'server').length;
   const hasClient =
-    records.some(({ head }) => head.writer === 'client') ||
-    lines.some(({ is, text }) => is !== 'text' && (CLIENT_TRACE.test(text) || isClientFailure(text)));
+    records.some(({ header }) => header.writer === 'client') ||
+    lines.some(({ kind, text }) => kind !== 'text' && (CLIENT_TRACE.test(text) || isClientFailure(text)));
   const traces = hasClient ? foreignTraceLines(records, lines) : undefined;
   // A truncated first line and the rest of an exception's message also belong to a log.
   const unrecognised = lines.filter(
     (line, index) =>
-      line.is === 'text' &&
+      line.kind === 'text' &&
       !traces?.has(line) &&
       line !== records[0]?.first &&
-      lines[index - 1]?.is !== 'exception',
+      lines[index - 1]?.kind !== 'exception',
   );
   if (unrecognised.length > Math.max(MAX_SURROUNDING_LINES, lines.length * (1 - MIN_LOG_SHARE)))
     return undefined;
   // A script or a sidecar in the same output writes no level.
-  const loggedCount = records.filter(({ head }) => head.hasLevel || head.writer).length;
+  const loggedCount = records.filter(({ header }) => header.hasLevel || header.writer).length;
   if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
     return { records, lines, joinCount, writer: 'server' };
   return hasClient ? { records, lines, joinCount, writer: 'client' } : undefined;
@@ -110,39 +110,39 @@ function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
   const orphans: NumberedLine[] = [];
   for (const [index, line] of lines.entries()) {
     const last = records.at(-1);
-    const truncated = index === 0 && line.is === 'text' ? truncatedRecord(line) : undefined;
+    const truncated = index === 0 && line.kind === 'text' ? truncatedRecord(line) : undefined;
     if (truncated) records.push(truncated);
-    else if (line.is === 'head' && beginsRecord(line.head, last))
-      records.push({ head: line.head, first: line, missingStart: '', rest: [] });
+    else if (line.kind === 'header' && beginsRecord(line.header, last))
+      records.push({ header: line.header, first: line, missingStart: '', rest: [] });
     else (last?.rest ?? orphans).push(line);
   }
-  const headless = headlessRecord(orphans);
-  return headless ? [headless, ...records] : records;
+  const headerless = headerlessRecord(orphans);
+  return headerless ? [headerless, ...records] : records;
 }
 
 /**
  * Whether a line starts a record. A bare message below a prefixed line does not, because the server also
  * prints some messages to the console.
  */
-const beginsRecord = ({ hasPrefix, writer }: Head, above: PastedRecord | undefined): boolean =>
-  hasPrefix || (writer !== undefined && above?.head.hasPrefix !== true);
+const beginsRecord = ({ hasPrefix, writer }: PastedHeader, above: PastedRecord | undefined): boolean =>
+  hasPrefix || (writer !== undefined && above?.header.hasPrefix !== true);
 
 /** The record of a first line whose message lacks its beginning. */
 function truncatedRecord(first: NumberedLine): PastedRecord | undefined {
   const missing = missingBeginning(first.text);
   const whole = missing === undefined ? undefined : readLine(missing + first.text);
-  return whole?.is === 'head'
-    ? { head: whole.head, first, missingStart: missing ?? '', rest: [] }
+  return whole?.kind === 'header'
+    ? { header: whole.header, first, missingStart: missing ?? '', rest: [] }
     : undefined;
 }
 
 /** The record of a stack trace that was copied without the line above it. */
-function headlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefined {
-  const rest = lines.slice(lines.findIndex(({ is }) => is === 'exception'));
+function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefined {
+  const rest = lines.slice(lines.findIndex(({ kind }) => kind === 'exception'));
   const [first] = rest;
-  if (first?.is !== 'exception') return undefined;
+  if (first?.kind !== 'exception') return undefined;
   const above = messageAbove(rest.map(({ text }) => text));
-  const head: Head = {
+  const header: PastedHeader = {
     date: undefined,
     timeOfDay: undefined,
     level: (above && knownMessageIn(above.message, '')?.classified.row.levels[0]) ?? 'WARN',
@@ -157,7 +157,7 @@ function headlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefine
         ? 'server'
         : undefined,
   };
-  return { head, first, missingStart: above?.message ?? '', rest };
+  return { header, first, missingStart: above?.message ?? '', rest };
 }
 
 /** Matches the space before each frame of a stack trace that lost its line breaks. */
@@ -167,9 +167,9 @@ const BEFORE_FRAME =
 /**
  * The lines of a stack trace as Java prints them, from a line that may have lost its indent or hold several.
  */
-export function traceLines({ is, text }: Pick<PastedLine, 'is' | 'text'>): string[] {
-  if (is !== 'exception' && is !== 'frame') return [text];
-  const whole = is === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
+export function traceLines({ kind, text }: Pick<PastedLine, 'kind' | 'text'>): string[] {
+  if (kind !== 'exception' && kind !== 'frame') return [text];
+  const whole = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
   return whole
     .split(BEFORE_FRAME)
     .map((line) => (/^(?:at |\.\.\.)/.test(line) ? `\t${line.trim()}` : line.trim()));
@@ -185,8 +185,8 @@ export function messageLines({ first, missingStart, rest }: PastedRecord): strin
   const isSeparate =
     message !== '' &&
     trace !== '' &&
-    (BEFORE_FRAME.test(trace) || rest[0]?.is === 'frame' || !knownMessageIn(text, ''));
+    (BEFORE_FRAME.test(trace) || rest[0]?.kind === 'frame' || !knownMessageIn(text, ''));
   return isSeparate && knownMessageIn(message, '')
-    ? [message, ...traceLines({ is: 'exception', text: trace })]
+    ? [message, ...traceLines({ kind: 'exception', text: trace })]
     : [text];
 }

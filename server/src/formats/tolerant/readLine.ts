@@ -8,8 +8,8 @@ import { ownerOf } from '../zookeeper/lineOwner.ts';
 import { classByBeginning, isUnmistakable, knownMessageIn } from './messages.ts';
 import { classIn, dateIn, isPrefix, levelIn, myidIn, suffixStart, threadIn, timeIn } from './prefix.ts';
 
-/** The first line of a record. */
-export interface Head {
+/** The parts of a record's first line, as far as the paste has them. */
+export interface PastedHeader {
   readonly date: (PartColumns & ParsedDate) | undefined;
   /** The time of day, in ms since midnight. */
   readonly timeOfDay: number | undefined;
@@ -28,8 +28,8 @@ export interface Head {
 
 /** The kind of one line, judged alone. `text` is its content, which starts at column `start`. */
 export type PastedLine = { readonly start: number; readonly text: string } & (
-  | { readonly is: 'head'; readonly head: Head }
-  | { readonly is: 'exception' | 'frame' | 'text' }
+  | { readonly kind: 'header'; readonly header: PastedHeader }
+  | { readonly kind: 'exception' | 'frame' | 'text' }
 );
 
 const FRAME =
@@ -46,11 +46,11 @@ function readTraceLine(line: string): PastedLine | undefined {
   if (start === undefined) return undefined;
   const prefix = line.slice(0, start).replace(UNCAUGHT, '');
   if (levelIn(prefix) || !isPrefix(prefix)) return undefined;
-  return { is: isException ? 'exception' : 'frame', start, text: line.slice(start) };
+  return { kind: isException ? 'exception' : 'frame', start, text: line.slice(start) };
 }
 
 export function readLine(line: string): PastedLine {
-  return readTraceLine(line) ?? headOn(line) ?? { is: 'text', start: 0, text: line };
+  return readTraceLine(line) ?? readHeaderLine(line) ?? { kind: 'text', start: 0, text: line };
 }
 
 /** Finds the start of a stack trace that lost the line break before it. */
@@ -59,7 +59,7 @@ export const traceStart = (message: string): number => EXCEPTION.exec(message)?.
 /** Matches the separator before a message, in ZooKeeper's own layout and in most others. */
 const BEFORE_MESSAGE = /@\d{1,5}\] - |^[\s\]:|-]{0,9}/g;
 
-function headOn(line: string): PastedLine | undefined {
+function readHeaderLine(line: string): PastedLine | undefined {
   const end = suffixStart(line);
   const [text, suffix] = [line.slice(0, end), line.slice(end)];
   const knownMessage = knownMessageIn(text, suffix) ?? knownBeforeTrace(text, suffix);
@@ -78,7 +78,7 @@ function headOn(line: string): PastedLine | undefined {
   const isFromServer =
     ownerOf({ className, thread, myid }) === 'server' ||
     (impliedClass && COMMONLY_NAMED_CLASS.test(className));
-  const head: Head = {
+  const header: PastedHeader = {
     date: dateIn(prefix),
     timeOfDay,
     level: level ?? classified?.row.levels[0] ?? 'INFO',
@@ -90,7 +90,7 @@ function headOn(line: string): PastedLine | undefined {
     isKnown: classified !== undefined,
     writer: isFromServer ? 'server' : isFromClient ? 'client' : undefined,
   };
-  return { is: 'head', head, start: start ?? 0, text: message };
+  return { kind: 'header', header, start: start ?? 0, text: message };
 }
 
 /** ZooKeeper's classes with common names. They identify a server only together with one of its messages. */
@@ -130,13 +130,13 @@ function unknownMessageStart(text: string): number | undefined {
 /** Whether a text must be the start of a line, and cannot be the wrapped rest of another. */
 export function startsLine(text: string): boolean {
   const line = readLine(text);
-  if (line.is !== 'head')
+  if (line.kind !== 'header')
     return /^\s*(?:at \S|at$|Caused by: |\.\.\. \d|(?:java|javax|org)\.\S{1,200}(?:Exception|Error)\b(?!\.))/.test(
       text,
     );
   return (
-    line.head.timeOfDay !== undefined ||
+    line.header.timeOfDay !== undefined ||
     /^\W{0,9}[A-Z]{4,5}\b/.test(text) ||
-    (line.start === 0 && line.head.writer !== undefined)
+    (line.start === 0 && line.header.writer !== undefined)
   );
 }

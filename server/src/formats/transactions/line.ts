@@ -4,7 +4,7 @@
  * is unbounded, which keeps the time linear.
  */
 const TRANSACTION =
-  /^(?<time>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) session (?<session>0x[0-9a-f]{1,16}) cxid (?<cxid>0x[0-9a-f]{1,8}) zxid (?<zxid>0x[0-9a-f]{1,16}) (?<operation>\w{1,40})(?: (?<object>.*))?, (?<bytes>\d{1,9}) bytes(?:, timeout (?<timeout>-?\d{1,10}) ms)?(?<badChecksum>, wrong checksum)?$/;
+  /^(?<time>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) session (?<session>0x[0-9a-f]{1,16}) cxid (?<cxid>0x[0-9a-f]{1,8}) zxid (?<zxid>0x[0-9a-f]{1,16}) (?<operation>\w{1,40})(?: (?<target>.*))?, (?<bytes>\d{1,9}) bytes(?:, timeout (?<timeout>-?\d{1,10}) ms)?(?<badChecksum>, wrong checksum)?$/;
 const WITH_INDICES = new RegExp(TRANSACTION.source, 'd');
 
 /** A parsed transaction line. */
@@ -16,7 +16,7 @@ export interface TransactionLine {
   /**
    * The operation's target: a path, the members of a `multi`, why a request failed, or who closed a session.
    */
-  readonly object: string;
+  readonly target: string;
   readonly bytes: number;
   readonly timeoutMs: number | undefined;
   readonly hasValidChecksum: boolean;
@@ -37,7 +37,7 @@ export function parseLine(line: string): TransactionLine | undefined {
     cxid: parts['cxid'] ?? '',
     zxid: parts['zxid'] ?? '',
     operation: parts['operation'] ?? '',
-    object: parts['object'] ?? '',
+    target: parts['target'] ?? '',
     bytes: Number(parts['bytes']),
     timeoutMs: parts['timeout'] === undefined ? undefined : Number(parts['timeout']),
     hasValidChecksum: parts['badChecksum'] === undefined,
@@ -61,11 +61,11 @@ export type TransactionPart =
   | 'cxid'
   | 'zxid'
   | 'operation'
-  | 'object'
+  | 'target'
   | 'bytes'
   | 'timeout'
   | 'badChecksum';
 
-/** Whether the operation's object is a znode path. */
-export const hasPath = ({ operation, object }: TransactionLine): boolean =>
-  object.startsWith('/') && operation !== 'multi';
+/** Whether the operation's target is a znode path. */
+export const hasPath = ({ operation, target }: TransactionLine): boolean =>
+  target.startsWith('/') && operation !== 'multi';

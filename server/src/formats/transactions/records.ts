@@ -45,7 +45,7 @@ export const explainExpiry = (): string =>
  */
 function messageOf({
   operation,
-  object,
+  target,
   bytes,
   timeoutMs,
   session,
@@ -53,7 +53,7 @@ function messageOf({
   hasValidChecksum,
 }: TransactionLine): string {
   const parts = [
-    object === '' ? operation : `${operation} ${object}`,
+    target === '' ? operation : `${operation} ${target}`,
     ...(timeoutMs === undefined ? [] : [`timeout ${timeoutMs} ms`]),
     `${bytes} bytes`,
     `session ${session}`,
@@ -64,13 +64,13 @@ function messageOf({
 }
 
 function fieldsOf(transaction: TransactionLine): Fields {
-  const { session, cxid, zxid, operation, object, bytes, timeoutMs } = transaction;
+  const { session, cxid, zxid, operation, target, bytes, timeoutMs } = transaction;
   return {
     sessionId: session,
     cxid,
     zxid,
     operation,
-    ...(hasPath(transaction) ? { path: object } : {}),
+    ...(hasPath(transaction) ? { path: target } : {}),
     bytes,
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
   };

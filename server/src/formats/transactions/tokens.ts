@@ -25,17 +25,17 @@ export function tokensOn(line: string): Token[] {
 }
 
 function explain(part: TransactionPart, transaction: TransactionLine): Explanation | undefined {
-  const { operation, object, cxid } = transaction;
+  const { operation, target, cxid } = transaction;
   switch (part) {
     case 'cxid':
       return explainCxid(cxid);
     case 'operation':
       return explainOperation(operation);
-    case 'object':
-      if (operation === 'error') return explainError(object);
+    case 'target':
+      if (operation === 'error') return explainError(target);
       if (operation === 'closeSession' && cxid === '0x0')
         return { title: t('Session expired (closed by the server)'), rows: [], notes: [explainExpiry()] };
-      return hasPath(transaction) ? explainNode(object, t('Target of this transaction')) : undefined;
+      return hasPath(transaction) ? explainNode(target, t('Target of this transaction')) : undefined;
     case 'bytes':
       return {
         title: t('Transaction size: {0} bytes', transaction.bytes),

@@ -25,7 +25,7 @@ import { valuesIn } from './values.ts';
  * The shipped pattern of zookeeper_audit.log, `%d{ISO8601} %p %c{2}: %m%n` (conf/log4j.properties of 3.6 and
  * 3.7, conf/logback.xml from 3.8).
  */
-const AUDIT_HEAD = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3} ([A-Z]+) +([\w.$]+): /;
+const AUDIT_HEADER = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3} ([A-Z]+) +([\w.$]+): /;
 
 /** Returns the share of timestamped lines that are audit events, from 0 to 1. */
 export function auditShare({ lines }: FileHead): number {
@@ -33,7 +33,7 @@ export function auditShare({ lines }: FileHead): number {
   const dated = lines
     .map((line) => line.slice(countLeadingNuls(line)))
     .filter((line) => /^\d{4}-\d\d-\d\d[T ]/.test(line));
-  const events = dated.filter((line) => isAuditEvent(line.replace(AUDIT_HEAD, '')));
+  const events = dated.filter((line) => isAuditEvent(line.replace(AUDIT_HEADER, '')));
   return dated.length === 0 ? 0 : events.length / dated.length;
 }
 
@@ -42,7 +42,7 @@ export const auditDialect: Dialect = {
   name: 'audit log',
   timeBase: 'local',
   resolution: 1,
-  headerFinder: () => heads,
+  headerFinder: () => finder,
   read: readAudit,
   tokens: auditTokens,
   ids: valuesIn,
@@ -52,8 +52,8 @@ export const auditDialect: Dialect = {
 
 const SPACE = 0x20;
 
-/** Head lines are those with a date and a level. Keeps no state. */
-const heads: HeaderFinder = {
+/** Finds the lines with a date and a level. Keeps no state. */
+const finder: HeaderFinder = {
   stampAt(bytes, lineStart, end) {
     const start = skipNuls(bytes, lineStart, end);
     const at = start + STAMP_COLUMNS;
@@ -63,17 +63,17 @@ const heads: HeaderFinder = {
   },
 };
 
-const isHead = (line: string): boolean =>
+const isHeader = (line: string): boolean =>
   /^.{23} [A-Z]{2}/.test(line.slice(0, STAMP_COLUMNS + 3)) && !Number.isNaN(stampOf(line));
 
 function readAudit(section: Section): LogRecord[] {
-  return recordsIn(section, isHead, (position, [line = '']) => ({ ...position, ...contentOf(line) }));
+  return recordsIn(section, isHeader, (position, [line = '']) => ({ ...position, ...contentOf(line) }));
 }
 
 /** Reads a record, except for its position and timestamp. */
 function contentOf(line: string): Omit<LogRecord, 'line' | 'endLine' | 'byteOffset' | 'stamp'> {
-  const [head = '', level = '', className = ''] = AUDIT_HEAD.exec(line) ?? [];
-  const message = line.slice(head === '' ? STAMP_COLUMNS + 1 : head.length).trimEnd();
+  const [header = '', level = '', className = ''] = AUDIT_HEADER.exec(line) ?? [];
+  const message = line.slice(header === '' ? STAMP_COLUMNS + 1 : header.length).trimEnd();
   const fields: Record<string, FieldValue> = {};
   if (className !== '') fields['class'] = simpleClass(className);
   addAuditFields(message, fields);
@@ -92,8 +92,8 @@ function auditTokens(lines: readonly string[], index: number): Token[] {
   const rawLine = lines[index] ?? '';
   const nuls = countLeadingNuls(rawLine);
   const line = rawLine.slice(nuls);
-  if (!isHead(line)) return valuesIn(rawLine);
-  const from = AUDIT_HEAD.exec(line)?.[0].length ?? STAMP_COLUMNS;
+  if (!isHeader(line)) return valuesIn(rawLine);
+  const from = AUDIT_HEADER.exec(line)?.[0].length ?? STAMP_COLUMNS;
   const tokens: Token[] = [
     { kind: 'timestamp', start: 0, end: STAMP_COLUMNS, stamp: stampOf(line) },
     ...fillGapsWithExplanation(

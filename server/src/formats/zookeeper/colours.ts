@@ -26,8 +26,8 @@ const THREAD_RULES = [
 const LEVEL = '(?:(FATAL|ERROR)|(WARN)|(INFO)|(DEBUG|TRACE)|([A-Z]+))';
 const DATE = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3}`;
 
-/** Complete head lines, audit log heads, and truncated heads. */
-const HEADS = [
+/** The rules for complete headers, audit log headers, and truncated headers. */
+const HEADER_RULES = [
   rule(
     new RegExp(
       String.raw`^\0*(${DATE})(?: \[(myid):([^\]]*)\])? - ${LEVEL} *\[(.*?):((?:[\w$]+[./])*)([\w$]+)@(\d+|\?)\](?:\[([^\]]*)\])? -(?= |$)`,
@@ -135,7 +135,7 @@ const MESSAGE_RULES = [
 const GC_LINE =
   /^(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}: |\d{1,10}[.,]\d{3}: \[|\[(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.,]\d{3}[+-]\d{4}|\d{1,10}[.,]\d{3}s)\])/;
 
-const RULES = [...HEADS, ...CONTINUATION_RULES, ...MESSAGE_RULES];
+const RULES = [...HEADER_RULES, ...CONTINUATION_RULES, ...MESSAGE_RULES];
 
 /**
  * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and the ids that only the message can show,

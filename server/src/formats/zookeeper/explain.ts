@@ -39,8 +39,8 @@ export function explainMessage(
   };
 }
 
-function timedPing(durationMs: number, isWriteOnly: boolean, head: string): TimedPing {
-  const myid = /\[myid[:=](\d+)\]/.exec(head)?.[1];
+function timedPing(durationMs: number, isWriteOnly: boolean, headerLine: string): TimedPing {
+  const myid = /\[myid[:=](\d+)\]/.exec(headerLine)?.[1];
   return { durationMs, isWriteOnly, ...(myid === undefined ? {} : { myid: Number(myid) }) };
 }
 

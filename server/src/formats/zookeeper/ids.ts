@@ -13,7 +13,7 @@ export function idsOn(rawLine: string): Token[] {
   return shiftTokens(idsInMessage(line.slice(messageStart), classifyLine(line, header)), nuls + messageStart);
 }
 
-/** Looks up the message of a head line in the catalogue. */
+/** Looks up the message of a header line in the catalogue. */
 export const classifyLine = (
   line: string,
   { className, messageStart, level }: Header,

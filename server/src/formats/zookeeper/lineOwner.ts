@@ -11,8 +11,8 @@ import { isServerThread } from './threadNames.ts';
 export type LineOwner = 'server' | 'ambiguous' | 'other';
 
 /**
- * A set of class names. These are not patterns, because compiling those takes longer than reading a log's
- * head.
+ * A set of class names. These are not patterns, because compiling those takes longer than detecting a log's
+ * format.
  */
 interface ClassNames {
   readonly exact: ReadonlySet<string>;
@@ -89,7 +89,7 @@ export function ownerOf({
   return byClass === 'other' && myid !== undefined && !className.includes('.') ? 'ambiguous' : byClass;
 }
 
-/** Determines who wrote a whole head line. If it names no class, its message must be in the catalogue. */
+/** Determines who wrote a whole header line. If it names no class, its message must be in the catalogue. */
 export function ownerOfLine(line: string, header: Header): LineOwner {
   if (header.className !== NO_CLASS) return ownerOf(header);
   const row = classify(NO_CLASS, line.slice(header.messageStart).trimEnd(), header.level)?.row;

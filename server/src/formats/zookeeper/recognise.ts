@@ -14,26 +14,26 @@ export interface ZooKeeperDetection {
   readonly name?: string;
 }
 
-/** The share of head lines that must be ZooKeeper's: if some are certainly a server's, and if none is. */
+/** The share of header lines that must be ZooKeeper's: if some are certainly a server's, and if none is. */
 const MIN_SHARE_WITH_SERVER = 0.3;
 const MIN_SHARE_WITHOUT_SERVER = 0.9;
 
 const DATED = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/;
 
-/** Parses the head lines among these lines, and determines who wrote each. */
-const headsAmong = (lines: readonly string[]): { readonly header: Header; readonly owner: LineOwner }[] =>
+/** Parses the header lines among these lines, and determines who wrote each. */
+const headersAmong = (lines: readonly string[]): { readonly header: Header; readonly owner: LineOwner }[] =>
   lines.flatMap((line) => {
     const header = parseHeader(line);
     return header ? { header, owner: ownerOfLine(line, header) } : [];
   });
 
 /**
- * Whether most of these head lines are from a server. Other programs, including ZooKeeper clients, may share
+ * Whether most of these header lines are from a server. Other programs, including ZooKeeper clients, may share
  * its layout.
  */
 export function isMostlyServer(lines: readonly string[]): boolean {
-  const heads = headsAmong(lines);
-  const count = (wanted: LineOwner): number => heads.filter(({ owner }) => owner === wanted).length;
+  const ownedHeaders = headersAmong(lines);
+  const count = (wanted: LineOwner): number => ownedHeaders.filter(({ owner }) => owner === wanted).length;
   // The banner of a server comes from classes that clients have too.
   return count('server') > count('other') && count('server') * 4 > count('ambiguous');
 }
@@ -41,15 +41,15 @@ export function isMostlyServer(lines: readonly string[]): boolean {
 /** Whether these lines come from a client that logs in the servers' layout, such as zkCli. */
 export function isClientLog(lines: readonly string[]): boolean {
   if (!lines.some((line) => line.includes('ClientCnxn') || line.includes('-SendThread('))) return false;
-  return !headsAmong(lines).some(({ owner }) => owner === 'server');
+  return !headersAmong(lines).some(({ owner }) => owner === 'server');
 }
 
 /** Examines the first lines of a file. The file name alone never identifies a ZooKeeper log. */
 export function recogniseLayout(head: FileHead): ZooKeeperDetection {
   const lines = head.lines.map((line) => line.slice(countLeadingNuls(line)));
   const dated = lines.filter((line) => DATED.test(line));
-  const heads = headsAmong(dated);
-  const headers = heads.map(({ header }) => header);
+  const ownedHeaders = headersAmong(dated);
+  const headers = ownedHeaders.map(({ header }) => header);
   if (headers.length === 0) return { confidence: 0, reason: noHeaderReason(dated[0] ?? firstText(head)) };
   const share = headers.length / dated.length;
   if (share < 0.5) {
@@ -57,7 +57,7 @@ export function recogniseLayout(head: FileHead): ZooKeeperDetection {
       t('only {0} of {1} timestamped lines have the layout of a ZooKeeper log', headers.length, dated.length),
     );
   }
-  const owners = heads.map(({ owner }) => owner);
+  const owners = ownedHeaders.map(({ owner }) => owner);
   const zooKeeperCount = owners.filter((owner) => owner !== 'other').length;
   if (
     zooKeeperCount === 0 ||

@@ -14,27 +14,27 @@ import {
 import { causesIn, exceptionIn } from './exceptions.ts';
 import { FieldList } from './fieldList.ts';
 import { type Header, isHead, countLeadingNuls, stampOf } from './header.ts';
-import { addressIn, type KnownHead, knownHead } from './knownHeads.ts';
+import { addressIn, type HeaderWithFields, cachedHeader } from './headerCache.ts';
 import { landmarkOf, periodOf } from './landmarks.ts';
 import { timeoutOf } from './timeouts.ts';
 import { mayContainId, valuesIn } from './values.ts';
 
 /**
- * Reads the records whose head lines are in the section. A stack trace belongs to the head above it.
+ * Reads the records whose header lines are in the section. A stack trace belongs to the header above it.
  * Implements `Dialect.read`.
  */
 export function readRecords(section: Section, _memory?: object, purpose?: Purpose): LogRecord[] {
   const toRecord = (purpose && BUILDERS_BY_PURPOSE[purpose]) ?? recordOf;
   return recordsIn(section, isHead, (position, lines) => {
-    const head = knownHead(lines[0] ?? '');
-    return head && toRecord(position, head, lines);
+    const parsed = cachedHeader(lines[0] ?? '');
+    return parsed && toRecord(position, parsed, lines);
   });
 }
 
 const BUILDERS_BY_PURPOSE: Partial<Record<Purpose, typeof recordOf>> = {
   row: rowRecordOf,
   servers: serverRecordOf,
-  table: (position, head, lines) => recordOf(position, head, lines, false),
+  table: (position, parsed, lines) => recordOf(position, parsed, lines, false),
 };
 
 /** A record's position and timestamp. */
@@ -42,7 +42,7 @@ type RecordPosition = Pick<LogRecord, 'line' | 'endLine' | 'byteOffset' | 'stamp
 
 /**
  * Splits a section into records, and builds each with `toRecord` from its lines without leading NULs.
- * `startsRecord` finds the head lines if the section has no timestamps yet.
+ * `startsRecord` finds the header lines if the section has no timestamps yet.
  */
 export function recordsIn(
   section: Section,
@@ -52,8 +52,8 @@ export function recordsIn(
   const records: LogRecord[] = [];
   const { lines, firstLine, offsets } = section;
   const stamps = section.stamps ?? lines.map((line) => stampOfLine(withoutNuls(line), startsRecord));
-  for (let at = headFrom(stamps, 0); at < lines.length;) {
-    const next = headFrom(stamps, at + 1);
+  for (let at = nextHeaderFrom(stamps, 0); at < lines.length;) {
+    const next = nextHeaderFrom(stamps, at + 1);
     const position = {
       line: firstLine + at,
       endLine: firstLine + next - 1,
@@ -70,7 +70,7 @@ export function recordsIn(
 }
 
 /** Returns the first line at or after `from` that has a timestamp, or the line count if there is none. */
-function headFrom(stamps: ArrayLike<number>, from: number): number {
+function nextHeaderFrom(stamps: ArrayLike<number>, from: number): number {
   let at = from;
   while (at < stamps.length && Number.isNaN(stamps[at])) at++;
   return at;
@@ -85,7 +85,7 @@ const withoutNuls = (line: string): string =>
 /** Builds only the parts of a record that a list row shows. Finding the kind and fields is the slow part. */
 function rowRecordOf(
   { line, endLine, byteOffset, stamp }: RecordPosition,
-  { header }: KnownHead,
+  { header }: HeaderWithFields,
   lines: readonly string[],
 ): LogRecord {
   const { level, message, fields } = rowContentOf(header, lines);
@@ -108,17 +108,17 @@ const NO_FIELDS: LogRecord['fields'] = {};
 
 /**
  * Builds a record with its kind and all fields if it is about servers, and otherwise with only the fields of
- * its head.
+ * its header.
  */
 function serverRecordOf(
   { line, endLine, byteOffset, stamp }: RecordPosition,
-  head: KnownHead,
+  parsed: HeaderWithFields,
   lines: readonly string[],
 ): LogRecord {
-  const { level, className, messageStart } = head.header;
+  const { level, className, messageStart } = parsed.header;
   const message = (lines[0] ?? '').slice(messageStart).trimEnd();
   const classified = classifyServerMessage(className, message, level);
-  const fields = classified ? fieldsOf(head, message, lines, classified) : head.plainFields;
+  const fields = classified ? fieldsOf(parsed, message, lines, classified) : parsed.plainFields;
   const record: MutableRecord = { line, endLine, byteOffset, stamp, level, message, fields };
   if (classified) record.kind = classified.row.kind;
   return record;
@@ -130,14 +130,14 @@ function serverRecordOf(
  */
 function recordOf(
   position: RecordPosition,
-  head: KnownHead,
+  parsed: HeaderWithFields,
   lines: readonly string[],
   isShown = true,
 ): LogRecord {
-  const { level, className, messageStart } = head.header;
+  const { level, className, messageStart } = parsed.header;
   const message = (lines[0] ?? '').slice(messageStart).trimEnd();
   const classified = classify(className, message, level);
-  const fields = fieldsOf(head, message, lines, classified);
+  const fields = fieldsOf(parsed, message, lines, classified);
   const { line, endLine, byteOffset, stamp } = position;
   const record: MutableRecord = {
     line,
@@ -168,14 +168,14 @@ function recordOf(
   return record;
 }
 
-/** Collects a record's fields from its head, its catalogue row and its stack trace. */
+/** Collects a record's fields from its header, its catalogue row and its stack trace. */
 export function fieldsOf(
-  head: KnownHead,
+  parsed: HeaderWithFields,
   message: string,
   lines: readonly string[],
   classified: ClassifiedMessage | undefined,
 ): Record<string, FieldValue> {
-  const fields = new FieldList(head.fields);
+  const fields = new FieldList(parsed.fields);
   if (classified) {
     addFields(classified, message, fields);
     const next = classifyNextLine(classified.row, lines[1]);
@@ -183,8 +183,8 @@ export function fieldsOf(
     if (classified.row.kind === 'audit') addAuditEvent(message, fields);
   }
   if (!classified || classified.template.hasFreeText) addValues(message, fields);
-  if (head.address !== undefined) fields.add('address', head.address);
-  if (head.peerMyid !== undefined) fields.add('peerMyid', head.peerMyid);
+  if (parsed.address !== undefined) fields.add('address', parsed.address);
+  if (parsed.peerMyid !== undefined) fields.add('peerMyid', parsed.peerMyid);
   const exception = lines.length > 1 ? exceptionIn(lines) : undefined;
   if (exception) fields.add('exception', exception);
   if (classified?.row.id === 'L13b' && endedBeforeFirstPacket(lines)) fields.add('beforeFirstPacket', true);

@@ -12,8 +12,8 @@ import {
   STAMP_COLUMNS,
   stampOf,
 } from './header.ts';
+import { withFields } from './headerCache.ts';
 import { classifyLine, idsInMessage, shiftTokens } from './ids.ts';
-import { withFields } from './knownHeads.ts';
 import { fieldsOf } from './records.ts';
 import { explainThread } from './threadNames.ts';
 import { valuesIn } from './values.ts';
@@ -96,7 +96,7 @@ function messageTokens(line: string, header: Header, lines: readonly string[]): 
     : tokens;
 }
 
-/** Explains the message of a head line; `lines` are those of its record. */
+/** Explains the message of a header line; `lines` are those of its record. */
 function explanationOf(
   classified: ClassifiedMessage,
   line: string,
@@ -135,19 +135,19 @@ export function fillGapsWithExplanation(
 const FRAME = /^\s*(?:at [\w$.<>/@-]+\(|\.\.\. \d+ )/;
 
 /**
- * Finds the tokens on a continuation line: ids, words, text that completes the head's message, and an
- * exception class, which is explained for the class that logged the head.
+ * Finds the tokens on a continuation line: ids, words, text that completes the record's message, and an
+ * exception class, which is explained for the class that logged the record.
  */
 function continuationTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';
   const first = lines[0] ?? '';
-  const head = first.slice(countLeadingNuls(first));
-  const header = parseHeaderLeniently(head);
-  const classified = header && classifyLine(head, header);
+  const headerLine = first.slice(countLeadingNuls(first));
+  const header = parseHeaderLeniently(headerLine);
+  const classified = header && classifyLine(headerLine, header);
   const words = continuationWords(line, header?.className ?? '', linesAfter(lines, index));
   if (!header || !classified || !classifyNextLine(classified.row, line) || exceptionOn(line, ''))
     return words;
-  return fillGapsWithExplanation(words, line, 0, explanationOf(classified, head, header, lines));
+  return fillGapsWithExplanation(words, line, 0, explanationOf(classified, headerLine, header, lines));
 }
 
 const EXCEPTION_CLASS = /^(?:Caused by: |Suppressed: )?[\w.$]{0,200}(?:Exception|Error)$/;

@@ -27,8 +27,8 @@ export const isRestart = (previousUptime: number, uptime: number): boolean =>
  */
 export class JvmStarts {
   /**
-   * Date minus uptime of the first line that prints both, in milliseconds. NaN if the file's head has no such
-   * line.
+   * Date minus uptime of the first line that prints both, in milliseconds. NaN if the start of the file has
+   * no such line.
    */
   private readonly first: number;
   private readonly starts: number[] = [];
@@ -81,7 +81,8 @@ export class LegacyClock {
   }
 
   /**
-   * Returns the timestamp of the next head line. Its date and uptime are in milliseconds, or NaN if missing.
+   * Returns the timestamp of the next header line. Its date and uptime are in milliseconds, or NaN if
+   * missing.
    */
   next(date: number, uptime: number): Stamp {
     if (!Number.isNaN(uptime) && (this.timeBase === 'utc' || this.timeBase === 'local')) {

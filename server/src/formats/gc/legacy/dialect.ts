@@ -40,7 +40,7 @@ export function legacyDialect(traits: LegacyTraits): Dialect {
   };
 }
 
-/** A head line and its continuation lines. */
+/** A header line and its continuation lines. */
 interface LineGroup {
   /** The index of its first line in the section. */
   readonly from: number;
@@ -72,8 +72,8 @@ function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
 }
 
 /**
- * Returns the records of one group. All start at its head line, because a reader that walks the file sees the
- * line of a nested event as a continuation.
+ * Returns the records of one group. All start at its header line, because a reader that walks the file sees
+ * the line of a nested event as a continuation.
  */
 function recordsOf(section: Section, group: LineGroup, clock: LegacyClock): LogRecord[] {
   const lines = section.lines.slice(group.from, group.from + group.endsInBracket.length).map(limitLine);
@@ -102,11 +102,13 @@ function recordsOf(section: Section, group: LineGroup, clock: LegacyClock): LogR
   return [plainRecord(joined, positionUpTo(0), group.stamp), ...records];
 }
 
-/** Whether the group's head line starts with `event`. */
+/** Whether the group's header line starts with `event`. */
 const startsHeaderLine = ({ text }: JoinedLines, { prefix }: LegacyEvent): boolean =>
   /^ *$/.test(text.slice(0, prefix.start));
 
-/** Creates the record of a head line without a known event: `4.567: Application time: 0.4720950 seconds`. */
+/**
+ * Creates the record of a header line without a known event: `4.567: Application time: 0.4720950 seconds`.
+ */
 function plainRecord(
   { text }: JoinedLines,
   position: Parameters<typeof recordOf>[1],

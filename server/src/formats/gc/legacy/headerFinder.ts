@@ -35,7 +35,7 @@ const YOUNG_OCCUPANCY = bytesOf('[YG occ');
  * starts with, because other threads print into the middle of events.
  */
 export class LegacyHeaderFinder implements HeaderFinder {
-  /** The timestamp of the most recent head line, or UNDATED if it has none. */
+  /** The timestamp of the most recent header line, or UNDATED if it has none. */
   stamp: Stamp = NO_STAMP;
   /** The number of open brackets at the end of the most recent line. */
   depth = 0;

@@ -11,8 +11,8 @@ const LETTER_N = 0x6e;
 const LETTER_S = 0x73;
 
 /**
- * Finds the record heads of a unified log: lines with a timestamp, or all non-blank lines if the log has no
- * timestamps.
+ * Finds where the records of a unified log start: lines with a timestamp, or all non-blank lines if the log
+ * has no timestamps.
  */
 export class UnifiedHeaderFinder implements HeaderFinder {
   private readonly reader = new StampReader();

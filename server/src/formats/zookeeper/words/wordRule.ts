@@ -3,7 +3,7 @@ import type { Explanation } from '../../../log/token.ts';
 
 /** The context of a word. */
 export interface WordContext {
-  /** The class that logged the message, without package and inner class. Empty if the head is truncated. */
+  /** The class that logged the message, without package and inner class. Empty if the header is truncated. */
   readonly className: string;
 }
 

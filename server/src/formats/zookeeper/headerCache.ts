@@ -10,8 +10,8 @@ import {
 } from './header.ts';
 import { peerOfThread, serverOfThread } from './threadNames.ts';
 
-/** A parsed head, and the record fields that follow from it alone. */
-export interface KnownHead {
+/** A parsed header, and the record fields that follow from it alone. */
+export interface HeaderWithFields {
   readonly header: Header;
   readonly fields: FieldList;
   /** The same fields as an object, for records that have no others. */
@@ -22,43 +22,44 @@ export interface KnownHead {
 }
 
 /**
- * The cache size. There is one head per thread and logging call, so thousands per log, and each learner
+ * The cache size. There is one header per thread and logging call, so thousands per log, and each learner
  * connection's thread has a new port in its name.
  */
 const MAX_CACHED_HEADERS = 4_000;
 /** The longest text between timestamp and message that is cached. */
 const MAX_CACHED_LENGTH = 300;
 
-const headsByText = new Map<string, KnownHead>();
+const headersByText = new Map<string, HeaderWithFields>();
 
 /**
- * Parses the head of a line with a timestamp, or returns it from a cache. A log repeats a few heads very
+ * Parses the header of a line with a timestamp, or returns it from a cache. A log repeats a few headers very
  * often, so they are cached by the text between timestamp and message.
  */
-export function knownHead(line: string): KnownHead | undefined {
+export function cachedHeader(line: string): HeaderWithFields | undefined {
   const levelStart = line.indexOf(' - ', STAMP_COLUMNS);
   const closeAt = levelStart < 0 ? -1 : line.indexOf('] - ', levelStart + 3);
   const end = closeAt + 4;
   if (closeAt < 0 || end - STAMP_COLUMNS > MAX_CACHED_LENGTH)
     return withFieldsIfAny(parseHeaderLeniently(line));
   const key = line.slice(STAMP_COLUMNS, end);
-  const cached = headsByText.get(key);
+  const cached = headersByText.get(key);
   if (cached) return cached;
   const header = parseHeaderLeniently(detachedCopy(line.slice(0, end)));
-  // The thread name contains `] - `, so only the whole line shows where the head ends.
+  // The thread name contains `] - `, so only the whole line shows where the header ends.
   if (header?.messageStart !== end || header.className === '')
     return withFieldsIfAny(parseHeaderLeniently(line));
-  if (headsByText.size >= MAX_CACHED_HEADERS) headsByText.clear();
-  const head = withFields(header);
-  headsByText.set(detachedCopy(key), head);
-  return head;
+  if (headersByText.size >= MAX_CACHED_HEADERS) headersByText.clear();
+  const parsed = withFields(header);
+  headersByText.set(detachedCopy(key), parsed);
+  return parsed;
 }
 
-const withFieldsIfAny = (header: Header | undefined): KnownHead | undefined => header && withFields(header);
+const withFieldsIfAny = (header: Header | undefined): HeaderWithFields | undefined =>
+  header && withFields(header);
 
-/** Adds the derived fields to a parsed head. */
-export function withFields(header: Header): KnownHead {
-  const fields = fieldsOfHead(header);
+/** Adds the derived fields to a parsed header. */
+export function withFields(header: Header): HeaderWithFields {
+  const fields = fieldsOfHeader(header);
   return {
     header,
     fields,
@@ -68,7 +69,7 @@ export function withFields(header: Header): KnownHead {
   };
 }
 
-function fieldsOfHead({ thread, className, sourceLine, myid }: Header): FieldList {
+function fieldsOfHeader({ thread, className, sourceLine, myid }: Header): FieldList {
   const fields = new FieldList();
   const server = serverOfThread(thread) ?? wholeNumber(myid);
   if (server !== undefined) fields.add('myid', server);
