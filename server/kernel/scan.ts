@@ -22,12 +22,12 @@ const ROW_BYTES: usize = 48;
 const STAMP_BYTES: usize = 23;
 
 // The shape of header lines after the timestamp: optionally `bracket`…`]` within `bracketLimit` bytes, the
-// text `then`, and `capitals` capital letters.
+// `separator`, and `capitals` capital letters.
 let bracketAt: usize = 0;
 let bracketLength: i32 = 0;
 let bracketLimit: i32 = 0;
-let thenAt: usize = 0;
-let thenLength: i32 = 0;
+let separatorAt: usize = 0;
+let separatorLength: i32 = 0;
 let capitals: i32 = 0;
 
 // The minute of the last timestamp. Most timestamps need only one comparison with it, plus five digits.
@@ -77,12 +77,12 @@ let headerCount: usize = 0;
 let hasBlock: bool = false;
 
 /** Sets the shape of header lines; see HeaderShape in src/log/format.ts. */
-export function shape(bracket: usize, bracketBytes: i32, limit: i32, then: usize, thenBytes: i32, capitalLetters: i32): void {
+export function shape(bracket: usize, bracketBytes: i32, limit: i32, separator: usize, separatorBytes: i32, capitalLetters: i32): void {
   bracketAt = bracket;
   bracketLength = bracketBytes;
   bracketLimit = limit;
-  thenAt = then;
-  thenLength = thenBytes;
+  separatorAt = separator;
+  separatorLength = separatorBytes;
   capitals = capitalLetters;
   findByShape();
 }
@@ -202,8 +202,8 @@ function tailAt(p: usize): i32 {
     if (index >= bracketLimit) return -1;
     at += index + 1;
   }
-  for (index = 0; index < thenLength; index++) if (load<u8>(at + index) != load<u8>(thenAt + index)) return -1;
-  at += thenLength;
+  for (index = 0; index < separatorLength; index++) if (load<u8>(at + index) != load<u8>(separatorAt + index)) return -1;
+  at += separatorLength;
   for (index = 0; index < capitals; index++) {
     const byte = load<u8>(at + index);
     if (byte < 0x41 || byte > 0x5a) return -1;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { changesIn, changesInTranscript, isTranscript } from '../../server/src/changes/changesIn.ts';
 import { plainText } from '../../server/src/log/copiedText.ts';
-import { minutesOf } from '../../server/src/log/writtenZone.ts';
+import { resolveOffsetMinutes } from '../../server/src/log/writtenZone.ts';
 
 /** Formats each change in some notes as its line, wall-clock time, time zone, host and text. */
 const describeChanges = (text: string): string[] =>
@@ -63,11 +63,11 @@ systemctl restart zookeeper
   it('uses the written time zone, and that of the logs if it is ambiguous', () => {
     assert.deepEqual(
       [
-        minutesOf('CST', 480),
-        minutesOf('CST', -360),
-        minutesOf('CST', 0),
-        minutesOf('-0330', 0),
-        minutesOf(undefined, 60),
+        resolveOffsetMinutes('CST', 480),
+        resolveOffsetMinutes('CST', -360),
+        resolveOffsetMinutes('CST', 0),
+        resolveOffsetMinutes('-0330', 0),
+        resolveOffsetMinutes(undefined, 60),
       ],
       [480, -360, 480, -210, 60],
     );

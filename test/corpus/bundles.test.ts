@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { logsInside } from '../../server/src/files/archives/bundleDiscovery.ts';
+import { findLogsInArchives } from '../../server/src/files/archives/bundleDiscovery.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
 import { dataPath } from './dataFolder.ts';
@@ -11,7 +11,7 @@ describe('a real collected archive', () => {
   it('gives its logs, its transaction log and its snapshot', async () => {
     const catalogue = new LogCatalogue();
     const uri = `file://${REAL}`;
-    const { uris, notes, unusable } = await logsInside(catalogue.bundles, { named: [uri] });
+    const { uris, notes, unusable } = await findLogsInArchives(catalogue.bundles, { named: [uri] });
     assert.deepEqual([notes, unusable], [[], []]);
     const { logs } = await catalogue.findAll(uris);
     assert.deepEqual(

@@ -5,7 +5,7 @@ import {
 } from '../../server/src/correlation/connections/connectionsAround.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
-import { type Endpoint, showEndpoint } from '../../server/src/log/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../server/src/log/endpoint.ts';
 import { instant } from '../../server/src/log/instant.ts';
 import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
@@ -33,6 +33,6 @@ export function steps({ connections }: ConnectionsAround): string[] {
   return connections
     .flatMap(({ sides }) => sides)
     .flatMap(({ local, retransmitted }) =>
-      retransmitted.map(({ to, by }) => `${showEndpoint(local)} +${by} at ${to / 1000}`),
+      retransmitted.map(({ to, by }) => `${formatEndpoint(local)} +${by} at ${to / 1000}`),
     );
 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { endpointsOnPastedLine } from '../../server/src/features/navigation/pastedEndpoints.ts';
-import { showEndpoint } from '../../server/src/log/endpoint.ts';
+import { formatEndpoint } from '../../server/src/log/endpoint.ts';
 
 const endsOn = (line: string): string[] =>
   endpointsOnPastedLine(line).map(
-    ({ start, end, endpoint }) => `${showEndpoint(endpoint)} at ${line.slice(start, end)}`,
+    ({ start, end, endpoint }) => `${formatEndpoint(endpoint)} at ${line.slice(start, end)}`,
   );
 
 describe('the endpoints on a pasted line', () => {

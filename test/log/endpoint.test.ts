@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { endpointsIn, parseEndpoint, printedEndpoint, showEndpoint } from '../../server/src/log/endpoint.ts';
+import {
+  endpointsIn,
+  parseEndpoint,
+  printedEndpoint,
+  formatEndpoint,
+} from '../../server/src/log/endpoint.ts';
 
 describe('an endpoint', () => {
   const same: readonly (readonly [shown: string, ...printed: string[]])[] = [
@@ -21,7 +26,7 @@ describe('an endpoint', () => {
     it(`${shown} is parsed from all its printed forms, and a search finds each`, () => {
       for (const text of printed) {
         const end = parseEndpoint(text);
-        assert.equal(end && showEndpoint(end), shown, text);
+        assert.equal(end && formatEndpoint(end), shown, text);
         const found = end && printedEndpoint(end).some((form) => text.includes(form));
         assert.ok(found || /ffff:aff/.test(text), text);
       }

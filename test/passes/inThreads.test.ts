@@ -130,7 +130,7 @@ describe('a large file that several threads read in parts', () => {
     await find((batch) => batch.forEach((match) => found.push(match)));
     const places = (batch: readonly FoundLine[]): string[] => [
       ...new Set(
-        batch.flatMap(({ line, offset, places: at }) =>
+        batch.flatMap(({ line, offset, matchOffsets: at }) =>
           at.map((position) => `${line} ${offset} ${position}`),
         ),
       ),

@@ -67,7 +67,7 @@ describe('the sessions mentioned in a log', () => {
       [...expected.keys()].sort((a, b) => (a < b ? -1 : 1)),
     );
     for (const [id, lines] of expected) {
-      const seen = table.of(id);
+      const seen = table.get(id);
       assert.deepEqual(
         [seen?.lines, seen?.first.line, seen?.last.line],
         [lines.length, lines[0], lines.at(-1)],
@@ -80,7 +80,7 @@ describe('the sessions mentioned in a log', () => {
     const folder = new LogFolder({ 'zookeeper.log': text });
     const log = await new LogCatalogue().find(folder.uri('zookeeper.log'));
     assert.ok(isLog(log));
-    const { first, last } = sessionTable(await readOnce(log, 'sessions')).of(ID)!;
+    const { first, last } = sessionTable(await readOnce(log, 'sessions')).get(ID)!;
     assert.equal(first.stamp, Date.parse('2023-10-24T10:32:31.100Z'));
     assert.equal(last.stamp, Date.parse(`2023-10-24T10:32:31.${100 + LINES.length - 1}Z`));
     const bytes = Buffer.from(text);
@@ -95,11 +95,11 @@ it('if there are too many sessions, the most recently mentioned are kept with th
   for (let line = 1; line <= 260_000; line++) add(line % 100_000 === 0 ? 1n : BigInt(line), line);
   const table = sessionTable(await builder.finish());
   assert.ok(table.isCut);
-  assert.equal(table.of(2n), undefined);
-  assert.deepEqual([table.of(1n)?.first.line, table.of(1n)?.lines], [1, 3]);
+  assert.equal(table.get(2n), undefined);
+  assert.deepEqual([table.get(1n)?.first.line, table.get(1n)?.lines], [1, 3]);
   for (const line of [200_001, 260_000])
     assert.deepEqual(
-      table.of(BigInt(line))?.steps.map((step) => step.line),
+      table.get(BigInt(line))?.steps.map((step) => step.line),
       [line],
     );
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { writtenTime } from '../../server/src/changes/writtenTime.ts';
+import { findTimeInLine } from '../../server/src/changes/writtenTime.ts';
 import { detectAny } from '../../server/src/formats/detect.ts';
 import { headOf } from '../support/section.ts';
 import { type Property, property } from './property.ts';
@@ -81,7 +81,7 @@ export const dateProperties: readonly Property[] = [
     fc.tuple(fc.constantFrom(...NOTE_DATES), dates),
     ([written, date]) => {
       const clock = [date.hour, date.minute, date.second].map(twoDigits).join(':');
-      const found = writtenTime(written(date, clock))?.wall;
+      const found = findTimeInLine(written(date, clock))?.wall;
       assert.equal(found, momentOf({ ...date, ms: 0 }));
     },
   ),

@@ -15,7 +15,7 @@ import { decodeLearnerPing } from '../../server/src/cluster/learnerPing.ts';
 import { parseZkList } from '../../server/src/cluster/zkList.ts';
 import { parseZooCfg } from '../../server/src/cluster/zooCfg.ts';
 import { layoutsIn } from '../../server/src/formats/layouts/configuration.ts';
-import { endpointsIn, parseEndpoint, showEndpoint } from '../../server/src/log/endpoint.ts';
+import { endpointsIn, parseEndpoint, formatEndpoint } from '../../server/src/log/endpoint.ts';
 import { type Instant } from '../../server/src/log/instant.ts';
 import { formatIso, parseIso, parseLocalIso } from '../../server/src/log/zone.ts';
 import { damagedLines, damagedText } from './damagedLogs.ts';
@@ -134,7 +134,7 @@ export const textParserProperties: readonly Property[] = [
     fc.tuple(fc.oneof(fc.ipV4(), fc.ipV6()), ports),
     ([host, port]) => {
       const endpoint = parseEndpoint(host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`);
-      if (endpoint) assert.deepEqual(parseEndpoint(showEndpoint(endpoint)), endpoint);
+      if (endpoint) assert.deepEqual(parseEndpoint(formatEndpoint(endpoint)), endpoint);
     },
   ),
   property(

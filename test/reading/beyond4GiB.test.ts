@@ -62,10 +62,10 @@ describe('in a file larger than 4 GiB', () => {
       findText(source, needles, (some) => void found?.push(...some), {}, { from: START, to: source.size }),
     );
     const places = (some: FoundLine[] | undefined, start: number) =>
-      some?.map(({ line, offset, places }) => [
+      some?.map(({ line, offset, matchOffsets }) => [
         line,
         offset - start,
-        ...places.map((position) => position - start),
+        ...matchOffsets.map((position) => position - start),
       ]);
     assert.ok((expected?.length ?? 0) > 500);
     assert.deepEqual(places(found, START), places(expected, 0));

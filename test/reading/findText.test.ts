@@ -27,7 +27,7 @@ function findNaively(text: string, needles: readonly string[]): FoundLine[] {
     const inOrder = [...places].sort((a, b) => a - b);
     const named = inOrder.map((at) => needles.findIndex((needle) => content.startsWith(needle, at - offset)));
     if (inOrder.length > 0)
-      found.push({ line, offset, places: inOrder, needles: named, bytes: Buffer.from(content) });
+      found.push({ line, offset, matchOffsets: inOrder, needles: named, bytes: Buffer.from(content) });
     offset += content.length + 1;
   });
   return found;
@@ -105,7 +105,7 @@ describe('finding a text in a file of any size', () => {
         const count = (some: readonly FoundLine[]): void =>
           some.forEach((match) => {
             assert.equal(match.offset, (line + match.line) * (text.length / 100_000));
-            places += match.places.length;
+            places += match.matchOffsets.length;
           });
         line += (await findText(source, [Buffer.from(ID)], count, {}, range)).lineEnds;
       }
@@ -117,7 +117,7 @@ describe('finding a text in a file of any size', () => {
     const text = 'aaaa'.repeat(CHUNK_BYTES / 3);
     const found = await find(text, ['aaaa']);
     assert.equal(
-      found.reduce((sum, { places }) => sum + places.length, 0),
+      found.reduce((sum, { matchOffsets }) => sum + matchOffsets.length, 0),
       text.length - 3,
     );
     assert.ok(found.every(({ line, offset }) => line === 0 && offset === 0));

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
-import { logsInside } from '../../server/src/files/archives/bundleDiscovery.ts';
+import { findLogsInArchives } from '../../server/src/files/archives/bundleDiscovery.ts';
 import { Bundles } from '../../server/src/files/archives/bundles.ts';
 import { UnpackedStore, STORE_LIMITS } from '../../server/src/files/archives/unpackedStore.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
@@ -26,7 +26,7 @@ async function listArchive(
   name: string,
   bundles = new Bundles(),
 ): Promise<{ uris: string[]; notes: string[] }> {
-  const inside = await logsInside(bundles, { named: [folder.uri(name)] });
+  const inside = await findLogsInArchives(bundles, { named: [folder.uri(name)] });
   return {
     uris: inside.uris.map((uri) => parseBundleUri(uri)?.inside.join('!/') ?? uri),
     notes: [...inside.notes.map(({ reason: note }) => note), ...inside.unusable.map(({ reason }) => reason)],
@@ -124,7 +124,7 @@ describe('an archive', () => {
       uris: ['zookeeper.log.3'],
       notes: [],
     });
-    assert.deepEqual((await logsInside(new Bundles(), { named: [folder.uri('plain.gz')] })).uris, [
+    assert.deepEqual((await findLogsInArchives(new Bundles(), { named: [folder.uri('plain.gz')] })).uris, [
       folder.uri('plain.gz'),
     ]);
     assert.equal(await textOf(folder.entryUri('zookeeper.log.2.gz', 'zookeeper.log.2')), LOG);

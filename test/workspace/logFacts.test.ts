@@ -70,7 +70,7 @@ describe('the server facts of a large log', () => {
       const { dialect } = await logAt(folder.uri('zookeeper.log'), new LogReader());
       const fullScan = await scanLog.read(textSource(text), dialect);
       const { changes, lost } = fullScan.roles;
-      assert.ok(changes.length > 100 && lost.of.length > 30);
+      assert.ok(changes.length > 100 && lost.serverIds.length > 30);
       assert.ok(changes.some(({ after }) => after !== undefined));
       let previousScan: ScannedLog | undefined;
       for (const end of [70_001, 900_000]) {
@@ -92,7 +92,7 @@ describe('the server facts of a large log', () => {
     const counted = countedLog(log);
     const facts = await factsInWholeLog(counted.log);
     assert.deepEqual(facts, await factsWithoutThreads(folder.uri('zookeeper.log')));
-    const counts = [facts.roleChanges.length, facts.lost.of.length, facts.facts.length];
+    const counts = [facts.roleChanges.length, facts.lost.serverIds.length, facts.facts.length];
     assert.ok(
       counts.every((count) => count > 1),
       counts.join(),

@@ -103,7 +103,7 @@ it('finds messages, clock steps and sessions in a large log', async () => {
     counts.every((count) => count > 15_000),
     counts.join(),
   );
-  assert.equal(sessionTable(sessions).of(0x800001e0e200000n)?.steps[0]?.kind, 'created');
+  assert.equal(sessionTable(sessions).get(0x800001e0e200000n)?.steps[0]?.kind, 'created');
 });
 
 it('a log that was rewritten after it was opened is read on the calling thread', async () => {

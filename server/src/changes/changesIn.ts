@@ -1,7 +1,7 @@
-import { timeOfDay, type WrittenTime, writtenTime } from './writtenTime.ts';
+import { timeOfDay, type NotedTime, findTimeInLine } from './writtenTime.ts';
 
 /** A change that an operator made, according to their notes: `systemctl restart irqbalance`. */
-export interface NotedChange extends WrittenTime {
+export interface NotedChange extends NotedTime {
   /** The host in the shell prompt. */
   readonly host?: string;
   /** The command, or the description from the notes. */
@@ -74,7 +74,7 @@ export function changesIn(text: string): NotedChange[] {
       add(shell.take(line, index, [heading, remark].filter(Boolean).join(': ')));
       return;
     }
-    const time = writtenTime(line);
+    const time = findTimeInLine(line);
     const title = HEADING.exec(line)?.[1]?.replace(/(?<![#\s])[#\s]+$/, '');
     if (title !== undefined) [heading, remark, countAboveHeading] = [title, '', found.length];
     if (time)
@@ -111,7 +111,7 @@ class TranscriptParser {
   #unit = '';
   #undatedCommands: ShellCommand[] = [];
   #reported: NotedChange[] = [];
-  #lastTime: WrittenTime | undefined;
+  #lastTime: NotedTime | undefined;
 
   /**
    * Takes the next line, and returns the changes whose time is now known. `fallback` describes a time that
@@ -134,7 +134,7 @@ class TranscriptParser {
       return [];
     }
     const since = ACTIVE.exec(line)?.[1];
-    const time = writtenTime(since ?? line);
+    const time = findTimeInLine(since ?? line);
     if (!time) return [];
     this.#lastTime = time;
     const hostField = this.#hostField();
@@ -170,7 +170,7 @@ class TranscriptParser {
     return this.#host === undefined ? {} : { host: this.#host };
   }
 
-  #isReported({ wall }: WrittenTime, changes: readonly NotedChange[]): boolean {
+  #isReported({ wall }: NotedTime, changes: readonly NotedChange[]): boolean {
     return [...this.#reported, ...changes].some((change) => Math.abs(change.wall - wall) <= SAME_CHANGE_MS);
   }
 }
@@ -179,7 +179,7 @@ class TranscriptParser {
  * Dates a command from the time in its prompt and the day of a nearby time. Without a time in the prompt, it
  * uses the nearby time.
  */
-function dateCommand({ timeOfDay, ...command }: ShellCommand, near: WrittenTime): NotedChange {
+function dateCommand({ timeOfDay, ...command }: ShellCommand, near: NotedTime): NotedChange {
   if (timeOfDay === undefined) return { ...near, ...command };
   const wall = Math.floor(near.wall / DAY) * DAY + timeOfDay;
   // The command may have run before midnight, and the output be from the next day.

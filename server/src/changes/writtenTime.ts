@@ -1,5 +1,5 @@
 /** A local time from notes or shell output. */
-export interface WrittenTime {
+export interface NotedTime {
   /** The wall clock, in ms as if it were UTC. */
   readonly wall: number;
   /** `CST` or `+0800`. Absent if the line has none. */
@@ -42,7 +42,7 @@ const FORMS: readonly {
  * Finds a valid time in a line, in a format that `date` prints. Undefined for log lines, which begin with
  * their timestamp.
  */
-export function writtenTime(line: string): WrittenTime | undefined {
+export function findTimeInLine(line: string): NotedTime | undefined {
   for (const { pattern, order } of FORMS) {
     const found = pattern.exec(line);
     if (!found) continue;

@@ -125,7 +125,7 @@ async function probeBinaryFile(
   );
   const withFileOffset = (record: LogRecord): LogRecord => ({
     ...record,
-    byteOffset: part.placeOf(record.byteOffset),
+    byteOffset: part.positionOf(record.byteOffset),
   });
   return {
     ...records,

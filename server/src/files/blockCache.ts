@@ -37,7 +37,7 @@ export class CachedBlock {
   }
 
   /** The records of a GC log, possibly without their details. */
-  collections(): readonly LogRecord[] {
+  gcRecords(): readonly LogRecord[] {
     const { block } = this;
     return (this.#gcRecords ??= recordsOf(block, this.#dialect, 0, block.starts.length, 'collections'));
   }
@@ -53,7 +53,7 @@ export class CachedBlock {
   }
 
   /** Finds the headers of the records that contain an ASCII text on any of their lines. */
-  headsWith(text: string): readonly number[] {
+  headersWith(text: string): readonly number[] {
     const existing = this.#headersByText.get(text);
     if (existing) return existing;
     const { bytes, starts } = this.block;

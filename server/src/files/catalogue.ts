@@ -5,7 +5,7 @@ import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { Bundles } from './archives/bundles.ts';
 import { notesLog } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
-import { isLog, type LogFile, openLogText, orDated, type Unusable } from './logFile.ts';
+import { isLog, type LogFile, openLogText, orGenericLog, type Unusable } from './logFile.ts';
 import { LogReader } from './logReader.ts';
 import { openLogFile } from './openLogFile.ts';
 import { viewThrough } from './slices/sliceView.ts';
@@ -42,7 +42,7 @@ export class LogCatalogue {
   async find(uri: string, bundles = this.bundles): Promise<LogFile | Unusable> {
     const slice = parseSliceUri(uri);
     if (slice) {
-      const log = orDated(await this.find(slice.source));
+      const log = orGenericLog(await this.find(slice.source));
       return isLog(log) ? viewThrough(log, slice) : log;
     }
     const pending = this.#pending.get(uri);

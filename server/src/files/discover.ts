@@ -58,7 +58,7 @@ export interface Discovery {
 }
 
 /** Whether a file name is that of an archive or compressed file. */
-export const isPacked = (name: string): boolean => BUNDLE_EXTENSION.test(name) && !isTcpmonArchive(name);
+export const isArchiveName = (name: string): boolean => BUNDLE_EXTENSION.test(name) && !isTcpmonArchive(name);
 
 /** The contents of one folder when it was listed, as paths. */
 export interface FolderListing {
@@ -95,7 +95,7 @@ export class Listings {
   readonly #cache = new Map<string, { readonly changedMs: number; readonly listing: FolderListing }>();
 
   /** Returns the current contents of a folder, or an empty listing if it cannot be listed. */
-  async of(folder: string): Promise<FolderListing> {
+  async get(folder: string): Promise<FolderListing> {
     const found = await tryStat(folder);
     const changedMs = found?.mtimeMs;
     const known = this.#cache.get(folder);
@@ -122,7 +122,7 @@ export async function discover(
   for (let files = 0; folders.length > 0 && files <= MAX_FILES;) {
     signal?.throwIfAborted();
     const next = folders.splice(-CONCURRENT_FOLDERS);
-    for (const listing of await mapConcurrently(next, CONCURRENT_FOLDERS, (path) => listings.of(path))) {
+    for (const listing of await mapConcurrently(next, CONCURRENT_FOLDERS, (path) => listings.get(path))) {
       found.push(listing);
       for (const inside of listing.folders) folders.push(inside);
       files += listing.files.length;
@@ -151,7 +151,7 @@ async function linksOutside(folder: string, links: readonly string[]): Promise<U
     if ((target + sep).startsWith(root + sep)) return [];
     const mayHoldLogs =
       /\.(?:log|out)\b/.test(basename(link)) ||
-      isPacked(basename(link)) ||
+      isArchiveName(basename(link)) ||
       (await tryStat(target))?.isDirectory();
     return mayHoldLogs
       ? [
@@ -172,7 +172,7 @@ async function linksOutside(folder: string, links: readonly string[]): Promise<U
 export async function discoverNearby(path: string, listings = new Listings()): Promise<Discovery> {
   const found: FolderListing[] = [];
   for (let folder = dirname(path); ; folder = dirname(folder)) {
-    found.push(await listings.of(folder));
+    found.push(await listings.get(folder));
     if (!isGeneric(folder) || dirname(folder) === folder) return mergeListings(found);
   }
 }
@@ -246,7 +246,7 @@ function classify(folder: string, entries: readonly Dirent[]): FolderListing {
     if (entry.isSymbolicLink() && !SKIPPED_FOLDERS.has(entry.name)) links.push(path);
     if (!entry.isFile()) continue;
     if (mayBeLog(entry.name)) files.push(path);
-    else if (isPacked(entry.name)) archives.push(path);
+    else if (isArchiveName(entry.name)) archives.push(path);
     else if (isNote(entry.name)) notes.push(path);
   }
   return { folder, files, archives, notes, folders, links };

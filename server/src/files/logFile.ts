@@ -44,10 +44,10 @@ export interface LogFile {
   /** For a log that has only uptimes: how it was dated, or why it could not be. See dating.ts. */
   readonly dating?: { readonly zone: ZoneSource } | { readonly refusal: string };
   /**
-   * Present if the log spans an hour that repeats in its time zone (see unfold.ts). With `isResolved`, its stamps
-   * are true time, whatever its lines say. `words` is appended to the reason for its time zone.
+   * Present if the log spans an hour that repeats in its time zone (see unfold.ts). With `isResolved`, its
+   * stamps are true time, whatever its lines say. `note` is appended to the reason for its time zone.
    */
-  readonly folds?: { readonly words: string; readonly isResolved: boolean };
+  readonly folds?: { readonly note: string; readonly isResolved: boolean };
   /** Stays equal while the file is unchanged. */
   readonly fingerprint: string;
   /** Calls `use` with the log's bytes. Rejects with an I/O error. */
@@ -146,7 +146,7 @@ export interface Unusable {
    * The same file as another program's log, if its lines have dates. It may show what happened around the
    * servers.
    */
-  readonly dated?: LogFile;
+  readonly genericLog?: LogFile;
   /** Set if it is evidence although it is not a log: zookeeper.out, dmesg. */
   readonly attachment?: Attachment;
   /** For a JSON or CSV export: the URI of the log in it, which is read instead. */
@@ -166,8 +166,8 @@ export function withoutReplaced(logs: readonly LogFile[]): LogFile[] {
 }
 
 /** Returns the file as another program's log if it is one, and otherwise unchanged. */
-export const orDated = (file: LogFile | Unusable): LogFile | Unusable =>
-  isLog(file) ? file : (file.dated ?? file);
+export const orGenericLog = (file: LogFile | Unusable): LogFile | Unusable =>
+  isLog(file) ? file : (file.genericLog ?? file);
 
 /** Describes a folder that could not be listed for lack of permission. */
 export const deniedFolder = (uri: string): Unusable => ({
@@ -248,7 +248,7 @@ export async function logOf(
       csv?.readAs ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
     );
   if (csv) return describeExport(csv);
-  const dated = datedLog(head);
+  const genericRecognition = datedLog(head);
   return {
     uri,
     problem: 'foreign',
@@ -257,9 +257,9 @@ export async function logOf(
       { uri, path: namingPath, read: access.read },
       head,
       verdict.refusals,
-      dated !== undefined,
+      genericRecognition !== undefined,
     ),
-    ...(dated && { dated: createLog(dated) }),
+    ...(genericRecognition && { genericLog: createLog(genericRecognition) }),
   };
 }
 

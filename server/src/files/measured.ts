@@ -60,7 +60,7 @@ async function read(
     await searchRecords(
       yieldingSource(source),
       log.dialect,
-      { texts, linesBehind: 0 },
+      { texts, continuationLines: 0 },
       (found) => {
         const record = found.record();
         const measured = record && measure.read(record);

@@ -23,7 +23,7 @@ export async function warningsWithin(
   const from = { byte: offsets[first] ?? 0, line: lines[first] ?? 0 };
   const wanted = {
     texts: LEVELS.slice(LEVELS.indexOf(minLevel)),
-    linesBehind: 1,
+    continuationLines: 1,
     from,
     to: offsets[last + 1] ?? log.size,
   };

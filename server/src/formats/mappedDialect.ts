@@ -21,7 +21,7 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
   delete base.hasUniformHeaders;
   delete base.levelAt;
   delete base.mayMatter;
-  delete base.sieve;
+  delete base.changeFilter;
   return {
     ...base,
     headerFinder(firstLine) {

@@ -38,7 +38,7 @@ export interface TcpSegment {
   /** The size of its payload. */
   readonly bytes: number;
   /** Whether its sender has a zero window. */
-  readonly isFull: boolean;
+  readonly hasZeroWindow: boolean;
   /** Whether it is a retransmission. */
   readonly isRetransmission: boolean;
   /** How it ends the connection, if it does. */

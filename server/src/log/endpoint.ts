@@ -71,7 +71,7 @@ export const isSameEndpoint = (endpoint: Endpoint, other: Endpoint): boolean =>
   endpoint.host === other.host && endpoint.port === other.port;
 
 /** `10.255.0.141:42652` or `[fe80::1]:5354`. */
-export const showEndpoint = ({ host, port }: Endpoint): string =>
+export const formatEndpoint = ({ host, port }: Endpoint): string =>
   host.includes(':') ? `[${compressIpv6(host)}]:${port}` : `${host}:${port}`;
 
 /** Compresses an IPv6 address by replacing the first longest run of zeros: `fe80::1`. */

@@ -156,7 +156,7 @@ export interface Dialect {
    * Creates a filter for the lines that pass {@link mayMatter}, which drops values that never change. The
    * first `minLines` lines of each group that was stored together are always kept.
    */
-  sieve?(minLines: number): ChangeFilter;
+  changeFilter?(minLines: number): ChangeFilter;
   /** Creates the state that one pass carries from section to section, such as the last value of a counter. */
   memory?(): object;
   /**
@@ -198,20 +198,20 @@ export interface HeaderFinder {
 
 /**
  * The shape of all header lines, so that a scan of gigabytes can match it directly. A byte order mark and
- * NULs may come first. Then follow `yyyy-MM-dd[T ]HH:mm:ss[,.]SSS`, optionally `bracket`…`]`, the text
- * `then`, and capital letters. All texts are ASCII, and at most 60 bytes each.
+ * NULs may come first. Then follow `yyyy-MM-dd[T ]HH:mm:ss[,.]SSS`, optionally `bracket`…`]`, the
+ * `separator`, and capital letters. All texts are ASCII, and at most 60 bytes each.
  */
 export interface HeaderShape {
   /** The beginning of the optional bracket: ` [myid:`. */
   readonly bracket: string;
   /** The maximum length of the bracket in bytes, including its beginning. */
   readonly bracketLimit: number;
-  readonly then: string;
+  readonly separator: string;
   /** How many capital letters must follow: the first ones of the level. */
   readonly capitals: number;
 }
 
-/** Selects the lines that one request needs. See {@link Dialect.sieve}. */
+/** Selects the lines that one request needs. See {@link Dialect.changeFilter}. */
 export interface ChangeFilter {
   /**
    * Takes the next header line `bytes[start, end)` in file order, with its stamp. The bytes must not change

@@ -30,7 +30,7 @@ export type SessionStepKind =
 export interface TenureMark {
   readonly side: 'after' | 'before';
   /** The record's text, short enough to quote. */
-  readonly words: string;
+  readonly text: string;
 }
 
 /** The sessions on one line, and what happens to them. */

@@ -113,7 +113,7 @@ class Side<Segment extends TimedSegment> {
   }
 
   addSent(segment: Segment): void {
-    const { at, bytes, isRetransmission, ends, isFull } = segment;
+    const { at, bytes, isRetransmission, ends, hasZeroWindow } = segment;
     const gap = this.#gap;
     if (bytes > 0 && !isRetransmission) {
       this.#endGap(segment);
@@ -124,16 +124,16 @@ class Side<Segment extends TimedSegment> {
     else {
       gap.acks.push(segment);
       // A zero window shows data that the process has not read.
-      if (isFull) gap.replyDueSince ??= at;
+      if (hasZeroWindow) gap.replyDueSince ??= at;
     }
   }
 
   addReceived(segment: Segment): void {
-    const { at, bytes, isRetransmission, ends, isFull } = segment;
+    const { at, bytes, isRetransmission, ends, hasZeroWindow } = segment;
     const gap = this.#gap;
     if (!gap) return;
     gap.otherSeenAt = at;
-    if (isFull) gap.isBlocked = true;
+    if (hasZeroWindow) gap.isBlocked = true;
     if (bytes > 0 && isRetransmission) addRetransmission(gap, segment);
     else if (bytes > 0) gap.retryingSince?.delete(segment.from);
     if (bytes > 0 && gap.closedAt === undefined && at - gap.last.at >= IN_FLIGHT_MS) gap.replyDueSince ??= at;

@@ -27,7 +27,7 @@ const OFFSETS_BY_ABBREVIATION: Readonly<Record<string, readonly number[]>> = {
  * Returns the UTC offsets that a time zone such as `CST` or `+08` may mean, in minutes. Empty if it is
  * unknown.
  */
-export function meaningsOfZone(zone = ''): readonly number[] {
+export function possibleOffsetsOf(zone = ''): readonly number[] {
   const [, sign, hours, minutes = '0'] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
   if (sign !== undefined) return [(sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))];
   return OFFSETS_BY_ABBREVIATION[zone] ?? [];
@@ -37,7 +37,7 @@ export function meaningsOfZone(zone = ''): readonly number[] {
  * Returns the UTC offset of a time zone abbreviation or offset, in minutes. The logs' offset decides if it is
  * ambiguous or unknown.
  */
-export function minutesOf(zone: string | undefined, logsOffset: number): number {
-  const meanings = meaningsOfZone(zone);
+export function resolveOffsetMinutes(zone: string | undefined, logsOffset: number): number {
+  const meanings = possibleOffsetsOf(zone);
   return meanings.includes(logsOffset) ? logsOffset : (meanings[0] ?? logsOffset);
 }

@@ -2,13 +2,13 @@ import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { LineSource } from '../features/document/lineSource.ts';
 import type { OpenTexts } from '../files/catalogue.ts';
-import { isFromOtherProgram, isLog, type LogFile, orDated } from '../files/logFile.ts';
+import { isFromOtherProgram, isLog, type LogFile, orGenericLog } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
 import type { Clock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
-import { within } from '../reading/promises.ts';
+import { waitUpTo } from '../reading/promises.ts';
 import { datedAs, type DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -94,7 +94,7 @@ export async function documentInLog(
   const slice = parseSliceUri(uri);
   const catalogued = await workspace.catalogue.find(slice?.source ?? uri);
   // Nor are they answered for another program's log, which counts only in requests about a line.
-  const file = line === undefined ? catalogued : orDated(catalogued);
+  const file = line === undefined ? catalogued : orGenericLog(catalogued);
   if (!isLog(file)) return undefined;
   if (file.quoted) return excerptAt(file, source, line ?? 0);
   const log = line === undefined ? file : await partAt(file, line + (slice?.fromLine ?? 0));
@@ -135,7 +135,7 @@ export async function withClock(
 /** Finds the clock of another program's log, which may depend on the servers' clocks. */
 async function otherProgramWithClock(log: LogFile, snapshot: Snapshot): Promise<DatedLog | undefined> {
   if (!isFromOtherProgram(log)) return undefined;
-  await within(CLOCK_WAIT_MS, snapshot.ensemble());
+  await waitUpTo(CLOCK_WAIT_MS, snapshot.ensemble());
   return datedAs(log, await snapshot.dateOtherLogs());
 }
 

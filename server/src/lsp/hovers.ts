@@ -8,7 +8,7 @@ import { copyFilterLink, copyLink, correlateLink } from '../features/text/markdo
 import { plainText, tablesAsLists } from '../features/text/plainText.ts';
 import { parseSliceUri } from '../protocol/documentUris.ts';
 import type { Incident, Problem } from '../protocol/incidents.ts';
-import { within } from '../reading/promises.ts';
+import { waitUpTo } from '../reading/promises.ts';
 import type { Context } from './context.ts';
 import { type DocumentInLog, documentInLog, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
@@ -35,7 +35,7 @@ async function explainAt(editor: Editor, { textDocument, position }: HoverParams
   if (located.token.kind === 'session')
     return sessionHover(editor, document, { ...position, requestedAt }, located.token.id);
   const popup = hasLinks ? { copyLink } : undefined;
-  const cause = await within(CAUSE_WAIT_MS, causeAt(editor, document, located, position));
+  const cause = await waitUpTo(CAUSE_WAIT_MS, causeAt(editor, document, located, position));
   // A hover that does not depend on the time zone, such as on a class name, need not wait for the other logs.
   const zoneIndependent = zoneIndependentHover(
     withCauseExplanation(located, cause, hasLinks),

@@ -1,4 +1,4 @@
-import { within } from '../reading/promises.ts';
+import { waitUpTo } from '../reading/promises.ts';
 
 /** How long a late answer may be used for a repeated request, in ms. */
 const MAX_AGE_MS = 30_000;
@@ -34,7 +34,7 @@ export class LateAnswers<Answer extends object> {
     const current = previous && previous.endedAt === undefined ? previous : startWork(key, work, previous);
     this.#last = current;
     try {
-      const answer = await within(ms, current.result);
+      const answer = await waitUpTo(ms, current.result);
       if (answer) return answer;
     } finally {
       if (current.endedAt !== undefined && this.#last === current) this.#last = undefined;

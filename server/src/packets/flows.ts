@@ -1,4 +1,4 @@
-import { parseEndpoint, showEndpoint } from '../log/endpoint.ts';
+import { parseEndpoint, formatEndpoint } from '../log/endpoint.ts';
 import { isElectionPort, isQuorumPort } from '../log/ports.ts';
 import { ElectionReader } from './election.ts';
 import type { FrameReader } from './frames.ts';
@@ -170,7 +170,7 @@ export function endpointText(address: Uint8Array, port: number): string {
   if (address.length === 4) return `${address.join('.')}:${port}`;
   const groups = Array.from({ length: 8 }, (_, group) => u16(address, 2 * group).toString(16)).join(':');
   const endpoint = parseEndpoint(`[${groups}]:${port}`);
-  return endpoint ? showEndpoint(endpoint) : `[${groups}]:${port}`;
+  return endpoint ? formatEndpoint(endpoint) : `[${groups}]:${port}`;
 }
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);

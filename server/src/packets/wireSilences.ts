@@ -40,7 +40,15 @@ export async function wireSilences(
       const { from, to, isRetransmission, isDuplicate } = flow;
       const at = frame.seconds * 1000 + frame.micros / 1000;
       if (!isDuplicate)
-        finder.add({ from, to, at, bytes: length, isFull: window === 0 && !ends, isRetransmission, ends });
+        finder.add({
+          from,
+          to,
+          at,
+          bytes: length,
+          hasZeroWindow: window === 0 && !ends,
+          isRetransmission,
+          ends,
+        });
       return false;
     },
     control,

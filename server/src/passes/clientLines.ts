@@ -9,7 +9,7 @@ import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import type { Pass } from './pass.ts';
 
 /** A client line with its position and time. */
-export interface PlacedClientLine extends ParsedClientLine {
+export interface DatedClientLine extends ParsedClientLine {
   /** 0-based. */
   readonly line: number;
   /** The timestamp of its record. */
@@ -19,7 +19,7 @@ export interface PlacedClientLine extends ParsedClientLine {
 /** The facts in an application's log about its ZooKeeper client. */
 export interface ClientLines {
   /** In file order; the newest ones if there are too many. */
-  readonly lines: readonly PlacedClientLine[];
+  readonly lines: readonly DatedClientLine[];
   /** The timestamp of the last line that was dropped because there are too many. */
   readonly droppedUntil?: Stamp | undefined;
   /** The timestamp of the log's last record. Absent if the log has no client lines. */
@@ -45,7 +45,7 @@ async function readClientLines(
 ): Promise<ClientLines> {
   const { clients } = dialect;
   if (!clients) return { lines: [] };
-  const lines: PlacedClientLine[] = [];
+  const lines: DatedClientLine[] = [];
   const yielder = new Yielder(control);
   const failedRequests = new Map<string, number>();
   let [lastLine, ambiguousCount] = [-1, 0];
@@ -105,7 +105,7 @@ function lineEnd(bytes: Uint8Array, from: number): number {
 const portOf = (address: string): string => address.slice(address.lastIndexOf(':'));
 
 /** Keeps an ambiguous line only if its library is in the log, and its port is one that led to a session. */
-function withoutUnrelated(lines: readonly PlacedClientLine[]): PlacedClientLine[] {
+function withoutUnrelated(lines: readonly DatedClientLine[]): DatedClientLine[] {
   const libraries = new Set(lines.flatMap(({ isAmbiguous, library }) => (isAmbiguous ? [] : [library])));
   if (libraries.size > 0) libraries.add(undefined);
   if (libraries.has('Java')) libraries.add('Curator');

@@ -16,8 +16,8 @@ export interface FoundRoleChange {
 
 /** Lost connections to other servers, in columns, because a log may have very many. */
 export interface LostPeers {
-  /** The other server's id. */
-  readonly of: Float64Array;
+  /** The ids of the other servers. */
+  readonly serverIds: Float64Array;
   readonly stamps: Float64Array;
   readonly lines: Float64Array;
 }
@@ -25,7 +25,7 @@ export interface LostPeers {
 /** The address from which another server connected. */
 export interface IncomingPeer {
   /** Its id, if the record gives it. */
-  readonly of: number | undefined;
+  readonly serverId: number | undefined;
   readonly address: string;
   readonly line: number;
 }
@@ -46,20 +46,21 @@ const MAX_SEARCHED_ADDRESSES = 100;
 export class RoleChangeCollector {
   readonly #changes: FoundRoleChange[] = [];
   readonly #peerAddresses: IncomingPeer[] = [];
-  readonly #lost = { of: [] as number[], stamps: [] as number[], lines: [] as number[] };
+  readonly #lost = { serverIds: [] as number[], stamps: [] as number[], lines: [] as number[] };
   #filter = new RoleChangeFilter();
 
   add(found: FoundRoleChange): void {
     const { change, stamp, line } = found;
     if (change.kind === 'lost-peer') this.#addLostPeer(change.serverId, stamp, line);
     else if (change.kind === 'lost-learner') {
-      const of = this.#peerAddresses
+      const serverId = this.#peerAddresses
         .slice(-MAX_SEARCHED_ADDRESSES)
-        .findLast((peer) => peer.address === change.address && peer.of !== undefined)?.of;
-      if (of !== undefined) this.#addLostPeer(of, stamp, line);
+        .findLast((peer) => peer.address === change.address && peer.serverId !== undefined)?.serverId;
+      if (serverId !== undefined) this.#addLostPeer(serverId, stamp, line);
     } else if (change.kind === 'met-peer') {
-      const { serverId: of, address, shows } = change;
-      if (this.#peerAddresses.length < MAX_PEER_ADDRESSES) this.#peerAddresses.push({ of, address, line });
+      const { serverId, address, shows } = change;
+      if (this.#peerAddresses.length < MAX_PEER_ADDRESSES)
+        this.#peerAddresses.push({ serverId, address, line });
       if (shows) this.add({ ...found, change: { kind: 'shows', role: shows } });
     } else if (!Number.isFinite(stamp) || this.#filter.isNew(change)) this.#changes.push(found);
   }
@@ -70,17 +71,21 @@ export class RoleChangeCollector {
   }
 
   finish(): CollectedRoleChanges {
-    const { of, stamps, lines } = this.#lost;
+    const { serverIds, stamps, lines } = this.#lost;
     return {
       changes: this.#changes,
       peerAddresses: this.#peerAddresses,
-      lost: { of: new Float64Array(of), stamps: new Float64Array(stamps), lines: new Float64Array(lines) },
+      lost: {
+        serverIds: new Float64Array(serverIds),
+        stamps: new Float64Array(stamps),
+        lines: new Float64Array(lines),
+      },
     };
   }
 
-  #addLostPeer(of: number, stamp: number, line: number): void {
+  #addLostPeer(serverId: number, stamp: number, line: number): void {
     if (!Number.isFinite(stamp)) return;
-    this.#lost.of.push(of);
+    this.#lost.serverIds.push(serverId);
     this.#lost.stamps.push(stamp);
     this.#lost.lines.push(line);
   }

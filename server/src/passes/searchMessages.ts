@@ -63,7 +63,7 @@ export async function searchMessages(
     const active = searches;
     const wanted = {
       texts: needles,
-      linesBehind: MAX_TRACE_LINES,
+      continuationLines: MAX_TRACE_LINES,
       from: { byte: from, line },
       to,
       isInTrace: (index: number) => active[index]?.isInTrace === true,

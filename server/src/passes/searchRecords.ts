@@ -13,7 +13,7 @@ export interface WantedLines {
   /** ASCII texts. Each wanted line contains one. */
   readonly texts: readonly string[];
   /** How many lines after the header line its record also needs. */
-  readonly linesBehind: number;
+  readonly continuationLines: number;
   /**
    * Where to start, and the 0-based line that starts there. Without a line, the byte may be within a line,
    * and lines are counted from there.
@@ -40,10 +40,10 @@ export async function searchRecords(
   visit: (found: FoundHeader) => unknown,
   control: TaskControl = {},
 ): Promise<{ readonly byte: number; readonly line: number }> {
-  const { texts, linesBehind, from = { byte: 0, line: 0 }, to = file.size, isInTrace } = wanted;
+  const { texts, continuationLines, from = { byte: 0, line: 0 }, to = file.size, isInTrace } = wanted;
   const { byte, line: firstLine } = from;
   const source = dialect.isColoured ? withoutColours(file) : file;
-  const found = new FoundHeader(source, dialect, linesBehind);
+  const found = new FoundHeader(source, dialect, continuationLines);
   let lastLine = -1;
   let visited = 0;
   const { to: end, lineEnds } = await findText(
@@ -109,17 +109,17 @@ export class FoundHeader {
   texts: readonly number[] = [];
   readonly #source: ByteSource;
   readonly #dialect: Dialect;
-  readonly #linesBehind: number;
+  readonly #continuationLines: number;
   /** The last few records for each text. Logs repeat many messages. */
   readonly #recent = new Map<number, CachedRecord[]>();
   #bytes: Uint8Array = new Uint8Array(0);
   #bufferOffset = 0;
   #loaded: BufferedBytes | undefined;
 
-  constructor(source: ByteSource, dialect: Dialect, linesBehind: number) {
+  constructor(source: ByteSource, dialect: Dialect, continuationLines: number) {
     this.#source = source;
     this.#dialect = dialect;
-    this.#linesBehind = linesBehind;
+    this.#continuationLines = continuationLines;
   }
 
   /**
@@ -191,7 +191,7 @@ export class FoundHeader {
         {
           record,
           bytes: this.#bytes.slice(position + STAMP_BYTES, section.end),
-          endsAtNextRecord: section.lines.length <= this.#linesBehind,
+          endsAtNextRecord: section.lines.length <= this.#continuationLines,
         },
         ...recent.slice(0, MAX_CACHED - 1),
       ]);
@@ -229,7 +229,7 @@ export class FoundHeader {
     const stamps: number[] = [];
     const limit = Math.min(bytes.length, position + MAX_RECORD_BYTES);
     let start = position;
-    for (let lineCount = 0; start < limit && lineCount <= this.#linesBehind;) {
+    for (let lineCount = 0; start < limit && lineCount <= this.#continuationLines;) {
       const lineFeed = bytes.indexOf(LF, start);
       const next = lineFeed < 0 || lineFeed > limit ? limit : lineFeed;
       const end = next > start && bytes[next - 1] === CR ? next - 1 : next;

@@ -34,7 +34,7 @@ async function readMessages(
   await searchRecords(
     source,
     dialect,
-    { texts, linesBehind: 2 },
+    { texts, continuationLines: 2 },
     (found) => {
       const isFrequent = found.texts.every((index) => index >= rare.length);
       const record = isFrequent && frequentLeft-- <= 0 ? undefined : found.record();

@@ -38,7 +38,7 @@ export interface SessionTable {
   readonly isCut: boolean;
   /** The times of the earliest and latest line that names a session. Undefined if none has a time. */
   readonly span: { readonly from: Stamp; readonly to: Stamp } | undefined;
-  of(id: bigint): SessionInLog | undefined;
+  get(id: bigint): SessionInLog | undefined;
   /**
    * Returns the timestamp of the first line that names a session. `position` is the index of its id in
    * {@link ids}.
@@ -122,7 +122,7 @@ class ColumnarSessionTable implements SessionTable {
     return from <= to ? { from: stamp(from), to: stamp(to) } : undefined;
   }
 
-  of(id: bigint): SessionInLog | undefined {
+  get(id: bigint): SessionInLog | undefined {
     const index = binarySearch(this.ids.all, id);
     if (index < 0) return undefined;
     const steps: DatedStep[] = [];

@@ -30,7 +30,7 @@ async function readWarningTimes(
   await searchRecords(
     source,
     dialect,
-    { texts: LEVELS, linesBehind: 0 },
+    { texts: LEVELS, continuationLines: 0 },
     (found) => {
       if (remaining <= 0) return;
       const { level, stamp } = found.record() ?? {};

@@ -26,7 +26,7 @@ export async function mapConcurrently<Item, Result>(
  * Waits up to `ms` for work, and returns undefined if it takes longer. The work then continues. Rejects if
  * the work fails during the wait.
  */
-export async function within<Result>(
+export async function waitUpTo<Result>(
   ms: number,
   work: Promise<Result> | undefined,
 ): Promise<Result | undefined> {

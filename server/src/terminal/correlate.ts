@@ -6,7 +6,7 @@ import { withMembers } from '../correlation/members.ts';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import { correlateInEnsemble, withWhatHappenedAround } from '../features/correlate/correlateInEnsemble.ts';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
-import { isPacked } from '../files/discover.ts';
+import { isArchiveName } from '../files/discover.ts';
 import { isLog } from '../files/logFile.ts';
 import { parseIso } from '../log/zone.ts';
 import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
@@ -98,7 +98,7 @@ function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | u
     ...paths.map((path) => resolve(path)).filter((path) => path.endsWith(`/${name}`)),
   ];
   const onDisk = candidates.find((candidate) => existsSync(candidate) && statSync(candidate).isFile());
-  const archivePaths = paths.filter((path) => isPacked(path)).map((path) => `${resolve(path)}!/${name}`);
+  const archivePaths = paths.filter((path) => isArchiveName(path)).map((path) => `${resolve(path)}!/${name}`);
   const inArchives = [...candidates, ...archivePaths].filter((candidate) =>
     parseBundleUri(uriOfPath(candidate)),
   );

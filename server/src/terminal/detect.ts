@@ -113,7 +113,7 @@ const clockOfOtherProgram = async (snapshot: Snapshot, log: LogFile): Promise<Cl
 async function detectNonText(file: string): Promise<Detection | undefined> {
   const log = await openLogFile(pathToFileURL(file).href);
   if (!isLog(log))
-    return log.isKnown || (log.attachment && !log.dated) ? { ...nonLogDetection(log), file } : undefined;
+    return log.isKnown || (log.attachment && !log.genericLog) ? { ...nonLogDetection(log), file } : undefined;
   const { format, confidence, reason, dialect } = log.recognition;
   if (log.quoted) {
     const logs = (log.parts ?? []).map(({ uri, recognition }) => ({

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
 import { LogCatalogue } from '../files/catalogue.ts';
-import { isPacked } from '../files/discover.ts';
+import { isArchiveName } from '../files/discover.ts';
 import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
 import { HEAD_BYTES, headOf } from '../formats/detect.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
@@ -12,7 +12,7 @@ import { filesUnder, uriOfPath } from './expandPaths.ts';
 
 /** Detects the files in an archive, or one of them. Returns undefined for any other path. */
 export async function detectInArchive(path: string, settings: Settings): Promise<Detection[] | undefined> {
-  if (!isPacked(basename(path)) && !parseBundleUri(uriOfPath(path))) return undefined;
+  if (!isArchiveName(basename(path)) && !parseBundleUri(uriOfPath(path))) return undefined;
   const catalogue = new LogCatalogue();
   const { uris, unusable } = await filesUnder(path, catalogue.bundles);
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));

@@ -2,9 +2,9 @@ import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { leftOut, logsInside, notOpenedText } from '../files/archives/bundleDiscovery.ts';
+import { skippedArchives, findLogsInArchives, notOpenedText } from '../files/archives/bundleDiscovery.ts';
 import type { Bundles } from '../files/archives/bundles.ts';
-import { expandPath, isPacked } from '../files/discover.ts';
+import { expandPath, isArchiveName } from '../files/discover.ts';
 import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts';
 import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
@@ -65,8 +65,8 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
   ).catch((error: unknown) => {
     throw new UsageError(`${path}: ${readingProblem(error)}`);
   });
-  const isNamedArchive = bundlePath !== undefined || (uris[0] === uri && isPacked(basename(path)));
-  const inside = await logsInside(
+  const isNamedArchive = bundlePath !== undefined || (uris[0] === uri && isArchiveName(basename(path)));
+  const inside = await findLogsInArchives(
     bundles,
     isNamedArchive ? { named: uris } : { named: [], others: archives },
   );
@@ -77,6 +77,6 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     unusable: [...inside.unusable, ...deniedFolders.map(deniedFolder)],
     notes,
     isTruncated,
-    leftOut: [...leftOut(inside), ...links],
+    leftOut: [...skippedArchives(inside), ...links],
   };
 }

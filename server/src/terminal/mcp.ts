@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { ask } from '../features/assistants/ask.ts';
 import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { tools } from '../features/assistants/tools.ts';
-import { isPacked } from '../files/discover.ts';
+import { isArchiveName } from '../files/discover.ts';
 import { FileNames } from '../workspace/fileNames.ts';
 import { Workspace } from '../workspace/workspace.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -51,7 +51,11 @@ function workspaceOf(paths: readonly string[]): Workspace {
   const entries = paths.map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat) throw new UsageError(`mcp: ${path}: no such file or folder`);
-    return { uri: pathToFileURL(resolve(path)).href, isFolder: stat.isDirectory(), isPacked: isPacked(path) };
+    return {
+      uri: pathToFileURL(resolve(path)).href,
+      isFolder: stat.isDirectory(),
+      isPacked: isArchiveName(path),
+    };
   });
   workspace.folders = entries.filter(({ isFolder }) => isFolder).map(({ uri }) => uri);
   const files = entries.filter(({ isFolder }) => !isFolder);

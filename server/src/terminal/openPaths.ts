@@ -91,7 +91,10 @@ export async function openPaths(
   const named = logFiles.length === 0 ? unusable : unusable.filter(({ problem }) => problem === 'unreadable');
   const unread = unreadAmong([...foreign, ...named], leftOut, named);
   const parts = withoutReplaced(logFiles).flatMap((log) => log.parts ?? [log]);
-  const others = [...parts.filter(isFromOtherProgram), ...foreign.flatMap(({ dated }) => dated ?? [])];
+  const others = [
+    ...parts.filter(isFromOtherProgram),
+    ...foreign.flatMap(({ genericLog }) => genericLog ?? []),
+  ];
   for (const offset of settings.offsets) checkOffsetMatchesLog(offset, [...logFiles, ...others]);
   const nearbyFiles = await catalogue.findAll([...new Set(nearbyUris)].filter((uri) => !logs.has(uri)));
   const foreignUris = new Set(foreign.map(({ uri }) => uri));

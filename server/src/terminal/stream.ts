@@ -14,7 +14,7 @@ import {
 import { type Clock, localClock, utcClock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import { systemZone } from '../log/zone.ts';
-import { within } from '../reading/promises.ts';
+import { waitUpTo } from '../reading/promises.ts';
 import { sectionOf } from '../reading/records/block.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
 import { bytesSource } from '../reading/source/byteSource.ts';
@@ -100,7 +100,7 @@ class PeekableStream {
   async peek(bytes: number, pauseMs?: number): Promise<Buffer> {
     while (this.#size < bytes && !this.hasEnded) {
       this.#next ??= this.#chunks.next();
-      const next = await (pauseMs === undefined ? this.#next : within(pauseMs, this.#next));
+      const next = await (pauseMs === undefined ? this.#next : waitUpTo(pauseMs, this.#next));
       if (!next) break;
       this.#next = undefined;
       if (next.done) this.hasEnded = true;

@@ -4,7 +4,7 @@ import type { Unusable } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
 import { type Instant, instant } from '../log/instant.ts';
-import { minutesOf } from '../log/writtenZone.ts';
+import { resolveOffsetMinutes } from '../log/writtenZone.ts';
 import { offsetMinutes } from '../log/zone.ts';
 import { readText, readTextHead } from '../reading/text/decodeText.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -31,7 +31,7 @@ export async function notedChanges({ notes, foreign }: Snapshot, zone: string): 
   const changes: DatedChange[] = [];
   const add = (uri: string, noted: readonly NotedChange[]): void => {
     for (const { wall, zone: statedZone, ...change } of noted) {
-      const minutes = minutesOf(statedZone, offsetMinutes(zone, wall));
+      const minutes = resolveOffsetMinutes(statedZone, offsetMinutes(zone, wall));
       changes.push({ ...change, uri, at: instant(wall - minutes * 60_000) });
     }
   };
@@ -44,8 +44,8 @@ const cachedTranscript = cached(({ uri }: Unusable) => readTranscript(uri).catch
 
 /** Returns the changes in a non-log file, if it is a shell transcript. */
 function inTranscript(file: Unusable): Promise<readonly NotedChange[]> {
-  const { uri, dated, isKnown } = file;
-  if (dated || isKnown || !uri.startsWith('file:')) return Promise.resolve([]);
+  const { uri, genericLog, isKnown } = file;
+  if (genericLog || isKnown || !uri.startsWith('file:')) return Promise.resolve([]);
   return cachedTranscript(file);
 }
 

@@ -5,7 +5,7 @@ import type { LogReader } from '../files/logReader.ts';
 import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
-import { mapConcurrently, within } from '../reading/promises.ts';
+import { mapConcurrently, waitUpTo } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { findApplications } from './clients/findApplications.ts';
 import { withClients } from './clients/withClients.ts';
@@ -146,7 +146,10 @@ export class Snapshot {
     this.notes = [...new Set([...notes, ...this.#notesFiles.map(({ uri }) => uri)])];
     this.isCut = isCut;
     this.foreign = unusable.filter(({ problem }) => problem === 'foreign');
-    const others = [...all.filter(isFromOtherProgram), ...this.foreign.flatMap(({ dated }) => dated ?? [])];
+    const others = [
+      ...all.filter(isFromOtherProgram),
+      ...this.foreign.flatMap(({ genericLog }) => genericLog ?? []),
+    ];
     this.others = context.settings.otherLogs ? [...new Set(others)] : [];
     this.skippedNote = skippedNote;
     this.leftOut = leftOut;
@@ -249,7 +252,7 @@ export class Snapshot {
     if (this.#hasManyLogs && this.#dated && this.#dated.basis.servers === servers) return this.#dated.logs;
     this.#dating ??= this.dated().finally(() => (this.#dating = undefined));
     return (
-      (await within(timeoutMs, this.#dating)) ??
+      (await waitUpTo(timeoutMs, this.#dating)) ??
       this.#dated?.logs ??
       datedLogs(this.logs, this.settings, { servers, errors: this.#servers.clockErrors, datesUptimes: false })
     );

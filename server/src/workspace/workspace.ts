@@ -1,8 +1,8 @@
 import { basename, sep } from 'node:path';
 import {
-  leftOut,
+  skippedArchives,
   type LogsInArchives,
-  logsInside,
+  findLogsInArchives,
   notOpenedText,
 } from '../files/archives/bundleDiscovery.ts';
 import { LogCatalogue, type OpenTexts } from '../files/catalogue.ts';
@@ -12,7 +12,7 @@ import { deniedFolder, isFromOtherProgram, type LogFile } from '../files/logFile
 import type { LogReader } from '../files/logReader.ts';
 import { fileOf } from '../files/partAt.ts';
 import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
-import { within } from '../reading/promises.ts';
+import { waitUpTo } from '../reading/promises.ts';
 import { LatestSnapshot } from './latestSnapshot.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
 import { type FilesSeen, type KnownServers, Snapshot, type SnapshotContext } from './snapshot.ts';
@@ -115,7 +115,8 @@ export class Workspace {
     const bundles =
       openedArchives.length + foundArchives.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
     const inside =
-      bundles && (await logsInside(bundles, { named: openedArchives, others: foundArchives }, { signal }));
+      bundles &&
+      (await findLogsInArchives(bundles, { named: openedArchives, others: foundArchives }, { signal }));
     const uris = distinct(walkedUris, siblings.uris, inside?.uris ?? [], this.openUris, [uri]);
     this.#checkFileLimit(uris.length);
     // Load these first: they provide the requested log's time zone to answers that cannot wait for all files.
@@ -132,7 +133,10 @@ export class Workspace {
       notes: distinct(notes, siblings.notes),
       isCut: isTruncated,
       skippedNote: inside ? this.#describeSkipped(inside) : '',
-      leftOut: [...(inside ? leftOut(inside) : []), ...links.filter((link) => !uris.includes(link.uri))],
+      leftOut: [
+        ...(inside ? skippedArchives(inside) : []),
+        ...links.filter((link) => !uris.includes(link.uri)),
+      ],
     });
     if (this.#hasManyFiles) this.#latest.offer(snapshot);
     return snapshot;
@@ -171,7 +175,7 @@ export class Workspace {
     const scan = shared?.settings === this.settings ? shared : this.#beginScan(uri, target);
     // A scan of thousands of files that exceeded one request's timeout will exceed the next one's too.
     const waited = this.#hasManyFiles ? performance.now() - scan.startedAt : 0;
-    const snapshot = await within(MAX_WAIT_MS - waited, scan.snapshot).catch((error: unknown) => {
+    const snapshot = await waitUpTo(MAX_WAIT_MS - waited, scan.snapshot).catch((error: unknown) => {
       if (error instanceof TooManyFiles) throw error;
     });
     // The log has changed since the shared scan began.

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { LogFile } from '../../files/logFile.ts';
 import { cachedByKey } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
-import { type Endpoint, isSameEndpoint, showEndpoint } from '../../log/endpoint.ts';
+import { type Endpoint, isSameEndpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -138,7 +138,7 @@ function peersOf(answers: readonly LogSockets[], end: Endpoint): Endpoint[] {
   for (const { sockets } of answers) {
     for (const { local, peer } of sockets.series) {
       const other = isSameEndpoint(local, end) ? peer : local;
-      peers.set(showEndpoint(other), other);
+      peers.set(formatEndpoint(other), other);
     }
   }
   return [...peers.values()];
@@ -223,8 +223,8 @@ async function readSocketsCached(
 ): Promise<MeasuredSockets | undefined> {
   const { end, peer, window } = question;
   const key = [
-    showEndpoint(end),
-    peer ? showEndpoint(peer) : '',
+    formatEndpoint(end),
+    peer ? formatEndpoint(peer) : '',
     window.from,
     window.to,
     clock.offsetMs,

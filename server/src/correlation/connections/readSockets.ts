@@ -6,7 +6,7 @@ import {
   isSameEndpoint,
   printedEndpoint,
   printedHost,
-  showEndpoint,
+  formatEndpoint,
 } from '../../log/endpoint.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type Instant, type Interval, stamp as stampOf } from '../../log/instant.ts';
@@ -156,7 +156,7 @@ class SocketReader {
     this.#exported.add(second);
     if (local) this.#hosts.add(local.host);
     if (!local || !peer || !this.#isWanted(local, peer)) return;
-    const key = `${showEndpoint(local)} ${showEndpoint(peer)}`;
+    const key = `${formatEndpoint(local)} ${formatEndpoint(peer)}`;
     const existing = this.#series.get(key);
     if (!existing && this.#series.size >= MAX_SERIES) {
       this.#skipped.add(key);

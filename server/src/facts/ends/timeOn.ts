@@ -1,7 +1,7 @@
 import { localClock } from '../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../log/instant.ts';
 import { monthNamed } from '../../log/monthNames.ts';
-import { meaningsOfZone } from '../../log/writtenZone.ts';
+import { possibleOffsetsOf } from '../../log/writtenZone.ts';
 import type { AttachedFile, RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 
@@ -33,7 +33,7 @@ export function parseLineTime(
   if (Number.isFinite(absolute)) return instant(absolute - offsetMs);
   const parsed = wallClockIn(text, span?.to ?? Date.now());
   if (!parsed) return undefined;
-  const inUtc = meaningsOfZone(parsed.zone).map((minutes) => parsed.wall - minutes * MINUTE_MS);
+  const inUtc = possibleOffsetsOf(parsed.zone).map((minutes) => parsed.wall - minutes * MINUTE_MS);
   const byOwnZone = inUtc.map((ms) => instant(ms - offsetMs));
   if (!clock) return byOwnZone[0] ?? instant(parsed.wall);
   const asInLog = (wall: number): Instant => localClock(clock.zone, offsetMs).toInstant(stamp(wall));

@@ -60,7 +60,7 @@ const isStandalone = ({ roleChanges }: LogFacts): boolean =>
 
 const hasLostLink = ({ roleChanges, peerAddresses, lost }: LogFacts): boolean =>
   peerAddresses.length > 0 ||
-  lost.of.length > 0 ||
+  lost.serverIds.length > 0 ||
   roleChanges.some(({ change }) => change.kind === 'lost' && change.role !== undefined);
 
 function endsAtLoss({ roleChanges, last }: LogFacts): boolean {

@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cachedByKey } from '../../log/cached.ts';
 import type { TcpSegment } from '../../log/connection.ts';
-import { type Endpoint, showEndpoint } from '../../log/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type DatedSegment, readSegments } from './readSegments.ts';
@@ -50,7 +50,7 @@ export async function connectionHistory(
     if (segments.length > (best?.segments.length ?? 0)) best = { log: capture.log, segments };
   }
   if (!best) return undefined;
-  const end = showEndpoint(query.end);
+  const end = formatEndpoint(query.end);
   const others = new Set(best.segments.map(({ from, to }) => (from === end ? to : from)));
   const [other, ...more] = others;
   if (other === undefined || more.length > 0) return undefined;
@@ -76,7 +76,7 @@ function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant)
     ...(last ? { last } : {}),
     ...(next ? { next } : {}),
     ackCount: acks.length,
-    zeroWindowCount: acks.filter(({ isFull }) => isFull).length,
+    zeroWindowCount: acks.filter(({ hasZeroWindow }) => hasZeroWindow).length,
     retransmissionCount: sentSegments.filter(({ isRetransmission }) => isRetransmission).length,
   };
 }
@@ -84,7 +84,7 @@ function sideOf(end: string, segments: readonly DatedSegment[], moment: Instant)
 const cache = cachedByKey<DatedSegment[]>();
 
 function cachedSegments(capture: DatedLog, { end, peer, at }: HistoryQuery): Promise<DatedSegment[]> {
-  const [endText, other] = [showEndpoint(end), peer && showEndpoint(peer)];
+  const [endText, other] = [formatEndpoint(end), peer && formatEndpoint(peer)];
   const isWanted = ({ from, to }: TcpSegment): boolean =>
     (from === endText && (other ?? to) === to) || (to === endText && (other ?? from) === from);
   const window = { from: shift(at, -BEFORE_MS), to: shift(at, AFTER_MS) };

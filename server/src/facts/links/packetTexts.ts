@@ -45,7 +45,7 @@ export function describeSilence(
 
 function describeFreeze({ silent, acks }: SegmentSilence, duration: string): Description {
   const brief = t('No data from {0} for {1}, only TCP ACKs', silent, duration);
-  const zeroWindowAcks = acks.filter(({ isFull }) => isFull);
+  const zeroWindowAcks = acks.filter(({ hasZeroWindow }) => hasZeroWindow);
   if (zeroWindowAcks.length > 0)
     return {
       brief,

@@ -131,7 +131,7 @@ async function verdictsOf(
     return [describeSilence(isMutual ? 'link-cut' : 'link-cut-or-host-gone', first, first.capture)];
   }
   // The kernel of a frozen process acknowledges everything, until its buffer is full.
-  const lossy = first.acks.some(({ isFull }) => isFull)
+  const lossy = first.acks.some(({ hasZeroWindow }) => hasZeroWindow)
     ? undefined
     : overlapping.find(({ stuck }) => stuck.length > 0);
   if (lossy) return [describeSilence('packet-loss', lossy, lossy.capture)];

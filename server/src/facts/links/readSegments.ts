@@ -56,14 +56,14 @@ export async function readSegments(
         if (!(at >= first && at <= last)) return;
         const segment = parseSegment(line);
         if (!segment || !isWanted(segment)) return;
-        const { from: sender, to: receiver, bytes: length, isFull, isRetransmission, ends } = segment;
+        const { from: sender, to: receiver, bytes: length, hasZeroWindow, isRetransmission, ends } = segment;
         // The fields are listed because spreading tens of thousands of segments takes longer than reading
         // them.
         segments.push({
           from: sender,
           to: receiver,
           bytes: length,
-          isFull,
+          hasZeroWindow,
           isRetransmission,
           ends,
           at: clock.toInstant(stamp(at)),

@@ -70,7 +70,7 @@ function withTexts(
   to: number,
 ): LogRecord[] {
   const { stamps } = cachedBlock.block;
-  return [...new Set(texts.flatMap(({ text }) => cachedBlock.headsWith(text)))]
+  return [...new Set(texts.flatMap(({ text }) => cachedBlock.headersWith(text)))]
     .filter((head) => (stamps[head] ?? NaN) >= from && (stamps[head] ?? NaN) <= to)
     .flatMap((head) => cachedBlock.recordsAt(head));
 }

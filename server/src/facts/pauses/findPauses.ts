@@ -161,7 +161,7 @@ function nearest(blocks: readonly number[], { min, max }: TimeIndex, stamp: numb
 function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): BlockPauses {
   let examinedCount = 0;
   const pauses: LoggedPause[] = [];
-  for (const record of block.collections()) {
+  for (const record of block.gcRecords()) {
     const thread = record.kind === 'other' ? STALL.exec(record.message)?.[1] : undefined;
     if (isPause(record)) examinedCount++;
     else if (thread === undefined) continue;

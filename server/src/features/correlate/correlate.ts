@@ -8,7 +8,7 @@ import { isLog, type LogFile, type Unusable } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import type { CorrelateParams, Correlation } from '../../protocol/correlation.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
-import { within } from '../../reading/promises.ts';
+import { waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -105,7 +105,7 @@ const ENSEMBLE_WAIT_MS = 500;
 async function awaitEnsemble(snapshot: Snapshot, provisional: boolean): ReturnType<GetEnsemble> {
   const servers = snapshot.ensemble().catch(() => undefined);
   if (!provisional) return servers;
-  const result = await within(
+  const result = await waitUpTo(
     ENSEMBLE_WAIT_MS,
     servers.then((ensemble) => ({ ensemble })),
   );

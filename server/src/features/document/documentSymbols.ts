@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type DocumentSymbol, SymbolKind } from 'vscode-languageserver-types';
-import { endpointsIn, showEndpoint } from '../../log/endpoint.ts';
+import { endpointsIn, formatEndpoint } from '../../log/endpoint.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type LogRecord, weight } from '../../log/record.ts';
 import { offsetMinutes } from '../../log/zone.ts';
@@ -72,7 +72,7 @@ type Landmark = Pick<
 function withServer(record: Landmark, addresses: AddressBook): Landmark {
   const { landmark = '', explanation } = record;
   const [first] = endpointsIn(landmark);
-  const server = first && addresses.serverAt(showEndpoint(first.endpoint));
+  const server = first && addresses.serverAt(formatEndpoint(first.endpoint));
   if (!server) return record;
   const address = landmark.slice(first.start, first.end);
   return {

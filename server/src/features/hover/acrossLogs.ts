@@ -3,8 +3,8 @@ import { connectionsAround } from '../../correlation/connections/connectionsArou
 import { connectionHistory } from '../../facts/links/connectionHistory.ts';
 import { MIN_PAUSE_MS } from '../../facts/pauses/findPauses.ts';
 import type { Clock } from '../../log/clock.ts';
-import { showEndpoint } from '../../log/endpoint.ts';
-import { within } from '../../reading/promises.ts';
+import { formatEndpoint } from '../../log/endpoint.ts';
+import { waitUpTo } from '../../reading/promises.ts';
 import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
 import { ensembleAround } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
@@ -49,10 +49,10 @@ export async function acrossLogs(
     });
     const [connection, ensemble] = await Promise.all([
       resultOrReading(reading),
-      within(HOVER_WAIT_MS, snapshot.ensemble()),
+      waitUpTo(HOVER_WAIT_MS, snapshot.ensemble()),
     ]);
     const server =
-      ensemble && (ensembleAround(ensemble, log.uri) ?? ensemble).addresses.serverAt(showEndpoint(end));
+      ensemble && (ensembleAround(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
     return { ...base, connection, ...(server && { server }) };
   }
   if (token.kind === 'zxid' && token.zxid !== 0n && token.zxid < 1n << 63n) {
@@ -76,7 +76,7 @@ export async function addressesWithinTimeout(
   snapshot: Snapshot,
   uri: string,
 ): Promise<AddressBook | undefined> {
-  const all = await within(OUTLINE_WAIT_MS, snapshot.ensemble());
+  const all = await waitUpTo(OUTLINE_WAIT_MS, snapshot.ensemble());
   return all && (ensembleAround(all, uri) ?? all).addresses;
 }
 
@@ -87,4 +87,4 @@ export async function addressesWithinTimeout(
 const resultOrReading = async <Result extends object>(
   work: Promise<Result>,
   ms = HOVER_WAIT_MS,
-): Promise<Result | 'reading'> => (await within(ms, work)) ?? 'reading';
+): Promise<Result | 'reading'> => (await waitUpTo(ms, work)) ?? 'reading';

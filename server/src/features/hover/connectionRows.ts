@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { ConnectionsAround } from '../../correlation/connections/connectionsAround.ts';
-import { type Endpoint, showEndpoint } from '../../log/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { offsetLabel } from '../../log/zone.ts';
 import type { ConnectionDetails } from './across.ts';
 import {
@@ -43,11 +43,11 @@ export function connectionRows(
   }
   if (others.length === 0) {
     const [near, far] = only.sides;
-    const ends = near.local.host === far.local.host ? showEndpoint : ({ host }: Endpoint): string => host;
+    const ends = near.local.host === far.local.host ? formatEndpoint : ({ host }: Endpoint): string => host;
     // The side with more retransmissions comes first, because that is what the user looks for.
     const inOrder = near.retransmitted.length < far.retransmitted.length ? [far, near] : [near, far];
     const rows: PopupRow[] = [
-      [t('Connection'), `${showEndpoint(near.local)} ↔ ${showEndpoint(far.local)}`],
+      [t('Connection'), `${formatEndpoint(near.local)} ↔ ${formatEndpoint(far.local)}`],
       ...inOrder.flatMap((side) => sideRows(side, t('At {0}', ends(side.local)), { at, title }, display)),
     ];
     return { rows, notes };
@@ -69,10 +69,10 @@ function multipleConnectionRows(
   const retransmitting = connections.flatMap(({ sides: [near, far] }): PopupRow[] => {
     const steps = [near, far].filter(({ retransmitted }) => retransmitted.length > 0);
     return steps.map((side) => [
-      t('From {0}', showEndpoint(side.local)),
+      t('From {0}', formatEndpoint(side.local)),
       t('to {end}: {segments}', {
         segments: stepText(side, display),
-        end: showEndpoint(side === near ? far.local : near.local),
+        end: formatEndpoint(side === near ? far.local : near.local),
       }),
     ]);
   });

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { logsInside } from '../../files/archives/bundleDiscovery.ts';
+import { findLogsInArchives } from '../../files/archives/bundleDiscovery.ts';
 import { readingProblem, withoutReplaced } from '../../files/logFile.ts';
 import type {
   BundleBytes,
@@ -36,7 +36,7 @@ export async function openBundle(
   return withPlainErrors(workspace, place, control, async () => {
     const { bundles } = workspace.catalogue;
     const { files } = await bundles.list({ file, inside: [] }, control);
-    const inside = await logsInside(bundles, { named: [file] }, control);
+    const inside = await findLogsInArchives(bundles, { named: [file] }, control);
     const { logs } = await workspace.catalogue.findAll(inside.uris);
     control.signal?.throwIfAborted();
     workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];

@@ -90,7 +90,7 @@ async function placesOn(
   for (const hit of lines) {
     const text = hit.bytes ? textOf(hit.bytes, hit.offset) : await log.read((source) => lineOf(source, hit));
     if (!text) continue;
-    const columns = hit.places.map((place) => text.columnOf(place));
+    const columns = hit.matchOffsets.map((place) => text.columnOf(place));
     for (const { start, end } of mentionsOn(text.line, log.dialect, target, columns)) {
       const { line } = hit;
       // A line at the end of a chunk may be reported in two parts, with the same match in both.
@@ -126,8 +126,11 @@ function textOf(bytes: Uint8Array, lineOffset: number): LineText {
 }
 
 /** Reads the whole of a partly reported line. Returns undefined if it is too long. */
-async function lineOf(source: ByteSource, { offset, places }: FoundLine): Promise<LineText | undefined> {
-  const before = (places.at(-1) ?? offset) - offset;
+async function lineOf(
+  source: ByteSource,
+  { offset, matchOffsets }: FoundLine,
+): Promise<LineText | undefined> {
+  const before = (matchOffsets.at(-1) ?? offset) - offset;
   if (before >= MAX_FOUND_LINE_BYTES) return undefined;
   for (let size = before + TYPICAL_TAIL_BYTES; ; size += MAX_FOUND_LINE_BYTES) {
     const bytes = new Uint8Array(size);

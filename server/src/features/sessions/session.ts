@@ -232,8 +232,8 @@ export function roleReason(
     before && before.line !== after.line ? `${after.line + 1}–${before.line + 1}` : after.line + 1;
   const location = `${nameOf(uri)}:${lines}`;
   const text = before
-    ? t('between "{0}" and "{1}", {2}', after.mark.words, before.mark.words, location)
-    : t('after "{0}", {1}', after.mark.words, location);
+    ? t('between "{0}" and "{1}", {2}', after.mark.text, before.mark.text, location)
+    : t('after "{0}", {1}', after.mark.text, location);
   const others = roles.size - 1;
   if (others === 0) return text;
   return others === 1

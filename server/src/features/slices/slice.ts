@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { describeLanding } from '../../correlation/landing.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { isLog, type LogFile, orDated, readingProblem } from '../../files/logFile.ts';
+import { isLog, type LogFile, orGenericLog, readingProblem } from '../../files/logFile.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
 import { lineOfHit, readSliceText, sizeOf } from '../../files/slices/sliceText.ts';
 import type { Clock } from '../../log/clock.ts';
@@ -42,7 +42,7 @@ export async function cutSlice(
   if ('slice' in params && (!requestedSlice || tooLong))
     throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
   const source = requestedSlice?.source ?? ('source' in params ? params.source : '');
-  const log = orDated(await workspace.catalogue.find(source));
+  const log = orGenericLog(await workspace.catalogue.find(source));
   const name = workspace.shownPath(source);
   if (!isLog(log)) {
     throw new CannotAnswer(t('{0}: {1}.', name, unusableReason(log)));

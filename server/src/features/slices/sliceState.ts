@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { isLog, orDated } from '../../files/logFile.ts';
+import { isLog, orGenericLog } from '../../files/logFile.ts';
 import { lineOfHit, sizeOf, isSliceCurrent } from '../../files/slices/sliceText.ts';
 import { parseSliceUri, sourceUriOf } from '../../protocol/documentUris.ts';
 import type {
@@ -26,7 +26,7 @@ export async function sliceState(
   const slice = parseSliceUri(params.slice);
   if (!slice) throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
   const name = workspace.shownPath(slice.source);
-  const log = orDated(await workspace.catalogue.find(slice.source));
+  const log = orGenericLog(await workspace.catalogue.find(slice.source));
   if (!isLog(log)) {
     const words =
       log.problem === 'unreadable'
@@ -50,7 +50,7 @@ export async function logDisplayInfo(
   { uri, byte }: LogDisplayInfoParams,
   signal?: AbortSignal,
 ): Promise<LogDisplayInfo> {
-  const log = orDated(await workspace.catalogue.find(sourceUriOf(uri)));
+  const log = orGenericLog(await workspace.catalogue.find(sourceUriOf(uri)));
   // Other files are left to the editor.
   if (!isLog(log)) return { bytes: 0, isText: true, refusal: unusableReason(log) };
   const { timeBase, writtenOffset } = log.dialect;

@@ -95,7 +95,7 @@ export async function openArchivedLog(
     await read(() => Promise.resolve());
     if (problem !== undefined) return { ...log, reason: problem, looksLikeLog: true };
   }
-  if (!isLog(log)) return { ...log, ...(log.dated && { dated: asCompressed(log.dated) }) };
+  if (!isLog(log)) return { ...log, ...(log.genericLog && { genericLog: asCompressed(log.genericLog) }) };
   return { ...asCompressed(log), ...(log.parts && { parts: log.parts.map(asCompressed) }) };
 }
 

@@ -41,7 +41,7 @@ const CONCURRENT_ESTIMATES = 16;
  * Finds the logs in archives: in all that the user named, and in the `others` within the limits. Rejects with
  * the signal's reason.
  */
-export async function logsInside(
+export async function findLogsInArchives(
   bundles: Bundles,
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
   control: TaskControl = {},
@@ -77,7 +77,7 @@ export async function logsInside(
 const normalised = (file: string): string => parseBundleUri(bundleUri({ file, inside: [''] }))?.file ?? file;
 
 /** Describes each archive that was skipped, in whole or in part. */
-export const leftOut = ({ notes, notOpened }: LogsInArchives): UnreadFile[] => [
+export const skippedArchives = ({ notes, notOpened }: LogsInArchives): UnreadFile[] => [
   ...notes,
   ...notOpened.map((uri) => ({
     uri,

@@ -64,7 +64,7 @@ export interface Decoded {
     control?: TaskControl,
   ): Promise<TextPart | undefined>;
   /**
-   * Converts a position from {@link TextPart.placeOf} to the record's byte offset in the whole text. Rejects
+   * Converts a position from {@link TextPart.positionOf} to the record's byte offset in the whole text. Rejects
    * if reading fails.
    */
   byteAt?(position: number, control?: TaskControl): Promise<number>;
@@ -88,7 +88,7 @@ export interface TextPart {
   /** Describes its damaged parts, worded to follow the file name. */
   readonly notes: readonly string[];
   /** Returns an opaque position for the record at a byte of this part. {@link Decoded.byteAt} resolves it. */
-  placeOf(byte: number): number;
+  positionOf(byte: number): number;
 }
 
 export interface JoinsRecords {

@@ -106,7 +106,7 @@ function textPart({ index, layout }: ProbedPart, read: WithSource): TextPart {
     timeIndex: { ...timeIndex, lines: timeIndex.lines.map(() => NaN) },
     read: (use) => read((source) => use(new PacketText(source, printer))),
     notes: index.notes,
-    placeOf: (byte) => packetKey(index, byte / lineBytes),
+    positionOf: (byte) => packetKey(index, byte / lineBytes),
   };
 }
 

@@ -110,7 +110,7 @@ export function segmentOn(text: string): TcpSegment | undefined {
     to,
     bytes: Number(length),
     // A reset always has window 0, which does not mean a full buffer.
-    isFull: window === '0' && !isReset,
+    hasZeroWindow: window === '0' && !isReset,
     isRetransmission: retransmission !== undefined,
     ends: isReset ? 'RST' : flags.includes('F') ? 'FIN' : undefined,
   };

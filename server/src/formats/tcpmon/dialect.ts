@@ -42,7 +42,7 @@ export function exportDialect(syntax: ExportSyntax, precision: Precision, resolu
     memory: () => new ParseState(parser()),
     // If a sample can span several lines, its relevance cannot be judged from the end of one line.
     ...(syntax.isPartOfSample ? {} : { mayMatter }),
-    ...(syntax.sieve ? { sieve: syntax.sieve } : {}),
+    ...(syntax.changeFilter ? { changeFilter: syntax.changeFilter } : {}),
     read: (section, memory) => {
       const pass = memory instanceof ParseState ? memory : undefined;
       return recordsOf(section, pass?.parse ?? parser(), pass?.tracker ?? new ChangeTracker(true));

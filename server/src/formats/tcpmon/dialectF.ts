@@ -36,7 +36,7 @@ export const syntaxF: ExportSyntax = {
   // Raw data from builds before 91c4bc1 is also read in this dialect, with its old field names.
   parser: () => endStampParser(LINE_PREFIXES, tagsOf, toCurrentValue),
   stampAt: endStampFinder(LINE_PREFIXES),
-  sieve: (min) => new ConstantValueFilter(min),
+  changeFilter: (min) => new ConstantValueFilter(min),
 };
 
 /**

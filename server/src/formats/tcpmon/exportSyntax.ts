@@ -32,8 +32,8 @@ export interface ExportSyntax {
   isDistinctiveLine?(line: string): boolean;
   /** True if a value is written in this dialect's style. The default accepts numbers and quoted words. */
   readonly isValue?: (text: string) => boolean;
-  /** Set if lines can be checked for changes without parsing them. See `Dialect.sieve`. */
-  readonly sieve?: (minLines: number) => ChangeFilter;
+  /** Set if lines can be checked for changes without parsing them. See `Dialect.changeFilter`. */
+  readonly changeFilter?: (minLines: number) => ChangeFilter;
   /** Finds the tokens on a line that is not a sample, if the dialect has such lines. */
   tokens?(line: string): Token[];
 }

@@ -115,7 +115,12 @@ const finder: HeaderFinder = {
 export const heads = (): HeaderFinder => finder;
 
 /** The shape that {@link heads} looks for, byte by byte. */
-export const headerShape: HeaderShape = { bracket: ' [myid:', bracketLimit: 120, then: ' - ', capitals: 2 };
+export const headerShape: HeaderShape = {
+  bracket: ' [myid:',
+  bracketLimit: 120,
+  separator: ' - ',
+  capitals: 2,
+};
 
 const SPACE = 0x20;
 const DASH = 0x2d;

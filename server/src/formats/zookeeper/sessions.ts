@@ -32,21 +32,21 @@ const STEPS: ReadonlyMap<string, SessionStepKind> = new Map<string, SessionStepK
  * - The AdminServer's restore reads it between its two lines.
  */
 const MARKS: ReadonlyMap<string, TenureMark> = new Map<string, TenureMark>([
-  ['getting-diff', { side: 'after', words: 'Getting a diff from the leader' }],
-  ['getting-snapshot', { side: 'after', words: 'Getting a snapshot from leader' }],
-  ['truncating-log', { side: 'after', words: 'Truncating log to get in sync with the leader' }],
-  ['epoch-began', { side: 'after', words: 'Have quorum of supporters' }],
-  ['client-port-bound', { side: 'after', words: 'binding to port' }],
-  ['epoch-accepted', { side: 'before', words: 'NEWLEADER' }],
-  ['commit-threads', { side: 'before', words: 'Configuring CommitProcessor' }],
-  ['request-pipeline-started', { side: 'before', words: 'PrepRequestProcessor started' }],
+  ['getting-diff', { side: 'after', text: 'Getting a diff from the leader' }],
+  ['getting-snapshot', { side: 'after', text: 'Getting a snapshot from leader' }],
+  ['truncating-log', { side: 'after', text: 'Truncating log to get in sync with the leader' }],
+  ['epoch-began', { side: 'after', text: 'Have quorum of supporters' }],
+  ['client-port-bound', { side: 'after', text: 'binding to port' }],
+  ['epoch-accepted', { side: 'before', text: 'NEWLEADER' }],
+  ['commit-threads', { side: 'before', text: 'Configuring CommitProcessor' }],
+  ['request-pipeline-started', { side: 'before', text: 'PrepRequestProcessor started' }],
 ]);
 
 /** Up to 3.4 a learner does not log NEWLEADER, but it logs the snapshot that it writes at that point. */
-const SNAPSHOT_MARK: TenureMark = { side: 'before', words: 'Snapshotting' };
+const SNAPSHOT_MARK: TenureMark = { side: 'before', text: 'Snapshotting' };
 const RESTORE_MARKS: readonly (readonly [begins: string, mark: TenureMark])[] = [
-  ['Before restore database', { side: 'after', words: 'Before restore database' }],
-  ['After restore database', { side: 'before', words: 'After restore database' }],
+  ['Before restore database', { side: 'after', text: 'Before restore database' }],
+  ['After restore database', { side: 'before', text: 'After restore database' }],
 ];
 
 /** Reads the sessions on a line of a server's log, and what happens to them. */

@@ -116,8 +116,8 @@ export class Kernel {
       this.#exports.useHeaderFinder(HEADER_PREFIX);
     } else if (headers) {
       const bracket = this.#writeText(BRACKET, headers.bracket);
-      const then = this.#writeText(SEPARATOR, headers.then);
-      this.#exports.shape(BRACKET, bracket, headers.bracketLimit, SEPARATOR, then, headers.capitals);
+      const separator = this.#writeText(SEPARATOR, headers.separator);
+      this.#exports.shape(BRACKET, bracket, headers.bracketLimit, SEPARATOR, separator, headers.capitals);
     }
     this.#exports.begin(OUT, bytesPerBlock, offset, line, startsBlock);
     this.#lines = lines && headers !== undefined;

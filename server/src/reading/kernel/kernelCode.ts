@@ -7,8 +7,8 @@ export interface KernelExports {
     bracket: number,
     bracketBytes: number,
     limit: number,
-    then: number,
-    thenBytes: number,
+    separator: number,
+    separatorBytes: number,
     capitals: number,
   ): void;
   useHeaderFinder(prefixBuffer: number): void;

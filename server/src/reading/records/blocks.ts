@@ -118,7 +118,7 @@ export class Blocks {
     positions: readonly Header[],
     minLines: number,
   ): Promise<readonly Header[]> {
-    const filter = this.dialect.sieve?.(minLines);
+    const filter = this.dialect.changeFilter?.(minLines);
     if (!filter || !positions.every((position) => position.isFiltered)) return positions;
     for (const [at, { index, header }] of positions.entries()) {
       const block = this.#filtered.get(index);

@@ -67,12 +67,15 @@ class Slots {
   use(shape: HeaderShape): void {
     if (shape === this.#shape) return;
     this.#shape = shape;
-    const [bracket, then] = [Buffer.from(shape.bracket, 'latin1'), Buffer.from(shape.then, 'latin1')];
+    const [bracket, separator] = [
+      Buffer.from(shape.bracket, 'latin1'),
+      Buffer.from(shape.separator, 'latin1'),
+    ];
     const bytes = new Uint8Array(this.memory.buffer);
     bytes.set(bracket, BRACKET);
-    bytes.set(then, SEPARATOR);
+    bytes.set(separator, SEPARATOR);
     const { bracketLimit, capitals } = shape;
-    this.exports.shape(BRACKET, bracket.length, bracketLimit, SEPARATOR, then.length, capitals);
+    this.exports.shape(BRACKET, bracket.length, bracketLimit, SEPARATOR, separator.length, capitals);
   }
 }
 

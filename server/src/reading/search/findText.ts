@@ -25,7 +25,7 @@ export interface FoundLine {
    */
   readonly offset: number;
   /** The byte offset in the source of each match, in order. */
-  readonly places: readonly number[];
+  readonly matchOffsets: readonly number[];
   /** The index of the needle at each position. If several start there, the first. */
   readonly needles: readonly number[];
   /** The line's bytes, without its line end. Undefined if they were not all buffered, or not requested. */
@@ -234,7 +234,13 @@ class LineCounter {
       const begin = this.#offset - offset;
       const isWhole = !this.#omitsBytes && rest >= 0 && begin >= 0 && end - begin <= MAX_FOUND_LINE_BYTES;
       const lineBytes = isWhole ? chunk.slice(begin, end) : undefined;
-      lines.push({ line: this.line, offset: this.#offset, places: matchOffsets, needles, bytes: lineBytes });
+      lines.push({
+        line: this.line,
+        offset: this.#offset,
+        matchOffsets,
+        needles,
+        bytes: lineBytes,
+      });
     }
     this.line += kernel.countLines(length, at);
     const lastLineFeed = chunk.subarray(0, length).lastIndexOf(LF);

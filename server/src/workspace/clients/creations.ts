@@ -41,7 +41,7 @@ export async function serverTables(ensemble: Ensemble, whole = false): Promise<D
 export function creationOf(id: bigint, tables: readonly DatedTable[]): Creation | undefined {
   const sightings = tables.flatMap(({ table, clock }) => {
     // Up to 3.5 a server logs `established` at every reconnect too, after `renewing` or `moved`.
-    const [{ kind, stamp } = { kind: undefined, stamp: undefined }] = table.of(id)?.steps ?? [];
+    const [{ kind, stamp } = { kind: undefined, stamp: undefined }] = table.get(id)?.steps ?? [];
     const isCreation = kind === 'created' || kind === 'established' || kind === 'creation-committed';
     return isCreation && Number.isFinite(stamp)
       ? [{ at: clock.toInstant(stamp), clock, isTransaction: kind === 'creation-committed' }]

@@ -100,7 +100,7 @@ async function unfoldAt(
     ...unresolvedNotes,
   ].join(t('; '));
   if (reason === '') return undefined;
-  if (transitions.length === 0) return { ...log, folds: { words: reason, isResolved: false } };
+  if (transitions.length === 0) return { ...log, folds: { note: reason, isResolved: false } };
   const dialect = unfoldedDialect(
     log.dialect,
     localClock({ name: zone, reason, assumed: false }),
@@ -112,7 +112,7 @@ async function unfoldAt(
   return {
     ...log,
     dialect,
-    folds: { words: reason, isResolved: true },
+    folds: { note: reason, isResolved: true },
     timeIndex: buildIndex,
     timeIndexIfBuilt: buildIndex.done,
   };

@@ -54,7 +54,7 @@ async function findClocks(
 function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined, settings: Settings): Clock {
   const offsetMs = settingFor(settings.offsets, log.path ?? log.uri, node)?.value ?? 0;
   const { brief, ...source } = zoneOf(log, evidence, node, settings);
-  const reason = [source.reason, ...(log.folds ? [log.folds.words] : [])].join(t('; '));
+  const reason = [source.reason, ...(log.folds ? [log.folds.note] : [])].join(t('; '));
   const zone = { ...source, reason };
   const isLocal = log.dialect.timeBase === 'local' && !log.folds?.isResolved;
   const clock = isLocal ? localClock(zone, offsetMs) : utcClock(zone, offsetMs);

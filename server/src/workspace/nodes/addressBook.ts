@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { endpointsIn, parseEndpoint, parseHost, showEndpoint } from '../../log/endpoint.ts';
+import { endpointsIn, parseEndpoint, parseHost, formatEndpoint } from '../../log/endpoint.ts';
 import type { Roster } from './roster.ts';
 
 /** The server that an address belongs to. */
@@ -23,8 +23,8 @@ export class AddressBook {
       for (const host of addresses) add(this.#hosts, keyOf(host), myid);
     }
     for (const { peerAddresses } of factsByLog.values())
-      for (const { address, of = this.serverAt(address)?.myid } of peerAddresses)
-        if (of !== undefined) add(this.#endpoints, keyOf(address), of);
+      for (const { address, serverId = this.serverAt(address)?.myid } of peerAddresses)
+        if (serverId !== undefined) add(this.#endpoints, keyOf(address), serverId);
   }
 
   /**
@@ -42,7 +42,9 @@ export class AddressBook {
 
   /** Returns the distinct other servers whose addresses appear in a text. */
   serversIn(text: string, ownId: number | undefined): number[] {
-    const servers = endpointsIn(text).flatMap(({ endpoint }) => this.serverAt(showEndpoint(endpoint)) ?? []);
+    const servers = endpointsIn(text).flatMap(
+      ({ endpoint }) => this.serverAt(formatEndpoint(endpoint)) ?? [],
+    );
     return [...new Set(servers.flatMap(({ myid, isItself }) => (isItself && myid !== ownId ? myid : [])))];
   }
 
@@ -60,7 +62,7 @@ export class AddressBook {
     let from = 0;
     for (const { end, endpoint } of endpointsIn(text)) {
       // Skip the start of a longer value, such as `10.255.0.141:2888:3888:participant`.
-      const server = text[end] === ':' ? undefined : this.serverAt(showEndpoint(endpoint));
+      const server = text[end] === ':' ? undefined : this.serverAt(formatEndpoint(endpoint));
       const name = server && ` (${serverAtText(server)})`;
       // The text may already have the name, because displayed answers are annotated again when more is known.
       if (name === undefined || text.startsWith(name, end)) continue;

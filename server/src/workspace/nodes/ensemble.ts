@@ -163,7 +163,7 @@ function connectionsLost(
   for (const [uri, log] of factsByLog) {
     const clock = clocks.get(uri);
     if (!clock) continue;
-    for (const [index, of] of log.lost.of.entries()) {
+    for (const [index, of] of log.lost.serverIds.entries()) {
       const at = clock.toInstant(stamp(log.lost.stamps[index] ?? NaN));
       const instants = lossesByPeer.get(of);
       if (instants) instants.push(at);

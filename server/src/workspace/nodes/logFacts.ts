@@ -18,9 +18,9 @@ export interface LogFacts extends Pick<
   readonly facts: readonly LocatedFact[];
   /** In file order, without lost peers and redundant changes. */
   readonly roleChanges: readonly PlacedRoleChange[];
-  readonly lost: Pick<LostPeers, 'of' | 'stamps'>;
+  readonly lost: Pick<LostPeers, 'serverIds' | 'stamps'>;
   /** The addresses from which other servers connected to this one. */
-  readonly peerAddresses: readonly Pick<IncomingPeer, 'of' | 'address'>[];
+  readonly peerAddresses: readonly Pick<IncomingPeer, 'serverId' | 'address'>[];
 }
 
 /**

@@ -55,10 +55,10 @@ function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] 
     const next = marks[index + 1];
     return [{ after, before: next?.mark.side === 'before' ? next : undefined }];
   });
-  const closedKinds = new Set(pairs.flatMap(({ after, before }) => (before ? [after.mark.words] : [])));
-  const isStandalone = pairs.every(({ after }) => after.mark.words === BIND);
-  const mayBegin = ({ mark: { words } }: DatedMark): boolean =>
-    !closedKinds.has(words) && (words !== BIND || isStandalone);
+  const closedKinds = new Set(pairs.flatMap(({ after, before }) => (before ? [after.mark.text] : [])));
+  const isStandalone = pairs.every(({ after }) => after.mark.text === BIND);
+  const mayBegin = ({ mark: { text } }: DatedMark): boolean =>
+    !closedKinds.has(text) && (text !== BIND || isStandalone);
   return pairs
     .filter(({ after, before }) => before !== undefined || mayBegin(after))
     .map(({ after, before }) => ({

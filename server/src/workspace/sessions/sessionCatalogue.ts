@@ -72,7 +72,7 @@ export class SessionCatalogue {
    */
   around(id: bigint): SessionCatalogue {
     if (!this.ensemble.parts) return this;
-    const mentioningTables = this.#tablesFor(id).filter(({ table }) => table.of(id));
+    const mentioningTables = this.#tablesFor(id).filter(({ table }) => table.get(id));
     const logEnsemble = only(
       this.ensemble.parts.filter((part) => mentioningTables.some(({ log }) => part.memberOf(log.uri))),
     );
@@ -124,7 +124,7 @@ export class SessionCatalogue {
     let first: SessionMention | undefined;
     let last: SessionMention | undefined;
     for (const { log, clock, table } of this.#tablesFor(id)) {
-      const sighting = table.of(id);
+      const sighting = table.get(id);
       if (!sighting) continue;
       logs++;
       lines += sighting.lines;
@@ -147,7 +147,7 @@ export class SessionCatalogue {
   /** Returns the steps of a session's life, in time order. */
   life(id: bigint): LifeStep[] {
     const loggedSteps = this.#tablesFor(id).flatMap(({ log, clock, table }): LoggedStep[] =>
-      (table.of(id)?.steps ?? []).flatMap(({ stamp, ...step }) =>
+      (table.get(id)?.steps ?? []).flatMap(({ stamp, ...step }) =>
         Number.isFinite(stamp) ? [{ ...step, uri: log.uri, at: clock.toInstant(stamp) }] : [],
       ),
     );

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { sessionTable } from '../../passes/sessionTable.ts';
-import { mapConcurrently, within } from '../../reading/promises.ts';
+import { mapConcurrently, waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import { MAX_FULL_READ_BYTES } from '../nodes/roster.ts';
@@ -60,7 +60,7 @@ export class SessionReadings {
       (ensemble) => (this.#ensemble = ensemble),
       () => undefined,
     );
-    const ensemble = (await within(waits ? MAX_WAIT_MS : 0, request)) ?? this.#ensemble;
+    const ensemble = (await waitUpTo(waits ? MAX_WAIT_MS : 0, request)) ?? this.#ensemble;
     if (!ensemble) {
       void request.then(() => this.#readInBackground());
       return undefined;
@@ -71,7 +71,7 @@ export class SessionReadings {
     if (!waits) return this.#catalogueOf(ensemble);
     const missingBytes = this.#missing().reduce((sum, { size }) => sum + size, 0);
     if (missingBytes <= MAX_AWAITED_BYTES)
-      await within(startedAt + MAX_WAIT_MS - performance.now(), this.#reading);
+      await waitUpTo(startedAt + MAX_WAIT_MS - performance.now(), this.#reading);
     return this.#catalogueOf(ensemble);
   }
 
