@@ -11,7 +11,7 @@ import {
   type SystemProblem,
 } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
-import { type FileReader, serveReadOnly } from './readOnlyFiles.ts';
+import { type ReadOnlyFiles, serveReadOnly } from './readOnlyFiles.ts';
 
 const CHUNK_BYTES = 4 << 20;
 /** The largest file that is served whole. Larger ones open as slices. */
@@ -31,7 +31,7 @@ export function serveBundles(server: ServerProcess): vscode.Disposable {
   }
   const stat = async (uri: vscode.Uri): Promise<BundleStat> =>
     request(bundleRequests.stat, { uri: uri.toString() }, uri);
-  const files: FileReader = {
+  const files: ReadOnlyFiles = {
     stat: async (uri) => {
       const { kind, bytes, changedMs } = await stat(uri);
       const type = kind === 'file' ? vscode.FileType.File : vscode.FileType.Directory;

@@ -1,12 +1,16 @@
 import * as vscode from 'vscode';
 
 /** The reading methods of a file system provider. */
-export type FileReader = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'>;
+export type ReadOnlyFiles = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'>;
 
 /**
  * Serves files that never change and cannot be written. `readOnlyMessage` is shown on an attempt to edit one.
  */
-export function serveReadOnly(scheme: string, files: FileReader, readOnlyMessage: string): vscode.Disposable {
+export function serveReadOnly(
+  scheme: string,
+  files: ReadOnlyFiles,
+  readOnlyMessage: string,
+): vscode.Disposable {
   const neverFired = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   const provider: vscode.FileSystemProvider = {
     ...files,

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { SLICE_SCHEME, parseSliceUri } from '#protocol';
-import { type FileReader, serveReadOnly } from './readOnlyFiles.ts';
+import { type ReadOnlyFiles, serveReadOnly } from './readOnlyFiles.ts';
 import type { Slices } from './slices.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Slices } from './slices.ts';
  */
 export function serveSlices(slices: Slices): vscode.Disposable {
   // A slice never changes. A note above it reports changes to its log.
-  const files: FileReader = {
+  const files: ReadOnlyFiles = {
     stat: (uri) => {
       const slice = parseSliceUri(uri.toString());
       if (!slice) throw vscode.FileSystemError.FileNotFound(uri);

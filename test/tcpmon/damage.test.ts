@@ -14,8 +14,8 @@ import {
 } from '../support/tcpmonData.ts';
 import { decodeTcpmon } from '../support/tcpmonText.ts';
 
-const FIRST = 1_698_114_690;
-const records = Array.from({ length: 8 }, (_, index) => recordsOfSecond(FIRST + index)).flat();
+const FIRST_SECOND = 1_698_114_690;
+const records = Array.from({ length: 8 }, (_, index) => recordsOfSecond(FIRST_SECOND + index)).flat();
 const intactFile = Buffer.concat(records);
 const textOf = async (bytes: Uint8Array): Promise<string> => (await decodeTcpmon([bytes])).text;
 
@@ -81,7 +81,7 @@ describe('a damaged data file', () => {
         [
           1,
           nested([
-            [1, varint(FIRST)],
+            [1, varint(FIRST_SECOND)],
             [3, text('\u0007')],
           ]),
         ],
@@ -111,8 +111,10 @@ describe('a damaged data file', () => {
   });
 
   it('reads both generations of host counters', async () => {
-    const old = counters(FIRST, { 16: 263_199 });
-    const all = await textOf(Buffer.concat([frame(old), frame(counters(FIRST + 1, { 311: 263_199 }))]));
+    const old = counters(FIRST_SECOND, { 16: 263_199 });
+    const all = await textOf(
+      Buffer.concat([frame(old), frame(counters(FIRST_SECOND + 1, { 311: 263_199 }))]),
+    );
     assert.match(all, /^net,Hostname=node-9 TcpSegmentsRetransmitted=263199 1698114690$/m);
     assert.match(all, /^net,Hostname=node-9 TcpRetransSegs=263199 1698114691$/m);
   });
@@ -135,7 +137,7 @@ describe('a damaged data file', () => {
 
   it('is not read to its end if it consists only of frame headers', async () => {
     const header = frame(
-      encode([[3, { bytes: Buffer.concat([encode([[1, varint(FIRST)]]), Buffer.alloc(7, 0xff)]) }]]),
+      encode([[3, { bytes: Buffer.concat([encode([[1, varint(FIRST_SECOND)]]), Buffer.alloc(7, 0xff)]) }]]),
     );
     const { notes } = await decodeTcpmon([Buffer.concat(Array.from({ length: 20_000 }, () => header))]);
     assert.match(notes.join(), /^reading stopped at offset 0 because too much of the file is damaged$/);
@@ -163,7 +165,7 @@ describe('a damaged data file', () => {
   });
 
   it('among several files, leaves the intact ones in time order', async () => {
-    const [early, late] = [dataFile(FIRST, 3), dataFile(FIRST + 3, 2)];
+    const [early, late] = [dataFile(FIRST_SECOND, 3), dataFile(FIRST_SECOND + 3, 2)];
     const { text: all, notes } = await decodeTcpmon([late, Buffer.from('noise'), early, new Uint8Array()]);
     assert.equal(all, await textOf(Buffer.concat([early, late])));
     assert.equal(notes.length, 1);

@@ -21,8 +21,8 @@ import {
 } from '../support/tcpmonData.ts';
 import { decodeTcpmon } from '../support/tcpmonText.ts';
 
-const FIRST = 1_698_114_690;
-const files = [dataFile(FIRST, 20, 30), dataFile(FIRST + 20, 10, 5)];
+const FIRST_SECOND = 1_698_114_690;
+const files = [dataFile(FIRST_SECOND, 20, 30), dataFile(FIRST_SECOND + 20, 10, 5)];
 const dialectOf = (text: string) => detect(headOf('', Buffer.from(text.slice(0, 60_000)), false))!.dialect;
 
 describe('the text decoded from tcpmon raw data', () => {
@@ -69,7 +69,7 @@ describe('the text decoded from tcpmon raw data', () => {
   });
 
   it('splits one second of a busy host into blocks between sockets', async () => {
-    const { index } = await decodeTcpmon([frame(sockets(FIRST, 500))]);
+    const { index } = await decodeTcpmon([frame(sockets(FIRST_SECOND, 500))]);
     const sizes = Array.from(
       index.timeIndex.offsets.slice(1),
       (end, block) => end - index.timeIndex.offsets[block]!,
@@ -79,10 +79,10 @@ describe('the text decoded from tcpmon raw data', () => {
   });
 
   it('prints only the records around an instant when asked about it', async () => {
-    const busy = [dataFile(FIRST, 120, 100)];
+    const busy = [dataFile(FIRST_SECOND, 120, 100)];
     const { text, index, open } = await decodeTcpmon(busy);
     const { source, raws } = open();
-    const stamp = (FIRST + 60) * 1000;
+    const stamp = (FIRST_SECOND + 60) * 1000;
     const around = { stamp, from: stamp - 1000, to: stamp + 1000, limit: 20 };
     const found = await readAround(source, dialectOf(text), index.timeIndex, around);
     assert.deepEqual([found.before, found.after], [0, 1000]);
@@ -92,7 +92,7 @@ describe('the text decoded from tcpmon raw data', () => {
   });
 
   it('gives the same change lines as filtering the fully printed text', async () => {
-    const unusual = metric('tcp', FIRST + 40, [
+    const unusual = metric('tcp', FIRST_SECOND + 40, [
       [
         3,
         nested([...socket('10.0.0.1:1', 'x State=1,PeerAddr=\n', 3), [9, nested([[1, text('a State=1')]])]]),
@@ -108,12 +108,12 @@ describe('the text decoded from tcpmon raw data', () => {
       ],
       [77, varint(1)],
     ]);
-    const net = metric('net', FIRST + 41, [
+    const net = metric('net', FIRST_SECOND + 41, [
       [303, varint(-1)],
       [312, varint(2n ** 60n)],
       [311, varint(7)],
     ]);
-    const nic = metric('nic', FIRST + 42, [
+    const nic = metric('nic', FIRST_SECOND + 42, [
       [
         3,
         nested([
@@ -142,7 +142,7 @@ describe('the text decoded from tcpmon raw data', () => {
 
   it('names its own host on the lines that may show a change, whichever text was read before', async () => {
     for (const host of ['a', 'longer', 'a']) {
-      const { text, open } = await decodeTcpmon([dataFile(FIRST, 1, 2)], host);
+      const { text, open } = await decodeTcpmon([dataFile(FIRST_SECOND, 1, 2)], host);
       const { bytes } = await open().source.changeLines(0, dialectOf(text));
       const hosts = Buffer.from(bytes)
         .toString()
@@ -172,7 +172,7 @@ describe('the text decoded from tcpmon raw data', () => {
   });
 
   it('yields to other work, and stops when it is aborted', async () => {
-    const busy = dataFile(FIRST, 60, 400);
+    const busy = dataFile(FIRST_SECOND, 60, 400);
     const abort = new AbortController();
     let turns = 0;
     const ticking = setInterval(() => turns++, 1);

@@ -12,9 +12,9 @@ import { dataFile, frame } from '../support/tcpmonData.ts';
 import { decodeTcpmon } from '../support/tcpmonText.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
-const FIRST = 1_698_114_690;
-const data = dataFile(FIRST, 6);
-const later = dataFile(FIRST + 6, 3);
+const FIRST_SECOND = 1_698_114_690;
+const data = dataFile(FIRST_SECOND, 6);
+const later = dataFile(FIRST_SECOND + 6, 3);
 const folder = new LogFolder();
 
 /** Returns a block with a tar's magic number, but otherwise invalid. */
@@ -111,7 +111,7 @@ describe('raw data as a log', () => {
   });
 
   it('gives the complete blocks of a truncated compressed file', async () => {
-    const long = dataFile(FIRST, 900, 3);
+    const long = dataFile(FIRST_SECOND, 900, 3);
     const found = await openAsLog('db/tcpmon-dataf-12.zst', zstdFrame(long).subarray(0, 300_000));
     const [text, notes] = await read(found);
     assert.ok(text.length > 100_000 && (await decodeTcpmon([long], 'db')).text.length > text.length);
@@ -179,7 +179,7 @@ describe('raw data as a log', () => {
     );
     assert.match(await rejectionReason('x.bin', Buffer.from([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4])), /tcpmon/);
     assert.match(await rejectionReason('x.bin', Buffer.concat([Buffer.alloc(3), data])), /tcpmon/);
-    assert.ok(isLog(await open('a.log', Buffer.from(`net,Hostname=h TcpRetransSegs=5 ${FIRST}\n`))));
+    assert.ok(isLog(await open('a.log', Buffer.from(`net,Hostname=h TcpRetransSegs=5 ${FIRST_SECOND}\n`))));
   });
 
   it('is named as unsupported if it is an old badger database', async () => {

@@ -8,30 +8,32 @@ import { dataFile } from '../support/tcpmonData.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
 /** 30 sockets of 54 lines, 2 interfaces of 9, a host of 216. */
-const LINES = 30 * 54 + 2 * 9 + 216;
-const FIRST = 1_698_114_690;
+const LINES_PER_SECOND = 30 * 54 + 2 * 9 + 216;
+const FIRST_SECOND = 1_698_114_690;
 
 describe('logLens.records of raw data', () => {
   const folder = new LogFolder();
-  writeFileSync(folder.at('tcpmon-dataf-1.zst'), zstdFrame(dataFile(FIRST, 20, 30)));
+  writeFileSync(folder.at('tcpmon-dataf-1.zst'), zstdFrame(dataFile(FIRST_SECOND, 20, 30)));
   const uri = folder.uri('tcpmon-dataf-1.zst');
   const workspace = new Workspace({ unsaved: () => undefined });
 
   it('are one per socket, interface and host in each second, starting at any line', async () => {
-    const fromLine = 7 * LINES;
+    const fromLine = 7 * LINES_PER_SECOND;
     const { records, next } = await readRecords(await workspace.snapshot(uri), {
       uri,
       fromLine,
-      toLine: fromLine + LINES - 1,
+      toLine: fromLine + LINES_PER_SECOND - 1,
     });
     assert.equal(next, undefined);
     assert.equal(records.length, 33);
     assert.deepEqual([records[0]!.line, records[0]!.endLine], [fromLine, fromLine + 53]);
     assert.deepEqual(
       [records[32]!.line, records[32]!.endLine],
-      [fromLine + LINES - 216, fromLine + LINES - 1],
+      [fromLine + LINES_PER_SECOND - 216, fromLine + LINES_PER_SECOND - 1],
     );
-    assert.ok(records.every(({ instant, format }) => instant === (FIRST + 7) * 1000 && format === 'tcpmon'));
+    assert.ok(
+      records.every(({ instant, format }) => instant === (FIRST_SECOND + 7) * 1000 && format === 'tcpmon'),
+    );
   });
 
   it('continue after a limit without a gap', async () => {

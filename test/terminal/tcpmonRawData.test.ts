@@ -20,7 +20,7 @@ import { runCli } from '../support/terminal.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
 /** 2023-10-24T02:31:48Z. */
-const FIRST = 1_698_114_708;
+const FIRST_SECOND = 1_698_114_708;
 const LEADER = '::ffff:10.255.0.143:2888';
 const FOLLOWER = '::ffff:10.255.0.141:41168';
 
@@ -30,13 +30,13 @@ const seconds = Array.from({ length: 6 }, (_, round) => {
   const sockets = [...quiet, [26, varint(round < 2 ? 487 : 488)]] as typeof quiet;
   return [
     frame(
-      metric('tcp', FIRST + round, [
+      metric('tcp', FIRST_SECOND + round, [
         [3, nested(sockets)],
         [3, nested(socket('*:22', '*:*', 0))],
       ]),
     ),
-    frame(interfaces(FIRST + round, ['lo'])),
-    frame(counters(FIRST + round, { 303: -1, 606: 18_446_744_073_299_846_897n })),
+    frame(interfaces(FIRST_SECOND + round, ['lo'])),
+    frame(counters(FIRST_SECOND + round, { 303: -1, 606: 18_446_744_073_299_846_897n })),
   ];
 });
 const data = Buffer.concat(seconds.flat());
@@ -47,7 +47,7 @@ const folder = new LogFolder({
 mkdirSync(folder.at('node-9/db'));
 const write = (name: string, bytes: Uint8Array): void => writeFileSync(folder.at(name), bytes);
 write('node-9/db/tcpmon-dataf-7', data);
-write('node-9/db/tcpmon-dataf-6.zst', zstdFrame(dataFile(FIRST - 60, 30)));
+write('node-9/db/tcpmon-dataf-6.zst', zstdFrame(dataFile(FIRST_SECOND - 60, 30)));
 write('node-9/db/tcpmon-dataf-8', new Uint8Array());
 write('node-9/db/tcpmon-dataf-5', data.subarray(0, -4));
 
@@ -97,7 +97,7 @@ describe('log-lens on tcpmon raw data', () => {
     const found = records(out);
     assert.equal(found.length, 6 * 4);
     const [first, listening, lo, host] = found;
-    assert.deepEqual([first!.line, first!.endLine, first!.instant], [1, 54, FIRST * 1000]);
+    assert.deepEqual([first!.line, first!.endLine, first!.instant], [1, 54, FIRST_SECOND * 1000]);
     assert.deepEqual([listening!.line, lo!.line, host!.line, host!.endLine], [55, 109, 118, 333]);
     assert.equal(first!.message, 'State TCP_ESTABLISHED · 10.255.0.143:2888 → 10.255.0.141:41168 (java)');
     assert.equal(Object.keys(first!.fields).length, 5 + 3 + 53);
@@ -114,7 +114,7 @@ describe('log-lens on tcpmon raw data', () => {
     assert.equal(retransmissions.length, 1);
     assert.deepEqual(
       [retransmissions[0]!.level, retransmissions[0]!.instant, retransmissions[0]!.line],
-      ['WARN', (FIRST + 2) * 1000, 2 * 333 + 1],
+      ['WARN', (FIRST_SECOND + 2) * 1000, 2 * 333 + 1],
     );
     assert.deepEqual(
       [retransmissions[0]!.fields['RetransTotal'], retransmissions[0]!.fields['retransmitted']],
@@ -151,7 +151,7 @@ describe('log-lens on tcpmon raw data', () => {
     assert.deepEqual([backup.landing, backup.explanation], ['exact', 'same second']);
     const hit = backup.hits.find(({ level }) => level === 'WARN')!;
     assert.match(hit.text, /^RetransTotal \+1 \(487 → 488\) · 10\.255\.0\.143:2888 → 10\.255\.0\.141:41168$/);
-    assert.equal(hit.instant, (FIRST + 2) * 1000);
+    assert.equal(hit.instant, (FIRST_SECOND + 2) * 1000);
     assert.match(logNamed('dataf-5').explanation, /^same second; corrupt: the last record is truncated \(/);
     assert.match(logNamed('dataf-6.zst').explanation, /^ends 33\.4 s earlier/);
   });
@@ -162,7 +162,7 @@ describe('log-lens on tcpmon raw data', () => {
       { cwd: folder.path },
     );
     const { pivot, logs } = JSON.parse(out) as Correlation;
-    assert.deepEqual([pivot.instant, pivot.line], [(FIRST + 2) * 1000, 667]);
+    assert.deepEqual([pivot.instant, pivot.line], [(FIRST_SECOND + 2) * 1000, 667]);
     assert.ok(logs.some(({ uri }) => uri.endsWith('zookeeper.log')));
   });
 });

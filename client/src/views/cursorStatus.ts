@@ -12,7 +12,7 @@ import {
 import { SET_CLOCK } from '../commands/ids.ts';
 import { escapeLabel, memberText } from '../labels.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { timeToSecondText } from './incidents/labels.ts';
+import { timeWithSecondsText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
 
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
@@ -84,7 +84,7 @@ class CursorStatusItems implements vscode.Disposable {
     const remark =
       instant === undefined || offsetMinutes === 0
         ? zone?.short
-        : `· ${timeToSecondText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
+        : `· ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
     this.shownUri = uri.toString();
     const tooltip = [
       member && `${memberText(member)}${addressOwnersText(about)}`,

@@ -86,7 +86,7 @@ export function serverNameOf(uri: string, { pivot, logs }: Correlation): string 
   const all = [pivot, ...logs];
   const { member, node } = all.find((log) => log.uri === uri) ?? {};
   const excerptLine = /#L(\d+)$/.exec(uri)?.[1];
-  // The row already shows the excerpt's line in the notes.
+  // The row already shows the Markdown line at which the excerpt starts.
   if (member?.myid === undefined && excerptLine && node === t('excerpt at line {0}', excerptLine))
     return undefined;
   if (member?.myid === undefined) return member?.name ?? node;

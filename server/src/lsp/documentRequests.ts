@@ -42,7 +42,7 @@ export async function outline(
   const snapshot = dialect.messages && (await editor.workspace.quickSnapshot(log));
   const addresses = snapshot && (await addressesWithinTimeout(snapshot, log.uri));
   const symbols = await documentSymbols(source, dialect, signal, addresses);
-  return editor.nestsSymbols ? symbols : flattenSymbols(symbols, textDocument.uri);
+  return editor.supportsNestedSymbols ? symbols : flattenSymbols(symbols, textDocument.uri);
 }
 
 /** Flattens nested symbols, giving each the name of its container. */

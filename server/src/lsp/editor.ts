@@ -43,7 +43,7 @@ export class Editor {
   /** False for an editor that declares no Markdown parser. Terminal editors show a table's raw syntax. */
   supportsTables = true;
   /** False for an editor that shows a flat outline. */
-  nestsSymbols = true;
+  supportsNestedSymbols = true;
   /** Requests are answered only between the editor's `initialize` and its `shutdown`. */
   state: 'uninitialized' | 'running' | 'shutDown' = 'uninitialized';
   /**
@@ -56,17 +56,18 @@ export class Editor {
   readonly #connection: Connection;
   readonly #reader: LogReader;
   #supportsConfiguration = false;
-  #registersConfiguration = false;
+  #supportsDynamicRegistration = false;
   #supportsFolders = false;
-  #tabs: readonly string[] | undefined;
+  /** The uris of the open tabs, if the client reports them. */
+  #reportedTabs: readonly string[] | undefined;
 
   /**
-   * Registers the handlers that track the editor's state. The caller starts listening. `indexer` is the
+   * Registers the handlers that track the editor's state. The caller starts listening. `threadScript` is the
    * script for reader threads.
    */
-  constructor(connection: Connection, indexer?: string) {
+  constructor(connection: Connection, threadScript?: string) {
     this.#connection = connection;
-    this.#reader = new LogReader(indexer);
+    this.#reader = new LogReader(threadScript);
     this.workspace = new Workspace(this.documents, this.#reader);
     connection.onInitialize((params) => this.#initialize(params));
     connection.onShutdown(() => {
@@ -75,7 +76,7 @@ export class Editor {
     connection.onInitialized(() => this.#initialized());
     connection.onDidChangeConfiguration(({ settings }) => this.#reconfigure(settings));
     connection.onNotification(notifications.openTabs, ({ uris }: OpenTabs) => {
-      this.#tabs = uris;
+      this.#reportedTabs = uris;
       this.#updateOpenUris();
     });
     this.documents.all.onDidOpen(() => this.#updateOpenUris());
@@ -102,7 +103,7 @@ export class Editor {
   adopt({ folders, openUris, openBundles, settings }: EditorState): void {
     const { workspace } = this;
     workspace.folders = folders;
-    workspace.openUris = this.#tabs = openUris;
+    workspace.openUris = this.#reportedTabs = openUris;
     workspace.openBundles = openBundles;
     // Cached results are kept only while the settings are the same object.
     if (JSON.stringify(settings) !== JSON.stringify(workspace.settings)) workspace.settings = settings;
@@ -133,9 +134,9 @@ export class Editor {
     this.supportsTables = general?.markdown !== undefined;
     // A client that declares no outline capabilities also gets nested symbols.
     const outline = textDocument?.documentSymbol;
-    this.nestsSymbols = outline === undefined || outline.hierarchicalDocumentSymbolSupport === true;
+    this.supportsNestedSymbols = outline === undefined || outline.hierarchicalDocumentSymbolSupport === true;
     this.#supportsConfiguration = workspace?.configuration === true;
-    this.#registersConfiguration = workspace?.didChangeConfiguration?.dynamicRegistration === true;
+    this.#supportsDynamicRegistration = workspace?.didChangeConfiguration?.dynamicRegistration === true;
     this.#supportsFolders = workspace?.workspaceFolders === true;
     this.workspace.folders = foldersOf(params);
     return {
@@ -164,7 +165,7 @@ export class Editor {
     setTimeout(() => this.onReady?.(), OPEN_LOGS_AFTER_MS).unref();
     if (this.#supportsFolders) this.#watchFolders();
     if (this.#supportsConfiguration) this.workspace.configured = this.#readSettings();
-    if (!this.#registersConfiguration) return;
+    if (!this.#supportsDynamicRegistration) return;
     await this.#connection.client.register(DidChangeConfigurationNotification.type, { section: 'logLens' });
   }
 
@@ -199,7 +200,7 @@ export class Editor {
    * client reports, because an editor keeps documents in memory long after their tabs are closed.
    */
   #updateOpenUris(): void {
-    this.workspace.openUris = (this.#tabs ?? this.documents.all.keys()).map(sourceUriOf);
+    this.workspace.openUris = (this.#reportedTabs ?? this.documents.all.keys()).map(sourceUriOf);
   }
 }
 

@@ -23,7 +23,7 @@ import type { LogFile } from '../files/logFile.ts';
 import type { Context } from './context.ts';
 import { documentInLog } from './documents.ts';
 
-/** Finds every mention of a session, a transaction or a connection endpoint, in all logs and in notes. */
+/** Finds every mention of a session, a transaction or a connection endpoint, in all logs and Markdown notes. */
 export async function referencesAt(
   { connection, editor }: Context,
   { textDocument, position, workDoneToken, partialResultToken }: ReferenceParams,

@@ -79,8 +79,8 @@ class PacketBlockCollector {
   readonly #firstPackets: number[] = [];
   readonly #starts: number[] = [];
   readonly #ends: number[] = [];
-  readonly #mins: number[] = [];
-  readonly #maxes: number[] = [];
+  readonly #blockMin: number[] = [];
+  readonly #blockMax: number[] = [];
   readonly #sections: CaptureSection[] = [];
 
   constructor(section: CaptureSection) {
@@ -146,8 +146,8 @@ class PacketBlockCollector {
     this.#nextBlock = 0;
     if (this.#ends.length === this.#starts.length) return;
     this.#ends.push(this.#end);
-    this.#mins.push(this.#min);
-    this.#maxes.push(this.#max);
+    this.#blockMin.push(this.#min);
+    this.#blockMax.push(this.#max);
     this.#min = Infinity;
     this.#max = -Infinity;
   }
@@ -159,8 +159,8 @@ class PacketBlockCollector {
       packets: new Float64Array([...this.#firstPackets, this.#packets]),
       starts: new Float64Array(this.#starts),
       ends: new Float64Array(this.#ends),
-      min: new Float64Array(this.#mins),
-      max: new Float64Array(this.#maxes),
+      min: new Float64Array(this.#blockMin),
+      max: new Float64Array(this.#blockMax),
       sections: this.#sections,
       hasAllInterfaces: this.#hasAllInterfaces,
       notes,

@@ -20,20 +20,26 @@ export interface FileIndex {
     readonly kinds: readonly FrameKind[];
     /** Seconds since the epoch. */
     readonly seconds: Float64Array;
-    /** Bytes of the data file that hold its items: `[starts, ends)`. */
+    /**
+     * The bytes of the data file that hold each frame's sockets, interfaces or host counters: `[starts,
+     * ends)`.
+     */
     readonly starts: Float64Array;
     readonly ends: Float64Array;
   };
   /** Columns with an entry for each block; a block ends where the next one begins. */
   readonly blocks: {
     readonly count: number;
-    /** The frame, and the byte of the data file, in which it begins. */
+    /** The frame in which each block begins, and its offset in the data file. */
     readonly frames: Uint32Array;
     readonly starts: Float64Array;
-    /** The byte and 0-based line of the text at which it begins. One more entry for the end of the text. */
+    /**
+     * The byte and 0-based line of the text at which each block begins, plus one entry for the end of the
+     * text.
+     */
     readonly offsets: Float64Array;
     readonly lines: Float64Array;
-    /** Its earliest and latest timestamp, in milliseconds. */
+    /** The earliest and latest timestamp of each block, in milliseconds. */
     readonly min: Float64Array;
     readonly max: Float64Array;
   };
@@ -59,78 +65,78 @@ export async function indexFile(
 
 /** Collects the columns of a {@link FileIndex}. */
 class IndexColumns {
-  readonly #kinds: FrameKind[] = [];
-  readonly #seconds: number[] = [];
+  readonly #frameKinds: FrameKind[] = [];
+  readonly #frameSeconds: number[] = [];
   readonly #frameStarts: number[] = [];
   readonly #frameEnds: number[] = [];
-  readonly #frames: number[] = [];
-  readonly #starts: number[] = [];
-  readonly #offsets: number[] = [];
-  readonly #lines: number[] = [];
-  readonly #min: number[] = [];
-  readonly #max: number[] = [];
-  #bytes = 0;
+  readonly #blockFrames: number[] = [];
+  readonly #blockStarts: number[] = [];
+  readonly #blockOffsets: number[] = [];
+  readonly #blockLines: number[] = [];
+  readonly #blockMin: number[] = [];
+  readonly #blockMax: number[] = [];
+  #byteCount = 0;
   #lineCount = 0;
 
   add(offset: number, { kind, second, start, end }: MeasuredFrame, parts: FrameParts): void {
-    const frame = this.#kinds.push(kind) - 1;
-    this.#seconds.push(second);
+    const frame = this.#frameKinds.push(kind) - 1;
+    this.#frameSeconds.push(second);
     this.#frameStarts.push(offset + start);
     this.#frameEnds.push(offset + end);
     for (let index = 0; index < parts.offsets.length; index++) {
-      const last = this.#offsets.length - 1;
-      if (last < 0 || this.#bytes - (this.#offsets[last] ?? 0) >= PRINTED_BLOCK_BYTES)
+      const last = this.#blockOffsets.length - 1;
+      if (last < 0 || this.#byteCount - (this.#blockOffsets[last] ?? 0) >= PRINTED_BLOCK_BYTES)
         this.#beginBlock(frame, offset + (parts.offsets[index] ?? 0));
       this.#widenRange(second * MS_PER_SECOND);
-      this.#bytes += parts.bytes[index] ?? 0;
+      this.#byteCount += parts.bytes[index] ?? 0;
       this.#lineCount += parts.lines[index] ?? 0;
     }
   }
 
   #beginBlock(frame: number, start: number): void {
-    this.#frames.push(frame);
-    this.#starts.push(start);
-    this.#offsets.push(this.#bytes);
-    this.#lines.push(this.#lineCount);
-    this.#min.push(Infinity);
-    this.#max.push(-Infinity);
+    this.#blockFrames.push(frame);
+    this.#blockStarts.push(start);
+    this.#blockOffsets.push(this.#byteCount);
+    this.#blockLines.push(this.#lineCount);
+    this.#blockMin.push(Infinity);
+    this.#blockMax.push(-Infinity);
   }
 
   #widenRange(stamp: number): void {
-    const block = this.#min.length - 1;
-    if (stamp < (this.#min[block] ?? Infinity)) this.#min[block] = stamp;
-    if (stamp > (this.#max[block] ?? -Infinity)) this.#max[block] = stamp;
+    const block = this.#blockMin.length - 1;
+    if (stamp < (this.#blockMin[block] ?? Infinity)) this.#blockMin[block] = stamp;
+    if (stamp > (this.#blockMax[block] ?? -Infinity)) this.#blockMax[block] = stamp;
   }
 
   toIndex(notes: readonly string[]): FileIndex {
-    const blocks = this.#frames.length;
-    this.#offsets.push(this.#bytes);
-    this.#lines.push(this.#lineCount);
+    const blocks = this.#blockFrames.length;
+    this.#blockOffsets.push(this.#byteCount);
+    this.#blockLines.push(this.#lineCount);
     return {
       frames: {
-        count: this.#kinds.length,
-        kinds: this.#kinds,
-        seconds: new Float64Array(this.#seconds),
+        count: this.#frameKinds.length,
+        kinds: this.#frameKinds,
+        seconds: new Float64Array(this.#frameSeconds),
         starts: new Float64Array(this.#frameStarts),
         ends: new Float64Array(this.#frameEnds),
       },
       blocks: {
         count: blocks,
-        frames: new Uint32Array(this.#frames),
-        starts: new Float64Array(this.#starts),
-        offsets: new Float64Array(this.#offsets),
-        lines: new Float64Array(this.#lines),
-        min: new Float64Array(this.#min),
-        max: new Float64Array(this.#max),
+        frames: new Uint32Array(this.#blockFrames),
+        starts: new Float64Array(this.#blockStarts),
+        offsets: new Float64Array(this.#blockOffsets),
+        lines: new Float64Array(this.#blockLines),
+        min: new Float64Array(this.#blockMin),
+        max: new Float64Array(this.#blockMax),
       },
       notes,
     };
   }
 }
 
-/** One data file of a capture. */
+/** One of a host's data files, with its index. */
 export interface IndexedFile {
-  /** Its index in the list of files. */
+  /** The file's position in the list of files. */
   readonly file: number;
   readonly index: FileIndex;
 }

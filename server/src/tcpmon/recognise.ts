@@ -11,9 +11,9 @@ import {
 export type DataFileConfidence =
   /** Two frames follow each other, or one fills the file. */
   | 'certain'
-  /** It begins with a frame, without another one after it. */
+  /** The file begins with a frame, without another one after it. */
   | 'likely'
-  /** It begins with something else, but two frames follow later. */
+  /** The file begins with something else, but two frames follow later. */
   | 'damaged'
   | 'none';
 

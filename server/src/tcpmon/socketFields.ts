@@ -11,7 +11,10 @@ export type ValueType = 'state' | 'uint32' | 'int64' | 'fixed' | 'flag';
 export interface SocketField {
   readonly name: string;
   readonly type: ValueType;
-  /** Its field number in a SocketMetric, or {@link MEMORY_SLOT} plus that in a SocketMemoryUsage. */
+  /**
+   * The index under which the value is stored. It is the field number in a SocketMetric, or {@link
+   * MEMORY_SLOT} plus the field number in a SocketMemoryUsage.
+   */
   readonly slot: number;
 }
 

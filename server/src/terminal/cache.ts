@@ -3,7 +3,7 @@ import { isAbsolute, join, resolve } from 'node:path';
 import { LogReader } from '../files/logReader.ts';
 
 /** The bundle that reads large logs in threads. It does not exist when running from source. */
-const INDEXER = typeof __dirname === 'string' ? join(__dirname, 'indexer.js') : undefined;
+const THREAD_SCRIPT = typeof __dirname === 'string' ? join(__dirname, 'indexer.js') : undefined;
 
 /** Finds the user's cache folder for `log-lens`. Undefined if the user has no home folder. */
 export function cacheFolder(
@@ -39,7 +39,7 @@ export function useCache(isUsed: boolean): void {
  * requests meanwhile.
  */
 export function commandReader(options: { readonly isLowPriority: boolean }): LogReader {
-  const reader = new LogReader(INDEXER, options);
+  const reader = new LogReader(THREAD_SCRIPT, options);
   if (folder !== undefined) reader.keepIn(folder);
   return reader;
 }

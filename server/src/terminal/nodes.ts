@@ -47,7 +47,7 @@ function asText(answer: NodesAnswer): string {
   );
 }
 
-/** Returns the path of a log. For an excerpt in notes, its first line is added. */
+/** Returns the path of a log. For a log that is quoted in Markdown, its first line is added. */
 function logName(uri: string): string {
   const line = /#L(\d+)$/.exec(uri)?.[1];
   return line === undefined ? displayPath(uri) : `${displayPath(uri)}:${line}`;

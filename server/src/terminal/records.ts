@@ -58,7 +58,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     if (inFile[0]?.log !== log) continue;
     const file = displayPath(log.uri);
     const sources = inFile.map((entry) => ({ file, log: entry.log, clock: entry.clock, node: entry.node }));
-    // Each excerpt in notes is a separate text in memory.
+    // Each log that is quoted in Markdown is a separate text in memory.
     const inputsIn = (bytes: ByteSource): Promise<LogInput[]> =>
       Promise.all(
         sources.map(async (source) => ({

@@ -18,18 +18,23 @@ import { type TimeFormat, timeFormatOf } from './branches.ts';
 export function headingText(answer: IncidentsAnswer): string | undefined {
   const { servers } = answer;
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
-  return [incidentCount(answer), problemCount(answer), countText(servers, 'server'), describeSpan(answer)]
+  return [
+    incidentCountText(answer),
+    problemCountText(answer),
+    countText(servers, 'server'),
+    timeRangeText(answer),
+  ]
     .filter((part) => part !== undefined)
     .join(' · ');
 }
 
 /** Formats `5 servers, 14 incidents`. */
 export const statusText = (answer: IncidentsAnswer): string =>
-  [countText(answer.servers, 'server'), incidentCount(answer).toLowerCase(), problemCount(answer)]
+  [countText(answer.servers, 'server'), incidentCountText(answer).toLowerCase(), problemCountText(answer)]
     .filter((part) => part !== undefined)
     .reduce((all, part) => t('{0}, {1}', all, part));
 
-const problemCount = ({ problems: { length } }: IncidentsAnswer): string | undefined =>
+const problemCountText = ({ problems: { length } }: IncidentsAnswer): string | undefined =>
   length === 0 ? undefined : t(length === 1 ? '{0} problem' : '{0} problems', length);
 
 /** Formats `67×`, or `≥ 67×` if only a part of the logs was counted. */
@@ -41,32 +46,32 @@ export const occurrencesText = ({
   readonly atLeast?: true;
 }): string => `${atLeast ? '≥ ' : ''}${count}×`;
 
-function incidentCount({ incidents, pending, omissions }: IncidentsAnswer): string {
+function incidentCountText({ incidents, pending, omissions }: IncidentsAnswer): string {
   const count = incidents.length === 0 ? t('No incidents') : countText(incidents.length, 'incident');
   if (pending.length > 0) return t('{0} so far', count);
   return omissions ? t('{0} (incomplete)', count) : count;
 }
 
 /** Formats the span of the logs, or else of the incidents: `2023-10-25 14:00 to 15:00 +08:00`. */
-function describeSpan(answer: IncidentsAnswer): string | undefined {
+function timeRangeText(answer: IncidentsAnswer): string | undefined {
   const { span, incidents } = answer;
   const from = span?.from ?? incidents[0]?.from;
   const to = span?.to ?? incidents.at(-1)?.to;
   if (from === undefined || to === undefined) return undefined;
   const { offsetMinutes } = timeFormatOf(answer);
   const [firstDay, lastDay] = [dayText(from, offsetMinutes), dayText(to, offsetMinutes)];
-  const until = `${firstDay === lastDay ? '' : `${lastDay} `}${minuteText(to, offsetMinutes)}`;
-  const since = `${firstDay} ${minuteText(from, offsetMinutes)}`;
+  const until = `${firstDay === lastDay ? '' : `${lastDay} `}${timeWithMinutesText(to, offsetMinutes)}`;
+  const since = `${firstDay} ${timeWithMinutesText(from, offsetMinutes)}`;
   return t('{0} to {1}', since, `${until} ${offsetText(offsetMinutes)}`);
 }
 
-const minuteText = (instant: number, offsetMinutes: number): string =>
+const timeWithMinutesText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 5);
 
 /** Formats `14:17:38`, or `10-25 14:17:38` if there are incidents on several days. */
 export function startText(instant: number, { offsetMinutes, isOneDay }: TimeFormat): string {
   const day = isOneDay ? '' : `${dayText(instant, offsetMinutes).slice(5)} `;
-  return `${day}${timeToSecondText(instant, offsetMinutes)}`;
+  return `${day}${timeWithSecondsText(instant, offsetMinutes)}`;
 }
 
 /** Formats `14:17:38 to 14:17:51 · 13.1 s`, or `14:17:38, end unknown`. */
@@ -74,9 +79,9 @@ export function periodText(
   { from, to, endUnknown }: Pick<Outage, 'from' | 'to' | 'endUnknown'>,
   { offsetMinutes }: TimeFormat,
 ): string {
-  const start = timeToSecondText(from, offsetMinutes);
+  const start = timeWithSecondsText(from, offsetMinutes);
   if (endUnknown) return t('{0}, end unknown', start);
-  return `${t('{0} to {1}', start, timeToSecondText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
+  return `${t('{0} to {1}', start, timeWithSecondsText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
 }
 
 /** Formats `#1 Full GC 15.7 s · server 4`. */
@@ -119,7 +124,7 @@ export function evidenceLocation(line: IncidentLine): string {
 }
 
 /** Formats a time to the second, because rows are narrow: `14:17:38`. */
-export const timeToSecondText = (instant: number, offsetMinutes: number): string =>
+export const timeWithSecondsText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 8);
 
 /** Returns a server's id if it is known, or else its name. */
