@@ -65,7 +65,7 @@ describe('sessions of real servers', () => {
     const score: Score = { right: 0, wrong: [], unknown: new Map() };
     for (const { sid } of sessions) {
       const id = BigInt(sid);
-      const began = catalogue.roleBegan(id);
+      const began = catalogue.roleStartOf(id);
       if (typeof began === 'string') {
         score.unknown.set(began, (score.unknown.get(began) ?? 0) + 1);
         continue;
@@ -164,7 +164,7 @@ describe('sessions of real servers', () => {
         countsByLog,
       );
       assert.equal(
-        catalogue.seen(id)?.lines,
+        catalogue.mentionsOf(id)?.lines,
         countsByLog.reduce((sum, count) => sum + count, 0),
       );
     }

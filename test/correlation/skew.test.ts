@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { ServerTrace } from '../../server/src/workspace/clocks/skew/bounds.ts';
 import { closureOf, minSlack } from '../../server/src/workspace/clocks/skew/closure.ts';
 import { type Skews, skewsFrom } from '../../server/src/workspace/clocks/skew/skews.ts';
-import { isOff, messageText, skewText } from '../../server/src/workspace/clocks/skew/skewTexts.ts';
+import { isClockWrong, messageText, skewText } from '../../server/src/workspace/clocks/skew/skewTexts.ts';
 import { seeded, randomInt } from '../log/random.ts';
 
 /** How far a server's clock is ahead at a true moment. */
@@ -157,6 +157,15 @@ describe('the description of a skew', () => {
   it('calls a clock wrong only if that is proven and large enough to matter', () => {
     const off = [{ from: 3_195, to: 3_205 }, { from: -300, to: -101 }, { from: 200 }, { from: 50, to: 300 }];
     const not = [{ from: -4, to: 300 }, { from: 20, to: 60 }, { to: 300 }, {}];
-    assert.deepEqual([...off, ...not].map(isOff), [true, true, true, true, false, false, false, false]);
+    assert.deepEqual([...off, ...not].map(isClockWrong), [
+      true,
+      true,
+      true,
+      true,
+      false,
+      false,
+      false,
+      false,
+    ]);
   });
 });

@@ -20,7 +20,7 @@ interface TimedRecord {
 
 /** The records of each server log in true time: servers may log in different time zones. */
 async function recordsByPath(files: Files): Promise<Map<string, TimedRecord[]>> {
-  const dated = await (await snapshotOf(files)).dated();
+  const dated = await (await snapshotOf(files)).datedLogs();
   const logs = Object.entries(files).filter(([path]) => isServerLog(path));
   return new Map(
     logs.map(([path, content]) => {

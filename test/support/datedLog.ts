@@ -12,7 +12,7 @@ export async function datedLogOf(text: string): Promise<DatedLog> {
   const [dated] = await new Snapshot(
     { logs: [log], unusable: [] },
     { settings: DEFAULT_SETTINGS, nameOf: String, bundles: new LogCatalogue().bundles },
-  ).dated();
+  ).datedLogs();
   assert.ok(dated);
   return dated;
 }

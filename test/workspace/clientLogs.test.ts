@@ -250,7 +250,7 @@ describe("a client's clock", () => {
     const [{ clock, events, isAligned, gcLogs }] = clients as [ClientLog];
     assert.deepEqual([clock.zone.name, isAligned], ['+05:30', true]);
     assert.ok(Math.abs(events.at(-1)!.at - utc('10:01:00.040')) < 100);
-    const allLogs = [...gcLogs, ...(await snapshot.dated()), ...(await snapshot.dateOtherLogs())];
+    const allLogs = [...gcLogs, ...(await snapshot.datedLogs()), ...(await snapshot.dateOtherLogs())];
     const appLogs = allLogs.filter(({ log }) => log.uri.includes('/app/'));
     assert.deepEqual(
       appLogs.map((datedLog) => Math.round(datedLog.clock.offsetMs / 100)),

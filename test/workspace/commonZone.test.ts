@@ -19,7 +19,7 @@ const TIME = { time: '2023-10-24 10:32:31.687' };
 describe('a time without a time zone', () => {
   it('uses the time zone of all logs', async () => {
     const workspace = createWorkspace(new LogFolder(SHANGHAI), { zones: [] });
-    const zone = commonZone(await (await workspace.snapshot()).dated());
+    const zone = commonZone(await (await workspace.snapshot()).datedLogs());
     assert.deepEqual(zone, { name: '+08:00', reason: 'used by all logs', assumed: false });
     const { pivot } = await correlateIn(workspace, TIME);
     assert.deepEqual([pivot.instant, pivot.zone], [Date.parse('2023-10-24T02:32:31.687Z'), zone]);
@@ -27,7 +27,7 @@ describe('a time without a time zone', () => {
 
   it('is rejected if the logs use several time zones', async () => {
     const workspace = createWorkspace(new LogFolder({ ...SHANGHAI, ...NEW_YORK }), { zones: [] });
-    assert.equal(commonZone(await (await workspace.snapshot()).dated()), undefined);
+    assert.equal(commonZone(await (await workspace.snapshot()).datedLogs()), undefined);
     await assert.rejects(correlateIn(workspace, TIME), /needs a time zone, because these logs use several/);
   });
 });

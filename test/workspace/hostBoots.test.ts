@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { type Instant, instant } from '../../server/src/log/instant.ts';
-import { hostBoots, type RoleEntry, type TenureSeen } from '../../server/src/workspace/sessions/hostBoots.ts';
+import { hostBoots, type RoleEntry, type Tenure } from '../../server/src/workspace/sessions/hostBoots.ts';
 import { seeded, randomInt } from '../log/random.ts';
 
 /** The start of a role, between two records. The last argument identifies it in the results. */
-const entry = (after: number, before: number | undefined, place: number): RoleEntry<number> => ({
+const entry = (after: number, before: number | undefined, records: number): RoleEntry<number> => ({
   after: instant(after),
   before: before === undefined ? undefined : instant(before),
-  place,
+  records,
 });
 
 /** The sessions of one role: their timestamp bits, and when the log first mentions one. */
-const tenure = (stampMs: number, seen?: number, isCreation = false): TenureSeen => ({
+const tenure = (stampMs: number, firstSeenAt?: number, isCreation = false): Tenure => ({
   stampMs,
-  seen: seen as Instant | undefined,
+  firstSeenAt: firstSeenAt as Instant | undefined,
   isCreation,
 });
 
@@ -24,7 +24,7 @@ const summarise = (
   boots.map(({ booted, roles }) => [
     booted.from,
     booted.to,
-    [...roles].map(([stamp, { place }]) => [stamp, place]),
+    [...roles].map(([stamp, { records }]) => [stamp, records]),
   ]);
 
 const DAY = 86_400_000;
@@ -114,7 +114,7 @@ describe('the boot time of a host', () => {
     for (let seed = 1; seed <= 300; seed++) {
       const random = seeded(seed);
       const roles: RoleEntry<number>[] = [];
-      const tenures: TenureSeen[] = [];
+      const tenures: Tenure[] = [];
       const truth = new Map<number, { place: number | undefined; boot: number }>();
       const [first, count] = [randomInt(random, 0, 6), randomInt(random, 2, 14)];
       let now = BOOT;
@@ -128,19 +128,19 @@ describe('the boot time of a host', () => {
         if (isPresent) roles.push(entry(now, now + width, place));
         const stamp = now + randomInt(random, 0, width) - boot;
         const isCreation = random() < 0.5;
-        const seen = now + width + randomInt(random, 0, isCreation ? 1_000 : 12 * 3_600_000);
+        const firstSeenAt = now + width + randomInt(random, 0, isCreation ? 1_000 : 12 * 3_600_000);
         if (random() < 0.8 && !truth.has(stamp)) {
           const isSeen = isCreation || random() < 0.5;
-          tenures.push(tenure(stamp, isSeen ? seen : undefined, isCreation && isPresent));
+          tenures.push(tenure(stamp, isSeen ? firstSeenAt : undefined, isCreation && isPresent));
           truth.set(stamp, { place: isPresent ? place : undefined, boot });
           if (isPresent) present++;
         }
         now += width;
       }
       for (const { booted, roles: fits } of hostBoots(roles, tenures)) {
-        for (const [stamp, { place }] of fits) {
+        for (const [stamp, { records }] of fits) {
           const expected = truth.get(stamp);
-          assert.equal(place, expected?.place, `seed ${seed}`);
+          assert.equal(records, expected?.place, `seed ${seed}`);
           assert.ok(expected && booted.from <= expected.boot && expected.boot <= booted.to, `seed ${seed}`);
         }
         matched += fits.size;

@@ -38,7 +38,7 @@ describe('an urgent answer among a thousand logs', () => {
     let latest: Snapshot = await workspace.quickSnapshot(log);
     assert.equal(latest, first);
     for (; latest === first; latest = await workspace.quickSnapshot(log)) await setTimeout(20);
-    assert.ok(latest.ensembleKnown?.memberOf(added));
+    assert.ok(latest.ensembleIfBuilt?.memberOf(added));
   });
 
   it('never uses an outdated state of its own log, or outdated settings', async () => {
@@ -115,7 +115,7 @@ it('an urgent answer on a slow disk uses the servers from the previous scan', as
   const workspace = createWorkspace(new LogFolder({ [TARGET_LOG]: LINE }));
   const servers = await (await workspace.snapshot()).ensemble();
   context.mock.method(workspace.catalogue, 'find', () => new Promise(() => undefined));
-  assert.equal((await workspace.quickSnapshot()).ensembleKnown, servers);
+  assert.equal((await workspace.quickSnapshot()).ensembleIfBuilt, servers);
 });
 
 it('a workspace that reaches its file limit opens no files', async () => {

@@ -39,9 +39,9 @@ describe('thousands of logs', () => {
       const catalogue = await snapshot.sessions.all();
       const ids = [...(await catalogue.ids()).all];
       assert.deepEqual(ids, [...Array(length + 1).keys()].map(idOf));
-      const logsOfEach = (): (number | undefined)[] => ids.map((id) => catalogue.seen(id)?.logs);
+      const logsOfEach = (): (number | undefined)[] => ids.map((id) => catalogue.mentionsOf(id)?.logs);
       assert.deepEqual(logsOfEach(), [1, ...Array<number>(length - 1).fill(2), 1]);
-      assert.equal(catalogue.seen(idOf(-1)), undefined);
+      assert.equal(catalogue.mentionsOf(idOf(-1)), undefined);
       return [...countSteps(logsOfEach).values()].reduce((sum, steps) => sum + steps);
     };
     // Only code that first runs from now on is counted.

@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { Ensemble } from '../../server/src/workspace/nodes/ensemble.ts';
 import { SessionReadings } from '../../server/src/workspace/sessions/sessionReadings.ts';
 
-const emptyEnsemble = { members: [], roster: { others: [] } } as unknown as Ensemble;
+const emptyEnsemble = { members: [], roster: { unassignedLogs: [] } } as unknown as Ensemble;
 
 describe('the sessions for a hover', () => {
   it('are returned as soon as the servers are known', async () => {

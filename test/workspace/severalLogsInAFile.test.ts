@@ -108,7 +108,7 @@ describe('a JVM that writes its uptimes between the lines of its server', () => 
       ...DEFAULT_SETTINGS,
       zones: [{ pattern: '*', value: 'UTC' }],
     });
-    const gcLogs = (await opened.snapshot.dated()).filter(({ log }) => log.dialect.hasPauses);
+    const gcLogs = (await opened.snapshot.datedLogs()).filter(({ log }) => log.dialect.hasPauses);
     assert.equal(gcLogs.length, 1);
     return gcLogs.map(({ log }) => log.dialect.restamp?.(0 as never, 0));
   };

@@ -28,9 +28,9 @@ it('the quorum is not reported as lost if only the middle of the leader’s log 
     'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), ...routine(200)),
   });
   const ensemble = await (await createWorkspace(folder).snapshot(undefined)).ensemble();
-  assert.equal(ensemble.pending.length, 1);
+  assert.equal(ensemble.partlyReadLogs.length, 1);
   assert.deepEqual(
-    clusterTimeline(ensemble).stretches.map(({ state }) => state),
+    clusterTimeline(ensemble).periods.map(({ state }) => state),
     ['no-leader', 'led'],
   );
 });

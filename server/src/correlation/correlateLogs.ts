@@ -72,7 +72,7 @@ export async function correlateLogs(
 ): Promise<Correlation> {
   const { settings } = snapshot;
   const queriedUris = new Set([...logs, ...('log' in start ? [start.log] : [])].map(({ uri }) => uri));
-  const allLogs = await snapshot.dated(control);
+  const allLogs = await snapshot.datedLogs(control);
   const otherProgramLogs = await snapshot.dateOtherLogs();
   const excerpt =
     'log' in start && snapshot.unusedExcerpts.includes(start.log)
@@ -114,7 +114,7 @@ export async function correlateLogs(
     control,
     snapshot.serverOfLog,
   );
-  const gc = withoutIdleClients(verdicts, snapshot.ensembleKnown, pivot.hit.uri);
+  const gc = withoutIdleClients(verdicts, snapshot.ensembleIfBuilt, pivot.hit.uri);
   // A log that was only probed is queried again once it has been indexed.
   const captures = datedLogs.filter(
     ({ log }) => !skippedArchives.has(log.uri) && !(query.provisional && isWorthProbing(log)),

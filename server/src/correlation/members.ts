@@ -4,7 +4,7 @@ import { merged } from '../log/merged.ts';
 import type { Correlation } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { ensembleAround } from '../workspace/ensembles/joinEnsembles.ts';
+import { ensembleOfLog } from '../workspace/ensembles/joinEnsembles.ts';
 import { type Ensemble, type Member, roleAt } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isUnsynced } from '../workspace/nodes/unsynced.ts';
@@ -21,7 +21,7 @@ export async function withMembers(
   allServers: Ensemble | undefined,
 ): Promise<Correlation> {
   if (!allServers) return { ...correlation, membersPending: true };
-  const ensemble = ensembleAround(allServers, correlation.pivot.uri ?? '') ?? allServers;
+  const ensemble = ensembleOfLog(allServers, correlation.pivot.uri ?? '') ?? allServers;
   const answer =
     ensemble === allServers ? correlation : withoutOtherEnsembles(correlation, ensemble, allServers);
   const { pivot, window, logs } = answer;

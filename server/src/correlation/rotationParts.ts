@@ -28,7 +28,7 @@ export async function withRotationParts(
   const positions = new Map<string, PartPosition>();
   for (const log of await rotatedLogs(logs.filter((dated) => !dated.log.quoted))) {
     const covering = log.parts.flatMap((_, index) => (covers(log.parts, index, pivot) ? [index] : []));
-    log.parts.forEach(({ dated }, index) => positions.set(dated.log.uri, { log, index, covering }));
+    log.parts.forEach(({ datedLog }, index) => positions.set(datedLog.log.uri, { log, index, covering }));
   }
   const quoted = new Set(logs.flatMap(({ log }) => (log.quoted ? [log.uri] : [])));
   return mapConcurrently(answers, 1, (answer) => {
@@ -45,7 +45,7 @@ export async function withRotationParts(
       name: log.name,
       part: index + 1,
       of: log.parts.length,
-      newest: log.parts.at(-1)?.dated.log.uri ?? answer.uri,
+      newest: log.parts.at(-1)?.datedLog.log.uri ?? answer.uri,
     };
     const otherPartNote = skippedArchives.has(answer.uri) ? '' : describeOtherPart(position, pivot);
     if (otherPartNote === '') return merged(answer, { set });

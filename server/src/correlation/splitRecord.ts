@@ -33,10 +33,10 @@ export async function findSplitRecord(
 ): Promise<SplitRecord | undefined> {
   if (!(await beginsWithinTrace(pivotLog, byteOffset))) return undefined;
   for (const log of await rotatedLogs(logs)) {
-    const index = log.parts.findIndex(({ dated }) => dated === pivotLog);
+    const index = log.parts.findIndex(({ datedLog }) => datedLog === pivotLog);
     const [part, previous] = [log.parts[index], log.parts[index - 1]];
     if (!part || !previous || missingBetween(log, previous, part).length > 0) continue;
-    const { log: previousLog, clock } = previous.dated;
+    const { log: previousLog, clock } = previous.datedLog;
     const { range, lines, count } = await previousLog.timeIndex(control);
     if (!range || part.from - clock.toInstant(range.max) > MAX_GAP_MS) return undefined;
     const reason = t(
@@ -44,7 +44,7 @@ export async function findSplitRecord(
       nameOf(pivotLog.log),
       previous.name,
     );
-    return { dated: previous.dated, line: (lines[count] ?? 0) - 1, reason };
+    return { dated: previous.datedLog, line: (lines[count] ?? 0) - 1, reason };
   }
   return undefined;
 }

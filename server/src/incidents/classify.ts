@@ -147,7 +147,7 @@ function causedQuorumLoss(faults: readonly DiagnosedOutage[], cluster: Cluster):
   const servers = faults.map(({ server }) => server);
   const { from, to } = commonSpan(faults);
   if (faults.length === 0 || isQuorumWithout(servers, (from + to) / 2, cluster)) return false;
-  const leaderSpans = quorumsOf(cluster).ledThrough({ from, to }, (peer) => !isAmong(servers)(peer));
+  const leaderSpans = quorumsOf(cluster).spansWithQuorum({ from, to }, (peer) => !isAmong(servers)(peer));
   return !leaderSpans.some((span) => span.to >= to);
 }
 

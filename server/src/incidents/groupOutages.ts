@@ -136,7 +136,7 @@ function spansWithoutQuorum(
     absences.filter(({ isOut }) => isOut(at)).map(({ server }) => server);
   return spansWhere(span, outages, (at) => !isQuorumWithout(outAt(at), at, cluster)).flatMap((noQuorum) => {
     const isOut = isAmong(outAt(noQuorum.from));
-    const leaderSpans = quorumsOf(cluster).ledThrough(noQuorum, (peer) => !isOut(peer));
+    const leaderSpans = quorumsOf(cluster).spansWithQuorum(noQuorum, (peer) => !isOut(peer));
     const isLed = coveredBy(leaderSpans);
     return spansWhere(noQuorum, leaderSpans, (at) => !isLed(at));
   });

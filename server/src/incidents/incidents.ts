@@ -227,4 +227,4 @@ const withWriters = (
 
 /** Returns the servers of a snapshot, with the trouble that they logged. */
 const clusterOf = async (snapshot: Snapshot): Promise<Clusters> =>
-  readCluster(await snapshot.ensemble(), await snapshot.dated(), snapshot.nameOf);
+  readCluster(await snapshot.ensemble(), await snapshot.datedLogs(), snapshot.nameOf);

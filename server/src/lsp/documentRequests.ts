@@ -123,8 +123,8 @@ export async function cursorAt(
     document && (await withClock(document, await editor.workspace.quickSnapshot(document.log)));
   if (!clockedDocument) return null;
   const { snapshot } = clockedDocument;
-  if (!snapshot.ensembleKnown) background.whenIdle('servers', () => followUp.findServers(snapshot));
-  const servers = snapshot.around(clockedDocument.log.uri).ensembleKnown;
+  if (!snapshot.ensembleIfBuilt) background.whenIdle('servers', () => followUp.findServers(snapshot));
+  const servers = snapshot.forLog(clockedDocument.log.uri).ensembleIfBuilt;
   const member = servers?.memberOf(clockedDocument.log.readAs ?? clockedDocument.log.uri);
   return cursor({ ...clockedDocument, member, addresses: servers?.addresses }, params);
 }

@@ -9,7 +9,7 @@ import type { Clock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
 import { waitUpTo } from '../reading/promises.ts';
-import { datedAs, type DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { findDatedLog, type DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -120,10 +120,10 @@ export async function withClock(
   snapshot: Snapshot,
 ): Promise<DocumentWithClock | undefined> {
   const needsDates = document.log.dialect.timeBase === 'uptime';
-  const logs = await snapshot.datedWithin(needsDates ? CLOCK_WAIT_MS : SHORT_CLOCK_WAIT_MS);
+  const logs = await snapshot.datedLogsWithin(needsDates ? CLOCK_WAIT_MS : SHORT_CLOCK_WAIT_MS);
   const datedLog = document.log.quoted
     ? await snapshot.datedExcerpt(document.log, logs)
-    : (datedAs(document.log.parts?.[0] ?? document.log, logs) ??
+    : (findDatedLog(document.log.parts?.[0] ?? document.log, logs) ??
       (await otherProgramWithClock(document.log, snapshot)));
   if (!datedLog) return undefined;
   const { clock } = datedLog;
@@ -136,7 +136,7 @@ export async function withClock(
 async function otherProgramWithClock(log: LogFile, snapshot: Snapshot): Promise<DatedLog | undefined> {
   if (!isFromOtherProgram(log)) return undefined;
   await waitUpTo(CLOCK_WAIT_MS, snapshot.ensemble());
-  return datedAs(log, await snapshot.dateOtherLogs());
+  return findDatedLog(log, await snapshot.dateOtherLogs());
 }
 
 const dialectFor = (log: LogFile, slice: Slice | undefined): Dialect =>

@@ -90,7 +90,7 @@ export class FollowUp {
     if (stale.length > 0) await this.#notify({ uris: stale, clocks: true });
     await reads;
     if (ensemble && lacksRoles) {
-      const unread = ensemble.pending.filter((log) => {
+      const unread = ensemble.partlyReadLogs.filter((log) => {
         const member = ensemble.memberOf(log.uri);
         return member && isRoleUnread(memberAt(member, at));
       });
@@ -113,7 +113,7 @@ export class FollowUp {
       incidents !== undefined && this.#notified.has(incidents);
     if (
       bytes > MAX_BACKGROUND_ANALYSIS_BYTES ||
-      snapshot.ensemblesKnown.map(incidentsIfReady).every(wasNotified)
+      snapshot.knownEnsembles.map(incidentsIfReady).every(wasNotified)
     )
       return;
     this.#background.whenIdle('incidents', async () => {

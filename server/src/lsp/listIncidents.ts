@@ -21,7 +21,7 @@ export async function listIncidents(
   if (partialResultToken !== undefined && isSlowToAnalyse(snapshot))
     void sendNewest(connection, partialResultToken, snapshot, answered.signal);
   const answer = await incidents(snapshot, params, { signal }).finally(() => answered.abort());
-  void followUp.readForRoles(snapshot.ensembleKnown?.pending ?? [], snapshot).catch(() => undefined);
+  void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
   return answer;
 }
 

@@ -84,7 +84,7 @@ async function correlateLine(
   void followUp.after(answer, snapshot, editor.searchesForIds);
   if (params.provisional !== false && !areIncidentsKnown(answer, snapshot)) return answer;
   // The servers are known by now, because incidents are derived from them.
-  const withServers = answer.membersPending ? await withMembers(answer, snapshot.ensembleKnown) : answer;
+  const withServers = answer.membersPending ? await withMembers(answer, snapshot.ensembleIfBuilt) : answer;
   return withWhatHappenedAround(withServers, snapshot, { signal, isKnown: params.provisional !== false });
 }
 
@@ -172,7 +172,7 @@ export async function listNodes(
   const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
   const answer = await nodes(snapshot, signal);
   void followUp.findServers(snapshot);
-  void followUp.readForRoles(snapshot.ensembleKnown?.pending ?? [], snapshot).catch(() => undefined);
+  void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
   return answer;
 }
 
@@ -210,7 +210,7 @@ export async function findCommonZone(
   signal: AbortSignal,
 ): Promise<LogTimeZone | null> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  return commonZone(await snapshot.datedWithin(ZONE_WAIT_MS)) ?? null;
+  return commonZone(await snapshot.datedLogsWithin(ZONE_WAIT_MS)) ?? null;
 }
 
 /** How long the prompt for a time waits for the logs' time zones. */
@@ -218,7 +218,7 @@ const ZONE_WAIT_MS = 500;
 
 /** Returns the server of each log, or null if the servers are not identified yet. Never starts that work. */
 export async function listServersOfLogs({ editor }: Context): Promise<OwnersAnswer> {
-  return owners((await editor.workspace.quickSnapshot()).ensembleKnown);
+  return owners((await editor.workspace.quickSnapshot()).ensembleIfBuilt);
 }
 
 /** Counts the logs by format, and their servers. */

@@ -30,7 +30,7 @@ export async function correlate(args: Arguments, print: (text: string) => void):
   const fileAndLine = parseFileAndLine(args.at, args.paths);
   const paths = fileAndLine?.isOutsidePaths ? [...args.paths, fileAndLine.path] : args.paths;
   const opened = withOtherPrograms(
-    await openPaths(paths, args.settings, { maxUnpacked: MAX_DECOMPRESSED_BYTES }),
+    await openPaths(paths, args.settings, { maxDecompressedBytes: MAX_DECOMPRESSED_BYTES }),
   );
   const { snapshot, logs, unusable, unread } = opened;
   for (const { uri, problem, reason } of unusable)

@@ -38,7 +38,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
       'merge: specify a time range, such as --from 2023-10-24T10:32:00+08:00 --to 2023-10-24T10:33:00+08:00',
     );
   const opened = withOtherPrograms(
-    await openPaths(args.paths, args.settings, { maxUnpacked: MAX_DECOMPRESSED_BYTES }),
+    await openPaths(args.paths, args.settings, { maxDecompressedBytes: MAX_DECOMPRESSED_BYTES }),
   );
   // Identify the servers first, because that measures their clocks.
   for (const note of clockErrorNotes((await opened.snapshot.ensemble()).clocks.values())) warn(note);

@@ -215,7 +215,7 @@ export function warnAboutUnread({ snapshot, logs, unread, unusable }: OpenedPath
  */
 export async function logsWithClocks({ snapshot, logs }: OpenedPaths): Promise<readonly DatedLog[]> {
   const named = new Set(logs.map(({ uri }) => uri));
-  const all = [...(await snapshot.dated({ whole: true })), ...(await snapshot.dateOtherLogs())];
+  const all = [...(await snapshot.datedLogs({ whole: true })), ...(await snapshot.dateOtherLogs())];
   return all.filter(({ log }) => named.has(log.uri));
 }
 

@@ -41,7 +41,7 @@ async function timeWithZone(
       `${option} ${text}: expected a time such as 2023-10-24T10:32:31.666+08:00${option === '--at' ? ', or FILE:LINE' : ''}`,
     );
   const configured = settings.zones[0]?.value;
-  const logsZone = configured === undefined ? commonZone(await snapshot.dated()) : undefined;
+  const logsZone = configured === undefined ? commonZone(await snapshot.datedLogs()) : undefined;
   // An assumed time zone would be a guess that the user cannot see before the answer.
   const zone = configured ?? (logsZone?.assumed === false ? logsZone.name : undefined);
   if (zone === undefined && !ZONE_SUFFIX.test(text)) {

@@ -55,8 +55,8 @@ export class LatestSnapshot {
     for (let next = this.#offered; next; next = this.#offered) {
       this.#offered = undefined;
       try {
-        if (this.#ready?.ensembleKnown) await next.ensemble();
-        await next.dated();
+        if (this.#ready?.ensembleIfBuilt) await next.ensemble();
+        await next.datedLogs();
         this.#ready = next;
       } catch {
         // The next request then takes its own snapshot, and gets the error.

@@ -2,7 +2,7 @@ import type { LogFile } from '../files/logFile.ts';
 import { readOnce } from '../files/passResults.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
-import { withoutPacked } from './nodes/ensemble.ts';
+import { withinDecompressionLimit } from './nodes/ensemble.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** How many logs are read concurrently. One can be extracted while two threads scan others. */
@@ -16,7 +16,7 @@ export async function readServerLogs(
   { logs, context }: Snapshot,
   onProgress?: (share: number) => void,
 ): Promise<void> {
-  const serverLogs = withoutPacked(logs, context.limits?.maxUnpacked).filter(
+  const serverLogs = withinDecompressionLimit(logs, context.limits?.maxDecompressedBytes).filter(
     ({ dialect }) => dialect.catalogue,
   );
   const largeLogReads = serverLogs.filter(({ search }) => search).map(readsOf);

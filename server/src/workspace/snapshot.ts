@@ -9,7 +9,7 @@ import { mapConcurrently, waitUpTo } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { findApplications } from './clients/findApplications.ts';
 import { withClients } from './clients/withClients.ts';
-import { type ClockErrors, datedAs, type DatedLog, datedLogs } from './clocks/datedLogs.ts';
+import { type ClockErrors, findDatedLog, type DatedLog, datedLogs } from './clocks/datedLogs.ts';
 import { dateOtherLogs } from './clocks/dateOtherLogs.ts';
 import { withHostErrors } from './clocks/hostErrors.ts';
 import type { ServerOfLog } from './clocks/zones.ts';
@@ -17,14 +17,14 @@ import { dateLogs } from './dating/dating.ts';
 import { correctedEnsembleOf } from './ensembles/correctedEnsemble.ts';
 import { joinEnsembles, withDistinctNodes } from './ensembles/joinEnsembles.ts';
 import { type EnsembleFiles, splitFiles } from './ensembles/splitFiles.ts';
-import { type Ensemble, type EnsembleLimits, firstRoster } from './nodes/ensemble.ts';
+import { type Ensemble, type EnsembleLimits, initialRoster } from './nodes/ensemble.ts';
 import { isReadWhole } from './nodes/logFacts.ts';
 import type { SessionCatalogue } from './sessions/sessionCatalogue.ts';
 import { SessionReadings } from './sessions/sessionReadings.ts';
 import type { Settings } from './settings.ts';
 
 /** The result of scanning folders, tabs and archives. */
-export interface FilesSeen {
+export interface ScannedFiles {
   readonly logs: readonly LogFile[];
   readonly unusable?: readonly Unusable[];
   /** URIs of files that may describe changes that operators made. */
@@ -128,7 +128,7 @@ export class Snapshot {
   #ensembles: readonly Snapshot[] = [this];
 
   constructor(
-    { logs, unusable = [], notes = [], isCut = false, skippedNote = '', leftOut = [] }: FilesSeen,
+    { logs, unusable = [], notes = [], isCut = false, skippedNote = '', leftOut = [] }: ScannedFiles,
     context: SnapshotContext,
   ) {
     const parts = logs.flatMap((log) => log.parts ?? []);
@@ -202,7 +202,7 @@ export class Snapshot {
   /**
    * Finds the clock of every log, and dates those that have only uptimes. Rejects with the signal's reason.
    */
-  async dated({ whole = false, signal }: TaskControl & { readonly whole?: boolean } = {}): Promise<
+  async datedLogs({ whole = false, signal }: TaskControl & { readonly whole?: boolean } = {}): Promise<
     readonly DatedLog[]
   > {
     if (this.#dated && this.#isCurrent(this.#dated.basis, whole)) return this.#dated.logs;
@@ -217,7 +217,7 @@ export class Snapshot {
     return this.#dated.logs;
   }
 
-  /** Like {@link dated}, for the logs of other programs. */
+  /** Like {@link datedLogs}, for the logs of other programs. */
   async dateOtherLogs(): Promise<readonly DatedLog[]> {
     this.#othersDated ??= dateOtherLogs(this.others, this.logs, this.settings, this.#servers.serverOfLog);
     return withHostErrors(await this.#othersDated, this.#built);
@@ -238,19 +238,19 @@ export class Snapshot {
    */
   async datedLog(uri: string, control?: TaskControl): Promise<DatedLog | undefined> {
     const file = this.find(uri);
-    const datedLog = file && isLog(file) ? datedAs(file, await this.dated(control)) : undefined;
+    const datedLog = file && isLog(file) ? findDatedLog(file, await this.datedLogs(control)) : undefined;
     return datedLog ?? (await this.dateOtherLogs()).find(({ log }) => log.uri === uri);
   }
 
   /**
-   * Like {@link dated}, but with a timeout. After that, it returns the previous result, or leaves logs with
-   * only uptimes undated.
+   * Like {@link datedLogs}, but with a timeout. After that, it returns the previous result, or leaves logs
+   * with only uptimes undated.
    */
-  async datedWithin(timeoutMs: number): Promise<readonly DatedLog[]> {
+  async datedLogsWithin(timeoutMs: number): Promise<readonly DatedLog[]> {
     const servers = this.#servers.serverOfLog;
     // Dating thousands of logs again each time one more has been read would monopolise the thread.
     if (this.#hasManyLogs && this.#dated && this.#dated.basis.servers === servers) return this.#dated.logs;
-    this.#dating ??= this.dated().finally(() => (this.#dating = undefined));
+    this.#dating ??= this.datedLogs().finally(() => (this.#dating = undefined));
     return (
       (await waitUpTo(timeoutMs, this.#dating)) ??
       this.#dated?.logs ??
@@ -284,7 +284,8 @@ export class Snapshot {
    */
   async ensemble(signal?: AbortSignal): Promise<Ensemble> {
     if (this.context.complete) return (await this.context.complete).ensemble(signal);
-    if (!this.#isBuilding && this.#built?.pending.some((log) => isReadWhole(log))) this.#building = undefined;
+    if (!this.#isBuilding && this.#built?.partlyReadLogs.some((log) => isReadWhole(log)))
+      this.#building = undefined;
     this.#building ??= this.#buildEnsemble();
     const ensemble = await this.#building;
     signal?.throwIfAborted();
@@ -299,7 +300,7 @@ export class Snapshot {
       const applications = await findApplications(this, limits?.whole);
       const logs = await dateLogs(this.logs, settings);
       const sources = { logs, applications, foreign, bundles, reader, nameOf };
-      const roster = await firstRoster(sources, limits);
+      const roster = await initialRoster(sources, limits);
       const split =
         name === undefined
           ? await splitFiles([...this.logs, ...this.others], [...foreign, ...this.unreadable], roster)
@@ -334,7 +335,7 @@ export class Snapshot {
   }
 
   /** Like {@link ensembles}, without waiting. Holds just this snapshot while the servers are unknown. */
-  get ensemblesKnown(): readonly Snapshot[] {
+  get knownEnsembles(): readonly Snapshot[] {
     return this.#ensembles;
   }
 
@@ -342,7 +343,7 @@ export class Snapshot {
    * Returns the snapshot of a log's ensemble. Returns this one for a log of no particular ensemble, or while
    * the servers are unknown.
    */
-  around(uri: string | undefined): Snapshot {
+  forLog(uri: string | undefined): Snapshot {
     if (uri === undefined || this.#ensembles.length === 1) return this;
     const analysedUri = this.find(uri)?.readAs ?? uri;
     const has = ({ logs, others }: Snapshot): boolean =>
@@ -373,7 +374,7 @@ export class Snapshot {
   }
 
   /** The ensemble, if it has already been built. */
-  get ensembleKnown(): Ensemble | undefined {
+  get ensembleIfBuilt(): Ensemble | undefined {
     return this.#built;
   }
 

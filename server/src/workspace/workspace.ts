@@ -15,7 +15,7 @@ import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { LatestSnapshot } from './latestSnapshot.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
-import { type FilesSeen, type KnownServers, Snapshot, type SnapshotContext } from './snapshot.ts';
+import { type ScannedFiles, type KnownServers, Snapshot, type SnapshotContext } from './snapshot.ts';
 
 const NOTHING_FOUND: Omit<Discovery, 'isTruncated'> = {
   uris: [],
@@ -191,7 +191,7 @@ export class Workspace {
   #beginScan(uri: string, target: string | LogFile): PendingScan {
     const withClocks = async (snapshot: Snapshot): Promise<Snapshot> => {
       // Finding the clocks of thousands of logs takes as long as the scan.
-      if (this.#hasManyFiles) await snapshot.datedWithin(0);
+      if (this.#hasManyFiles) await snapshot.datedLogsWithin(0);
       return snapshot;
     };
     const scan = {
@@ -234,7 +234,7 @@ export class Workspace {
   }
 
   /** Returns the cached snapshot of the same files, with its derived data, or else a new one. */
-  #snapshotOf(files: FilesSeen): Snapshot {
+  #snapshotOf(files: ScannedFiles): Snapshot {
     const created = new Snapshot(files, this.#context());
     const snapshot = this.#snapshots.find((cached) => cached.isSame(created)) ?? created;
     this.#snapshots = [snapshot, ...this.#snapshots.filter((cached) => cached !== snapshot)].slice(

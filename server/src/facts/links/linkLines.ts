@@ -93,7 +93,7 @@ function learnerLookup(
     if (side !== 'leader' || address === undefined) return undefined;
     const owner = addresses.serverAt(address);
     const ids = idsByHost.get(host);
-    return ids && !owner?.isItself ? only(ids) : owner?.myid;
+    return ids && !owner?.isServerEndpoint ? only(ids) : owner?.myid;
   };
 }
 

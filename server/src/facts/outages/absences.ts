@@ -18,8 +18,13 @@ async function clusterOf(
   ensemble: Ensemble,
   control: TaskControl,
 ): Promise<Cluster | undefined> {
-  if (ensemble.pending.length === 0 && !clusters.has(ensemble)) {
-    const { complete } = await readCluster(ensemble, await snapshot.dated(control), snapshot.nameOf, control);
+  if (ensemble.partlyReadLogs.length === 0 && !clusters.has(ensemble)) {
+    const { complete } = await readCluster(
+      ensemble,
+      await snapshot.datedLogs(control),
+      snapshot.nameOf,
+      control,
+    );
     clusters.set(ensemble, complete);
   }
   return clusters.get(ensemble);

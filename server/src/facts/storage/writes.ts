@@ -151,7 +151,7 @@ export async function withClientAddresses<Item extends Pick<Writer, 'session' | 
         if (
           typeof address === 'string' &&
           record?.message.includes(address) &&
-          !ensemble.addresses.serverAt(address)?.isItself
+          !ensemble.addresses.serverAt(address)?.isServerEndpoint
         )
           clients.set(sessionId, address.replace(/:\d{1,5}$/, ''));
       }

@@ -106,7 +106,7 @@ export async function searchTimeRange(
 ): Promise<FileMatches> {
   const records: ProtocolRecord[] = [];
   let count = 0;
-  const datedLogs = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
+  const datedLogs = [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
   for (const dated of datedLogs.filter(({ log }) => fileOf(log.uri) === file.uri)) {
     const { log, clock } = dated;
     const { dialect } = log;

@@ -55,8 +55,8 @@ export function listLogFiles({ snapshot }: ToolContext): LogFile[] {
  * signal's reason.
  */
 export async function finishReading({ snapshot, control }: ToolContext): Promise<void> {
-  const { pending } = await snapshot.ensemble(control.signal);
-  if (pending.length > 0) await readRoles(pending, control);
+  const { partlyReadLogs } = await snapshot.ensemble(control.signal);
+  if (partlyReadLogs.length > 0) await readRoles(partlyReadLogs, control);
 }
 
 /** The maximum number of unread files that are named. */

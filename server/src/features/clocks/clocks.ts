@@ -10,13 +10,13 @@ import type { ClockMove } from '../../workspace/clocks/skew/clockMoves.ts';
 import {
   nameOfReference,
   type NodeSkews,
-  type PlacedStep,
+  type ServerStepBack,
 } from '../../workspace/clocks/skew/measureSkews.ts';
 import { chooseReference } from '../../workspace/clocks/skew/reference.ts';
 import type { Skews } from '../../workspace/clocks/skew/skews.ts';
 import { messageText, skewText, stepText } from '../../workspace/clocks/skew/skewTexts.ts';
 import { zoneByMessages, zoneBySockets } from '../../workspace/clocks/zoneEvidence.ts';
-import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
+import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unreadIn } from '../logs/unread.ts';
@@ -34,9 +34,9 @@ export async function clocks(snapshot: Snapshot, signal?: AbortSignal): Promise<
     const { reference, nodes, notes } = await measureClocks(await part.ensemble(signal), nameOf, { signal });
     const ensemble = part.ensembleName;
     answers.push({
-      ...(reference && { reference: { ...reference, node: inEnsemble(ensemble, reference.node) } }),
+      ...(reference && { reference: { ...reference, node: withEnsembleName(ensemble, reference.node) } }),
       nodes: ensemble === undefined ? nodes : nodes.map((node) => ({ ...node, ensemble })),
-      notes: notes.map((note) => inEnsemble(ensemble, note)),
+      notes: notes.map((note) => withEnsembleName(ensemble, note)),
     });
   }
   const [reference, ...others] = answers.flatMap((answer) => answer.reference ?? []);
@@ -253,7 +253,7 @@ function evidenceOf(
 /** A longer step back is not a change of time zone or clock: the file was concatenated out of order. */
 const MAX_STEP_MS = 26 * 3_600_000;
 
-function toProtocolStep({ uri, step, from, to }: PlacedStep): ClockStep {
+function toProtocolStep({ uri, step, from, to }: ServerStepBack): ClockStep {
   const by = to - from;
   const is = by < -MAX_STEP_MS ? 'order' : 'back';
   return {

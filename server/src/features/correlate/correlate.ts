@@ -50,7 +50,7 @@ export async function correlate(
   const shouldReport = ({ uri }: UnreadFile): boolean =>
     !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
   const unread = unreadIn(snapshot).filter(shouldReport);
-  return { ...(await withMembers(answer, snapshot.ensembleKnown)), unread };
+  return { ...(await withMembers(answer, snapshot.ensembleIfBuilt)), unread };
 }
 
 async function resolveStart(

@@ -7,7 +7,7 @@ import { withoutOtherEnsembles } from '../../correlation/members.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
+import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { withOmissions } from '../incidents/omissions.ts';
@@ -23,7 +23,7 @@ export async function correlateInEnsemble(
   options: CorrelateOptions,
   control?: TaskControl,
 ): Promise<Correlation> {
-  const snapshot = scope.snapshot.around('log' in start ? start.log.uri : undefined);
+  const snapshot = scope.snapshot.forLog('log' in start ? start.log.uri : undefined);
   const ensembleScope =
     snapshot === scope.snapshot ? scope : { ...scope, snapshot, ensemble: () => snapshot.ensemble() };
   const lookBack = await disruptionOfLine(start, scope.snapshot);
@@ -35,7 +35,7 @@ export async function correlateInEnsemble(
 
 /** Whether the incidents around a pivot are cached, so that adding them needs no analysis. */
 export const areIncidentsKnown = ({ pivot }: Correlation, snapshot: Snapshot): boolean =>
-  snapshot.around(pivot.uri).ensemblesKnown.every(incidentsIfReady);
+  snapshot.forLog(pivot.uri).knownEnsembles.every(incidentsIfReady);
 
 /**
  * Adds the incident, pauses and key lines of the pivot's ensemble. If the pivot belongs to no ensemble, the
@@ -52,7 +52,7 @@ export async function withWhatHappenedAround(
     await readServerLogs(snapshot);
     await snapshot.ensemble(control.signal);
   }
-  const ensembles = snapshot.around(answer.pivot.uri).ensemblesKnown;
+  const ensembles = snapshot.forLog(answer.pivot.uri).knownEnsembles;
   const answers: Correlation[] = [];
   for (const ensembleSnapshot of ensembles) {
     const incidents =
@@ -68,7 +68,7 @@ export async function withWhatHappenedAround(
     const result = await withWhatHappened(filtered, incidents, control);
     const { incident } = result;
     if (incident) {
-      const words = inEnsemble(ensembleSnapshot.ensembleName, incident.words);
+      const words = withEnsembleName(ensembleSnapshot.ensembleName, incident.words);
       return { ...result, logs: answer.logs, scope: answer.scope, incident: { ...incident, words } };
     }
     answers.push(result);
@@ -76,11 +76,11 @@ export async function withWhatHappenedAround(
   const pauses = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.still ?? []).map((pause) => ({
       ...pause,
-      words: inEnsemble(ensembleName, pause.words),
+      words: withEnsembleName(ensembleName, pause.words),
     })),
   );
   const omissions = ensembles.flatMap(({ ensembleName }, index) =>
-    (answers[index]?.omissions ?? []).map((note) => inEnsemble(ensembleName, note)),
+    (answers[index]?.omissions ?? []).map((note) => withEnsembleName(ensembleName, note)),
   );
   return withOmissions({ ...answer, still: pauses }, omissions);
 }

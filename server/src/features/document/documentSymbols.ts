@@ -7,7 +7,7 @@ import { offsetMinutes } from '../../log/zone.ts';
 import { type StepBack, StepSearch } from '../../passes/clockSteps.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { type AddressBook, serverAtText } from '../../workspace/nodes/addressBook.ts';
+import { type AddressBook, addressOwnerText } from '../../workspace/nodes/addressBook.ts';
 import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
 
@@ -77,7 +77,7 @@ function withServer(record: Landmark, addresses: AddressBook): Landmark {
   const address = landmark.slice(first.start, first.end);
   return {
     ...record,
-    landmark: `${landmark.slice(0, first.start)}${serverAtText(server)}${landmark.slice(first.end)}`,
+    landmark: `${landmark.slice(0, first.start)}${addressOwnerText(server)}${landmark.slice(first.end)}`,
     explanation: explanation === undefined ? address : `${address} · ${explanation}`,
   };
 }

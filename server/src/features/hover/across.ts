@@ -1,7 +1,7 @@
 import type { ConnectionsAround } from '../../correlation/connections/connectionsAround.ts';
 import type { ConnectionHistory } from '../../facts/links/connectionHistory.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
-import type { ServerAt } from '../../workspace/nodes/addressBook.ts';
+import type { AddressOwner } from '../../workspace/nodes/addressBook.ts';
 import type { EpochReading } from './epoch.ts';
 import type { PingGc } from './pingDelay.ts';
 
@@ -17,7 +17,7 @@ export interface AcrossLogs {
   /** `reading` while the logs are being read. */
   readonly connection?: ConnectionDetails | 'reading';
   /** The server with this address, if known. */
-  readonly server?: ServerAt;
+  readonly server?: AddressOwner;
   readonly epoch?: EpochReading | 'reading';
   /** Absent for a ping that is shorter than the shortest relevant pause. */
   readonly pingGc?: PingGc | 'reading';

@@ -6,7 +6,7 @@ import type { Clock } from '../../log/clock.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
 import { waitUpTo } from '../../reading/promises.ts';
 import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
-import { ensembleAround } from '../../workspace/ensembles/joinEnsembles.ts';
+import { ensembleOfLog } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { tokenAt } from '../document/lineSource.ts';
@@ -38,7 +38,7 @@ export async function acrossLogs(
     const at = log.clock.toInstant(stamp);
     const question = { end, at, ...(peer ? { peer } : {}) };
     const reading = snapshot.complete().then(async (all) => {
-      const dated = await all.dated();
+      const dated = await all.datedLogs();
       const logs = dated.map((entry) => entry.log);
       const [around, packets] = await Promise.all([
         connectionsAround(logs, clocksByUri(dated), question),
@@ -52,14 +52,14 @@ export async function acrossLogs(
       waitUpTo(HOVER_WAIT_MS, snapshot.ensemble()),
     ]);
     const server =
-      ensemble && (ensembleAround(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
+      ensemble && (ensembleOfLog(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
     return { ...base, connection, ...(server && { server }) };
   }
   if (token.kind === 'zxid' && token.zxid !== 0n && token.zxid < 1n << 63n) {
     const { epoch } = readZxid(token.zxid);
     const all = await resultOrReading(snapshot.ensemble());
     if (all === 'reading') return { ...base, epoch: all };
-    const logEnsemble = ensembleAround(all, log.uri);
+    const logEnsemble = ensembleOfLog(all, log.uri);
     return logEnsemble ? { ...base, epoch: epochIn(logEnsemble, epoch) } : base;
   }
   const ping = token.kind === 'fact' ? token.explanation.ping : undefined;
@@ -77,7 +77,7 @@ export async function addressesWithinTimeout(
   uri: string,
 ): Promise<AddressBook | undefined> {
   const all = await waitUpTo(OUTLINE_WAIT_MS, snapshot.ensemble());
-  return all && (ensembleAround(all, uri) ?? all).addresses;
+  return all && (ensembleOfLog(all, uri) ?? all).addresses;
 }
 
 /**

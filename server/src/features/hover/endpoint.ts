@@ -4,7 +4,7 @@ import { type Endpoint, isSameEndpoint } from '../../log/endpoint.ts';
 import { type Stamp } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
 import { wiresharkFilter } from '../../protocol/wireshark.ts';
-import { serverAtText } from '../../workspace/nodes/addressBook.ts';
+import { addressOwnerText } from '../../workspace/nodes/addressBook.ts';
 import { escapeMarkdown, inlineCode } from '../text/markdown.ts';
 import type { ConnectionDetails } from './across.ts';
 import { connectionRows } from './connectionRows.ts';
@@ -30,7 +30,7 @@ export function explainEndpoint(
   if (!across || stamp === undefined || !Number.isFinite(stamp) || !isDated)
     return renderCard(token.explanation, popup);
   const { connection, nameOf, filterLink, server } = across;
-  const owner: PopupRow[] = server ? [[t('Belongs to'), serverAtText(server)]] : [];
+  const owner: PopupRow[] = server ? [[t('Belongs to'), addressOwnerText(server)]] : [];
   const details =
     connection === undefined
       ? { rows: [], notes: [] }

@@ -23,7 +23,7 @@ export interface EpochReading {
 }
 
 /** Finds the leader of an epoch, and when the epoch began. */
-export function epochIn({ members, pending }: Ensemble, epoch: number): EpochReading {
+export function epochIn({ members, partlyReadLogs }: Ensemble, epoch: number): EpochReading {
   const periods = members.flatMap((member) => member.periods.map((period) => ({ member, period })));
   const epochPeriods = periods.filter(({ period }) => period.epoch === epoch);
   const led = epochPeriods
@@ -48,7 +48,7 @@ export function epochIn({ members, pending }: Ensemble, epoch: number): EpochRea
     ...(epochPeriods.length === 0 && all.length > 0
       ? { known: { min: Math.min(...all), max: Math.max(...all) } }
       : {}),
-    pending: pending.length,
+    pending: partlyReadLogs.length,
   };
 }
 

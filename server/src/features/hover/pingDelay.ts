@@ -22,14 +22,14 @@ export async function gcDuringPing(
   end: Stamp,
 ): Promise<PingGc> {
   await snapshot.ensemble();
-  const all = (await snapshot.complete()).around(uri);
+  const all = (await snapshot.complete()).forLog(uri);
   const ensemble = await all.ensemble();
   const owner = ensemble.memberOf(uri);
   // Notes and excerpts quote several servers, so the line's own myid comes first.
   const member =
     myid === undefined || (owner && (owner.node.myid ?? myid) === myid) ? owner : ensemble.memberWithId(myid);
   const uris = new Set(member?.node.logs.map((log) => log.uri));
-  const logs = (await all.dated()).filter(({ log }) => uris.has(log.uri));
+  const logs = (await all.datedLogs()).filter(({ log }) => uris.has(log.uri));
   const to = clock.toInstant(end);
   const span = { from: shift(to, -durationMs), to };
   const [verdict] = await gcVerdicts(

@@ -88,7 +88,7 @@ async function incidentsOfEnsemble(
       expiredIncident(burst, cluster),
     )),
   ].sort((a, b) => a.from - b.from);
-  const pending = (await snapshot.ensemble(control.signal)).pending.map(({ uri }) => uri);
+  const pending = (await snapshot.ensemble(control.signal)).partlyReadLogs.map(({ uri }) => uri);
   // A paste is too short to show the effect of a change.
   const changed = isPastedText(cluster) ? [] : await findChanges(snapshot, cluster, { from, to });
   const found = await withClientImpact(withPlannedRestarts(listed, changed, cluster), snapshot, all, control);

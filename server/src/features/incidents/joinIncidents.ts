@@ -1,6 +1,6 @@
 import { listsBy } from '../../log/listsBy.ts';
 import { type Change, type Incident, type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
-import { inEnsemble } from '../../workspace/ensembles/joinEnsembles.ts';
+import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import { joinRecurrences } from '../findings/recurrences.ts';
 import { summarise } from '../findings/summary.ts';
 
@@ -19,7 +19,7 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
   );
   const [zoneOffsetMinutes] = answers.flatMap((answer) => answer.zoneOffsetMinutes ?? []);
   const omissions = answers.flatMap(({ ensembles, omissions: answerOmissions = [] }) =>
-    answerOmissions.map((note) => inEnsemble(ensembles[0]?.name, note)),
+    answerOmissions.map((note) => withEnsembleName(ensembles[0]?.name, note)),
   );
   const problems = answers.flatMap((answer) => answer.problems).sort(byTime);
   const recurrences = joinRecurrences(answers, incidents);
@@ -38,7 +38,7 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
     notes: [
       ...omissions,
       ...answers.flatMap((answer) =>
-        otherNotes(answer).map((note) => inEnsemble(answer.ensembles[0]?.name, note)),
+        otherNotes(answer).map((note) => withEnsembleName(answer.ensembles[0]?.name, note)),
       ),
     ],
     unread: [...new Map(answers.flatMap(({ unread }) => unread).map((file) => [file.uri, file])).values()],

@@ -52,7 +52,7 @@ export async function merged(
 ): Promise<MergedLog> {
   const ensemble = await snapshot.ensemble(control.signal);
   const zone = mostCommonZone(ensemble);
-  const logs = [...(await snapshot.dated(control)), ...(await snapshot.dateOtherLogs())];
+  const logs = [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
   const [, offset = ''] = formatTime(instant(around), zone).split(' ');
   const [day = ''] = formatMoment(instant(around), zone).split(' ');
   const notes: string[] = [
@@ -139,7 +139,7 @@ function sourceColumns(
 ): string[] {
   const sources = logs.map(({ log: { uri }, node }) => {
     const myid = myidOf(uri);
-    const { ensembleName } = snapshot.around(uri);
+    const { ensembleName } = snapshot.forLog(uri);
     const server = myid === undefined ? (node ?? '') : t('server {0}', myid);
     return {
       server: shortened(ensembleName === undefined ? server : `${ensembleName}/${server}`),

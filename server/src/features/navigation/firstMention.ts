@@ -40,7 +40,7 @@ export async function firstMention(
 ): Promise<Location[]> {
   const target = searchTargetOf(token);
   if (!target) return [];
-  const dated = await snapshot.dated(control);
+  const dated = await snapshot.datedLogs(control);
   const logs = dated.map((entry) => entry.log);
   const clocks = clocksByUri(dated);
   const isConnection = token.kind === 'endpoint' && stamp !== undefined && Number.isFinite(stamp);

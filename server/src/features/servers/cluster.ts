@@ -11,13 +11,13 @@ import type { Absences } from '../../workspace/nodes/voterHistory.ts';
 
 /** Describes which server led the cluster in each period. */
 export function clusterHistory(ensemble: Ensemble, absences?: Absences): ClusterHistory {
-  const { voters, stretches } = clusterTimeline(ensemble, absences);
+  const { voters, periods } = clusterTimeline(ensemble, absences);
   const zone = mostCommonZone({ members: voters, clocks: ensemble.clocks });
-  const firstWithLeader = stretches.findIndex(({ state }) => state === 'led');
+  const firstWithLeader = periods.findIndex(({ state }) => state === 'led');
   return {
     voters: voters.length,
     zone,
-    stretches: stretches.map((stretch, index) => {
+    stretches: periods.map((stretch, index) => {
       const {
         leader,
         absentVoters,
@@ -34,7 +34,7 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
         details:
           index < firstWithLeader && stretch.state !== 'unknown'
             ? t('the servers were starting')
-            : detailsOf(stretch, index === stretches.length - 1),
+            : detailsOf(stretch, index === periods.length - 1),
         ...(location && { at: toRecordLocation(location) }),
         zoneOffsetMinutes: offsetMinutes(zone, stretch.from),
       };

@@ -25,7 +25,7 @@ import { clusterHistory, toRecordLocation } from './cluster.ts';
  */
 export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<NodesAnswer> {
   const ensemble = await snapshot.ensemble(signal);
-  const { roster, notes, pending } = ensemble;
+  const { roster, notes, partlyReadLogs } = ensemble;
   const parts = await mapConcurrently(await snapshot.ensembles(signal), 1, (part) =>
     nodesOfEnsemble(part, signal),
   );
@@ -33,13 +33,13 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
     cluster: parts[0]?.cluster ?? clusterHistory(ensemble),
     ...(parts.length > 1 && { ensembles: parts.map(({ name = '', cluster }) => ({ name, cluster })) }),
     nodes: parts.flatMap((part) => part.nodes),
-    others: roster.others.map(({ uri }) => uri),
+    others: roster.unassignedLogs.map(({ uri }) => uri),
     notes: [
       ...notes,
       ...partlyReadNotes(snapshot),
       ...(snapshot.skippedNote === '' ? [] : [t('{0}.', snapshot.skippedNote)]),
     ],
-    pending: pending.map(({ uri }) => uri),
+    pending: partlyReadLogs.map(({ uri }) => uri),
     unread: unreadIn(snapshot),
   };
 }

@@ -37,8 +37,8 @@ export async function incidentsAround(
   all: Snapshot,
   maxBytes: number,
 ): Promise<ClusterIncidents | undefined> {
-  const snapshot = all.around(uri);
-  if (snapshot.ensemblesKnown.length > 1) return undefined;
+  const snapshot = all.forLog(uri);
+  if (snapshot.knownEnsembles.length > 1) return undefined;
   return (
     incidentsIfReady(snapshot) ??
     (isSmallEnoughToAnalyse(snapshot, maxBytes) ? findIncidents(snapshot) : undefined)
@@ -52,7 +52,7 @@ export function sessionRecordsOf(
   owner?: { readonly client: ClientLog; readonly session: ClientSession },
 ): SessionRecords {
   if (id === undefined || !all) return { id, life: [], creator: undefined, ...owner };
-  const catalogue = all.around(id);
+  const catalogue = all.forSession(id);
   return { id, life: catalogue.life(id), creator: catalogue.creatorOf(id), ...owner };
 }
 

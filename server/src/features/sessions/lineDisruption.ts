@@ -41,7 +41,7 @@ export async function disruptionOfLine(
 ): Promise<LineDisruption | undefined> {
   if (!('log' in start) || !snapshot.others.includes(start.log)) return undefined;
   // Identifying the clients among large logs would delay the first answer.
-  if (!snapshot.ensembleKnown && !isSmallEnoughToAnalyse(snapshot)) return undefined;
+  if (!snapshot.ensembleIfBuilt && !isSmallEnoughToAnalyse(snapshot)) return undefined;
   const { uri } = start.log;
   const candidates = (await clientLogsOf(snapshot)).flatMap((client) =>
     client.parts.some(({ log }) => log.uri === uri)

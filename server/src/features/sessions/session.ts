@@ -31,7 +31,7 @@ export function explainSessionId(text: string, lookup?: SessionLookup): SessionA
 
 /** Decodes a session id, and adds what the logs show about it. */
 export function sessionAnswer(id: bigint, fullLookup?: SessionLookup): SessionAnswer {
-  const lookup = fullLookup && { ...fullLookup, catalogue: fullLookup.catalogue.around(id) };
+  const lookup = fullLookup && { ...fullLookup, catalogue: fullLookup.catalogue.forSession(id) };
   const decoded = readSessionId(id);
   if (!lookup || decoded.clock === 'unknown' || lookup.catalogue.isEmpty) return { ...decoded };
   const { roleStart, ...roleStartDetails } = findRoleStart(id, decoded, lookup);
@@ -60,7 +60,7 @@ function findRoleStart(
       },
     };
   }
-  const roleBegan = catalogue.roleBegan(id);
+  const roleBegan = catalogue.roleStartOf(id);
   if (typeof roleBegan === 'string') return { noRoleStart: noRoleStart(roleBegan, id, catalogue) };
   const { booted, roles } = roleBegan.boot;
   return {
@@ -79,7 +79,7 @@ function findRoleStart(
 
 /** Says why the start of the role is unknown, and gives the id's first appearance as an upper bound. */
 function noRoleStart(reason: string, id: bigint, catalogue: SessionCatalogue): string {
-  const first = catalogue.seen(id)?.first;
+  const first = catalogue.mentionsOf(id)?.first;
   if (!first) return reason;
   const zone = catalogue.ensemble.clocks.get(first.uri)?.zone.name ?? 'UTC';
   return t('{0}; no later than {1}, when the id first appears', reason, formatMoment(first.at, zone));
@@ -88,7 +88,7 @@ function noRoleStart(reason: string, id: bigint, catalogue: SessionCatalogue): s
 function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionInLogs {
   const { ensemble } = catalogue;
   const creator = catalogue.creatorOf(id);
-  const seen = catalogue.seen(id);
+  const seen = catalogue.mentionsOf(id);
   const roles = catalogue.rolesOf(readSessionId(id).myid)?.roles;
   const zone = ensemble.clocks.get(creator?.node.logs[0]?.uri ?? '')?.zone.name ?? 'UTC';
   const formatInstant = (ms: number): string => formatMoment(instant(ms), zone);
@@ -121,14 +121,14 @@ function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionIn
           },
         }
       : {}),
-    sharesHashWith: catalogue.sharing(id).map(formatSessionId),
+    sharesHashWith: catalogue.withSameHashCode(id).map(formatSessionId),
     life: catalogue.life(id).map(({ kind, member, timeoutMs, times, doubt, ...at }): SessionStep => ({
       ...toLocation(at),
       kind,
       words: sessionStepText(kind, member ? serverName(member) : nameOf(at.uri), creatorName, timeoutMs),
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
       times,
-      ...(doubt ? { doubt: { certain: doubt.isCertain, words: doubt.words } } : {}),
+      ...(doubt ? { doubt: { certain: doubt.isCertain, words: doubt.text } } : {}),
     })),
     ...(omissions.length > 0 && { omissions }),
     notes: [
@@ -291,8 +291,8 @@ function catalogueOmissions(catalogue: SessionCatalogue, nameOf: (uri: string) =
 }
 
 /** Names the logs whose time zone is only assumed. */
-function zoneNote({ ofAssumedZone }: SessionCatalogue, nameOf: (uri: string) => string): string[] {
-  const [assumed, ...others] = ofAssumedZone;
+function zoneNote({ logsWithAssumedZone }: SessionCatalogue, nameOf: (uri: string) => string): string[] {
+  const [assumed, ...others] = logsWithAssumedZone;
   if (!assumed) return [];
   const name = nameOf(assumed.log.uri);
   const logs =

@@ -23,7 +23,7 @@ export async function sessionDefinition(
     catalogue = await snapshot.sessions.all(control);
     mention = creationOf(id, catalogue);
   }
-  mention ??= catalogue.seen(id)?.first;
+  mention ??= catalogue.mentionsOf(id)?.first;
   if (!mention) return [];
   const { uri, line, byteOffset } = mention;
   const log = snapshot.findAny(uri);

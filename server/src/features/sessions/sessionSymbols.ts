@@ -19,7 +19,7 @@ export function sessionSymbols(query: string, catalogue: SessionCatalogue): Symb
   const text = query.trim();
   if (!ID_PREFIX.test(text)) return [];
   return catalogue.beginningWith(text, MAX_SESSIONS).flatMap((id) => {
-    const seen = catalogue.seen(id);
+    const seen = catalogue.mentionsOf(id);
     const mention = creationOf(id, catalogue) ?? seen?.first;
     if (!seen || !mention) return [];
     const hex = formatSessionId(id);

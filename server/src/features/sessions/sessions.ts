@@ -28,7 +28,7 @@ export async function sessions(
       await new Promise((resolve) => setImmediate(resolve));
       signal?.throwIfAborted();
     }
-    const seen = catalogue.seen(id);
+    const seen = catalogue.mentionsOf(id);
     listed.push({
       id: formatSessionId(id),
       myid: readSessionId(id).myid,

@@ -28,7 +28,7 @@ export function sliceTitle(
 
 /** Names the server of a log by its myid if that is known already, else by its folder. Reads nothing. */
 export function serverNameOf(log: LogFile, snapshot: Snapshot | undefined): string | undefined {
-  const node = snapshot?.ensembleKnown?.memberOf(log.uri)?.node;
+  const node = snapshot?.ensembleIfBuilt?.memberOf(log.uri)?.node;
   if (node) return node.myid === undefined ? node.name : t('server {0}', node.myid);
   return nodeNames(snapshot?.logs ?? [log]).get(log.path ?? '');
 }

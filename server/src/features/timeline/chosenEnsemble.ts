@@ -15,6 +15,6 @@ export async function chosenEnsemble(
 ): Promise<Snapshot> {
   await readServerLogs(snapshot);
   const all = await snapshot.ensembles(signal);
-  const around = snapshot.around(uri && sourceUriOf(uri));
-  return all.find(({ ensembleName }) => ensembleName === ensemble) ?? around.ensemblesKnown[0] ?? snapshot;
+  const around = snapshot.forLog(uri && sourceUriOf(uri));
+  return all.find(({ ensembleName }) => ensembleName === ensemble) ?? around.knownEnsembles[0] ?? snapshot;
 }

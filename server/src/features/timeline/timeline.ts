@@ -38,7 +38,7 @@ export async function timeline(
   choice: EnsembleChoice = {},
 ): Promise<(Timeline & ChosenEnsemble) | null> {
   const snapshot = await chosenEnsemble(fullSnapshot, choice, control);
-  const names = fullSnapshot.ensemblesKnown.flatMap(({ ensembleName }) => ensembleName ?? []);
+  const names = fullSnapshot.knownEnsembles.flatMap(({ ensembleName }) => ensembleName ?? []);
   const clusterIncidents = await findIncidents(snapshot, control);
   const { cluster } = clusterIncidents;
   const { span } = cluster;

@@ -23,9 +23,10 @@ export interface Creation {
  * already been read. Never rejects.
  */
 export async function serverTables(ensemble: Ensemble, whole = false): Promise<DatedTable[]> {
-  const logs = [...ensemble.members.flatMap(({ node }) => node.logs), ...ensemble.roster.others].filter(
-    (log) => log.dialect.sessions && (whole || log.size <= MAX_FULL_READ_BYTES || isReadWhole(log)),
-  );
+  const logs = [
+    ...ensemble.members.flatMap(({ node }) => node.logs),
+    ...ensemble.roster.unassignedLogs,
+  ].filter((log) => log.dialect.sessions && (whole || log.size <= MAX_FULL_READ_BYTES || isReadWhole(log)));
   const tables = await mapConcurrently(logs, 2, async (log) => {
     const clock = ensemble.clocks.get(log.uri);
     const columns = await readOnce(log, 'sessions').catch(() => undefined);

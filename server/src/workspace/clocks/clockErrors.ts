@@ -11,7 +11,7 @@ import { type ClockErrors, withErrors } from './datedLogs.ts';
 import { type Commit, commitsIn } from './skew/commits.ts';
 import { findSteps, isZoneDifference, ZONE_TOLERANCE_MS } from './skew/findSteps.ts';
 import { measureSkews, type NodeSkews } from './skew/measureSkews.ts';
-import { aheadText, isOff } from './skew/skewTexts.ts';
+import { aheadText, isClockWrong } from './skew/skewTexts.ts';
 
 /** No real ensemble has more servers, and every pair of them would have to be compared. */
 const MAX_SERVERS = 64;
@@ -126,7 +126,8 @@ function provenOffsets(
     const { steps = [], correctedStep } = serverClock(member, clocks)?.error ?? {};
     if (era === undefined || later.length > 0 || (steps.length > 0 && !correctedStep)) continue;
     const { from, to } = skews.ahead(era, reference.era);
-    if (Number.isFinite(from + to) && isOff({ from, to })) offsets.set(member, Math.round((from + to) / 2));
+    if (Number.isFinite(from + to) && isClockWrong({ from, to }))
+      offsets.set(member, Math.round((from + to) / 2));
   }
   // If the reference's time zone is only assumed, a server with a known time zone becomes the reference.
   const referenceMember = members[skews.eras[reference.era]?.node ?? -1];

@@ -9,7 +9,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import type { DatedLog } from './datedLogs.ts';
 import { measureSkews, nameOfReference, type NodeSkews } from './skew/measureSkews.ts';
-import { isOff, skewText } from './skew/skewTexts.ts';
+import { isClockWrong, skewText } from './skew/skewTexts.ts';
 import { knownStepsBack } from './stepsBack.ts';
 import { zoneByMessages } from './zoneEvidence.ts';
 
@@ -29,7 +29,7 @@ interface ClockNote {
 const notesByLog = new WeakMap<LogFile, ClockNote>();
 
 /** Records which clocks are wrong with the current offsets, so that later correlations can warn of them. */
-export function noteClocks(measured: NodeSkews, clocks: ReadonlyMap<string, Clock>): void {
+export function recordClockNotes(measured: NodeSkews, clocks: ReadonlyMap<string, Clock>): void {
   const { members, skews, reference } = measured;
   for (const [index, member] of members.entries()) {
     const { node } = member;
@@ -44,7 +44,7 @@ export function noteClocks(measured: NodeSkews, clocks: ReadonlyMap<string, Cloc
         ...(min === undefined ? {} : { from: min }),
         ...(max === undefined ? {} : { to: max }),
       };
-      return [{ from, to, text: isOff(span) ? skewText(span, referenceName) : '' }];
+      return [{ from, to, text: isClockWrong(span) ? skewText(span, referenceName) : '' }];
     });
     const isWrong = eras.some(({ text }) => text !== '');
     const isZone = zone !== undefined && zone.byMs !== 0;
@@ -199,7 +199,7 @@ export const clocksToMeasure = ({ clocks }: Ensemble): Ensemble['clocks'] =>
 const measureOnce = cachedAsync(async (ensemble: Ensemble, nameOf: (uri: string) => string) => {
   const clocks = clocksToMeasure(ensemble);
   const skews = await measureSkews({ ...ensemble, clocks }, nameOf);
-  noteClocks(skews, clocks);
+  recordClockNotes(skews, clocks);
   return skews;
 });
 

@@ -5,7 +5,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
-import { unfold } from './unfold.ts';
+import { resolveRepeatedHours } from './unfold.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -41,7 +41,7 @@ export async function datedLogs(
   options: ClockOptions = {},
 ): Promise<DatedLog[]> {
   const withDates = options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal);
-  const { logs: all, clocks } = await clockedLogs(withDates, settings, options);
+  const { logs: all, clocks } = await resolveClocks(withDates, settings, options);
   const names = nodeNames(all);
   return all.flatMap((log) => {
     const clock = clocks.get(log.uri);
@@ -52,7 +52,7 @@ export async function datedLogs(
 /**
  * Finds a log among dated logs. If another log is analysed in its place (`readAs`), it gets that log's clock.
  */
-export function datedAs(log: LogFile, all: readonly DatedLog[]): DatedLog | undefined {
+export function findDatedLog(log: LogFile, all: readonly DatedLog[]): DatedLog | undefined {
   const match = all.find(
     (candidate) =>
       candidate.log.uri === log.uri ||
@@ -69,13 +69,13 @@ export const clocksByUri = (logs: readonly DatedLog[]): ReadonlyMap<string, Cloc
 /**
  * Finds the clock of each log, by URI, and resolves the hours that repeat in its time zone. See unfold.ts.
  */
-export async function clockedLogs(
+export async function resolveClocks(
   logs: readonly LogFile[],
   settings: Settings,
   { servers, errors, ...control }: ClockOptions = {},
 ): Promise<{ logs: readonly LogFile[]; clocks: ReadonlyMap<string, Clock> }> {
   const clocks = await withZonesByTransactions(logs, await clocksOf(logs, settings, servers), control);
-  const unfolded = await unfold(logs, clocks, control);
+  const unfolded = await resolveRepeatedHours(logs, clocks, control);
   if (unfolded === logs) return { logs, clocks: withErrors(clocks, errors) };
   const unfoldedClocks = await clocksOf(unfolded, settings, servers);
   return {

@@ -32,7 +32,7 @@ const cache = new WeakMap<LogFile, CacheEntry>();
  *
  * If the result is not `logs` itself, the caller must recompute `clocks`. Rejects with the signal's reason.
  */
-export async function unfold(
+export async function resolveRepeatedHours(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
   control: TaskControl & { readonly whole?: boolean } = {},

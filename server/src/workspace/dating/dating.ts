@@ -13,7 +13,7 @@ import type { Settings } from '../settings.ts';
 import { datedDialect, type RunStart } from './datedDialect.ts';
 import { type JoinedRun, joinRuns } from './joinRuns.ts';
 import { type Match, matchRuns } from './matchRuns.ts';
-import { startFromOwnFiles, type PlacedRun } from './ownStart.ts';
+import { startFromOwnFiles, type RunInLog } from './ownStart.ts';
 import { couldNotBeRead, type Run, runsOrNone } from './runs.ts';
 import { serverRuns } from './serverRuns.ts';
 import { ROUNDING_MS } from './startFits.ts';
@@ -105,7 +105,7 @@ async function dateGroup(
   servers: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
 ): Promise<LogFile[]> {
-  const logRuns: PlacedRun[] = [];
+  const logRuns: RunInLog[] = [];
   for (const log of group) {
     const zone = clocks.get(log.uri)?.zone.name ?? 'UTC';
     for (const run of await runsOrNone(log)) logRuns.push({ log, run, zone });
@@ -129,8 +129,8 @@ async function dateGroup(
 }
 
 function startFromOwnLog(
-  logRun: PlacedRun,
-  all: readonly PlacedRun[],
+  logRun: RunInLog,
+  all: readonly RunInLog[],
   clocks: ReadonlyMap<string, Clock>,
 ): DatedStart | undefined {
   const stem = (path = ''): string => rotationStem(path);
@@ -143,8 +143,8 @@ function startFromOwnLog(
     collector: t('from the timestamps that a log collector added'),
     neighbours: t('from other timestamped lines in the same file'),
     headings: t('from the log rotation messages (time zone {0} {1})', zone.name, zone.reason),
-  }[bounds.by];
-  const assumed = bounds.by === 'headings';
+  }[bounds.source];
+  const assumed = bounds.source === 'headings';
   return startWithin(bounds, zone.name, how, assumed);
 }
 

@@ -1,12 +1,12 @@
 import { rotationStem } from '../nodes/nodeNames.ts';
-import type { PlacedRun } from './ownStart.ts';
+import type { RunInLog } from './ownStart.ts';
 import type { Run } from './runs.ts';
 
 /** A run assembled from its pieces in a rotation set, in order. Most runs have one piece. */
 export interface JoinedRun {
   readonly run: Run;
   /** The log that holds the newest piece. */
-  readonly newest: PlacedRun;
+  readonly newest: RunInLog;
   readonly pieces: readonly Run[];
 }
 
@@ -19,9 +19,9 @@ const MIN_GAP_MS = 10_000;
  * Joins the pieces of runs in rotation sets. A file that begins mid-run continues the file that ends just
  * before it. If several files qualify, or one would be continued twice, the pieces stay separate.
  */
-export function joinRuns(logRuns: readonly PlacedRun[]): JoinedRun[] {
-  const predecessors = new Map<PlacedRun, PlacedRun>();
-  const successorCounts = new Map<PlacedRun, number>();
+export function joinRuns(logRuns: readonly RunInLog[]): JoinedRun[] {
+  const predecessors = new Map<RunInLog, RunInLog>();
+  const successorCounts = new Map<RunInLog, number>();
   for (const piece of logRuns) {
     const [only, ...others] = logRuns
       .filter((other) => continues(piece, other))
@@ -37,14 +37,14 @@ export function joinRuns(logRuns: readonly PlacedRun[]): JoinedRun[] {
   return logRuns
     .filter((piece) => !earlierPieces.has(piece))
     .map((newest) => {
-      const chain: PlacedRun[] = [];
-      for (let at: PlacedRun | undefined = newest; at; at = predecessors.get(at)) chain.unshift(at);
+      const chain: RunInLog[] = [];
+      for (let at: RunInLog | undefined = newest; at; at = predecessors.get(at)) chain.unshift(at);
       const pieces = chain.map(({ run }) => run);
       return { run: mergePieces(pieces), newest, pieces };
     });
 }
 
-function continues(piece: PlacedRun, other: PlacedRun): boolean {
+function continues(piece: RunInLog, other: RunInLog): boolean {
   const [path, otherPath] = [piece.log.path, other.log.path];
   if (piece.run.hasStart || other.run.ended || path === undefined || otherPath === undefined) return false;
   if (path === otherPath || rotationStem(path) !== rotationStem(otherPath)) return false;

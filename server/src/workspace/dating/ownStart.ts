@@ -1,20 +1,20 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { localClock } from '../../log/clock.ts';
-import type { PlacedAnchor, Run } from './runs.ts';
+import type { AnchorInRun, Run } from './runs.ts';
 
 /** The bounds of a run's start time, derived from its own file or rotation set. */
-export interface StartBounds {
+export interface OwnStartBounds {
   readonly earliest: number;
   readonly latest: number;
   /**
    * The source: lines with both date and uptime, rotation headings, a log collector's timestamps, or other
    * dated lines in the file.
    */
-  readonly by: 'dates' | 'headings' | 'collector' | 'neighbours';
+  readonly source: 'dates' | 'headings' | 'collector' | 'neighbours';
 }
 
 /** A run and its log. `zone` is the time zone for dates in that log that have none. */
-export interface PlacedRun {
+export interface RunInLog {
   readonly log: LogFile;
   readonly run: Run;
   readonly zone: string;
@@ -32,9 +32,9 @@ const ROTATION_MS = 2_000;
  * Derives a run's start from its own file and the `others` in its rotation set. Undefined if they do not show
  * it.
  */
-export function startFromOwnFiles(logRun: PlacedRun, others: readonly PlacedRun[]): StartBounds | undefined {
+export function startFromOwnFiles(logRun: RunInLog, others: readonly RunInLog[]): OwnStartBounds | undefined {
   const { run } = logRun;
-  const impliedStarts = (anchors: readonly PlacedAnchor[]): number[] =>
+  const impliedStarts = (anchors: readonly AnchorInRun[]): number[] =>
     anchors.flatMap((anchor) =>
       anchor.stamp === undefined ? [] : [instantOf(anchor, logRun) - anchor.stamp],
     );
@@ -42,13 +42,13 @@ export function startFromOwnFiles(logRun: PlacedRun, others: readonly PlacedRun[
   if (collectorStarts.length > 0) {
     // The line that was collected with the least delay is the most exact.
     const start = collectorStarts.reduce((a, b) => Math.min(a, b));
-    return { earliest: start - 1, latest: start + 1, by: 'collector' };
+    return { earliest: start - 1, latest: start + 1, source: 'collector' };
   }
   const exactStarts = impliedStarts(run.anchors);
   if (exactStarts.length > 0) {
     const earliest = exactStarts.reduce((a, b) => Math.min(a, b)) - 1;
     const latest = exactStarts.reduce((a, b) => Math.max(a, b)) + 1;
-    return latest - earliest > MAX_SPREAD_MS ? undefined : { earliest, latest, by: 'dates' };
+    return latest - earliest > MAX_SPREAD_MS ? undefined : { earliest, latest, source: 'dates' };
   }
   let earliest = -Infinity;
   let latest = Infinity;
@@ -69,10 +69,10 @@ export function startFromOwnFiles(logRun: PlacedRun, others: readonly PlacedRun[
   }
   if (!(earliest <= latest) || !Number.isFinite(latest - earliest)) return undefined;
   const isBetween = run.anchors.some(({ position }) => position === 'between');
-  return { earliest, latest, by: isBetween ? 'neighbours' : 'headings' };
+  return { earliest, latest, source: isBetween ? 'neighbours' : 'headings' };
 }
 
-function instantOf({ wall, timeBase }: PlacedAnchor, { zone }: PlacedRun): number {
+function instantOf({ wall, timeBase }: AnchorInRun, { zone }: RunInLog): number {
   if (timeBase === 'utc') return wall;
   return localClock({ name: zone, reason: '', assumed: false }).toInstant(wall);
 }

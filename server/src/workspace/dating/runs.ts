@@ -24,11 +24,11 @@ export interface Run {
   readonly stamps: readonly number[];
   /** The pauses near the run's start, longest first. Only for a log that has only uptimes. */
   readonly pauses: readonly (readonly [start: number, end: number])[];
-  readonly anchors: readonly PlacedAnchor[];
+  readonly anchors: readonly AnchorInRun[];
 }
 
 /** An anchor (a date that appears in a log of uptimes) with the stamps of the lines before and after it. */
-export interface PlacedAnchor extends Anchor {
+export interface AnchorInRun extends Anchor {
   /** Stamp of the previous line, or 0 (the process start) if there is none. */
   readonly after: number;
   /** Stamp of the next line; Infinity where there is none. */

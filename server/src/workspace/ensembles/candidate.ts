@@ -23,7 +23,7 @@ export interface ServerLog {
   readonly activity: Activity;
   readonly facts: LogFacts;
   /** The server list of the `zoo.cfg` in its folder. */
-  readonly listed: readonly LocatedFact[];
+  readonly serverList: readonly LocatedFact[];
 }
 
 /** Server logs that belong to one ensemble, with the addresses that they and their configurations give. */
@@ -45,9 +45,9 @@ export class Candidate {
       this.logs.push(log);
       addTo(this.byMyid, log.myid, log);
       this.isStandalone &&= log.isStandalone;
-      this.hasServerList ||= log.listed.length > 0;
+      this.hasServerList ||= log.serverList.length > 0;
       for (const fact of log.facts.facts) this.#addAddress(fact, log.myid);
-      for (const fact of log.listed) this.#addAddress(fact, log.myid);
+      for (const fact of log.serverList) this.#addAddress(fact, log.myid);
     }
   }
 
@@ -81,8 +81,8 @@ export function firstCandidates(logs: readonly LogFile[], { factsByLog, files }:
       (roles.size > 0 && Number(valuesOf(myidFile?.facts ?? [], 'myid')[0])) ||
       0;
     if (myid === 0 && !isStandalone) return [];
-    const [location, listed] = [locationOf(log), serverListIn(nearbyFiles)];
-    return [{ uri: log.uri, location, folder, myid, isStandalone, activity, facts, listed }];
+    const [location, serverList] = [locationOf(log), serverListIn(nearbyFiles)];
+    return [{ uri: log.uri, location, folder, myid, isStandalone, activity, facts, serverList }];
   });
   const rotations = listsBy(serverLogs, ({ location, myid }) => {
     const [path = '', part] = location.split('#');

@@ -3,7 +3,7 @@ import { addTo } from '../../log/listsBy.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import type { Candidate } from './candidate.ts';
 import { compare, type CandidateComparison } from './compare.ts';
-import { wordsIn } from './names.ts';
+import { wordsInPath } from './names.ts';
 
 /** Decides whether to join two candidates that are not proven distinct. */
 type JoinRule = (comparison: CandidateComparison) => boolean;
@@ -60,6 +60,6 @@ async function joinAll(candidates: Candidate[], rule: JoinRule, yielder: Yielder
 
 /** How similar the paths of two candidates are. */
 function sharedWords(a: Candidate, b: Candidate): number {
-  const [firstWords = [], other = []] = [a, b].map(({ logs }) => wordsIn(logs[0]?.location ?? ''));
+  const [firstWords = [], other = []] = [a, b].map(({ logs }) => wordsInPath(logs[0]?.location ?? ''));
   return firstWords.filter((word) => other.includes(word)).length;
 }

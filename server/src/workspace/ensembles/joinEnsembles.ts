@@ -6,11 +6,11 @@ import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { Roster } from '../nodes/roster.ts';
 
 /** Prefixes a note with the name of its ensemble, if there are several. */
-export const inEnsemble = (name: string | undefined, note: string): string =>
+export const withEnsembleName = (name: string | undefined, note: string): string =>
   name === undefined ? note : `${name} · ${note}`;
 
 /** Returns the ensemble of a log. Undefined if there are several and the log belongs to none. */
-export const ensembleAround = (ensemble: Ensemble, uri: string): Ensemble | undefined =>
+export const ensembleOfLog = (ensemble: Ensemble, uri: string): Ensemble | undefined =>
   only(ensemble.parts?.filter((part) => part.memberOf(uri)) ?? [ensemble]);
 
 /** Gives logs the server names that are unique across several ensembles. */
@@ -58,8 +58,8 @@ export function joinEnsembles(
     clocks: new Map(ensembles.flatMap(({ clocks }) => [...clocks])),
     servers: new Map([...byUri].map(([uri, { node }]) => [uri, `${node.myid ?? ''} ${node.name}`])),
     addresses: new AddressBook(roster),
-    notes: ensembles.flatMap(({ name, notes }) => notes.map((note) => inEnsemble(name, note))),
-    pending: [...new Set(ensembles.flatMap(({ pending }) => pending))],
+    notes: ensembles.flatMap(({ name, notes }) => notes.map((note) => withEnsembleName(name, note))),
+    partlyReadLogs: [...new Set(ensembles.flatMap(({ partlyReadLogs }) => partlyReadLogs))],
     memberOf: (uri) => byUri.get(uri),
     memberWithId: (myid) => only(members.filter(({ node }) => node.myid === myid)),
   };

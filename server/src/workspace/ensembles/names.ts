@@ -8,7 +8,7 @@ const foldersIn = (location: string): string[] =>
     .map((name) => (name.endsWith(BUNDLE_MARK) ? withoutArchiveExtension(name.slice(0, -1)) : name));
 
 /** The words of a path: `orders`, `zk` and `1` of `orders/zk-1`. */
-export const wordsIn = (location: string): string[] => location.match(/[\p{L}\d]+/gu) ?? [];
+export const wordsInPath = (location: string): string[] => location.match(/[\p{L}\d]+/gu) ?? [];
 
 /**
  * Names each ensemble, given the paths of its server logs. Uses a folder or word that only its paths have, or
@@ -21,7 +21,7 @@ export function nameEnsembles(ensembles: readonly (readonly string[])[]): string
   const relativePaths = paths.map((ensemblePaths) => ensemblePaths.map((path) => path.slice(depth)));
   const commonFolders = relativePaths.map(commonValues);
   const commonWords = relativePaths.map((ensemblePaths) =>
-    commonValues(ensemblePaths.map((path) => wordsIn(path.join('/')))),
+    commonValues(ensemblePaths.map((path) => wordsInPath(path.join('/')))),
   );
   const usedNames = new Set<string>();
   return relativePaths.map((ensemblePaths, index) => {

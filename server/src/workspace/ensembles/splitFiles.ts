@@ -8,7 +8,7 @@ import { Yielder } from '../../reading/yielder.ts';
 import type { Roster } from '../nodes/roster.ts';
 import { type Candidate, firstCandidates, locationOf } from './candidate.ts';
 import { findEnsembles } from './findEnsembles.ts';
-import { nameEnsembles, wordsIn } from './names.ts';
+import { nameEnsembles, wordsInPath } from './names.ts';
 
 /** The files of one ensemble among several. */
 export interface EnsembleFiles {
@@ -67,13 +67,14 @@ function ownersAmong(
       byUri.set(uri, ensemble);
       for (const folder of foldersAbove(location))
         byFolder.set(folder, (byFolder.get(folder) ?? new Set()).add(ensemble));
-      for (const word of wordsIn(location)) byWord.set(word, (byWord.get(word) ?? new Set()).add(ensemble));
+      for (const word of wordsInPath(location))
+        byWord.set(word, (byWord.get(word) ?? new Set()).add(ensemble));
     }
   }
   return (file) => {
     const location = locationOf(file);
     const nearest = foldersAbove(location).find((folder) => byFolder.has(folder)) ?? '';
-    const ownersByWord = wordsIn(location).flatMap((word) => only([...(byWord.get(word) ?? [])]) ?? []);
+    const ownersByWord = wordsInPath(location).flatMap((word) => only([...(byWord.get(word) ?? [])]) ?? []);
     return (
       byUri.get(file.uri) ?? only([...(byFolder.get(nearest) ?? [])]) ?? only([...new Set(ownersByWord)])
     );

@@ -3,10 +3,10 @@ import { endpointsIn, parseEndpoint, parseHost, formatEndpoint } from '../../log
 import type { Roster } from './roster.ts';
 
 /** The server that an address belongs to. */
-export interface ServerAt {
+export interface AddressOwner {
   readonly myid: number;
   /** False if only the host matches, since a client may run on the same host. */
-  readonly isItself: boolean;
+  readonly isServerEndpoint: boolean;
 }
 
 /** Maps addresses to servers, using only what logs and files state. */
@@ -31,7 +31,7 @@ export class AddressBook {
    * Finds the server for a host or endpoint as logs print it: `/10.255.0.141:41168`. Undefined if it is
    * unknown or several servers used it.
    */
-  serverAt(address: string): ServerAt | undefined {
+  serverAt(address: string): AddressOwner | undefined {
     const key = keyOf(address);
     const endpointOwners = this.#endpoints.get(key);
     if (endpointOwners) return only(endpointOwners, true);
@@ -45,13 +45,17 @@ export class AddressBook {
     const servers = endpointsIn(text).flatMap(
       ({ endpoint }) => this.serverAt(formatEndpoint(endpoint)) ?? [],
     );
-    return [...new Set(servers.flatMap(({ myid, isItself }) => (isItself && myid !== ownId ? myid : [])))];
+    return [
+      ...new Set(
+        servers.flatMap(({ myid, isServerEndpoint }) => (isServerEndpoint && myid !== ownId ? myid : [])),
+      ),
+    ];
   }
 
   /**
    * If an item's text contains server addresses, adds the field `named`: the text with server names inserted.
    */
-  withNames<T extends { readonly text: string; readonly named?: string }>(item: T): T {
+  withNames<T extends { readonly text: string; readonly withServerNames?: string }>(item: T): T {
     const named = this.named(item.text);
     return named === item.text ? item : { ...item, named };
   }
@@ -63,7 +67,7 @@ export class AddressBook {
     for (const { end, endpoint } of endpointsIn(text)) {
       // Skip the start of a longer value, such as `10.255.0.141:2888:3888:participant`.
       const server = text[end] === ':' ? undefined : this.serverAt(formatEndpoint(endpoint));
-      const name = server && ` (${serverAtText(server)})`;
+      const name = server && ` (${addressOwnerText(server)})`;
       // The text may already have the name, because displayed answers are annotated again when more is known.
       if (name === undefined || text.startsWith(name, end)) continue;
       named += text.slice(from, end) + name;
@@ -74,8 +78,8 @@ export class AddressBook {
 }
 
 /** `server 8`, or `host of server 8`. */
-export const serverAtText = ({ myid, isItself }: ServerAt): string =>
-  isItself ? t('server {0}', myid) : t('host of server {0}', myid);
+export const addressOwnerText = ({ myid, isServerEndpoint }: AddressOwner): string =>
+  isServerEndpoint ? t('server {0}', myid) : t('host of server {0}', myid);
 
 const LISTENING_TRAITS: ReadonlySet<string> = new Set(['client', 'quorum', 'election']);
 
@@ -87,9 +91,9 @@ function add(all: Map<string, Set<number>>, key: string, myid: number): void {
   else all.set(key, new Set([myid]));
 }
 
-function only(ids: ReadonlySet<number> | undefined, isItself: boolean): ServerAt | undefined {
+function only(ids: ReadonlySet<number> | undefined, isServerEndpoint: boolean): AddressOwner | undefined {
   const [myid, ...others] = ids ?? [];
-  return myid === undefined || others.length > 0 ? undefined : { myid, isItself };
+  return myid === undefined || others.length > 0 ? undefined : { myid, isServerEndpoint };
 }
 
 /** Normalises an address: `zk-8/10.255.0.141:2888` gives `10.255.0.141:2888`. */

@@ -13,7 +13,7 @@ export interface ClusterTimeline {
   /** Servers that vote when the logs end, in order of their ids. */
   readonly voters: readonly Member[];
   /** In time order, without gaps. Empty if no log shows an ensemble. */
-  readonly stretches: readonly ClusterPeriod[];
+  readonly periods: readonly ClusterPeriod[];
 }
 
 /**
@@ -35,10 +35,10 @@ export function clusterTimeline(ensemble: Ensemble, absences?: Absences): Cluste
   const piecesWith = (ledSpans: readonly Interval[]): Piece[] =>
     piecesOf(peers, quorums, { absences, changes, ledSpans });
   const pieces = piecesWith([]);
-  const ledSpans = leaderlessSpans(pieces).flatMap((span) => quorums.ledThrough(span));
+  const ledSpans = leaderlessSpans(pieces).flatMap((span) => quorums.spansWithQuorum(span));
   return {
     voters: quorums.votersAt(Infinity).map(({ member }) => member),
-    stretches: joinPieces(ledSpans.length > 0 ? piecesWith(ledSpans) : pieces),
+    periods: joinPieces(ledSpans.length > 0 ? piecesWith(ledSpans) : pieces),
   };
 }
 

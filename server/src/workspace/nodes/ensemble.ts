@@ -3,7 +3,7 @@ import { type Clock, clockErrorNotes } from '../../log/clock.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { ClientLog } from '../clients/clientLog.ts';
-import { type ClockOptions, clockedLogs } from '../clocks/datedLogs.ts';
+import { type ClockOptions, resolveClocks } from '../clocks/datedLogs.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
 import type { Settings } from '../settings.ts';
 import { AddressBook } from './addressBook.ts';
@@ -40,7 +40,7 @@ export interface Ensemble {
   /** Sentences that say what is unknown, and why. */
   readonly notes: readonly string[];
   /** Logs of which only the ends were read, so that part of their server's roles is `unknown`. */
-  readonly pending: readonly LogFile[];
+  readonly partlyReadLogs: readonly LogFile[];
   /** The server of each log, which was used to find its time zone. */
   readonly servers: ServerOfLog;
   /** Maps addresses to servers. */
@@ -58,18 +58,19 @@ export interface EnsembleLimits {
   /**
    * The most bytes that may be decompressed. If the compressed logs are larger in total, they are left out.
    */
-  readonly maxUnpacked?: number;
+  readonly maxDecompressedBytes?: number;
 }
 
 /** Assigns logs to servers, before the clocks are known. Rejects with the signal's reason. */
-export const firstRoster = (
+export const initialRoster = (
   sources: RosterSources,
-  { maxUnpacked = Infinity, ...control }: TaskControl & EnsembleLimits = {},
-): Promise<Roster> => rosterOf({ ...sources, logs: withoutPacked(sources.logs, maxUnpacked) }, control);
+  { maxDecompressedBytes = Infinity, ...control }: TaskControl & EnsembleLimits = {},
+): Promise<Roster> =>
+  rosterOf({ ...sources, logs: withinDecompressionLimit(sources.logs, maxDecompressedBytes) }, control);
 
 export interface EnsembleSources extends RosterSources {
   readonly name?: string | undefined;
-  /** The {@link firstRoster}, if the caller has it. */
+  /** The {@link initialRoster}, if the caller has it. */
   readonly roster?: Roster;
 }
 
@@ -78,14 +79,14 @@ export async function ensembleOf(
   { logs: all, name = 'ensemble', roster: givenRoster, ...rest }: EnsembleSources,
   settings: Settings,
   {
-    maxUnpacked = Infinity,
+    maxDecompressedBytes = Infinity,
     errors,
     ...control
   }: TaskControl & EnsembleLimits & Pick<ClockOptions, 'errors'> = {},
 ): Promise<Ensemble> {
-  const sources = { ...rest, logs: withoutPacked(all, maxUnpacked) };
+  const sources = { ...rest, logs: withinDecompressionLimit(all, maxDecompressedBytes) };
   const first = givenRoster ?? (await rosterOf(sources, control));
-  const { logs, clocks } = await clockedLogs(sources.logs, settings, {
+  const { logs, clocks } = await resolveClocks(sources.logs, settings, {
     ...control,
     errors,
     servers: serversOf(first),
@@ -124,17 +125,20 @@ export async function ensembleOf(
     servers: serversOf(roster),
     addresses,
     notes: [...clockErrorNotes(clocks.values()), ...roster.notes, ...servers.flatMap(({ notes }) => notes)],
-    pending: logs.filter(({ uri }) => roster.factsByLog.get(uri)?.unread),
+    partlyReadLogs: logs.filter(({ uri }) => roster.factsByLog.get(uri)?.unread),
     memberOf: (uri) => byUri.get(uri),
     memberWithId: (myid) => members.find(({ node }) => node.myid === myid),
   };
 }
 
 /** Drops the logs that are still compressed, if their total size exceeds the limit. */
-export function withoutPacked(logs: readonly LogFile[], maxUnpacked = Infinity): readonly LogFile[] {
+export function withinDecompressionLimit(
+  logs: readonly LogFile[],
+  maxDecompressedBytes = Infinity,
+): readonly LogFile[] {
   const isPacked = ({ compressed }: LogFile): boolean => compressed?.isUnpacked() === false;
   const bytes = logs.filter(isPacked).reduce((sum, { size }) => sum + size, 0);
-  return bytes <= maxUnpacked ? logs : logs.filter((log) => !isPacked(log));
+  return bytes <= maxDecompressedBytes ? logs : logs.filter((log) => !isPacked(log));
 }
 
 function serversOf({ nodes }: Roster): Map<string, string> {

@@ -6,7 +6,7 @@ import type { FoundRoleChange, LostPeers, IncomingPeer } from '../../passes/role
 import { factKey, type FoundFact, MAX_FACTS, type ServerFacts } from '../../passes/serverFacts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
-export interface PlacedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
+export interface LocatedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
   readonly location: FileLocation;
 }
 
@@ -17,7 +17,7 @@ export interface LogFacts extends Pick<
 > {
   readonly facts: readonly LocatedFact[];
   /** In file order, without lost peers and redundant changes. */
-  readonly roleChanges: readonly PlacedRoleChange[];
+  readonly roleChanges: readonly LocatedRoleChange[];
   readonly lost: Pick<LostPeers, 'serverIds' | 'stamps'>;
   /** The addresses from which other servers connected to this one. */
   readonly peerAddresses: readonly Pick<IncomingPeer, 'serverId' | 'address'>[];
@@ -120,7 +120,7 @@ const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): Located
   ...fact,
 });
 
-const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): PlacedRoleChange => ({
+const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): LocatedRoleChange => ({
   location: placeIn(log, line, offset),
   ...change,
 });

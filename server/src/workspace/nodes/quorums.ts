@@ -80,7 +80,7 @@ export class Quorums<Server extends QuorumMember> {
    * Finds the parts of a span in which a leader had a quorum, whatever the configuration suggests, because it
    * kept leading for longer than syncLimit. `isUp` rules out leaders that are known to have failed.
    */
-  ledThrough({ from, to }: Interval, isUp: (server: Server) => boolean = () => true): Interval[] {
+  spansWithQuorum({ from, to }: Interval, isUp: (server: Server) => boolean = () => true): Interval[] {
     if (to - from <= this.#stepDownMs) return [];
     // If the leader has no log, a follower that keeps following shows the same.
     const hasLeader = [...this.#roles.values()].some((roles) =>

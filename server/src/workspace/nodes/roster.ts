@@ -24,7 +24,7 @@ export interface Roster {
   /** In order of their ids; those without one last. */
   readonly nodes: readonly RosterNode[];
   /** Logs whose server is unknown. */
-  readonly others: readonly LogFile[];
+  readonly unassignedLogs: readonly LogFile[];
   /** The facts of each log, by uri; without logs that cannot be read. */
   readonly factsByLog: ReadonlyMap<string, LogFacts>;
   /** Configurations and other files that are not logs. */
@@ -151,7 +151,7 @@ export async function rosterOf(
   );
   return {
     nodes: nodes.map((node) => withTimings(node, configuredTimings)).sort(byId),
-    others: unidentified.flatMap((group) => index.logsOf(group)),
+    unassignedLogs: unidentified.flatMap((group) => index.logsOf(group)),
     factsByLog,
     attachments: foreign.flatMap(({ attachment }) => attachment ?? []),
     files,

@@ -9,14 +9,14 @@ import { rotationStem } from '../nodes/nodeNames.ts';
 import { byRotation, nameOf, rotationSets } from './rotation.ts';
 
 /** A log with its clock. */
-export interface Clocked {
+export interface LogWithClock {
   readonly log: LogFile;
   readonly clock: Clock;
 }
 
 /** One file of a rotated log, and when it was written. */
-export interface RotatedFile<T extends Clocked = Clocked> {
-  readonly dated: T;
+export interface RotatedFile<T extends LogWithClock = LogWithClock> {
+  readonly datedLog: T;
   /** Without its folder. */
   readonly name: string;
   /** The time of its first record, or of its earliest if the whole file has been read. */
@@ -26,7 +26,7 @@ export interface RotatedFile<T extends Clocked = Clocked> {
 }
 
 /** The files of one rotated log, oldest first. */
-export interface RotatedLog<T extends Clocked = Clocked> {
+export interface RotatedLog<T extends LogWithClock = LogWithClock> {
   /** The name of the active file: `zookeeper.log`. */
   readonly name: string;
   readonly parts: readonly RotatedFile<T>[];
@@ -42,7 +42,7 @@ export interface RotatedLog<T extends Clocked = Clocked> {
  * No log is decompressed or read to its end for this. While any part is unread, the names must confirm the
  * order. Unreadable and undated logs are left out.
  */
-export async function rotatedLogs<T extends Clocked>(items: readonly T[]): Promise<RotatedLog<T>[]> {
+export async function rotatedLogs<T extends LogWithClock>(items: readonly T[]): Promise<RotatedLog<T>[]> {
   const logs = await mapConcurrently(setsAmong(items), CONCURRENCY, inOrder);
   return logs.filter((log) => log !== undefined) as RotatedLog<T>[];
 }
@@ -50,23 +50,25 @@ export async function rotatedLogs<T extends Clocked>(items: readonly T[]): Promi
 /** How many sets are sorted concurrently. Each may have to read files. */
 const CONCURRENCY = 4;
 
-const setsAmong = cachedByArguments((items: readonly Clocked[]): readonly (readonly Clocked[])[] => {
-  const timedItems = items.filter(
-    ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
-  );
-  return rotationSets(timedItems, ({ log }) => log).flatMap(splitByFormat);
-});
+const setsAmong = cachedByArguments(
+  (items: readonly LogWithClock[]): readonly (readonly LogWithClock[])[] => {
+    const timedItems = items.filter(
+      ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
+    );
+    return rotationSets(timedItems, ({ log }) => log).flatMap(splitByFormat);
+  },
+);
 
-const splitByFormat = <T extends Clocked>(set: readonly T[]): T[][] =>
+const splitByFormat = <T extends LogWithClock>(set: readonly T[]): T[][] =>
   [...listsBy(set, ({ log }) => log.recognition.format.id).values()].filter((group) => group.length > 1);
 
 /** The cached result for each set, and which of its logs had been read at the time. */
 const orderCache = new WeakMap<
-  readonly Clocked[],
+  readonly LogWithClock[],
   { readonly read: string; readonly log: RotatedLog | undefined }
 >();
 
-async function inOrder(set: readonly Clocked[]): Promise<RotatedLog | undefined> {
+async function inOrder(set: readonly LogWithClock[]): Promise<RotatedLog | undefined> {
   const read = set.map(({ log }) => isRead(log)).join();
   const cachedEntry = orderCache.get(set);
   if (cachedEntry?.read === read) return cachedEntry.log;
@@ -93,7 +95,7 @@ function rotatedLogOf(all: readonly RotatedFile[]): RotatedLog | undefined {
 
 /** Whether the file names confirm the order. First records alone prove little while some ends are unknown. */
 function namesConfirmOrder(parts: readonly RotatedFile[]): boolean {
-  const byName = byRotation(parts, ({ dated }) => dated.log);
+  const byName = byRotation(parts, ({ datedLog }) => datedLog.log);
   return byName?.every((part, index) => part === parts[index]) ?? false;
 }
 
@@ -123,17 +125,17 @@ const isRead = (log: LogFile): boolean =>
     ? log.compressed.isUnpacked()
     : !log.timeIndexIfBuilt || log.timeIndexIfBuilt() !== undefined;
 
-async function partOf(dated: Clocked): Promise<RotatedFile | 'undated' | 'unreadable'> {
-  const { log, clock } = dated;
+async function partOf(datedLog: LogWithClock): Promise<RotatedFile | 'undated' | 'unreadable'> {
+  const { log, clock } = datedLog;
   const name = nameOf(log);
   try {
     if (isRead(log)) {
       const { range } = await log.timeIndex();
       if (!range) return 'undated';
-      return { dated, name, from: clock.toInstant(range.min), to: clock.toInstant(range.max) };
+      return { datedLog, name, from: clock.toInstant(range.min), to: clock.toInstant(range.max) };
     }
     const first = await firstStampOf(log);
-    return first === undefined ? 'undated' : { dated, name, from: clock.toInstant(first), to: undefined };
+    return first === undefined ? 'undated' : { datedLog, name, from: clock.toInstant(first), to: undefined };
   } catch {
     // The error is reported by requests about that log.
     return 'unreadable';

@@ -3,7 +3,7 @@ import type { Clock } from '../../log/clock.ts';
 import { binarySearch } from '../../passes/sessionIds.ts';
 import type { DatedMark, SessionTable } from '../../passes/sessionTable.ts';
 import type { Member } from '../nodes/ensemble.ts';
-import { type HostBoot, hostBoots, type RoleEntry, type TenureSeen } from './hostBoots.ts';
+import { type HostBoot, hostBoots, type RoleEntry, type Tenure } from './hostBoots.ts';
 
 /** The two records between which a server began a role: it did so after `after` and before `before`. */
 export interface RoleRecords {
@@ -64,18 +64,18 @@ function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] 
     .map(({ after, before }) => ({
       after: clock.toInstant(after.stamp),
       before: before && clock.toInstant(before.stamp),
-      place: { uri: log.uri, after, before },
+      records: { uri: log.uri, after, before },
     }));
 }
 
-type MutableTenure = { -readonly [Key in keyof TenureSeen]: TenureSeen[Key] };
+type MutableTenure = { -readonly [Key in keyof Tenure]: Tenure[Key] };
 
 /** Groups the sessions of one server into tenures: those that share their timestamp bits, and so one role. */
 function tenuresOf(
   serverByte: number,
   tables: readonly DatedTable[],
   memberLogs: ReadonlySet<LogFile>,
-): TenureSeen[] {
+): Tenure[] {
   const tenures = new Map<number, MutableTenure>();
   for (const { log, clock, table } of tables) {
     const isOwn = memberLogs.has(log);
@@ -87,14 +87,14 @@ function tenuresOf(
       const [low = 0, high = 0] = [halves[2 * position], halves[2 * position + 1]];
       const stampMs = (high & 0xff_ffff) * 0x1_0000 + (low >>> 16);
       let tenure = tenures.get(stampMs);
-      if (!tenure) tenures.set(stampMs, (tenure = { stampMs, seen: undefined, isCreation: false }));
+      if (!tenure) tenures.set(stampMs, (tenure = { stampMs, firstSeenAt: undefined, isCreation: false }));
       const stamp = table.firstStamp(position);
       if (!Number.isFinite(stamp)) continue;
       const at = clock.toInstant(stamp);
       if (!isOwn) {
-        if (at < (tenure.seenElsewhere ?? Infinity)) tenure.seenElsewhere = at;
-      } else if (at < (tenure.seen ?? Infinity)) {
-        tenure.seen = at;
+        if (at < (tenure.firstSeenElsewhereAt ?? Infinity)) tenure.firstSeenElsewhereAt = at;
+      } else if (at < (tenure.firstSeenAt ?? Infinity)) {
+        tenure.firstSeenAt = at;
         tenure.isCreation = table.createdStamp(position) === stamp;
       }
     }

@@ -7,31 +7,31 @@ export interface Bounds {
 }
 
 /** The start of a role in a server's log. The clock for its session ids was read between two records. */
-export interface RoleEntry<Place> {
+export interface RoleEntry<Records> {
   readonly after: Instant;
   /** Undefined if no record gives an upper bound. */
   readonly before: Instant | undefined;
-  readonly place: Place;
+  readonly records: Records;
 }
 
 /** A tenure: the sessions that a server created in one role. Their ids have the same timestamp bits. */
-export interface TenureSeen {
+export interface Tenure {
   /** The timestamp bits, in ms on the host's own clock. */
   readonly stampMs: number;
   /** When the server's own log first names one of them. */
-  readonly seen: Instant | undefined;
+  readonly firstSeenAt: Instant | undefined;
   /** When any other log first names one, on that log's clock. */
-  readonly seenElsewhere?: Instant | undefined;
+  readonly firstSeenElsewhereAt?: Instant | undefined;
   /** Whether the first mention in the server's own log is the creation of the session. */
   readonly isCreation: boolean;
 }
 
 /** One period of a host's monotonic clock, starting at a boot or at a step of its wall clock. */
-export interface HostBoot<Place> {
+export interface HostBoot<Records> {
   /** The wall-clock time at which the monotonic clock was 0. */
   readonly booted: Bounds;
   /** The roles that prove it, by the timestamp bits of their sessions. */
-  readonly roles: ReadonlyMap<number, RoleEntry<Place>>;
+  readonly roles: ReadonlyMap<number, RoleEntry<Records>>;
 }
 
 /** Logs and ids are each truncated to whole milliseconds on their own clock. */
@@ -53,9 +53,9 @@ const MAX_FITS = 20_000;
  */
 const MAX_CLOCK_DIFFERENCE_MS = 60_000;
 
-interface BootFit<Place> {
-  readonly tenure: TenureSeen;
-  readonly entry: RoleEntry<Place>;
+interface BootFit<Records> {
+  readonly tenure: Tenure;
+  readonly entry: RoleEntry<Records>;
   /** The boot times that put the tenure's timestamp bits between the entry's records. */
   readonly from: number;
   readonly to: number;
@@ -76,17 +76,17 @@ const MAX_CHANCE_MATCHES = 0.02;
  *
  * The boots are returned in the order of their first roles.
  */
-export function hostBoots<Place>(
-  entries: readonly RoleEntry<Place>[],
-  tenures: readonly TenureSeen[],
-): HostBoot<Place>[] {
+export function hostBoots<Records>(
+  entries: readonly RoleEntry<Records>[],
+  tenures: readonly Tenure[],
+): HostBoot<Records>[] {
   const inOrder = entries.slice().sort((a, b) => a.after - b.after);
   const maxEntries = Math.max(
     MAX_ENTRIES_IF_CREATED,
     Math.min(MAX_ENTRIES, Math.floor(MAX_FITS / tenures.length)),
   );
   let fits = tenures.flatMap((tenure) => fitsOf(tenure, inOrder, maxEntries));
-  const boots: HostBoot<Place>[] = [];
+  const boots: HostBoot<Records>[] = [];
   for (;;) {
     const best = bestPeak(fits);
     if (!best || best.count < 2) break;
@@ -99,14 +99,14 @@ export function hostBoots<Place>(
   }
   // The remaining tenures fit nothing else. The latest bits belong to the role, and earlier ones to resent
   // requests.
-  const singleFits = new Map<RoleEntry<Place>, BootFit<Place>>();
+  const singleFits = new Map<RoleEntry<Records>, BootFit<Records>>();
   for (const fit of fits) {
     if (!fit.isConfirmed) continue;
     const other = singleFits.get(fit.entry);
     if (!other || other.tenure.stampMs < fit.tenure.stampMs) singleFits.set(fit.entry, fit);
   }
   for (const fit of singleFits.values()) boots.push(bootOf([fit]));
-  const begins = ({ roles }: HostBoot<Place>): number =>
+  const begins = ({ roles }: HostBoot<Records>): number =>
     Math.min(...[...roles.values()].map(({ after }) => after));
   return boots.sort((a, b) => begins(a) - begins(b));
 }
@@ -120,18 +120,20 @@ function expectedCoincidences(fits: readonly BootFit<unknown>[], count: number):
   return expected;
 }
 
-function fitsOf<Place>(
-  tenure: TenureSeen,
-  entries: readonly RoleEntry<Place>[],
+function fitsOf<Records>(
+  tenure: Tenure,
+  entries: readonly RoleEntry<Records>[],
   maxEntries: number,
-): BootFit<Place>[] {
-  const { stampMs, seen, seenElsewhere, isCreation } = tenure;
+): BootFit<Records>[] {
+  const { stampMs, firstSeenAt, firstSeenElsewhereAt, isCreation } = tenure;
   const until =
-    seen === undefined ? (seenElsewhere ?? Infinity) + MAX_CLOCK_DIFFERENCE_MS : seen + ROUNDING_MS;
+    firstSeenAt === undefined
+      ? (firstSeenElsewhereAt ?? Infinity) + MAX_CLOCK_DIFFERENCE_MS
+      : firstSeenAt + ROUNDING_MS;
   const possible = entries.filter(({ after }) => after <= until);
   const last = possible.at(-1);
   return possible.slice(isCreation ? -MAX_ENTRIES_IF_CREATED : -maxEntries).flatMap((entry) => {
-    const latest = Math.min(entry.before ?? Infinity, seen ?? Infinity);
+    const latest = Math.min(entry.before ?? Infinity, firstSeenAt ?? Infinity);
     if (!Number.isFinite(latest) || latest < entry.after) return [];
     return [
       {
@@ -145,11 +147,11 @@ function fitsOf<Place>(
   });
 }
 
-interface Peak<Place> {
+interface Peak<Records> {
   readonly count: number;
   readonly confirmed: number;
   /** One fit for each tenure. */
-  readonly fits: readonly BootFit<Place>[];
+  readonly fits: readonly BootFit<Records>[];
 }
 
 /** The maximum number of tied peaks that are examined. */
@@ -159,7 +161,7 @@ const MAX_PEAKS = 50;
  * Returns the fits at the boot time that fits the most tenures, breaking ties by the number of confirmed
  * fits. Undefined if the same tenures fit another time equally well.
  */
-function bestPeak<Place>(fits: readonly BootFit<Place>[]): Peak<Place> | undefined {
+function bestPeak<Records>(fits: readonly BootFit<Records>[]): Peak<Records> | undefined {
   const { count, confirmed, peaks } = peaksOf(fits);
   if (count === 0 || peaks.length > MAX_PEAKS) return undefined;
   const fitsByPeak = peaks.map((at) => fitsAt(at, fits));
@@ -179,7 +181,7 @@ function peaksOf(fits: readonly BootFit<unknown>[]): { count: number; confirmed:
     { at: fit.to, opens: false, fit },
   ]);
   ends.sort((a, b) => a.at - b.at || Number(b.opens) - Number(a.opens));
-  const openCounts = new Map<TenureSeen, number>();
+  const openCounts = new Map<Tenure, number>();
   let confirmed = 0;
   let best = { count: 0, confirmed: 0, peaks: [] as number[] };
   let isRising = false;
@@ -200,8 +202,8 @@ function peaksOf(fits: readonly BootFit<unknown>[]): { count: number; confirmed:
 }
 
 /** Returns the best fit of each tenure at a boot time. */
-function fitsAt<Place>(at: number, fits: readonly BootFit<Place>[]): BootFit<Place>[] {
-  const chosen = new Map<TenureSeen, BootFit<Place>>();
+function fitsAt<Records>(at: number, fits: readonly BootFit<Records>[]): BootFit<Records>[] {
+  const chosen = new Map<Tenure, BootFit<Records>>();
   for (const fit of fits) {
     if (fit.from > at || fit.to < at) continue;
     const other = chosen.get(fit.tenure);
@@ -211,7 +213,7 @@ function fitsAt<Place>(at: number, fits: readonly BootFit<Place>[]): BootFit<Pla
   return [...chosen.values()];
 }
 
-function bootOf<Place>(fits: readonly BootFit<Place>[]): HostBoot<Place> {
+function bootOf<Records>(fits: readonly BootFit<Records>[]): HostBoot<Records> {
   return {
     booted: {
       from: instant(Math.max(...fits.map(({ from }) => from))),

@@ -21,7 +21,7 @@ export interface SessionMention extends Omit<DatedLine, 'stamp'> {
 }
 
 /** How many logs and lines mention a session, and the first and last mention. */
-export interface SessionSeen {
+export interface SessionMentions {
   readonly logs: number;
   readonly lines: number;
   /** Undefined if no line that names it has a timestamp. */
@@ -30,7 +30,7 @@ export interface SessionSeen {
 }
 
 /** When a server took the role in which it created a session. */
-export interface RoleBegan {
+export interface RoleStart {
   readonly at: Instant;
   readonly plusMinusMs: number;
   readonly records: RoleRecords;
@@ -70,7 +70,7 @@ export class SessionCatalogue {
    * With several ensembles, returns the catalogue of the one whose servers name a session. Otherwise returns
    * this one.
    */
-  around(id: bigint): SessionCatalogue {
+  forSession(id: bigint): SessionCatalogue {
     if (!this.ensemble.parts) return this;
     const mentioningTables = this.#tablesFor(id).filter(({ table }) => table.get(id));
     const logEnsemble = only(
@@ -86,7 +86,7 @@ export class SessionCatalogue {
   }
 
   /** Logs whose time zone is only assumed, so that their times may be off by hours. */
-  get ofAssumedZone(): readonly Pick<DatedTable, 'log' | 'clock'>[] {
+  get logsWithAssumedZone(): readonly Pick<DatedTable, 'log' | 'clock'>[] {
     return this.#tables.filter(
       ({ clock, log, table }) => clock.zone.assumed && (!log.dialect.clients || table.ids.all.length > 0),
     );
@@ -109,7 +109,7 @@ export class SessionCatalogue {
   }
 
   /** The other sessions with the same Java `Long.hashCode`, in ascending order. */
-  sharing(id: bigint): bigint[] {
+  withSameHashCode(id: bigint): bigint[] {
     return inOrder(this.#tables.flatMap(({ table }) => table.ids.sharing(id)));
   }
 
@@ -119,7 +119,7 @@ export class SessionCatalogue {
   }
 
   /** Returns where a session is named, or undefined if no log names it. */
-  seen(id: bigint): SessionSeen | undefined {
+  mentionsOf(id: bigint): SessionMentions | undefined {
     let [logs, lines] = [0, 0];
     let first: SessionMention | undefined;
     let last: SessionMention | undefined;
@@ -194,7 +194,7 @@ export class SessionCatalogue {
    * Returns when the creating server took the role in which it created a session with a monotonic timestamp.
    * If that is unknown, returns the reason as text.
    */
-  roleBegan(id: bigint): RoleBegan | string {
+  roleStartOf(id: bigint): RoleStart | string {
     const { stampMs, myid } = readSessionId(id);
     const creator = this.rolesOf(myid);
     const logs = creator?.member.node.logs.filter(({ dialect }) => dialect.sessions !== undefined) ?? [];
@@ -211,7 +211,7 @@ export class SessionCatalogue {
       return {
         at: instant((from + to) / 2),
         plusMinusMs: Math.max(1, Math.ceil((to - from) / 2)),
-        records: entry.place,
+        records: entry.records,
         boot,
       };
     }

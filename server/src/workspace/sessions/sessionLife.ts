@@ -22,7 +22,7 @@ export interface LifeStep extends LoggedStep {
   /** The number of lines that record it, in all logs. */
   readonly times: number;
   /** For an expiry that did not or may not have taken effect: the reason. */
-  readonly doubt?: { readonly isCertain: boolean; readonly words: string };
+  readonly doubt?: { readonly isCertain: boolean; readonly text: string };
 }
 
 /** The close that an expiry causes follows within this time, in ms. */
@@ -105,7 +105,7 @@ function doubtFromLostLeadership({ kind, member, at }: LifeStep, ensemble: Ensem
   if (!other)
     return {
       isCertain: false,
-      words: t('this server lost leadership {0} later, so the expiry may never have been committed', delay),
+      text: t('this server lost leadership {0} later, so the expiry may never have been committed', delay),
     };
   const [leader, span, { epoch }] = [nameOf(other.member), seconds(at - other.period.from), other.period];
   const leaderText =
@@ -114,7 +114,7 @@ function doubtFromLostLeadership({ kind, member, at }: LifeStep, ensemble: Ensem
       : t('{0} had already been leader of epoch {1} for {2}', leader, epoch, span);
   return {
     isCertain: true,
-    words: t(
+    text: t(
       '{0}; this server only stepped down {1} later, so the expiry was never committed',
       leaderText,
       delay,
@@ -139,10 +139,10 @@ function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeSte
     seconds(later.at - step.at),
   );
   // The clocks may differ by more than the gap between the two lines, so this alone proves nothing.
-  const words = step.doubt
-    ? [step.doubt.words, aliveText].join(t('; '))
+  const text = step.doubt
+    ? [step.doubt.text, aliveText].join(t('; '))
     : t('{0}, so the expiry may not have been committed', aliveText);
-  return { isCertain: false, words };
+  return { isCertain: false, text };
 }
 
 /** Returns how long a leader continues without its followers: syncLimit plus one tick, in ms. */

@@ -162,7 +162,7 @@ const mayNameSessions = ({ dialect }: LogFile): boolean => dialect.sessions !== 
 
 const logsOf = ({ members, roster, clients = [] }: Ensemble): LogFile[] => [
   ...members.flatMap(({ node }) => node.logs),
-  ...roster.others,
+  ...roster.unassignedLogs,
   ...clients.flatMap(({ parts }) => parts.map(({ log }) => log)),
 ];
 

@@ -71,7 +71,7 @@ function doubtOf(
   if (lackingCount > serverCount / 2)
     return {
       isCertain: true,
-      words: t(
+      text: t(
         'only {0} of {1} servers have this transaction; a deposed leader wrote it, and it was never committed',
         holders.size,
         total,
@@ -79,7 +79,7 @@ function doubtOf(
     };
   return {
     isCertain: false,
-    words: t(
+    text: t(
       'only {0} of {1} servers have this transaction, so it may never have been committed',
       holders.size,
       total,

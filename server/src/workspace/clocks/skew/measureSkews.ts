@@ -14,7 +14,7 @@ import { type EraBorder, type Skews, skewsFrom } from './skews.ts';
 import { transactionTraces } from './transactionTraces.ts';
 
 /** A position at which the timestamps of a server's log go back. */
-export interface PlacedStep {
+export interface ServerStepBack {
   readonly node: number;
   readonly uri: string;
   readonly step: StepBack;
@@ -28,7 +28,7 @@ export interface NodeSkews {
   /** The servers whose logs have messages. Every `node` in this structure is an index into this list. */
   readonly members: readonly Member[];
   readonly skews: Skews;
-  readonly steps: readonly PlacedStep[];
+  readonly steps: readonly ServerStepBack[];
   /** The reference clock; undefined without messages between servers. */
   readonly reference: Reference | undefined;
   /** Sentences that say what could not be measured, and why. */
@@ -65,7 +65,7 @@ export async function measureSkews(
     dialect.messages !== undefined && roster.factsByLog.has(uri);
   const members = ensemble.members.filter(({ node }) => node.logs.some(isUsable));
   const traces: ServerTrace[][] = members.map(() => []);
-  const steps: PlacedStep[] = [];
+  const steps: ServerStepBack[] = [];
   const notes: string[] = [];
   const logs = members.flatMap(({ node }, index) =>
     node.logs.filter(isUsable).map((log) => ({ log, index, clock: clocks.get(log.uri) })),
@@ -123,7 +123,7 @@ export async function measureSkews(
 
 const yieldOnce = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): PlacedStep => ({
+const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): ServerStepBack => ({
   node,
   uri,
   step,
@@ -132,9 +132,9 @@ const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): Pl
 });
 
 /** Whether a step remains after conversion to true time. A detected end of daylight saving time does not. */
-const isStep = ({ from, to }: PlacedStep): boolean => to < from;
+const isStep = ({ from, to }: ServerStepBack): boolean => to < from;
 
-const borderAt = ({ node, uri, step, from, to }: PlacedStep): EraBorder => ({
+const borderAt = ({ node, uri, step, from, to }: ServerStepBack): EraBorder => ({
   node,
   side: ({ location, at }) => {
     if (location.uri === uri) return location.byteOffset < step.byteOffset ? 'before' : 'after';

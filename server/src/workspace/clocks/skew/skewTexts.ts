@@ -6,7 +6,7 @@ import { formatSpan } from '../../../protocol/spans.ts';
 const MIN_NOTED_MS = 100;
 
 /** Whether a clock is certainly wrong, by more than the usual drift. */
-export function isOff({ from = -Infinity, to = Infinity }: Pick<Skew, 'from' | 'to'>): boolean {
+export function isClockWrong({ from = -Infinity, to = Infinity }: Pick<Skew, 'from' | 'to'>): boolean {
   return (
     from > MIN_NOTED_MS ||
     to < -MIN_NOTED_MS ||
