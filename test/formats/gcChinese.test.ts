@@ -1,12 +1,12 @@
 import { describe, it } from 'node:test';
 import { CAUSE_MEANINGS as CAUSES } from '../../server/src/formats/gc/causes.ts';
-import { CLUES } from '../../server/src/formats/gc/clues.ts';
+import { CLUE_PATTERNS } from '../../server/src/formats/gc/clues.ts';
 import { DETAILS } from '../../server/src/formats/gc/details.ts';
-import { SPACES } from '../../server/src/formats/gc/explain.ts';
+import { HEAP_SPACES } from '../../server/src/formats/gc/explain.ts';
 import { PHASE_MEANINGS as PHASES } from '../../server/src/formats/gc/phases.ts';
 import { SAFEPOINT_MEANINGS as SAFEPOINTS } from '../../server/src/formats/gc/safepoints.ts';
-import { TOPICS } from '../../server/src/formats/gc/unified/tags.ts';
-import { DECORATORS } from '../../server/src/formats/gc/unified/tokens.ts';
+import { TAG_TOPICS } from '../../server/src/formats/gc/unified/tags.ts';
+import { DECORATOR_MEANINGS } from '../../server/src/formats/gc/unified/tokens.ts';
 import { checkTranslated } from '../support/inChinese.ts';
 
 describe('Chinese translations of GC texts', () => {
@@ -21,10 +21,10 @@ describe('Chinese translations of GC texts', () => {
 
   it('cover tags, decorators and heap spaces', () =>
     checkTranslated([
-      ...CLUES.map(([name]) => name),
-      ...TOPICS.map(([, topic]) => topic),
-      ...Object.values(DECORATORS).flatMap(({ title, note }) => [title, note]),
-      ...Object.values(SPACES),
+      ...CLUE_PATTERNS.map(([name]) => name),
+      ...TAG_TOPICS.map(([, topic]) => topic),
+      ...Object.values(DECORATOR_MEANINGS).flatMap(({ title, note }) => [title, note]),
+      ...Object.values(HEAP_SPACES),
       ...['old generation', 'young generation', 'class metadata'],
     ]));
 });

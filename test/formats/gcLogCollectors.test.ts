@@ -15,7 +15,7 @@ const UNIFIED: readonly (readonly [second: number, line: string])[] = [
   [96, '[96.410s][info][gc          ] GC(1) Pause Full (Ergonomics) 80M->41M(123M) 1310.440ms'],
 ];
 
-/** The same JVM in Java 8's format, with dates. */
+/** Pauses in the legacy format of Java 8, with dates. */
 const LEGACY: readonly (readonly [second: number, line: string])[] = [
   [
     61,

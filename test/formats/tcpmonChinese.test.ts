@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { KNOWN_MESSAGES } from '../../server/src/formats/tcpmonLog/meanings.ts';
 import { FIELD_TITLES } from '../../server/src/formats/tcpmonLog/tokens.ts';
-import { PORTS } from '../../server/src/formats/tcpmon/address.ts';
+import { ZOOKEEPER_PORTS } from '../../server/src/formats/tcpmon/address.ts';
 import { BUILDS } from '../../server/src/formats/tcpmon/clues.ts';
 import { fieldOf } from '../../server/src/formats/tcpmon/currentNames.ts';
 import {
@@ -11,8 +11,8 @@ import {
   GAP_EXPLANATION,
 } from '../../server/src/formats/tcpmon/describeChange.ts';
 import { AMBIGUOUS_ADDRESS_NOTE } from '../../server/src/formats/tcpmon/endpoints.ts';
-import { MEASUREMENTS } from '../../server/src/formats/tcpmon/explain.ts';
-import { fieldsOf, STATES, TIMERS } from '../../server/src/formats/tcpmon/fields.ts';
+import { MEASUREMENT_DESCRIPTIONS } from '../../server/src/formats/tcpmon/explain.ts';
+import { fieldsOf, STATE_MEANINGS, TIMER_MEANINGS } from '../../server/src/formats/tcpmon/fields.ts';
 import { formatValue } from '../../server/src/formats/tcpmon/values.ts';
 import { checkTranslated, inChinese } from '../support/inChinese.ts';
 
@@ -32,7 +32,7 @@ describe('Chinese translations of tcpmon texts', () => {
 
   it('cover states, timers, ports, builds and gaps', () =>
     checkTranslated([
-      ...[...STATES.values(), ...TIMERS.values(), ...PORTS.values()],
+      ...[...STATE_MEANINGS.values(), ...TIMER_MEANINGS.values(), ...ZOOKEEPER_PORTS.values()],
       ...[
         ...Object.values(BUILDS),
         ...Object.values(MEASUREMENT_LABELS),
@@ -40,7 +40,7 @@ describe('Chinese translations of tcpmon texts', () => {
         GAP_EXPLANATION,
         AMBIGUOUS_ADDRESS_NOTE,
       ],
-      ...Object.values(MEASUREMENTS).flatMap(({ title, source }) => [title, source]),
+      ...Object.values(MEASUREMENT_DESCRIPTIONS).flatMap(({ title, source }) => [title, source]),
     ]));
 
   it("cover every message of tcpmon's own log", async () => {

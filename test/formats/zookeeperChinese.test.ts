@@ -1,6 +1,6 @@
 import { describe, it } from 'node:test';
 import { AUDIT_OPERATIONS } from '../../server/src/formats/zookeeper/auditEvent.ts';
-import { BANNER } from '../../server/src/formats/zookeeper/clues.ts';
+import { BANNER_LABELS } from '../../server/src/formats/zookeeper/clues.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
 import { compileTemplate } from '../../server/src/formats/zookeeper/catalogue/template.ts';
 import {
@@ -10,8 +10,15 @@ import {
 import { labelOf, LEVEL_MEANINGS, titleOf } from '../../server/src/formats/zookeeper/explain.ts';
 import { THREAD_KINDS } from '../../server/src/formats/zookeeper/threadNames.ts';
 import { USUAL_PORTS } from '../../server/src/formats/zookeeper/words/addresses.ts';
-import { FIELDS, STATES } from '../../server/src/formats/zookeeper/words/notification.ts';
-import { CODES, SPECIAL_CXIDS, OPERATIONS } from '../../server/src/formats/zookeeper/words/requests.ts';
+import {
+  NOTIFICATION_FIELDS,
+  STATE_MEANINGS,
+} from '../../server/src/formats/zookeeper/words/notification.ts';
+import {
+  ERROR_MEANINGS,
+  SPECIAL_CXIDS,
+  OPERATION_MEANINGS,
+} from '../../server/src/formats/zookeeper/words/requests.ts';
 import { checkTranslated } from '../support/inChinese.ts';
 
 describe('Chinese translations of ZooKeeper texts', () => {
@@ -56,9 +63,16 @@ describe('Chinese translations of ZooKeeper texts', () => {
   });
 
   it('cover levels, votes, requests, errors and ports', async () => {
-    const tables = [LEVEL_MEANINGS, STATES, OPERATIONS, CODES, SPECIAL_CXIDS, AUDIT_OPERATIONS];
-    const fields = Object.values(FIELDS).flatMap(({ title, meaning }) => [title, meaning]);
+    const tables = [
+      LEVEL_MEANINGS,
+      STATE_MEANINGS,
+      OPERATION_MEANINGS,
+      ERROR_MEANINGS,
+      SPECIAL_CXIDS,
+      AUDIT_OPERATIONS,
+    ];
+    const fields = Object.values(NOTIFICATION_FIELDS).flatMap(({ title, meaning }) => [title, meaning]);
     await checkTranslated([...tables.flatMap((table) => Object.values(table)), ...fields]);
-    await checkTranslated([...USUAL_PORTS.values(), ...Object.values(BANNER)]);
+    await checkTranslated([...USUAL_PORTS.values(), ...Object.values(BANNER_LABELS)]);
   });
 });

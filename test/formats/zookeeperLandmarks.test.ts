@@ -4,7 +4,7 @@ import { recordOf } from './zookeeperCatalogueHelpers.ts';
 
 describe('the outline label of a ZooKeeper record', () => {
   const timeout = 'java.net.SocketTimeoutException: Read timed out';
-  const titles: [
+  const cases: [
     className: string,
     level: string,
     message: string,
@@ -94,8 +94,8 @@ describe('the outline label of a ZooKeeper record', () => {
       `Exception: IOException: ${'y'.repeat(87)}…`,
     ],
   ];
-  for (const [className, level, message, exception, title] of titles) {
-    it(`${title ?? 'none'}: ${message.slice(0, 60)}`, () =>
+  for (const [className, level, message, exception, title] of cases) {
+    it(`is ${title === undefined ? 'absent' : `"${title}"`} for: ${message.slice(0, 60)}`, () =>
       assert.equal(
         recordOf(className, level, message, ...(exception === undefined ? [] : [exception])).landmark,
         title,

@@ -5,7 +5,9 @@ import { isJsonExport } from './layouts/jsonExport.ts';
 /** Why a file is not a supported log. */
 export interface Refusal {
   readonly reason: string;
-  /** Whether its lines show that it is a log anyway. Undefined if only its name could show that. */
+  /**
+   * Whether the content shows that the file is a log, although unsupported. Undefined if only its name could.
+   */
   readonly isLog: boolean | undefined;
 }
 

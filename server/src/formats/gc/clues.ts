@@ -1,7 +1,7 @@
 import type { Clue } from '../../log/format.ts';
 
 /** Startup lines in which a JVM describes itself and its collector. The first group captures the value. */
-export const CLUES: readonly (readonly [what: string, pattern: RegExp])[] = [
+export const CLUE_PATTERNS: readonly (readonly [name: string, pattern: RegExp])[] = [
   // ostream.cpp of JDK 7 and 8:
   // `OpenJDK 64-Bit Server VM (25.131-b12) for linux-amd64 JRE (1.8.0_131-b12), built on …`
   ['JDK', /^(?:OpenJDK|Java HotSpot\(TM\)).{0,60}? VM .{0,80}? JRE \(([^)]{1,60})\)/],
@@ -17,7 +17,7 @@ export const CLUES: readonly (readonly [what: string, pattern: RegExp])[] = [
 export function cluesIn(lines: readonly string[]): Clue[] {
   const clues: Clue[] = [];
   lines.forEach((text, line) => {
-    for (const [name, pattern] of CLUES) {
+    for (const [name, pattern] of CLUE_PATTERNS) {
       const value = pattern.exec(text)?.[1];
       if (value === undefined || clues.some((clue) => clue.what === name && clue.value === value)) continue;
       clues.push({ what: name, value, line });

@@ -76,7 +76,7 @@ function formatChangeAndFreed(change: HeapChange): string {
     : t('{0}, nothing freed', formatChange(change));
 }
 
-export const SPACES: Readonly<Record<string, string>> = {
+export const HEAP_SPACES: Readonly<Record<string, string>> = {
   Eden: 'space for new objects',
   From: 'survivor space',
   Class: 'class metadata',
@@ -91,7 +91,7 @@ export function explainGeneration(generation: Generation): Explanation {
     ? 'old generation'
     : CLASS_DATA.test(name)
       ? 'class metadata'
-      : (lookUp(SPACES, name) ?? 'young generation');
+      : (lookUp(HEAP_SPACES, name) ?? 'young generation');
   const rows: ExplanationRow[] = [[t('Memory'), formatChangeAndFreed(generation)]];
   if (durationMs !== undefined)
     rows.push([t('Duration'), t('{0} (part of the pause)', formatDuration(durationMs))]);

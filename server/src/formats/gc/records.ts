@@ -15,7 +15,7 @@ export type RecordPosition = Pick<LogRecord, 'line' | 'endLine' | 'byteOffset'>;
 
 /**
  * Creates the record of an event. `stamp` is its printed timestamp or UNDATED. `text` is the message for
- * events of the kind `otherEnd`.
+ * events of the kind `other`.
  */
 export function recordOf(event: GcEvent, position: RecordPosition, stamp: Stamp, text?: string): LogRecord {
   const eventPeriod = eventSpan(event, stamp);
@@ -55,7 +55,7 @@ export function levelOf(event: GcEvent): Level {
 
 const stopsAllThreads = ({ kind }: GcEvent): boolean => kind === 'pause' || kind === 'stop';
 
-/** Matches the name of a pause or safepoint: text too short to be a sentence. */
+/** Matches a plausible name of a pause or safepoint. Longer text might imitate one of our sentences. */
 const PLAIN_NAME = /^(?:Pause |Degenerated )?\w{1,40}(?: \w{1,12}){0,2}(?: \([\w ]{1,16}\))?$/;
 
 const quoted = (text: string): string => `“${text.replaceAll(/[“”]/g, '"')}”`;

@@ -2,7 +2,7 @@ import { dsvFormat } from 'd3-dsv';
 import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
 import { type JsonFieldName, findField } from './json.ts';
-import { field, type JsonValue, jsonValuesIn } from './jsonLine.ts';
+import { createField, type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { LEVEL, loggerTextStart } from './loggerTextStart.ts';
 
 // Splunk, Kibana, Grafana and CloudWatch export logs as CSV (RFC 4180) with a header row. A stack trace is
@@ -61,7 +61,7 @@ function isHeader(cells: readonly string[]): boolean {
 }
 
 const hasName = (name: string, ...kinds: JsonFieldName[]): boolean =>
-  kinds.some((kind) => findField([field(name, '')], kind));
+  kinds.some((kind) => findField([createField(name, '')], kind));
 
 const isBlank = (row: readonly string[]): boolean => row.every((cell) => cell.trim() === '');
 
@@ -125,12 +125,12 @@ function looksLikeHostNames(cells: readonly string[]): boolean {
 function fieldsOf(row: readonly string[], names: readonly string[]): JsonValue[] {
   return names.flatMap((name, column) => {
     const cell = row[column] ?? '';
-    if (name === 'message') return field(name, cell);
+    if (name === 'message') return createField(name, cell);
     const text = cell.trim();
     // Kibana writes `-` for a missing value, and Grafana the labels as JSON.
     if (name === '' || text === '' || text === '-') return [];
     const labels = name === 'labels' ? jsonValuesIn(text) : undefined;
-    return labels?.filter((label) => hasName(label.name, 'pod', 'source')) ?? field(name, text);
+    return labels?.filter((label) => hasName(label.name, 'pod', 'source')) ?? createField(name, text);
   });
 }
 

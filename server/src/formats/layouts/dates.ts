@@ -149,7 +149,7 @@ function yearless(source: string, capturing: RegExp): DateStyle {
 const YEAR_THIRD = String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4})`;
 const DAY_MONTH_ORDERS = [style(YEAR_THIRD, 'mdy', ',? '), style(YEAR_THIRD, 'dmy', ',? ')] as const;
 
-/** `05/06/2023`, before it is known whether the day or the month comes first. */
+/** The style of a date such as `05/06/2023`, until it is known whether the day or the month comes first. */
 const AMBIGUOUS_ORDER: DateStyle = { ...DAY_MONTH_ORDERS[0], read: () => NO_DATE };
 
 /**

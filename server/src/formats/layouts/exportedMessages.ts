@@ -9,7 +9,7 @@ import { mixesServers, ServerOfLines, UNKNOWN_SERVER } from './mixedServers.ts';
 /** One message of an export. */
 export interface ExportedMessage {
   readonly text: string;
-  /** Its pod, host or stream. Empty if unknown. */
+  /** The pod, host or stream that it comes from. Empty if unknown. */
   readonly source: string;
   /** When it was collected, in ISO 8601, with `Z` only if the export gives a time zone. Empty if unknown. */
   readonly timestamp: string;

@@ -28,7 +28,7 @@ export interface Source {
   /** The name that distinguishes it from others in the file: `zoo2_1`. Empty if it needs none. */
   readonly name: string;
   readonly normaliser: LineNormaliser;
-  /** Its first lines in that layout. */
+  /** The source's first lines, in the default layout. */
   readonly texts: readonly string[];
   readonly isOwn: (line: string) => boolean;
 }

@@ -1,6 +1,6 @@
 import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
-import { field, jsonValuesIn } from './jsonLine.ts';
+import { createField, jsonValuesIn } from './jsonLine.ts';
 
 // Cloud consoles and CLIs export logs as one JSON document, with many lines per message. The newest message
 // often comes first.
@@ -50,12 +50,12 @@ export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
   if (values === undefined) return [messageOfFields(jsonValuesIn(json) ?? [])];
   // Loki only guesses the level.
   const labels = Object.entries(asObject(stream)).flatMap(([name, text]) =>
-    typeof text === 'string' && !/level|severity/i.test(name) ? field(name, text) : [],
+    typeof text === 'string' && !/level|severity/i.test(name) ? createField(name, text) : [],
   );
   return asArray(values).map((pair) => {
     const [time, line] = asArray(pair);
     if (typeof time !== 'string' || typeof line !== 'string') return undefined;
-    return messageOfFields([field('time', time), field('message', line), ...labels]);
+    return messageOfFields([createField('time', time), createField('message', line), ...labels]);
   });
 }
 
@@ -63,7 +63,10 @@ export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
 function insightsMessage(list: readonly unknown[]): ExportedMessage | undefined {
   const fields = list.map(asObject).flatMap(({ field: name, value }) => {
     if (typeof name !== 'string' || typeof value !== 'string') return [];
-    return field(name, name === '@timestamp' && /^[\d-]{10} [\d:.]{12}$/.test(value) ? `${value}Z` : value);
+    return createField(
+      name,
+      name === '@timestamp' && /^[\d-]{10} [\d:.]{12}$/.test(value) ? `${value}Z` : value,
+    );
   });
   return messageOfFields(fields);
 }

@@ -84,7 +84,7 @@ function parseLogfmt(line: string): JsonValue[] | undefined {
 }
 
 /** Creates a value that does not come from a line of JSON, such as a cell of a table. */
-export const field = (name: string, text: string): JsonValue => plainValue(name, text, text.length);
+export const createField = (name: string, text: string): JsonValue => plainValue(name, text, text.length);
 
 const plainValue = (name: string, text: string, end: number): JsonValue => ({
   name,

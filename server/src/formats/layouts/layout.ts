@@ -55,7 +55,7 @@ export class RegExpLayout implements Layout {
   readonly description: string;
   readonly needsWholeLines: boolean;
   readonly #pattern: RegExp;
-  /** The same pattern without match indices, which take most of the time. */
+  /** A copy of the pattern without match indices. Computing those takes most of the time of a match. */
   readonly #patternWithoutIndices: RegExp;
   readonly #names: readonly string[];
   readonly #date: LayoutExpression['date'];

@@ -12,7 +12,7 @@ const MAX_HEADERS = 40;
 const MAX_COLLECTORS = 4;
 
 /**
- * Learns the wrapping that collectors added to the lines, layer by layer. Undefined for a text that only
+ * Learns the wrapping that log collectors added to the lines, layer by layer. Undefined for a text that only
  * quotes lines. `startOf` finds the column at which the logger's own part of a header line starts.
  */
 export function learnCollector(lines: readonly string[], startOf = loggerTextStart): Collector | undefined {

@@ -279,7 +279,7 @@ const withoutGroups = (source: string): string =>
 
 const escapeBrackets = (text: string): string => text.replace(/[[\](){}]/g, '\\$&');
 
-/** `[myid:2]` and its surrounding separators. Some lines of a log may lack it. */
+/** Matches `[myid:2]` and its surrounding separators. Some lines of a log may lack it. */
 const MYID = String.raw`[\s|:–—-]{0,9}(?:(\[myid:[^\]]{0,120}\])[\s|:–—-]{0,9})?(?![\s|:–—-])`;
 
 /**

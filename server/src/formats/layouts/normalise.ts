@@ -115,8 +115,8 @@ function offsetOfLine(
 }
 
 /**
- * Rewrites a header line in the default layout: `2023-05-17 03:14:02,118 [myid:2] - INFO [main:QuorumPeer@1281]
- * - LOOKING`.
+ * Rewrites a header line in the default layout:
+ * `2023-05-17 03:14:02,118 [myid:2] - INFO [main:QuorumPeer@1281] - LOOKING`.
  */
 function normaliseHeader(
   unwrapped: UnwrappedLine,

@@ -99,7 +99,7 @@ export class Prefix {
   /** The date style of each group of the pattern. Undefined for a word. */
   readonly #groups: readonly (DateStyle | 'syslog' | undefined)[];
 
-  /** Whether it ends with the opening quotation mark of a table cell. */
+  /** Whether the prefix ends with the opening quotation mark of a CSV cell. */
   readonly opensCell: boolean;
 
   constructor(examples: readonly (readonly PrefixPiece[])[]) {

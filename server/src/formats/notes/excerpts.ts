@@ -12,10 +12,10 @@ export interface Excerpt {
 
 const OPENING_FENCE = /^([\s>]{0,40}(?:(?:[-*+]|\d{1,9}[.)]) +)?)(`{3,}(?!.*`)|~{3,})/;
 
-/** `[root@node-43 16:31:36 ~]$`, `root@node-43:~/data #`, `zk@node-43 ~ %` */
+/** Matches prompts such as `[root@node-43 16:31:36 ~]$`, `root@node-43:~/data #`, `zk@node-43 ~ %` */
 const PROMPT_WITH_HOST =
   /^(?:\([\w.-]{1,40}\) )?\[?[\w.-]{1,64}@([\w.-]{1,253})(?:[ :][^\]]{0,200}\]|\]|:[^$#%\s]{0,200}| [^$#%\s]{1,200}(?= [$#%]))? ?[$#%](.*)$/;
-/** `node-43:~ #`, `node-43$ grep …` */
+/** Matches prompts such as `node-43:~ #`, `node-43$ grep …` */
 const PROMPT_WITHOUT_USER =
   /^(?!(?:ba|z|k)?sh[-$#])([a-z][\w.-]{1,252})(?::[~/][^\s$#]{0,200} ?)?[$#](?: (.*))?$/i;
 const BARE_PROMPT = /^[$#](?: (.*))?$/;

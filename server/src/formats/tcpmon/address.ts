@@ -64,7 +64,7 @@ export function restoreUnderscoredAddress(text: string): string {
   return `${address.replaceAll('_', ':')}%${name.replaceAll('*', 'all').replace(/:all$/, ':*')}`;
 }
 
-export const PORTS: ReadonlyMap<number, string> = new Map([
+export const ZOOKEEPER_PORTS: ReadonlyMap<number, string> = new Map([
   [2181, 'ZooKeeper client port'],
   [2888, 'ZooKeeper quorum port, where followers connect to the leader'],
   [3888, 'ZooKeeper leader election port'],
@@ -74,7 +74,7 @@ export const PORTS: ReadonlyMap<number, string> = new Map([
  * Describes ZooKeeper's default use of a port. Undefined for other ports, although sites may configure them.
  */
 export const describePort = (port: number | undefined): string | undefined => {
-  const use = port === undefined ? undefined : PORTS.get(port);
+  const use = port === undefined ? undefined : ZOOKEEPER_PORTS.get(port);
   return use && t(use);
 };
 

@@ -56,7 +56,7 @@ interface HostState {
   /** The measurement and second of the block being read. */
   currentBlock: string;
   newestStamp: number;
-  /** True once a block came after a later one. */
+  /** True once a block has appeared after one with a later timestamp. */
   isOutOfOrder: boolean;
 }
 
@@ -81,7 +81,8 @@ interface HeldReading extends LineReading {
  *
  * Blocks of a concurrent export come in any order, and a section's answer cannot be revised later. These
  * rules ensure that no step is false or reported twice:
- * - A step between neighbouring seconds is reported once both are read ({@link SeriesRuns}), on the later line.
+ * - A step between neighbouring seconds is reported once both are read ({@link SeriesRuns}), on the later
+ *   line.
  * - A step across a gap is reported immediately only if the file has been in order so far, because then
  *   nothing will fill the gap.
  * - Otherwise it is held until enough blocks have passed, and reported on the line current at that point.

@@ -1,7 +1,7 @@
 import type { Field } from './field.ts';
 import { merged } from '../../log/merged.ts';
 import { fieldsOf } from './fields.ts';
-import type { Measurement, Pair } from './sample.ts';
+import type { Measurement, NameValue } from './sample.ts';
 
 /** Maps the 22 `netstat -s` totals that tcpmon exported until 2023-10-09 (91c4bc1) to their current names. */
 const NET_NAMES: ReadonlyMap<string, string> = new Map([
@@ -66,8 +66,10 @@ const PROCESS_FIELDS: ReadonlyMap<string, Field> = new Map(
 export const fieldOf = (measurement: Measurement, name: string): Field | undefined =>
   fieldsOf(measurement).get(name) ?? (measurement === 'tcp' ? PROCESS_FIELDS.get(name) : undefined);
 
-/** Converts a field to its current name, and a numbered state to its name. `original` keeps the original. */
-export function toCurrentValue(pair: Pair): Pair {
+/**
+ * Converts a field to its current name, and a numbered state to its name. The old text is kept in `original`.
+ */
+export function toCurrentValue(pair: NameValue): NameValue {
   const { name, value } = pair;
   const currentName = NET_NAMES.get(name);
   if (currentName !== undefined) return merged(pair, { name: currentName, original: name });
@@ -76,7 +78,7 @@ export function toCurrentValue(pair: Pair): Pair {
 }
 
 /** Converts a tag to its current name. */
-export function toCurrentTag(pair: Pair): Pair {
+export function toCurrentTag(pair: NameValue): NameValue {
   const name = TAG_NAMES.get(pair.name);
   return name === undefined ? pair : merged(pair, { name, original: pair.name });
 }

@@ -4,7 +4,7 @@ import { toCurrentTag, toCurrentValue } from './currentNames.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
 import { matchesAt, cachingTags, type TagReader, tagsInOrder } from './lineProtocol.ts';
-import type { Measurement, Pair } from './sample.ts';
+import type { Measurement, NameValue } from './sample.ts';
 
 const SPACE = 32;
 const TYPE = ' type=';
@@ -69,10 +69,8 @@ export const syntaxA: ExportSyntax = {
 const tagsOf: TagReader = (line, measurement, start, end) =>
   openTsdbTags(line, measurement, start + measurement.length + 1, end, ',');
 
-/**
- * Shifts tags that were parsed from part of a line by `columns` columns, to their position in the whole line.
- */
-export const shiftTags = (tags: readonly Pair[], columns: number): Pair[] =>
+/** Shifts tags that were parsed from part of a line to their position in the whole line. */
+export const shiftTags = (tags: readonly NameValue[], columns: number): NameValue[] =>
   tags.map((pair) => ({ ...pair, start: pair.start + columns, end: pair.end + columns }));
 
 /** Parses the tags after the type in dialects A and B, under their current names. */
@@ -82,7 +80,7 @@ export function openTsdbTags(
   start: number,
   end: number,
   separator: string,
-): Pair[] {
+): NameValue[] {
   const names = { tcp: ['hostname', 'LocalAddr', 'PeerAddr'], nic: ['hostname', 'name'], net: ['hostname'] };
   const peer = measurement === 'tcp' ? line.lastIndexOf(`${separator}PeerAddr=`, end) : -1;
   const last = LAST_TAGS.find((name) => {

@@ -13,7 +13,7 @@ import {
   type TagReader,
   valuesIn,
 } from './lineProtocol.ts';
-import type { Pair, Sample } from './sample.ts';
+import type { NameValue, Sample } from './sample.ts';
 
 const QUOTE = 39;
 const PROCESS_START = ",Process='";
@@ -74,7 +74,7 @@ const tagsOf: TagReader = (line, measurement, start, end) =>
 
 function parserD(): Parser {
   const parseWholeLine = endStampParser(LINE_PREFIXES, tagsOf);
-  let socket: { readonly tags: readonly Pair[]; readonly process: string[] } | undefined;
+  let socket: { readonly tags: readonly NameValue[]; readonly process: string[] } | undefined;
   return (line) => {
     if (line.startsWith(PROCESS_END)) {
       const closed = sampleAfterProcess(line, socket ? inheritedTags(socket) : []);
@@ -94,7 +94,7 @@ function parserD(): Parser {
 }
 
 /** Returns the tags of a line that ends inside its Process tag. Undefined for other lines. */
-function unclosedTags(line: string): readonly Pair[] | undefined {
+function unclosedTags(line: string): readonly NameValue[] | undefined {
   const text = line.trimEnd();
   const at = text.lastIndexOf(PROCESS_START);
   if (at < 0 || !PROTOBUF_FIELD.test(text.slice(at + PROCESS_START.length))) return undefined;
@@ -107,7 +107,13 @@ function unclosedTags(line: string): readonly Pair[] | undefined {
 const processPart = (text: string): string => text.replace(/^'/, '').replace(/:\s+/, ':');
 
 /** Returns a socket's tags for the line that follows them. They have no position on that line. */
-function inheritedTags({ tags, process }: { tags: readonly Pair[]; process: readonly string[] }): Pair[] {
+function inheritedTags({
+  tags,
+  process,
+}: {
+  tags: readonly NameValue[];
+  process: readonly string[];
+}): NameValue[] {
   const text = process.map((part) => part.replace(/^name:"?(.*?)"?$/, 'cmd:$1')).join(';');
   return [...tags, { name: 'Process', value: text }].map(({ name, value }) => ({
     name,
@@ -118,7 +124,7 @@ function inheritedTags({ tags, process }: { tags: readonly Pair[]; process: read
 }
 
 /** Reads a sample whose line begins with the end of its Process. Its socket was named on the lines before. */
-function sampleAfterProcess(line: string, tags: readonly Pair[]): Sample | undefined {
+function sampleAfterProcess(line: string, tags: readonly NameValue[]): Sample | undefined {
   const end = parseLineEnd(line);
   if (end?.fieldSpace !== 1) return undefined;
   const { stamp, stampStart, stampEnd } = end;
@@ -147,7 +153,7 @@ export function tokensBetweenSamples(line: string): Token[] {
 }
 
 /** Returns the tags except the Process, which either build may have quoted in its own way. */
-function tagsBefore(line: string, start: number, end: number): readonly Pair[] {
+function tagsBefore(line: string, start: number, end: number): readonly NameValue[] {
   const opening = line.indexOf(PROCESS_START, start) < 0 ? ',Process="' : PROCESS_START;
   return tagsWithProcess(line, 'tcp', start, end, opening).filter(({ name }) => name !== 'Process');
 }

@@ -10,7 +10,7 @@ import {
   tagsInOrder,
   valuesIn,
 } from './lineProtocol.ts';
-import type { Measurement, Pair, Sample } from './sample.ts';
+import type { Measurement, NameValue, Sample } from './sample.ts';
 
 /** How lines start since the tags were capitalised (91c4bc1, 2023-10-09). */
 export const LINE_PREFIXES: LinePrefixes = [
@@ -46,7 +46,7 @@ export const syntaxF: ExportSyntax = {
 export function endStampParser(
   linePrefixes: LinePrefixes,
   read: TagReader,
-  convertField?: (convertField: Pair) => Pair,
+  convertField?: (convertField: NameValue) => NameValue,
 ): Parser {
   const readTags = cachingTags(read);
   return (line): Sample | undefined => {
@@ -74,7 +74,7 @@ export function tagsWithProcess(
   start: number,
   end: number,
   opening: string,
-): Pair[] {
+): NameValue[] {
   const process = measurement === 'tcp' ? line.lastIndexOf(opening, end - 1) : -1;
   const stop = process > start ? process : end;
   const tags = tagsInOrder(line, start + measurement.length + 1, stop, TAG_ORDER[measurement]);

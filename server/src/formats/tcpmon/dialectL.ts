@@ -2,7 +2,7 @@ import { merged } from '../../log/merged.ts';
 import { endStampParser } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
 import { endStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
-import type { Measurement, Pair } from './sample.ts';
+import type { Measurement, NameValue } from './sample.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
   ['tcp', 'tcp,Hostname='],
@@ -32,7 +32,7 @@ export const syntaxL: ExportSyntax = {
 };
 
 const tagsOf: TagReader = (line, measurement, start, end) => {
-  const tags: Pair[] = [];
+  const tags: NameValue[] = [];
   for (let at = start + measurement.length + 1; at < end;) {
     const stop = indexOfUnescaped(line, ',', at, end);
     const equals = indexOfUnescaped(line, '=', at, stop);
@@ -54,7 +54,7 @@ function indexOfUnescaped(line: string, wanted: string, from: number, end: numbe
 }
 
 /** Converts a value to the form of F without losing digits: no integer suffix, and booleans as 0 or 1. */
-function toDialectFValue(pair: Pair): Pair {
+function toDialectFValue(pair: NameValue): NameValue {
   const { value } = pair;
   if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), original: value });
   if (value === 'true' || value === 'false')

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { parseAddress, describePort, formatAddress } from './address.ts';
-import type { Pair } from './sample.ts';
+import type { NameValue } from './sample.ts';
 import { lookUp } from '../lookUp.ts';
 
 const OTHER_END: Readonly<Record<string, string>> = { LocalAddr: 'PeerAddr', PeerAddr: 'LocalAddr' };
@@ -12,9 +12,9 @@ const OTHER_END: Readonly<Record<string, string>> = { LocalAddr: 'PeerAddr', Pee
  * wildcard addresses.
  */
 export function endpointToken(
-  pair: Pair,
-  tags: readonly Pair[],
-  explain: (pair: Pair) => Explanation,
+  pair: NameValue,
+  tags: readonly NameValue[],
+  explain: (pair: NameValue) => Explanation,
 ): Token | undefined {
   const otherName = lookUp(OTHER_END, pair.name);
   const endpoint = otherName === undefined ? undefined : parseEndpoint(pair.value);
@@ -32,7 +32,7 @@ export function endpointToken(
 }
 
 /** Explains the address of one side of a socket. */
-export function explainAddress(side: 'Local' | 'Peer', pair: Pair): Explanation {
+export function explainAddress(side: 'Local' | 'Peer', pair: NameValue): Explanation {
   const sideText = t(side === 'Local' ? 'this host' : 'remote end of the connection');
   const { value: text, original } = pair;
   const address = parseAddress(text);

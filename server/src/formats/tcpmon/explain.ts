@@ -7,11 +7,11 @@ import type { Parser } from './exportSyntax.ts';
 import type { Field } from './field.ts';
 import { stateMeaning, timerMeaning } from './fields.ts';
 import { parseOwners, ownerNames } from './process.ts';
-import { type Measurement, type Pair, type Sample, tagValue } from './sample.ts';
+import { type Measurement, type NameValue, type Sample, tagValue } from './sample.ts';
 import { seriesOf } from './seriesValue.ts';
 import { expiryMicroseconds, formatValue, unquoted, formatExpiry } from './values.ts';
 
-export const MEASUREMENTS: Readonly<
+export const MEASUREMENT_DESCRIPTIONS: Readonly<
   Record<Measurement, { readonly title: string; readonly source: string }>
 > = {
   tcp: { title: 'Metrics of one TCP socket', source: 'ss, sampled every second' },
@@ -23,7 +23,7 @@ export const MEASUREMENTS: Readonly<
 };
 
 function explainMeasurement(measurement: Measurement): Explanation {
-  const { title, source } = MEASUREMENTS[measurement];
+  const { title, source } = MEASUREMENT_DESCRIPTIONS[measurement];
   return { title: t(title), rows: [[t('Source'), t(source)]] };
 }
 
@@ -67,7 +67,7 @@ export function tokensOf(sample: Sample, line: string, parse: Parser): Token[] {
 }
 
 /** Explains the measurement at `start`, and its tags that are on this line. */
-export function tagTokens(measurement: Measurement, start: number, tags: readonly Pair[]): Token[] {
+export function tagTokens(measurement: Measurement, start: number, tags: readonly NameValue[]): Token[] {
   const onThisLine = tags.filter((pair) => pair.end > pair.start);
   const tokens = onThisLine.map(
     (pair) => endpointToken(pair, tags, explainTag) ?? factToken(pair, explainTag(pair)),
@@ -77,7 +77,7 @@ export function tagTokens(measurement: Measurement, start: number, tags: readonl
   return tokens;
 }
 
-function explainTag(pair: Pair): Explanation {
+function explainTag(pair: NameValue): Explanation {
   const { name, value } = pair;
   switch (name) {
     case 'LocalAddr':
@@ -159,7 +159,7 @@ function explainProcess(text: string): Explanation {
   };
 }
 
-function explainValue({ name, value, original }: Pair, sample: Sample): Explanation {
+function explainValue({ name, value, original }: NameValue, sample: Sample): Explanation {
   const text = unquoted(value);
   const field = fieldOf(sample.measurement, name);
   if (!field) return { title: t('{0}: {1}', name, text), rows: [], notes: [t('Unknown tcpmon field.')] };

@@ -95,7 +95,7 @@ const FIELDS: Readonly<Record<Measurement, ReadonlyMap<string, Field>>> = {
  */
 export const fieldsOf = (measurement: Measurement): ReadonlyMap<string, Field> => FIELDS[measurement];
 
-export const STATES: ReadonlyMap<string, string> = new Map([
+export const STATE_MEANINGS: ReadonlyMap<string, string> = new Map([
   ['TCP_ESTABLISHED', 'connected'],
   ['TCP_SYN_SENT', 'SYN sent, waiting for a reply'],
   ['TCP_SYN_RECV', 'SYN received, waiting for the final ACK of the handshake'],
@@ -111,9 +111,9 @@ export const STATES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Explains a TCP state such as `TCP_CLOSE_WAIT`. Undefined if Linux has no such state. */
-export const stateMeaning = (state: string): string | undefined => translated(STATES.get(state));
+export const stateMeaning = (state: string): string | undefined => translated(STATE_MEANINGS.get(state));
 
-export const TIMERS: ReadonlyMap<string, string> = new Map([
+export const TIMER_MEANINGS: ReadonlyMap<string, string> = new Map([
   ['on', 'retransmission timer, running while sent data is unacknowledged'],
   ['keepalive', 'keepalive timer, which probes an idle peer'],
   ['timewait', 'TIME_WAIT timer'],
@@ -121,6 +121,6 @@ export const TIMERS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Explains a timer of ss such as `on`; undefined for other names. */
-export const timerMeaning = (timer: string): string | undefined => translated(TIMERS.get(timer));
+export const timerMeaning = (timer: string): string | undefined => translated(TIMER_MEANINGS.get(timer));
 
 const translated = (text: string | undefined): string | undefined => text && t(text);

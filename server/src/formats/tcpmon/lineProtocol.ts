@@ -1,7 +1,7 @@
 import { NO_STAMP, type Stamp } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, type Precision, precisionOf, textEnd } from './epoch.ts';
-import type { Measurement, Pair } from './sample.ts';
+import type { Measurement, NameValue } from './sample.ts';
 
 const SPACE = 32;
 const EQUALS = 61;
@@ -129,8 +129,8 @@ export function tagsInOrder(
   end: number,
   names: readonly string[],
   separator = ',',
-): Pair[] {
-  const tags: Pair[] = [];
+): NameValue[] {
+  const tags: NameValue[] = [];
   let start = at;
   for (const [i, name] of names.entries()) {
     const next = names[i + 1];
@@ -144,8 +144,8 @@ export function tagsInOrder(
 }
 
 /** Parses the comma-separated fields between `start` and `end`. */
-export function valuesIn(line: string, start: number, end: number): Pair[] {
-  const values: Pair[] = [];
+export function valuesIn(line: string, start: number, end: number): NameValue[] {
+  const values: NameValue[] = [];
   let equals = line.indexOf('=', start);
   for (let at = start; at < end;) {
     const comma = line.indexOf(',', at);
@@ -167,12 +167,12 @@ export type TagReader = (
   measurement: Measurement,
   start: number,
   end: number,
-) => readonly Pair[];
+) => readonly NameValue[];
 
 /** Caches `read`: it returns the same array while the tags are unchanged, as on the 53 lines of a socket. */
 export function cachingTags(read: TagReader): TagReader {
   let text = '';
-  let tags: readonly Pair[] = [];
+  let tags: readonly NameValue[] = [];
   return (line, measurement, start, end) => {
     const wanted = line.slice(0, end);
     if (wanted !== text) {

@@ -1,6 +1,6 @@
 /** A process that holds a socket open. */
 export interface SocketOwner {
-  /** The kernel's name for it, truncated to 15 bytes. */
+  /** The process name, which the kernel truncates to 15 bytes. */
   readonly name: string;
   readonly pid: number;
   readonly fd: number;

@@ -3,7 +3,7 @@ import type { FileHead } from '../../log/format.ts';
 import { fieldOf } from './currentNames.ts';
 import type { Precision } from './epoch.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import type { Pair, Sample } from './sample.ts';
+import type { NameValue, Sample } from './sample.ts';
 import { syntaxes } from './syntaxes.ts';
 
 /** The share of non-blank lines that must be from tcpmon. */
@@ -88,13 +88,18 @@ function fitOf(syntax: ExportSyntax, lines: readonly string[]): SyntaxFit {
   }
   const samples = results.filter((entry) => typeof entry === 'object');
   const precision = commonPrecision(samples);
-  const kept = samples.filter((sample) => stampDigits(sample) === precision);
+  const consistentSamples = samples.filter((sample) => stampDigits(sample) === precision);
   const continuing = results.filter((entry) => entry === true).length;
   // A section of a file may begin and end inside a line.
   let total = results.length;
   if (total > 1 && !results.at(-1)) total--;
   if (total > 1 && !results[0]) total--;
-  return { syntax, samples: kept, matchingLines: kept.length + (kept.length > 0 ? continuing : 0), total };
+  return {
+    syntax,
+    samples: consistentSamples,
+    matchingLines: consistentSamples.length + (consistentSamples.length > 0 ? continuing : 0),
+    total,
+  };
 }
 
 /** True for a complete sample: all its tags, and only fields of its measurement with fitting values. */
@@ -103,7 +108,7 @@ function isCompleteSample(sample: Sample, syntax: ExportSyntax): boolean {
   // Dialect D names a socket on the preceding lines, which a truncated file may lack.
   if (values.length === 0 || (tags.length === 0 && sample.start >= 0)) return false;
   const isValue = syntax.isValue ?? isPlainValue;
-  const isField = ({ name, value, original = value }: Pair): boolean =>
+  const isField = ({ name, value, original = value }: NameValue): boolean =>
     fieldOf(measurement, name) !== undefined && (isValue(value) || isValue(original));
   return values.every(isField);
 }

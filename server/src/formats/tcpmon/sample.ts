@@ -7,7 +7,7 @@ export type Measurement = 'tcp' | 'nic' | 'net';
  * A `name=value` on a line, converted to the current name and form (dialect F). Columns are in UTF-16 units,
  * with `end` excluded. Both are 0 if the pair is on an earlier line.
  */
-export interface Pair {
+export interface NameValue {
   readonly name: string;
   readonly value: string;
   readonly start: number;
@@ -27,9 +27,9 @@ export interface Sample {
    */
   readonly start: number;
   /** The host name, addresses, process or interface. Empty if the line's tags are damaged. */
-  readonly tags: readonly Pair[];
+  readonly tags: readonly NameValue[];
   /** The fields: usually one, and three on a timer line. */
-  readonly values: readonly Pair[];
+  readonly values: readonly NameValue[];
   readonly stamp: Stamp;
   /** Columns of the stamp. */
   readonly stampStart: number;

@@ -3,7 +3,7 @@ import type { Explanation } from '../../log/token.ts';
 import { fieldOf } from './currentNames.ts';
 import type { Parser } from './exportSyntax.ts';
 import type { Field } from './field.ts';
-import { type Measurement, type Pair, type Sample, tagValue } from './sample.ts';
+import { type Measurement, type NameValue, type Sample, tagValue } from './sample.ts';
 import { formatCount, unquoted } from './values.ts';
 
 /** The tags that identify the same socket, interface or host a second later. */
@@ -18,7 +18,7 @@ const IDENTIFYING_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
  * tags are damaged or on earlier lines.
  */
 export function seriesOf(
-  pair: Pair,
+  pair: NameValue,
   sample: Sample,
   line: string,
   parse: Parser,

@@ -7,7 +7,7 @@ import { lookUp } from '../lookUp.ts';
 export interface LineMeaning {
   readonly kind: string;
   readonly explanation: string;
-  /** Its label in the outline, if it is an important event. */
+  /** The line's label in the outline, if it is an important event. */
   readonly landmark?: string;
 }
 

@@ -93,7 +93,10 @@ const MESSAGES_BY_FRAME: readonly (readonly [frame: RegExp, className: string, m
   [/\.NIOServerCnxn\.doIO\(/, 'NIOServerCnxn', 'Unexpected exception'],
 ];
 
-/** A frame that the trace of an exception would have, for texts that only a ZooKeeper server throws. */
+/**
+ * For exceptions that only a ZooKeeper server throws, a frame that their stack trace always has. It serves as
+ * the key into {@link MESSAGES_BY_FRAME} if the frames were not copied.
+ */
 const FRAMES_BY_EXCEPTION: readonly (readonly [text: RegExp, frame: string])[] = [
   [
     /No snapshot found, but there are log entries|The current epoch, \w+, is older than the last zxid|The accepted epoch, \w+ is less than the current epoch/,
@@ -109,7 +112,7 @@ const FRAMES_BY_EXCEPTION: readonly (readonly [text: RegExp, frame: string])[] =
   ],
 ];
 
-/** The message that belongs above a stack trace that was copied without it. */
+/** Infers the log message that was above a stack trace that was copied without it. */
 export function messageAbove(
   trace: readonly string[],
 ): { readonly className: string; readonly message: string } | undefined {

@@ -9,7 +9,7 @@ import { readLine } from './readLine.ts';
 // Converts a paste to ZooKeeper's default layout.
 
 const DAY_MS = 86_400_000;
-/** The day that stands in for a missing date. It is never shown. */
+/** The made-up day of records without a date. It is never shown. */
 const STAND_IN_DAY = Date.UTC(2000, 0, 2);
 
 /** Returns the timestamp of each record that has a date, and the UTC offset if all dates have one. */
@@ -44,7 +44,7 @@ function prefixOf({ header: { myid, level, thread, className } }: PastedRecord, 
 }
 
 /**
- * Writes the whole paste with stand-in timestamps. A client's lines keep their prefix, which may name the
+ * Rewrites the whole paste with made-up timestamps. A client's lines keep their prefix, which may name the
  * session.
  */
 export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {

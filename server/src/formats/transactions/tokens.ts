@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { stamp } from '../../log/instant.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { explainCxid, explainError, explainNode, explainOperation } from '../zookeeper/words/requests.ts';
+import { explainCxid, explainError, explainZnode, explainOperation } from '../zookeeper/words/requests.ts';
 import { idsOn } from './ids.ts';
 import { hasPath, parseLine, type TransactionPart, partPositions, type TransactionLine } from './line.ts';
 import { explainExpiry } from './records.ts';
@@ -35,7 +35,7 @@ function explain(part: TransactionPart, transaction: TransactionLine): Explanati
       if (operation === 'error') return explainError(target);
       if (operation === 'closeSession' && cxid === '0x0')
         return { title: t('Session expired (closed by the server)'), rows: [], notes: [explainExpiry()] };
-      return hasPath(transaction) ? explainNode(target, t('Target of this transaction')) : undefined;
+      return hasPath(transaction) ? explainZnode(target, t('Target of this transaction')) : undefined;
     case 'bytes':
       return {
         title: t('Transaction size: {0} bytes', transaction.bytes),

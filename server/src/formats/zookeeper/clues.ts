@@ -5,7 +5,7 @@ import { classify } from './classify.ts';
 import { countLeadingNuls, parseHeader } from './header.ts';
 
 /** Maps the keys of the startup banner (Environment, all versions) to display names. */
-export const BANNER: Readonly<Record<string, string>> = {
+export const BANNER_LABELS: Readonly<Record<string, string>> = {
   'zookeeper.version': 'ZooKeeper',
   'java.version': 'JDK',
   'java.vendor': 'JDK vendor',
@@ -23,7 +23,7 @@ export function cluesIn(lines: readonly string[]): Clue[] {
   const clues: Clue[] = [];
   lines.forEach((text, line) => {
     const [, key = '', value = ''] = ENVIRONMENT.exec(text) ?? [];
-    const name = lookUp(BANNER, key);
+    const name = lookUp(BANNER_LABELS, key);
     if (name === undefined || clues.some((clue) => clue.what === name && clue.value === value.trim())) return;
     clues.push({ what: name, value: value.trim(), line });
   });

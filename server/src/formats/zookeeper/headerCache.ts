@@ -82,7 +82,7 @@ function fieldsOfHeader({ thread, className, sourceLine, myid }: Header): FieldL
 const wholeNumber = (text: string | undefined): number | undefined =>
   text !== undefined && /^\d+$/.test(text) ? Number(text) : undefined;
 
-/** `/10.255.0.141:42652` or `host/10.255.0.141:42652`, as Java prints a socket address. */
+/** Matches a socket address as Java prints it: `/10.255.0.141:42652` or `host/10.255.0.141:42652`. */
 const ADDRESS = /\/((?:\d{1,3}(?:\.\d{1,3}){3}|\[[0-9a-f:.%\w]+\]|[0-9a-f:]{3,}):\d{1,5})\b/i;
 
 /** The first socket address in a text: `10.255.0.141:42652`; undefined when there is none. */

@@ -28,8 +28,8 @@ const headersAmong = (lines: readonly string[]): { readonly header: Header; read
   });
 
 /**
- * Whether most of these header lines are from a server. Other programs, including ZooKeeper clients, may share
- * its layout.
+ * Whether most of these header lines are from a server. Other programs, including ZooKeeper clients, may
+ * share its layout.
  */
 export function isMostlyServer(lines: readonly string[]): boolean {
   const ownedHeaders = headersAmong(lines);

@@ -72,16 +72,16 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
   }
   if (kind === 'learner-connected' || kind === 'learner-goodbye') {
     const [serverId, address] = [fields['peerMyid'], fields['address']];
-    const shown = roleShown(fields);
+    const impliedChange = roleImpliedBy(fields);
     if (typeof address === 'string')
       return {
         kind: 'met-peer',
         address,
         ...(typeof serverId === 'number' && { serverId }),
-        ...(shown?.kind === 'shows' && { shows: shown.role }),
+        ...(impliedChange?.kind === 'shows' && { shows: impliedChange.role }),
       };
   }
-  return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleShown(fields);
+  return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleImpliedBy(fields);
 }
 
 const ROLE_SIGNS: readonly RoleChange[] = [
@@ -109,7 +109,7 @@ function roleInElection(message: string): RoleChange | undefined {
  * ambiguous by themselves. A leader's PrepRequestProcessor has no client port in its thread name. A
  * standalone server's has one, or has id 0.
  */
-function roleShown({ class: name, thread, peerMyid, serverInfo }: Fields): RoleChange | undefined {
+function roleImpliedBy({ class: name, thread, peerMyid, serverInfo }: Fields): RoleChange | undefined {
   if (typeof name !== 'string') return undefined;
   if (/^(?:Leader(?:ZooKeeperServer|SessionTracker|RequestProcessor)?|ProposalRequestProcessor)$/.test(name))
     return LEADS;
@@ -208,7 +208,10 @@ function factsOf(record: LogRecord): readonly ServerFact[] {
   return facts;
 }
 
-/** `Follower sid: 8 : info : 10.255.0.141:2888:3888:participant`, on the thread of its connection. */
+/**
+ * Adds the facts about a learner from `Follower sid: 8 : info : 10.255.0.141:2888:3888:participant`, which is
+ * logged on the thread of its connection.
+ */
 function addLearner(fields: Fields, add: AddFact): void {
   const peer = fields['peerMyid'];
   if (typeof peer !== 'number') return;

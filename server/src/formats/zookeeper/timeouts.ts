@@ -2,7 +2,7 @@ import type { Fields } from '../../log/record.ts';
 import type { Timeout } from '../../log/timeout.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
 
-/** `java.net.SocketTimeoutException: Read timed out`, in the wordings of plain sockets and of TLS. */
+/** Matches a `SocketTimeoutException` on reading, in the wordings of plain sockets and of TLS. */
 const READ_TIMED_OUT = /SocketTimeoutException(?:: (?:Read timed out|timeout|Accept timed out))?\s*$/;
 /** The exceptions that a server sees when the other side closed the connection. */
 const CLOSED =

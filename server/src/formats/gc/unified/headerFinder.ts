@@ -55,7 +55,7 @@ export class UnifiedHeaderFinder implements HeaderFinder {
   }
 }
 
-/** The same limits as in decorators.ts. */
+/** The maximum digits of each form, as in decorators.ts. */
 const MAX_DIGITS = { epochMillis: 14, uptimeMillis: 14, nanos: 20 };
 
 function isBlank(bytes: Uint8Array, start: number, end: number): boolean {

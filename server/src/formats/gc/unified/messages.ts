@@ -8,7 +8,7 @@ export interface GcMessage {
   readonly gcEvent: GcEvent;
   /** Links an announcement to its summary: the GC id, the part of a cycle and the name. */
   readonly key: string;
-  /** Whether it announces the start of a pause. Its timestamp is then the exact start. */
+  /** Whether the message announces the start of a pause. Its timestamp is then the exact start. */
   readonly isAnnouncement: boolean;
   /** The CPU times of the GC with this id, which are printed on their own line. */
   readonly cpu?: CpuTimes;

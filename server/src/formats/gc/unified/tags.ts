@@ -5,7 +5,7 @@ import type { Explanation } from '../../../log/token.ts';
  * The topic of lines with each tag after `gc` (see `logTag.hpp` and its uses in HotSpot). The first matching
  * tag wins.
  */
-export const TOPICS: readonly (readonly [tag: string, topic: string])[] = [
+export const TAG_TOPICS: readonly (readonly [tag: string, topic: string])[] = [
   ['exit', 'Summary at JVM exit'],
   ['classhisto', 'Class histogram: rank, instances, bytes, class name'],
   ['nmethod', 'Compiled methods (nmethods) that reference heap objects'],
@@ -46,7 +46,7 @@ export const TOPICS: readonly (readonly [tag: string, topic: string])[] = [
 /** Explains a line by its tags alone. Undefined if the tags are unknown. */
 export function explainTags(tags: string): Explanation | undefined {
   const lineTags = tags.trim().split(',');
-  const topic = TOPICS.find(([tag]) => lineTags.includes(tag))?.[1];
+  const topic = TAG_TOPICS.find(([tag]) => lineTags.includes(tag))?.[1];
   return topic === undefined
     ? undefined
     : { title: t(topic), rows: [], notes: [t('Based on the line’s tags ({0}).', lineTags.join(', '))] };

@@ -46,7 +46,7 @@ export function tokensOf(fullLine: string, layout: DecoratorLayout): Token[] {
   return painter.tokens();
 }
 
-/** `isTimestamp` is set for the decorator that holds the file's timestamps. */
+/** Explains one decorator. `isTimestamp` is set for the one that holds the file's timestamps. */
 function paintDecorator(
   painter: TokenPainter,
   { kind, text, start, end }: Decorator,
@@ -61,7 +61,7 @@ function paintDecorator(
     const explanation = explainUptime(ms, isTimestamp ? stampOf(ms) : undefined);
     painter.paint(start, end, { kind: 'fact', explanation });
   }
-  const meaning = DECORATORS[kind];
+  const meaning = DECORATOR_MEANINGS[kind];
   if (meaning) {
     const explanation = { title: t(meaning.title), rows: [], notes: [t(meaning.note)] };
     painter.paint(start, end, { kind: 'fact', explanation });
@@ -69,7 +69,7 @@ function paintDecorator(
 }
 
 /** Explanations of the -Xlog decorators that do not give a time. */
-export const DECORATORS: Partial<
+export const DECORATOR_MEANINGS: Partial<
   Record<Decorator['kind'], { readonly title: string; readonly note: string }>
 > = {
   nanos: {

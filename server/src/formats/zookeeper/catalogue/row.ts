@@ -2,18 +2,19 @@ import type { ScanMode } from '../../../log/catalogue.ts';
 import type { Level } from '../../../log/record.ts';
 
 /**
- * One message that ZooKeeper prints, in all wordings it has had. Rows are data: a new message is a new row, and its
- * sample line goes into test/formats/zookeeperCatalogueSamples.ts.
+ * One message that ZooKeeper prints, in all the wordings that it has had. To add a message, add a row, and
+ * a sample line to test/formats/zookeeperCatalogueSamples.ts.
  *
  * A template is the message as printed, with placeholders:
  * ```
  * Expiring session {session}, timeout of {ms}ms exceeded
  * Connection broken for id {peer}, my id = {myid}, error = {error:rest}
  * ```
- * - `{type}` or `{name:type}` fills a field, by default the one that placeholders.ts gives for the type. The first
- *   session, zxid and address of a message also fill `sessionId`, `zxid` and `address`.
+ * - `{type}` or `{name:type}` fills a field, by default the one that placeholders.ts gives for the type.
+ *   The first session, zxid and address of a message also fill `sessionId`, `zxid` and `address`.
  * - `…` matches any text, possibly empty, and discards it.
- * - The number of spaces may differ from the template, because ZooKeeper's own varies (`latency.File`, `My id =  `).
+ * - The number of spaces may differ from the template, because ZooKeeper's own varies (`latency.File`,
+ *   `My id =  `).
  * - The whole message must match. A final `{…:rest}` or `…` accepts any remainder.
  */
 export interface CatalogueRow {
@@ -32,9 +33,9 @@ export interface CatalogueRow {
   readonly next?: readonly string[];
   /** The versions that print it, as readable text. */
   readonly versions: string;
-  /** What it means, in one to three short sentences with the answer first. Hovers show it. */
+  /** The message's meaning, in one to three short sentences with the answer first. Hovers show it. */
   readonly meaning: string;
-  /** What to check next, where that helps; Markdown, for docs/zookeeper-messages.md. */
+  /** Advice on what to check next, in Markdown. Only docs/zookeeper-messages.md shows it. */
   readonly lookAt?: string;
   /**
    * Its label in the outline, if it is an important event. `{field}` is filled in, and `[: {field}]` only if
@@ -47,9 +48,9 @@ export interface CatalogueRow {
   readonly harmless?: true;
   /** True if the text alone identifies the message, whatever class prints it. */
   readonly distinctive?: true;
-  /** True when its templates match almost any message of its classes, so the level must match too. */
+  /** True if the templates match almost any message of these classes, so that the level must match too. */
   readonly requiresLevel?: true;
-  /** True when it is printed at the end of the period in `durationMs`. */
+  /** True if the message is logged at the end of the period in `durationMs`. */
   readonly loggedAtEnd?: true;
   /**
    * Set if the message must be found anywhere in a log of any size. `true` keeps thousands, which suits the
@@ -62,6 +63,6 @@ export interface CatalogueRow {
    * contain it.
    */
   readonly searchText?: string;
-  /** True when it states an address, version or timing of a server. */
+  /** True if the message states an address, version or timing setting of a server. */
   readonly describesServer?: true;
 }

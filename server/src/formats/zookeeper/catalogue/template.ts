@@ -23,7 +23,7 @@ export interface CompiledTemplate {
   readonly placeholders: readonly Placeholder[];
   /** The text that every matching message starts with. It rejects nearly all other messages quickly. */
   readonly beginning: string;
-  /** Whether it has free text, which may contain ids that no placeholder captures. */
+  /** Whether the template has free text, which may contain ids that no placeholder captures. */
   readonly hasFreeText: boolean;
   readonly parts: readonly (Literal | Placeholder)[];
 }

@@ -7,8 +7,8 @@ import { MovedSessionTraces } from './movedSessions.ts';
 import { VoteTraces } from './votes.ts';
 
 /**
- * The messages about votes, joins and lost connections from FastLeaderElection, Learner, LearnerHandler and
- * Leader (3.4 to 3.9).
+ * The kinds of record that show a network message between servers: votes, joins and lost connections.
+ * FastLeaderElection, Learner, LearnerHandler and Leader log them (3.4 to 3.9).
  */
 const KINDS: readonly ScannedKind[] = [
   'process-started',
@@ -37,6 +37,7 @@ const KINDS: readonly ScannedKind[] = [
   'transaction-log-created',
 ];
 
+/** The kinds of record that show a session moving between servers. */
 const SESSION_KINDS: readonly MessageKind[] = [
   'session-created',
   'session-moved-here',
@@ -44,6 +45,10 @@ const SESSION_KINDS: readonly MessageKind[] = [
   'session-expired',
 ];
 
+/**
+ * Collects the records in one log that show a message being sent or received. Matched with the other server's
+ * log, they bound the offset between the two clocks.
+ */
 class TraceCollector implements MessageCollector {
   readonly traces: MessageTrace[] = [];
   readonly ends: SocketEnd[] = [];
@@ -66,13 +71,17 @@ class TraceCollector implements MessageCollector {
     if (typeof myid === 'number') this.#ownId = myid;
     for (const tracer of this.#tracers) tracer.take(record, this.#ownId);
     const { address } = record.fields;
-    if (record.kind === 'leader-lost-learner' && typeof address === 'string' && this.ends.length < MAX_ENDS)
+    if (
+      record.kind === 'leader-lost-learner' &&
+      typeof address === 'string' &&
+      this.ends.length < MAX_CLOSED_CONNECTIONS
+    )
       this.ends.push({ address, stamp: record.stamp });
   }
 }
 
 /** How many closed connections are kept per log. */
-const MAX_ENDS = 10_000;
+const MAX_CLOSED_CONNECTIONS = 10_000;
 
 /** Reads messages between servers from ZooKeeper's own records. */
 export const messageReader: MessageReader = {

@@ -71,7 +71,7 @@ const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%
 /**
  * Addresses anywhere in a message. Four dotted numbers may also be a version, so they need a port or a slash.
  */
-export const addresses: readonly WordRule[] = [
+export const addressRules: readonly WordRule[] = [
   {
     pattern: new RegExp(
       String.raw`(?<![\w.:/-])((?:[\w.-]{0,253}/)(?:${IPV4}(?!\w|\.\d)|${IPV6}|${BRACKETED_IPV6}|<unresolved>(?::\d{1,5})?)|(?:\d{1,3}\.){3}\d{1,3}:\d{1,5}(?!\w|\.\d)|${BRACKETED_IPV6})`,

@@ -3,7 +3,7 @@ import { explainException } from '../exceptions.ts';
 import type { WordContext, WordRule } from './wordRule.ts';
 
 /** Exception classes within a line. The rest of the line is the exception's message. */
-export const exceptionNames: readonly WordRule[] = [
+export const exceptionRules: readonly WordRule[] = [
   {
     pattern: /(?<![\w.$])((?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable))(?![\w$])/dg,
     explain: (match: RegExpExecArray, { className }: WordContext): Explanation | undefined => {

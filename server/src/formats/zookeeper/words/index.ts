@@ -1,19 +1,24 @@
 import type { Token } from '../../../log/token.ts';
-import { addresses } from './addresses.ts';
-import { exceptionNames } from './exceptionNames.ts';
-import { notification } from './notification.ts';
-import { quantities } from './quantities.ts';
-import { requests } from './requests.ts';
+import { addressRules } from './addresses.ts';
+import { exceptionRules } from './exceptionNames.ts';
+import { notificationRules } from './notification.ts';
+import { quantityRules } from './quantities.ts';
+import { requestRules } from './requests.ts';
 import type { WordContext, WordRule } from './wordRule.ts';
 
 /** If two rules match the same text, the earlier one wins. */
-const WORD_RULES: readonly WordRule[] = [...notification, ...addresses, ...requests, ...exceptionNames];
+const WORD_RULES: readonly WordRule[] = [
+  ...notificationRules,
+  ...addressRules,
+  ...requestRules,
+  ...exceptionRules,
+];
 
 /** How many characters of a line are searched. */
 const MAX_LENGTH = 16_384;
 
 /**
- * Explains single words of a text, and returns them with the ids in `ids`, sorted by column.
+ * Explains single words of a text, and returns their tokens together with `ids`, sorted by column.
  * `isUnknownMessage` means that the catalogue does not explain the message, so its plain numbers are
  * explained too.
  */
@@ -28,7 +33,7 @@ export function wordsIn(
   const covered = new Uint8Array(searched.length);
   for (const { start, end } of ids) covered.fill(1, start, end);
   for (const { pattern, explain, endpoint: endpointIn } of isUnknownMessage
-    ? [...WORD_RULES, ...quantities]
+    ? [...WORD_RULES, ...quantityRules]
     : WORD_RULES) {
     for (const match of searched.matchAll(pattern)) {
       const explanation = explain(match, context);

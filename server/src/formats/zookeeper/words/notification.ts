@@ -4,7 +4,7 @@ import type { Explanation } from '../../../log/token.ts';
 import { lookUp } from '../../lookUp.ts';
 import type { WordRule } from './wordRule.ts';
 
-export const STATES: Readonly<Record<string, string>> = {
+export const STATE_MEANINGS: Readonly<Record<string, string>> = {
   LOOKING: 'has no leader and is taking part in an election',
   FOLLOWING: 'is following a leader',
   LEADING: 'is the leader',
@@ -12,7 +12,7 @@ export const STATES: Readonly<Record<string, string>> = {
 };
 
 function stateOf(value: string): string | undefined {
-  const meaning = lookUp(STATES, value);
+  const meaning = lookUp(STATE_MEANINGS, value);
   return meaning && t(meaning);
 }
 
@@ -26,7 +26,7 @@ const hexToDecimal = (value: string): string | undefined =>
   /^0x[0-9a-f]{1,13}$/i.test(value) ? String(Number.parseInt(value, 16)) : undefined;
 
 /** The fields of a notification (FastLeaderElection.Notification and its printNotification, 3.4 to 3.9). */
-export const FIELDS: Readonly<Record<string, NotificationField>> = {
+export const NOTIFICATION_FIELDS: Readonly<Record<string, NotificationField>> = {
   'n.sid': {
     title: 'Sender',
     meaning: 'The server that sent this vote.',
@@ -79,7 +79,7 @@ export const FIELDS: Readonly<Record<string, NotificationField>> = {
 };
 
 function explainField(name: string, value: string): Explanation | undefined {
-  const field = FIELDS[/^n\.peerEP?och$/i.test(name) ? 'n.peerEpoch' : name];
+  const field = NOTIFICATION_FIELDS[/^n\.peerEP?och$/i.test(name) ? 'n.peerEpoch' : name];
   if (!field) return undefined;
   const description = field.describe?.(value);
   return {
@@ -97,7 +97,7 @@ function explainField(name: string, value: string): Explanation | undefined {
 const NAMES = String.raw`n\.(?:leader|zxid|round|state|sid|peerE[Pp]och|config version)|my state|message format version`;
 
 /** The fields of a vote: `0x10 (n.round)` up to 3.5, and `n.round:0x10` from 3.6 on. */
-export const notification: readonly WordRule[] = [
+export const notificationRules: readonly WordRule[] = [
   {
     pattern: new RegExp(String.raw`(?<![\w.])(\w{1,20}) \((${NAMES})\)`, 'dg'),
     explain: ([, value = '', name = '']) => explainField(name, value),

@@ -7,7 +7,7 @@ const MIN_MS = 1000;
 const MIN_BYTES = 1024;
 
 /** Durations and sizes in unknown messages, if another unit is easier to read. */
-export const quantities: readonly WordRule[] = [
+export const quantityRules: readonly WordRule[] = [
   {
     pattern: /(?<![\w.$/-])(\d{4,15} ?(?:ms|MS|milliseconds))(?!\w)/dg,
     explain: ([, text = '']) => explainMs(Number.parseInt(text, 10)),

@@ -5,7 +5,7 @@ import { lookUp } from '../../lookUp.ts';
 import type { WordRule } from './wordRule.ts';
 
 /** The meanings of request types, by the names of Request.op2String, 3.4 to 3.9. */
-export const OPERATIONS: Readonly<Record<string, string>> = {
+export const OPERATION_MEANINGS: Readonly<Record<string, string>> = {
   createSession: 'creates a session',
   closeSession: 'ends a session that was closed by its client or expired',
   create: 'creates a znode',
@@ -42,7 +42,7 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
 };
 
 /** The texts of KeeperException.getCodeMessage, 3.4 to 3.9, with their meaning. */
-export const CODES: Readonly<Record<string, string>> = {
+export const ERROR_MEANINGS: Readonly<Record<string, string>> = {
   NoNode:
     'The znode does not exist. This is usually normal, because applications use it to test for a znode.',
   NodeExists: 'The znode already exists. This is normal when several clients race to create it.',
@@ -80,7 +80,7 @@ export const CODES: Readonly<Record<string, string>> = {
   RequestTimeout: 'The request timed out.',
 };
 
-const codeNames = Object.keys(CODES).sort((a, b) => b.length - a.length);
+const codeNames = Object.keys(ERROR_MEANINGS).sort((a, b) => b.length - a.length);
 
 /** Special cxid values, such as -2 for a ping and 0 for the server’s own request. */
 export const SPECIAL_CXIDS: Readonly<Record<string, string>> = {
@@ -104,7 +104,7 @@ const meaningOnly = (title: string, meaning: string): Explanation => ({
 });
 
 /** The terms that Request.toString and KeeperException print. */
-export const requests: readonly WordRule[] = [
+export const requestRules: readonly WordRule[] = [
   {
     pattern: /(?<![\w.:])(type):(\w{2,24})(?!\w)/dg,
     explain: ([, , name = '']: RegExpExecArray) => explainOperation(name),
@@ -128,7 +128,7 @@ export const requests: readonly WordRule[] = [
     pattern: /(?<![\w.:])(reqpath|Error Path):(\/\S{0,500}|n\/a|null)/dg,
     explain: ([, key = '', path = '']) =>
       path.startsWith('/')
-        ? explainNode(
+        ? explainZnode(
             path,
             t(
               key === 'reqpath'
@@ -142,7 +142,7 @@ export const requests: readonly WordRule[] = [
     pattern:
       /(?<!\w)(?:for|[Pp]ath|quota|exceeded:) (\/(?:[\w@%+=~.:-]{1,200}(?:\/[\w@%+=~.:-]{1,200}){0,40})?)(?=[\s,;]|$)/dg,
     explain: ([, path = '']) =>
-      isZnodePath(path) ? explainNode(path, t('A znode in the data tree')) : undefined,
+      isZnodePath(path) ? explainZnode(path, t('A znode in the data tree')) : undefined,
   },
   {
     pattern: new RegExp(`(KeeperErrorCode) = (${codeNames.join('|')})(?![\\w])`, 'dg'),
@@ -161,7 +161,7 @@ export const requests: readonly WordRule[] = [
 
 /** Explains a request type. Undefined if the name is unknown. */
 export function explainOperation(name: string): Explanation | undefined {
-  const meaning = lookUp(OPERATIONS, name);
+  const meaning = lookUp(OPERATION_MEANINGS, name);
   return meaning === undefined
     ? undefined
     : { title: t('Request {0}', name), rows: [[t('Meaning'), capitalise(t(meaning))]] };
@@ -169,7 +169,7 @@ export function explainOperation(name: string): Explanation | undefined {
 
 /** Explains why a request failed, by the text of its error code. */
 export const explainError = (code: string): Explanation =>
-  meaningOnly(t('Error {0}', code), lookUp(CODES, code) ?? '');
+  meaningOnly(t('Error {0}', code), lookUp(ERROR_MEANINGS, code) ?? '');
 
 /** Explains the number that a client gave to its request. */
 export const explainCxid = (cxid: string): Explanation => ({
@@ -187,7 +187,7 @@ function explainTransactionType(number: string): Explanation | undefined {
     title: t('Transaction type {0}', number),
     rows: [
       [t('Name'), name],
-      [t('Meaning'), t(lookUp(OPERATIONS, name) ?? '')],
+      [t('Meaning'), t(lookUp(OPERATION_MEANINGS, name) ?? '')],
     ],
   };
 }
@@ -198,7 +198,7 @@ const isZnodePath = (path: string): boolean =>
   !/\/version-2(?:\/|$)/.test(path);
 
 /** Explains a znode by its path. */
-export function explainNode(path: string, meaning: string): Explanation {
+export function explainZnode(path: string, meaning: string): Explanation {
   const special = /^\/zookeeper\/(quota|config)/.exec(path)?.[1];
   return {
     title: t('Znode {0}', path),
